@@ -3,13 +3,10 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestUserConfig } from 'vitest/config';
 import { compiledSources } from './build/compiled-sources.ts';
 import { SlowFirst } from './build/slow-first.ts';
-import { isQuick, testFiles } from './build/test-areas.mjs';
 import { fewThreads, forShortTests, forSweeps } from './build/v8-flags.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/testing/**/*.test.ts',
-  'scenarios/dev/documents/architecture.test.ts',
   'scenarios/cli/check.test.ts',
   // This test finds what is left in its process.
   'scenarios/engine/runtimes/leak-detector.test.ts',
@@ -27,14 +24,13 @@ const runPrograms = [
   '{sim/guest,sim/servers,scenarios/dev/programs}/**/*.test.ts',
   'scenarios/{backend/{services,production,open-api},engine/{explain,replay/print}}/**/*.test.ts',
   'scenarios/engine/{run/final-calls,shrink/programs}.test.ts',
+  'scenarios/testing/vitest-failure.test.ts',
 ];
 
 const folders = '{core,sim,properties,reports,scenarios,build}';
 const all = `${folders}/**/*.test.ts`;
 /** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */
 const long = `${folders}/**/*.long.test.ts`;
-/** These get no global set-up. */
-const quick = testFiles().filter(isQuick);
 
 const globalSetup = [
   'scenarios/engine/page/browser-folder.test-support.ts',
@@ -57,6 +53,7 @@ function project(name: string, include: string[], exclude: string[], more: TestU
       testTimeout: 240_000,
       hookTimeout: 240_000,
       expect: { poll: { timeout: 60_000, interval: 10 } },
+      setupFiles: ['build/equal-bytes.ts'],
       pool: 'forks',
       isolate: false,
       server: { deps: { external: [/\/dist-test\//] } },
@@ -76,9 +73,8 @@ export default defineConfig({
     projects: [
       project('apart', changeProcess, [long], { globalSetup, isolate: true }),
       project('long', [long], [], { globalSetup, isolate: true, execArgv: forSweeps }),
-      project('plain', quick, runPrograms),
       project('programs', runPrograms, [long, ...changeProcess]),
-      project('together', [all], [long, ...changeProcess, ...runPrograms, ...quick], { globalSetup }),
+      project('together', [all], [long, ...changeProcess, ...runPrograms], { globalSetup }),
     ],
   },
 });

@@ -1,13 +1,16 @@
 /** Orders the test files so that no core is idle at the end. Vitest alone goes by the sizes of the files. */
+import { relative } from 'node:path';
 import { BaseSequencer } from 'vitest/node';
 import type { TestSpecification } from 'vitest/node';
+import { isQuick } from './test-areas.mjs';
 
 /** Each of these takes minutes. */
 const longestSweeps = /\/(backend\/production|dev\/(programs|golden)|raft)\/.*\.long\.test\.ts$/;
 
 const isFirst = ({ moduleId }: TestSpecification): boolean => longestSweeps.test(moduleId);
 /** These files are short, so they fill the time in which the last slow ones end. */
-const isLast = ({ project }: TestSpecification): boolean => project.name === 'plain';
+const isLast = ({ moduleId, project }: TestSpecification): boolean =>
+  isQuick(relative(project.config.root, moduleId).replaceAll('\\', '/'));
 
 export class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

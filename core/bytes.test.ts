@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteReader, ByteWriter, crc32c, crc32cOfWords } from './bytes.ts';
+import { anyText } from './text/any-text.test-support.ts';
 
 /** The definition, bit by bit. */
 function crcByBits(bytes: Uint8Array): number {
@@ -52,7 +53,7 @@ describe('ByteWriter and ByteReader', () => {
         fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER }),
         fc.boolean(),
         fc.uint8Array({ maxLength: 100 }),
-        fc.string({ unit: 'binary', maxLength: 100 }),
+        anyText(100),
         (a, b, c, d, e, f, g) => {
           const writer = new ByteWriter(1);
           writer.u8(a);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { anyText } from '../text/any-text.test-support.ts';
 import { createMachine } from './machine.ts';
 import { machineRules } from './rules.ts';
 import { decodeCommand, encodeCommand } from './commands.ts';
@@ -263,7 +264,7 @@ describe('registers', () => {
 });
 
 describe('commands', () => {
-  const text = fc.string({ unit: 'binary', maxLength: 12 });
+  const text = anyText(12);
   const value = fc.oneof(
     fc.maxSafeInteger().filter((n) => !Object.is(n, -0)),
     text,

@@ -35,6 +35,7 @@ export class RecordBuilder {
   };
   readonly #observations: { step: number; group: number; observation: Observation }[] = [];
   readonly #texts = new Map<number, string>();
+  readonly #sentOnLink = new Map<string, number>();
   readonly #firstCopies = new Map<number, number>();
   readonly faults: RecordedFault[] = [];
 
@@ -60,8 +61,10 @@ export class RecordBuilder {
   /** Adds a message that a step sent. @returns its index */
   send(step: number, to: number, label = 'append', copies = 1): number {
     const { step: steps, to: tos, number, copies: all, label: labels } = this.#messages;
-    const from = this.#steps.host[step];
-    number.push(1 + steps.filter((one, i) => this.#steps.host[one] === from && tos[i] === to).length);
+    const link = `${this.#steps.host[step]}>${to}`;
+    const count = (this.#sentOnLink.get(link) ?? 0) + 1;
+    this.#sentOnLink.set(link, count);
+    number.push(count);
     steps.push(step);
     tos.push(to);
     all.push(copies);

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import mermaid from 'mermaid';
 import { describe, expect, test } from 'vitest';
+import { anyText } from '../../core/text/any-text.test-support.ts';
 import { sequenceDiagram } from './sequence-diagram.ts';
 import { hostileCampaign, hostileTexts, states } from '../page/state/states.test-support.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
@@ -140,7 +141,7 @@ describe('a sequence diagram', () => {
   });
 
   test('… and whatever the events and hosts', async () => {
-    const text = fc.oneof(fc.string({ unit: 'binary', maxLength: 200 }), fc.constantFrom(...hostileTexts));
+    const text = fc.oneof(anyText(200), fc.constantFrom(...hostileTexts));
     const host = fc.nat(99);
     const anyViolation = fc
       .record({

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { anyText } from '../../core/text/any-text.test-support.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
 import { decodePage } from './decode-page.ts';
 import { encodePage } from './encode-page.ts';
@@ -107,10 +108,7 @@ function pageWith(texts: readonly string[]): RunPage {
   });
 }
 
-const anyText = fc.oneof(
-  fc.string({ unit: 'binary', maxLength: 60 }),
-  fc.constantFrom(...hostile.slice(0, 5)),
-);
+const textOfPage = fc.oneof(anyText(60), fc.constantFrom(...hostile.slice(0, 5)));
 
 test('hostile texts survive encoding, and do not appear in the encoded text', async () => {
   const page = pageWith(hostile);
@@ -137,7 +135,7 @@ test('words and labels keep at most forty characters of a text, names and detail
 
 test('any page with any texts survives encoding', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(anyText, { minLength: 1, maxLength: 24 }), async (texts) => {
+    fc.asyncProperty(fc.array(textOfPage, { minLength: 1, maxLength: 24 }), async (texts) => {
       const page = pageWith(texts);
       expect(await decodePage(encodePage(page))).toEqual(page);
     }),

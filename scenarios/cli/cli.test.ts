@@ -179,11 +179,11 @@ describe('a repro whose scenario no longer exists', () => {
 
 describe('bugs', () => {
   test('tells after how many seeds a planted bug is caught, as text and as one document', async () => {
-    const { code, out, err } = started('bugs', 'vote-not-persisted', '--json');
+    const { code, out, err } = started('bugs', 'truncate-on-match', '--json');
     expect(err).toContain('Every bug is caught in every range, and the same seeds hold without it.');
     const { hunts } = JSON.parse(out) as { hunts: { bug: string; caught: { property: string } | null }[] };
     expect(hunts).toHaveLength(3);
-    expect(hunts[0]).toMatchObject({ bug: 'vote-not-persisted', withoutIt: [] });
+    expect(hunts[0]).toMatchObject({ bug: 'truncate-on-match', withoutIt: [] });
     expect(code).toBe(0);
   });
 });
@@ -275,7 +275,10 @@ describe('bad input is one clear line with the next step, and exit code 2', () =
     [['run', '--out', ''], 'BAD_OPTION  --out takes a folder; got "".\n'],
     [['rum'], 'UNKNOWN_COMMAND'],
     [['replay', 'leader-crash', '--seed', '7', '--until', '0'], 'BAD_EVENT'],
-    [['replay', 'leader-crash', '--seed', '7', '--until', '99999999'], 'BAD_EVENT'],
+    [
+      ['replay', 'own/holds', '--scenario', 'own/holds.mjs', '--seed', '7', '--until', '99999999'],
+      'BAD_EVENT',
+    ],
     [['replay', 'leader-crash', '--seed', '7', '--dump', 'n9'], 'BAD_HOST'],
     [['replay', 'leader-crash', '--seed', '7', '--break'], 'BAD_OPTION'],
     [['diff', 'nowhere.json', 'nowhere.json'], 'REPRO_NOT_FOUND'],

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { property } from '../../properties/fold.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
+import { mix, raftSafety, replica } from '../index.ts';
 import { plant } from '../raft/bugs/bug.ts';
 import { voteNotPersisted } from '../raft/bugs/elections.ts';
 import { scenario } from '../engine/author/define.ts';
@@ -35,7 +36,17 @@ describe('plans as arbitrary values', () => {
   });
 
   test('a failing plan is shrunk to a small one that still fails, and told in a line', () => {
-    const planted = plant(crashDuringFsync, voteNotPersisted);
+    const elections = scenario({
+      name: 'test/elections',
+      nodes: 3,
+      clients: 2,
+      durationMs: 5_000,
+      process: replica(),
+      workload: mix({ put: 5, get: 3 }, { mode: 'closed', thinkMs: 200 }),
+      faults: [crashes({ everyMs: [200, 600], downMs: [20, 200], aimedAtVote: 0.9 })],
+      properties: raftSafety,
+    });
+    const planted = plant(elections, voteNotPersisted);
     const details = fc.check(
       fc.property(planArbitrary(planted), (run) => holds(planted, run)),
       { seed: 1, numRuns: 20, endOnFailure: false },
@@ -48,7 +59,7 @@ describe('plans as arbitrary values', () => {
     expect(episodes).toBeLessThan(first.episodes / 2);
     expect(operations).toBeLessThan(first.operations / 2);
     expect(() => holds(planted, run)).toThrow(/^(vote-once|election-safety|monotonic): /);
-    expect(fc.stringify(run)).toMatch(/^crash-during-fsync, seed \d+: \d servers, .* of virtual time$/);
+    expect(fc.stringify(run)).toMatch(/^test\/elections, seed \d+: \d servers, .* of virtual time$/);
   });
 
   test('a failing plan keeps the hosts that its scenario declares, and the property that it violates', () => {

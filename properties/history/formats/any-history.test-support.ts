@@ -2,12 +2,13 @@
  * Random histories for tests of formats: any order of events that a recorder could see, linearizable or not.
  */
 import * as fc from 'fast-check';
+import { anyText } from '../../../core/text/any-text.test-support.ts';
 import type { Operation } from '../history.ts';
 
 type Op = { readonly [field: string]: unknown };
 
 const text = fc.oneof(
-  fc.string({ unit: 'binary', maxLength: 8 }),
+  anyText(8),
   fc.constantFrom(
     '',
     '__proto__',

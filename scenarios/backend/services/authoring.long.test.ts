@@ -15,7 +15,9 @@ test('an endless chain of promises is stopped, also in the thread of a test', as
 });
 
 test('perSecond is the rate of all clients together', async () => {
-  const { counts } = await run(shop({ workload: calls({ pay: { order: 1 } }, { perSecond: 35 }) }));
+  const { counts } = await run(
+    shop({ durationMs: 10_000, workload: calls({ pay: { order: 1 } }, { perSecond: 35 }) }),
+  );
   expect(counts.operationsOk / 10).toBeGreaterThan(30);
   expect(counts.operationsOk / 10).toBeLessThan(40);
 });

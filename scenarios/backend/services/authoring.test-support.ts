@@ -53,7 +53,7 @@ afterAll(() => rmSync(from, { recursive: true }));
 export const shop = (spec: Partial<ScenarioSpec> = {}) =>
   scenario({
     name: 'shop',
-    durationMs: 10_000,
+    durationMs: 2_000,
     properties: [],
     process: services({ shop: './shop.ts' }, { client: './customer.ts', from }),
     workload: calls({ pay: ({ client, calls }) => ({ order: `${client}-${calls}` }) }),

@@ -19,7 +19,7 @@ test('an atEnd function checks the outcome of a run after all faults are healed'
     message: expect.stringMatching(/^order 7 was paid \d+ times$/),
   });
   expect(finding!.details).toEqual([`at everyOrderIsPaidOnce (${join(from, 'customer.ts')}:12)`]);
-  expect(finding!.at).toBeGreaterThan(10_000_000);
+  expect(finding!.at).toBeGreaterThan(2_000_000);
   expect((await run(careless)).hash).toBe(result.hash);
   expect(await inMacrotask(() => verifySeed(careless, 1))).toEqual({ same: true });
 });

@@ -74,7 +74,7 @@ async function run(WAYS: string, isWatched = true) {
   const world = scenario({
     name: 'counters',
     clients: 3,
-    durationMs: 1_000,
+    durationMs: 400,
     process: services(
       { redis: redis(), service: { run: './counters.ts', env: { WAYS } } },
       { client: './client.ts', from },

@@ -38,7 +38,7 @@ const shop = (faults: Nemesis[] = []) =>
     name: 'shop',
     nodes: 3,
     clients: 4,
-    durationMs: 5_000,
+    durationMs: 3_000,
     properties: [],
     faults,
     process: services({ shop: { run: './shop.ts', replicas: 3 } }, { client: './customer.ts', from }),

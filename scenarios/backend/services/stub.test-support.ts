@@ -72,7 +72,7 @@ export const shop = (client: string, check = 'nobodyPaidTwice', options = {}) =>
   scenario({
     name: 'shop',
     clients: 2,
-    durationMs: 10_000,
+    durationMs: 5_000,
     faults: [crashes(options)],
     process: services({ provider: stub(join(from, 'provider.ts')) }, { client: `./${client}.ts`, from }),
     workload: calls({ pay: ({ client, calls }) => ({ order: calls * 2 + client }) }),

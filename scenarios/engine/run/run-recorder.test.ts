@@ -42,19 +42,16 @@ describe('the record of a real run', () => {
 
   test('has every message, and links deliveries to messages', () => {
     expect(messages.step).toHaveLength(result.counts.messagesSent);
-    let deliveries = 0;
-    steps.kind.forEach((kind, step) => {
-      const message = steps.message[step]!;
-      expect(message >= 0).toBe(kind === 'deliver');
-      if (message < 0) return;
-      deliveries += 1;
+    const deliveries = steps.kind.flatMap((kind, step) => (kind === 'deliver' ? [step] : []));
+    expect(steps.message.flatMap((message, step) => (message >= 0 ? [step] : []))).toEqual(deliveries);
+    const namesItsMessage = (step: number): boolean => {
+      const [message, text] = [steps.message[step]!, record.texts.get(step)!];
       const from = steps.host[messages.step[message]!]!;
-      expect(record.texts.get(step)).toMatch(
-        new RegExp(`^${from}>${steps.host[step]} #${messages.number[message]} `),
-      );
-      expect(record.texts.get(step)).toContain(messages.label[message]!);
-    });
-    expect(deliveries).toBeGreaterThan(1_000);
+      const link = `${from}>${steps.host[step]} #${messages.number[message]} `;
+      return text.startsWith(link) && text.includes(messages.label[message]!);
+    };
+    expect(deliveries.filter((step) => !namesItsMessage(step))).toEqual([]);
+    expect(deliveries.length).toBeGreaterThan(1_000);
     expect(steps.host.every((host) => host < servers + clients)).toBe(true);
   });
 

@@ -41,7 +41,7 @@ writeFileSync(
 export const counter = scenario({
   name: 'counter',
   clients: 2,
-  durationMs: 2_000,
+  durationMs: 1_500,
   process: services({ counter: './counter.mjs', idle: './counter.mjs' }, { client: './client.mjs', from }),
   workload: calls({ add: {} }, { thinkMs: 20 }),
   properties: [atEnd('nothingIsLost')],
