@@ -22,10 +22,19 @@ const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
 
 describe('replay --export', () => {
   test('writes several files of one run, and prints the same as without them', async () => {
-    const replay = ['replay', 'lock-storm', '--seed', '3', '--until', '10000'];
-    const plain = await stormglass(...replay);
-    const exports = ['--export', 'chrome=new/run.json', '--export', 'shiviz=run.log'];
-    const { code, out } = await stormglass(...replay, ...exports);
+    const plain = await stormglass('replay', 'lock-storm', '--seed', '3');
+    const { code, out } = await stormglass(
+      ...[
+        'replay',
+        'lock-storm',
+        '--seed',
+        '3',
+        '--export',
+        'chrome=new/run.json',
+        '--export',
+        'shiviz=run.log',
+      ],
+    );
     expect(out.startsWith(plain.out.trimEnd())).toBe(true);
     expect(out).toMatch(/Written: new\/run\.json, a Chrome trace: [^]*Written: run\.log, a ShiViz log: /);
     expect(code).toBe(0);

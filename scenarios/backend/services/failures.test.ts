@@ -227,7 +227,7 @@ test.each([
       properties: [],
       process: services({ shop: './loops.mjs' }, { from }),
     });
-    const run = () => orSayWhere((eachSecond) => runSeed(world, 1, { eachSecond }), 400);
+    const run = () => orSayWhere((eachSecond) => runSeed(world, 1, { eachSecond }), 1_000);
     const text = `it loops for ever, or its promises have no end.\n  at spin (${from}/loops.mjs:2)\nLook for a loop`;
     await expect(inMacrotask(run)).rejects.toThrow(text);
   } finally {

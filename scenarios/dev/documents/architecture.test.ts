@@ -49,11 +49,9 @@ async function load(name: string, scenario: string): Promise<Scenario> {
 
 test('its example holds, and fails with a planted bug', async () => {
   const scenario = example.get(scenarioFile)!;
-  await expectHolds(await load('holds', scenario), { seeds: 2 });
+  await expectHolds(await load('holds', scenario), { seeds: 5 });
   const planted = scenario
     .replace('process: replica()', 'process: replica().planted(commitPriorTermByCount.parts)')
     .replace(/^/, "import { commitPriorTermByCount } from '../bugs/replication.ts';\n");
-  await expect(expectHolds(await load('planted', planted), { seeds: 50, shrinkMs: 0 })).rejects.toThrow(
-    'own-entry-first',
-  );
+  await expect(expectHolds(await load('planted', planted), { seeds: 50 })).rejects.toThrow('own-entry-first');
 });

@@ -13,10 +13,10 @@ test('checking that a folder is writable leaves no folder behind', () => {
   rmSync(root, { recursive: true });
 });
 
-/** Checks a folder of its own in the shared one three hundred times. */
+/** Checks a folder of its own in the shared one a thousand times. */
 const trials = (module: string, folder: string): string => `
   import { checkWritable } from ${JSON.stringify(module)};
-  for (let i = 0; i < 300; i += 1) checkWritable(${JSON.stringify(folder)});
+  for (let i = 0; i < 1000; i += 1) checkWritable(${JSON.stringify(folder)});
 `;
 
 test('several processes can check folders with the same parent at the same time', async () => {
