@@ -124,7 +124,7 @@ const layers = {
     ...basicSubjects,
     foldersIn('sim/guest/node').filter((subject) => !basicSubjects.flat().includes(subject)),
   ],
-  properties: [['data'], ['run', 'history', 'raft', 'services', 'notes'], ['suspicions']],
+  properties: [['data'], ['run', 'history', 'raft', 'services', 'notes'], ['suspicions'], ['atomic']],
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
   scenarios: [['engine'], ['backend', 'raft'], ['testing', 'dev'], ['cli']],
   'scenarios/engine': [
@@ -144,6 +144,7 @@ const layers = {
   'scenarios/backend': [
     ['services'],
     ['servers', 'production', 'set-up', 'open-api', 'init-app', 'self-test'],
+    ['atomic'],
   ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],
 };

@@ -1,5 +1,5 @@
 /** The observations of Node programs. Checkers and reports import them from observe.ts. */
-import type { AnswerFacts, Cause, RequestFacts, ResultFacts } from './observe-requests.ts';
+import type { AnswerFacts, CallStack, Cause, RequestFacts, ResultFacts } from './observe-requests.ts';
 import type { ReleasedProtocol } from './released-protocols.ts';
 
 /** Why a program did something, and where. */
@@ -55,7 +55,12 @@ export type DetailObservation =
   /** The program has read its stream up to byte `to`. `text`: of the chunk, if the protocol is unknown. */
   | (OfConnection & { kind: 'dataRead'; to: number; text?: string })
   /** Who really asked for a request to a database. A later note knows better than an earlier one. */
-  | (Origin & { kind: 'requestTraced'; request: string })
+  | (Origin & {
+      kind: 'requestTraced';
+      request: string;
+      /** @internal */
+      stack?: CallStack;
+    })
   /** The first read of the wall clock by this line since that clock jumped. */
   | (Origin & { kind: 'clockRead'; jumpUs: number })
   /** A hiccup: `us` passed before this line's look at the clock, which was not the first of its callback. */
@@ -215,6 +220,8 @@ export type ProgramObservation =
       at?: number;
       /** The request only prepares an SQL statement, which another request will run. */
       isPreparation?: boolean;
+      /** Only in the told runs of `atomicCalls()`, as in `requestTraced`. @internal */
+      stack?: CallStack;
     }
   /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */
   | { kind: 'requestCancelled'; stream: string }

@@ -169,3 +169,35 @@ export interface AnswerFacts {
   /** The request published a message that nobody got. */
   readonly isUnheard?: boolean;
 }
+
+/** The frames of a program and of its packages that led to a request, the innermost first. */
+export type CallStack = readonly {
+  /** `src/shop.ts:14` */
+  readonly line: string;
+  /** The name of its package; empty: the file is the program's own. */
+  readonly owner: string;
+  /** The line and the column at which its function begins. */
+  readonly start: string;
+}[];
+
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+
+/** The meaning of one change in a server's data. */
+export interface ChangeFacts {
+  /** `record`: a row or a document. `request`: one that an outside service has carried out. */
+  readonly kind: 'record' | 'key' | 'request' | 'mail';
+  /** The table, the collection, or the key as `dataUsed` names it. Of a request, its method and path. */
+  readonly name: string;
+  /** The primary key of a record, if it has one. */
+  readonly key?: Json | undefined;
+  /** Absent after an insert. */
+  readonly before?: Json | undefined;
+  /** Absent after a delete. */
+  readonly after?: Json | undefined;
+  /** When a key expires, in milliseconds since the epoch. */
+  readonly expiresAtMs?: number | undefined;
+  /** The headers of a request, and the response to it. */
+  readonly headers?: { readonly [name: string]: Json } | undefined;
+  readonly response?: Json | undefined;
+  readonly isRefused?: boolean;
+}

@@ -92,6 +92,13 @@ export interface Violation {
   readonly details?: readonly string[];
   /** Set if the answer to one operation is wrong. */
   readonly wrongAnswer?: WrongAnswer;
+  /**
+   * Set by `atomicCalls()`, whose findings each have a run of their own. Those with the same subject are of
+   * one kind. @internal
+   */
+  readonly subject?: string;
+  /** The line of the program that a report should point at: `shop.ts:14`. @internal */
+  readonly place?: string;
 }
 
 /** A violation with its property and the time of its detection. */
@@ -106,6 +113,26 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly nodes: readonly number[];
   /** In order of time. */
   readonly evidence: readonly Evidence[];
+}
+
+/** The texts that a finding has in its property, its rule or its message. */
+export function textsIn(
+  { property, rule = '', message }: Finding,
+  texts: readonly string[],
+): readonly string[] {
+  const words = `${property}: ${rule}: ${message}`;
+  return texts.filter((text) => words.includes(text));
+}
+
+/** Violations with the same text are of one kind. */
+export function kindOfViolation({
+  property,
+  subject,
+}: {
+  readonly property: string;
+  readonly subject?: string | undefined;
+}): string {
+  return subject === undefined ? property : JSON.stringify([property, subject]);
 }
 
 /** The advice tells a user what to do about a suspicion. */

@@ -1,7 +1,7 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
 import { RunCounters } from './counters.ts';
-import { kindOfSuspicion, referenceTo, violationOf } from './finding.ts';
+import { kindOfSuspicion, referenceTo, textsIn, violationOf } from './finding.ts';
 import type { Evidence, Finding, Suspicion, Violation } from './finding.ts';
 import { madeAt } from './map-entries.ts';
 import {
@@ -235,10 +235,9 @@ export class Watchers {
     if (!this.suspicions.has(kind) && !this.ignores(suspicion.finding)) this.suspicions.set(kind, suspicion);
   }
 
-  /** Counts the texts that a finding has in its property, its rule or its message. */
-  private ignores({ property, rule = '', message }: Finding): boolean {
-    const words = `${property}: ${rule}: ${message}`;
-    const found = this.facts.ignore?.filter((text) => words.includes(text)) ?? [];
+  /** Also counts the texts that the finding has. */
+  private ignores(finding: Finding): boolean {
+    const found = textsIn(finding, this.facts.ignore ?? []);
     for (const text of found) this.counters.count('ignored', text);
     return found.length > 0;
   }

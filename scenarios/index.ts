@@ -7,7 +7,7 @@
  * - **Load:** {@link calls}, {@link openApi}.
  * - **Faults:** {@link production} chooses them. By hand: {@link crashes}, {@link pauses}, {@link
  *   partitions}, {@link deployments}, {@link lostAnswers}, {@link repeatedCalls}, {@link slowStatements}.
- * - **Checks:** {@link healthy}, {@link lostUpdates}, {@link atEnd}.
+ * - **Checks:** {@link healthy}, {@link atomicCalls}, {@link lostUpdates}, {@link atEnd}.
  * - **In Vitest or Jest:** {@link expectHolds}.
  *
  * ```ts
@@ -16,7 +16,7 @@
  *   process: services({ db: postgres(), shop: './shop.ts' }, { client: './customer.ts' }),
  *   workload: calls({ order: {} }),
  *   faults: production(),
- *   properties: healthy(),
+ *   properties: [...healthy(), atomicCalls()],
  * });
  * ```
  *
@@ -30,6 +30,8 @@
 /* Test a backend. */
 export { atEnd } from './engine/author/at-end.ts';
 export type { AtEndOptions } from './engine/author/at-end.ts';
+export { atomicCalls } from './backend/atomic/atomic-calls.ts';
+export type { AtomicCallsOptions } from './backend/atomic/options.ts';
 export { healthy } from './backend/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';

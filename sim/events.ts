@@ -19,6 +19,10 @@ export const FAULT_PINNED = 9;
 /** The quorum is healed; everything is healed. */
 export const HEAL_QUORUM = 10;
 export const HEAL_ALL = 11;
+/** A script starts or ends a fault: a = the number of its episode, body = a `SteeredEvent`. */
+export const STEERED = 12;
+/** A script looks at the world. This is no event. */
+export const LOOK = 13;
 
 export const kindNames: readonly string[] = [
   'none',

@@ -15,6 +15,7 @@ import { HeldStatements } from './held-statements.ts';
 import { Hiccups } from './hiccups.ts';
 import { stateOf } from './random.ts';
 import type { Stream, Streams } from './random.ts';
+import type { Probe } from './steering.ts';
 import type { Supervisor } from './supervisor.ts';
 import type { HostTimers } from './timers.ts';
 import { HostTouches } from './touches.ts';
@@ -38,6 +39,7 @@ export interface Surroundings {
   observe(host: Host, observation: Observation, group: number): void;
   readonly note?: ((host: Host, observation: Observation) => void) | undefined;
   readonly isTold: boolean;
+  readonly probe?: Probe | undefined;
 }
 
 /** An input for a paused process: the fields of a queue entry. */
@@ -156,6 +158,7 @@ export interface HostPorts extends Ports {
   readonly supervisor?: Supervisor;
   readonly hiccups?: Hiccups;
   readonly statements?: HeldStatements;
+  readonly probe?: Probe | undefined;
 }
 
 /** The ports of one boot. After the boot they do nothing. */
@@ -198,6 +201,7 @@ export function portsOf(host: Host, around: Surroundings): HostPorts {
     supervisor: host.supervisor,
     hiccups: host.hiccups,
     statements: host.statements,
+    probe: around.probe,
     // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next
     // full collection.
     disk: host.disk.mount(),

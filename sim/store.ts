@@ -4,9 +4,10 @@
  *
  * Only data is put back. Clocks, connections and the memory of programs go on.
  */
+import type { Json } from '../core/observe-requests.ts';
 import { CannotRun } from './cannot-run.ts';
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+export type { Json };
 
 /** One row, document or key that differs. A number that JavaScript would round is text. */
 export interface Change {
@@ -25,6 +26,13 @@ export interface Store {
   obstacle(): string | null;
   /** Saving does not change the run. @throws CannotRun if there is an obstacle */
   save(): SavedState;
+  /** Whether its data only follows that of another server. Then it cannot be saved. */
+  isReplica?(): boolean;
+  /**
+   * Lets its sequences go on from `first`, `first + apart` and so on, so that their numbers are found in any
+   * text. A sequence that is higher already, or cannot get so high, stays. There must be no obstacle.
+   */
+  moveSequences?(first: number, apart: number): void;
 }
 
 /**
@@ -41,6 +49,8 @@ export interface SavedState {
   obstacle(): string | null;
   /** No crash brings back a change that this has undone. @throws CannotRun if there is an obstacle */
   restore(): void;
+  /** Lists the changes and restores, if that costs less than the two apart. @throws CannotRun as `restore` */
+  undo?(): readonly Change[];
   /** Until then, each write of the server also keeps what it replaces. */
   release(): void;
 }
@@ -71,6 +81,13 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
         refuse('put back', obstacle());
         state.restore();
       },
+      undo() {
+        refuse('put back', obstacle());
+        if (state.undo !== undefined) return state.undo();
+        const changes = state.changes();
+        state.restore();
+        return changes;
+      },
       release() {
         if (gone() === null) state.release();
         isReleased = true;
@@ -80,6 +97,11 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
   const obstacle = (): string | null => ended() ?? store.obstacle();
   return {
     obstacle,
+    isReplica: () => store.isReplica?.() ?? false,
+    moveSequences(first, apart) {
+      refuse('changed', obstacle());
+      store.moveSequences?.(first, apart);
+    },
     save() {
       refuse('saved', obstacle());
       return checked(store.save());

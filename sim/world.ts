@@ -29,7 +29,9 @@ import {
   FSYNCED,
   HEAL_ALL,
   HEAL_QUORUM,
+  LOOK,
   START,
+  STEERED,
   SYNC_NOTICE,
   TIMER,
   kindNames,
@@ -50,6 +52,8 @@ import { notSynchronous, ProcessFailure } from './runtime.ts';
 import type { Runtime } from './runtime.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
+import { Steering } from './steering.ts';
+import type { Probe, SteeredEvent } from './steering.ts';
 import { withRefusals } from './store.ts';
 import type { Store } from './store.ts';
 import { Fleet } from './supervisor.ts';
@@ -162,6 +166,8 @@ export interface WorldSpec {
   readonly runtime?: Runtime | undefined;
   /** Looks at a run that follows a schedule. @internal */
   readonly scout?: Scout | undefined;
+  /** The script that steers this world. @internal */
+  readonly probe?: Probe | undefined;
 }
 
 /** Counts of a run so far. */
@@ -196,6 +202,10 @@ export class World {
   readonly isTold: boolean;
   /** @internal */
   readonly lan: Lan;
+  /** @internal */
+  readonly probe: Probe | undefined;
+  /** Null unless a script steers this world. @internal */
+  readonly steering: Steering | null;
 
   private readonly spec: WorldSpec;
   private readonly codec: Codec;
@@ -238,6 +248,7 @@ export class World {
     this.note =
       onNote === undefined ? undefined : (host, observation) => onNote(observation, this.envelopeOf(host, 0));
     this.isTold = spec.isTold ?? false;
+    this.probe = spec.probe;
     this.bytes = plan.wire === 'bytes';
     if (this.bytes && (codec.encode === undefined || codec.decode === undefined)) {
       throw new Error('the plan sends messages as bytes, but the codec has no encode and decode');
@@ -270,6 +281,8 @@ export class World {
       damaged: (host, { path, from, to }) => this.observe(host, { kind: 'damaged', file: path, from, to }),
       observe: (host, observation) => this.observe(host, observation),
     });
+    this.steering =
+      spec.probe === undefined ? null : new Steering(this.effects, this.scheduler, this.streams);
     for (const host of this.hosts) this.bringUp(host);
     this.episodes = new Episodes(
       plan,
@@ -390,6 +403,7 @@ export class World {
       }
       this.trace.checkpoint(this.seq);
       if (this.spec.onEvent !== undefined) this.record(entry, this.spec.onEvent);
+      this.probe?.look();
       return true;
     }
     return false;
@@ -549,9 +563,18 @@ export class World {
         return this.syncNotice(host, a, b, entry.body as DiskError | null);
       case START:
         return this.start(host);
+      case STEERED:
+        return this.steered(a, entry.body as SteeredEvent);
+      case LOOK:
+        return this.probe!.look();
       default:
         return this.dispatchFault(kind, a, b);
     }
+  }
+
+  private steered(episode: number, event: SteeredEvent): void {
+    this.begin(0, event.isEnd ? FAULT_END : FAULT_START, episode);
+    event.run();
   }
 
   private dispatchFault(kind: number, place: number, n: number): void {
@@ -913,7 +936,8 @@ export class World {
     onEvent(hits === null ? event : { ...event, hits }, kind === DELIVER ? { from: a, number: b } : null);
   }
 
-  private hitsOf({ kind, a }: Entry): readonly number[] | null {
+  private hitsOf({ kind, a, body }: Entry): readonly number[] | null {
+    if (kind === STEERED) return (body as SteeredEvent).hosts;
     if (kind === HEAL_QUORUM || kind === HEAL_ALL) return this.hosts.map(({ id }) => id);
     const isFault =
       kind === FAULT_START || kind === FAULT_PINNED || kind === FAULT_END || kind === FAULT_TICK;
@@ -941,6 +965,8 @@ export class World {
           .join(', ')} healed`;
       case HEAL_ALL:
         return 'everything healed';
+      case STEERED:
+        return (body as SteeredEvent).text;
       case FAULT_END:
         return `${this.episodes.nameOf(a)} ends`;
       case FAULT_TICK:

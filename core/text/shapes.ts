@@ -31,6 +31,13 @@ export function describeHttp(text: string): RequestFacts {
   };
 }
 
+/** The headers by which services recognise a request that they have had before. */
+export function isIdempotencyHeader(name: string): boolean {
+  return /idempoten|dedup|^(webhook|svix|ce|message|event|paypal-request|repeatability-request)-id$/i.test(
+    name,
+  );
+}
+
 function withoutIds(name: string, separator: string): string {
   const isId = (part: string): boolean => /[\d@…]/.test(part) && !/^(v\d+|[\w.]+\.[A-Z]\w*)$/.test(part);
   return name

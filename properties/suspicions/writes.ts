@@ -52,19 +52,27 @@ export function keyWrite(
   return { kind, step: label, target, label, text: `${text}\n${key}`, hasChanged: before !== after };
 }
 
+/** Whether a request to an outside service has an effect there. @param route `POST /charges` */
+export function isWritingRoute(route: string): boolean {
+  const [method = '', ...words] = route.split(/[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])/);
+  if (method === 'POST') return !words.some((word) => QUESTION.test(word.toLowerCase()));
+  return ['PATCH', 'PUT', 'DELETE'].includes(method);
+}
+
 /** Null: it only reads. */
 export function outsideWrite({ taken: { text }, facts }: IndexedRequest, service: string): Written | null {
   const { name: method, shape: route } = facts;
-  if (!['POST', 'PATCH', 'PUT', 'DELETE'].includes(method)) return null;
-  const words = route.slice(method.length).split(/[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])/);
-  if (method === 'POST' && words.some((word) => QUESTION.test(word.toLowerCase()))) return null;
+  if (!isWritingRoute(route)) return null;
   const label = `${route} to ${service}`;
   const kind = method === 'DELETE' ? 'removal' : method === 'PUT' ? 'change' : 'post';
   return { kind, step: label, target: service, label, text, hasChanged: true };
 }
 
 /** By which its receiver can tell that it has had the request before: in a header, the query or the body. */
-export function idempotencyKeyOf({ text, idempotencyKey }: Taken): string | undefined {
+export function idempotencyKeyOf({
+  text,
+  idempotencyKey,
+}: Pick<Taken, 'text' | 'idempotencyKey'>): string | undefined {
   return idempotencyKey ?? /(?:idempoten|dedup)[\w-]*"?\s*[:=]\s*"?([^"&,}\s]+)/i.exec(text)?.[1];
 }
 

@@ -9,7 +9,7 @@ import { headingOf, isFailedAssertion } from '../words/heading.ts';
 import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository } from './for-checkout.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import { ignoredIn } from '../result/counters.ts';
-import { cellsOf, coverageOf } from '../result/matrix.ts';
+import { cellsByKind, coverageOf } from '../result/matrix.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';
 import { cut, oneLine, visible } from '../words/visible-text.ts';
 
@@ -74,7 +74,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
   ): void => {
     annotations.push({ level, place, title, message });
   };
-  for (const cell of cellsOf(tally)) {
+  for (const cell of cellsByKind(tally)) {
     if (cell.state === 'violated') {
       const { told, seeds } = cell.kind;
       const shown = shownRun(cell.kind);
@@ -89,6 +89,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
         `${what} ${own}, seed ${exact(told.seed)}`,
         [
           cut(finding.message, maxMessage),
+          ...(finding.subject === undefined ? [] : (finding.details ?? [])),
           ...(explanation === undefined ? [] : [cut(explanation.condition, maxMessage)]),
           ...(shrunkFrom === undefined ? [] : [shrunkSentence(shrunkFrom)]),
           ...(step === null ? [] : [step]),

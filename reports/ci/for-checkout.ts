@@ -28,7 +28,7 @@ const frame = /^(at (?:.*? \()?)((?:[A-Za-z]:)?\/.+?):(\d+)((?::\d+)?\)?)$/;
 /** The line of the deciding step, or else of the failed check; null if neither is known. */
 export function placeOfViolation({ story = [], finding }: ExplainedViolation): Place | null {
   // A path with a leading slash is outside the project, and only programs know it.
-  const [, file, line] = /^([^/].*):(\d+)$/.exec(whatMatters(story)?.place ?? '') ?? [];
+  const [, file, line] = /^([^/].*):(\d+)$/.exec(finding.place ?? whatMatters(story)?.place ?? '') ?? [];
   return file === undefined ? placeOfCheck(finding) : { file, line: Number(line) };
 }
 

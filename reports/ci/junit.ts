@@ -9,7 +9,7 @@ import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts'
 import { counted, exact } from '../words/figures.ts';
 import { countsOf, junitFile, lines, maxMessage, seconds, testCase } from './junit-cases.ts';
 import type { Case, Outcome } from './junit-cases.ts';
-import { cellsOf, coverageOf, type Cell } from '../result/matrix.ts';
+import { cellsByKind, coverageOf, type Cell } from '../result/matrix.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
 import { formatSuspicionKind } from '../terminal/suspicions.ts';
@@ -56,10 +56,11 @@ function suite(campaign: CampaignTally, tally: ScenarioTally, cases: readonly Ca
 function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: InRepository): Case[] {
   const mine = (troubles: readonly Trouble[]): readonly Trouble[] =>
     troubles.filter((trouble) => trouble.scenario === tally.about.name);
-  const properties = cellsOf(tally).map((cell) => ({
-    name: cell.property,
-    outcome: propertyOutcome(cell, tally, campaign, inRepository),
-  }));
+  const properties = cellsByKind(tally).map((cell) => {
+    const subject = cell.state === 'violated' ? cell.kind.told.finding.subject : undefined;
+    const name = subject === undefined ? cell.property : `${cell.property}: ${subject}`;
+    return { name, outcome: propertyOutcome(cell, tally, campaign, inRepository) };
+  });
   return [
     ...properties,
     ...suspicionCases(tally),

@@ -194,7 +194,7 @@ function matrixRow(tally: ScenarioTally, cells: readonly Cell[], named: readonly
 function formatCell(cell: Cell): string {
   switch (cell.state) {
     case 'violated':
-      return `✗ ${exact(cell.kind.seeds.length)}`;
+      return `✗ ${exact(cell.seeds)}`;
     case 'undecided':
       return cell.searches.length === 0 ? '?' : `? ${exact(cell.searches.length)}`;
     case 'switched-off':

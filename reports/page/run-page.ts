@@ -135,6 +135,8 @@ export interface PageVerdict {
   readonly atUs: number;
   readonly seq: number;
   readonly details: readonly string[];
+  /** The details are the finding itself, so the page opens with them. */
+  readonly showsDetails?: boolean;
 }
 
 export interface ConflictPair {

@@ -1,5 +1,5 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
-import type { Finding } from '../../properties/finding.ts';
+import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { ignoredIn } from './counters.ts';
 import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';
@@ -77,7 +77,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     violations: tally.violations.toSorted(bySeed),
     told: tally.kinds
       .map(toKindDocument)
-      .sort((a, b) => bySeed(a, b) || byText(a.finding.property, b.finding.property)),
+      .sort((a, b) => bySeed(a, b) || byText(kindOfViolation(a.finding), kindOfViolation(b.finding))),
     undecided: tally.undecided.toSorted(bySeed),
     events,
     virtualMs: tally.virtualUs / 1000,
@@ -157,8 +157,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = document;
   const { faults, reach, reachSentences, progressBoundUs } = document;
   const kinds = document.told.map((reported) => fromKindDocument(reported, document));
-  const listed = new Set(document.violations.map((violation) => violation.property));
-  if (listed.size !== kinds.length || kinds.some((kind) => !listed.has(kind.property))) {
+  const listed = new Set(document.violations.map(kindOfViolation));
+  if (listed.size !== kinds.length || kinds.some((kind) => !listed.has(kindOfViolation(kind.told.finding)))) {
     throw new Error(`the violations of ${name} that are told are not those that are listed`);
   }
   const odd = measures.find((measure) => !isConsistent(document.measures[measure]));
@@ -213,10 +213,10 @@ function fromKindDocument(
   { smallest, ...told }: ViolationRunDocument,
   scenario: ScenarioDocument,
 ): ViolationKind {
-  const { property } = told.finding;
+  const kind = kindOfViolation(told.finding);
   return {
-    property,
-    seeds: scenario.violations.filter((one) => one.property === property).map(({ seed }) => seed),
+    property: told.finding.property,
+    seeds: scenario.violations.filter((one) => kindOfViolation(one) === kind).map(({ seed }) => seed),
     told: fromViolationRun(told, scenario),
     ...(smallest !== undefined && { smallest: fromViolationRun(smallest, scenario) }),
   };

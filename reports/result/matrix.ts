@@ -5,9 +5,18 @@
 import { coverageJudged, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
 import { unjudgedIn } from './unjudged.ts';
 
+interface Violated {
+  readonly state: 'violated';
+  /** The first of `kinds`. */
+  readonly kind: ViolationKind;
+  readonly kinds: readonly ViolationKind[];
+  /** How many seeds have one of them. */
+  readonly seeds: number;
+}
+
 /** The result of a property in a scenario. An undecided or disabled property never counts as held. */
 export type Cell = { readonly property: string } & (
-  | { readonly state: 'violated'; readonly kind: ViolationKind }
+  | Violated
   /** Searches that ran out of budget; none where no seed was run at all. */
   | { readonly state: 'undecided'; readonly searches: readonly { seed: number; message: string }[] }
   /** In every seed. `why`: it was on, but had nothing to judge. */
@@ -26,9 +35,17 @@ export function cellsOf(tally: ScenarioTally): readonly Cell[] {
   return [...new Set([...about.properties, ...more])].map((property) => cellOf(tally, property));
 }
 
+/** As `cellsOf`, with one cell for each kind of violation. */
+export function cellsByKind(tally: ScenarioTally): readonly Cell[] {
+  return cellsOf(tally).flatMap((cell): Cell | Cell[] =>
+    cell.state === 'violated' ? cell.kinds.map((kind) => ({ ...cell, kind })) : cell,
+  );
+}
+
 function cellOf(tally: ScenarioTally, property: string): Cell {
-  const kind = tally.kinds.find((one) => one.property === property);
-  if (kind !== undefined) return { property, state: 'violated', kind };
+  const kinds = tally.kinds.filter((one) => one.property === property);
+  const seeds = new Set(kinds.flatMap((one) => one.seeds)).size;
+  if (kinds.length > 0) return { property, state: 'violated', kind: kinds[0]!, kinds, seeds };
   const searches = tally.undecided.filter((one) => one.property === property);
   if (searches.length > 0 || tally.seeds === 0) return { property, state: 'undecided', searches };
   const unjudged = unjudgedIn(tally).find((one) => one.property === property);

@@ -94,6 +94,7 @@ const clientPlan = z.looseObject({
 const violation = z.looseObject({
   property: z.string(),
   rule: z.string().optional(),
+  subject: z.string().optional(),
   message: z.string(),
   /** Virtual microseconds, and the number of the event. */
   at: z.number().nonnegative(),
@@ -147,6 +148,10 @@ export const repro = z.looseObject({
     atEnd: z.array(z.string()).optional(),
     /** Texts of findings that the run went on past. */
     ignore: z.array(z.string()).optional(),
+    /** The walk and the trial of `atomicCalls()`. */
+    trials: z
+      .looseObject({ type: z.enum(['trial', 'subjects']), walk: z.array(z.looseObject({ client: count })) })
+      .optional(),
   }),
   /** The secrets that are masked in the plan and the configuration, by the JSON pointer of each text. */
   masks: z.record(z.string(), z.array(maskedSecret)).optional(),

@@ -27,6 +27,8 @@ const violation = z.strictObject({
   property: z.string(),
   /** Which rule of the property was broken; not in schemas 4 and 5. */
   rule: z.string().optional(),
+  /** Tells kinds of one property apart, if it has several. */
+  subject: z.string().optional(),
   message: z.string(),
   repro: z.string().nullable(),
 });
@@ -37,6 +39,7 @@ const side = z.looseObject({ answer: z.string(), reason: z.string(), entry: coun
 const finding = z.looseObject({
   property: z.string(),
   rule: z.string().optional(),
+  subject: z.string().optional(),
   message: z.string(),
   at: us,
   seq: count,

@@ -3,7 +3,7 @@
  * not matter. For each kind of violation (a property in a scenario), the details are those of the lowest
  * seed.
  */
-import type { Finding, Suspicion } from '../../properties/finding.ts';
+import { kindOfViolation, type Finding, type Suspicion } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../story/explanation.ts';
 import type { StoryCalls } from '../story/programs/calls-of-story.ts';
@@ -110,7 +110,10 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly shrunkFrom?: ShrunkFrom;
 }
 
-/** A property that was violated in a scenario, with every seed that shows it. */
+/**
+ * A property that was violated in a scenario, with every seed that shows it. Each subject is a kind of its
+ * own.
+ */
 export interface ViolationKind {
   readonly property: string;
   seeds: number[];
@@ -183,6 +186,7 @@ export interface ListedViolation {
   readonly property: string;
   /** Which rule of the property was broken. Unknown in documents of schema 5 and before. */
   readonly rule?: string | undefined;
+  readonly subject?: string | undefined;
   readonly message: string;
   /** Path of its file; null past the files that a run keeps. */
   readonly repro: string | null;
@@ -284,15 +288,20 @@ export function emptyTally(about: ScenarioAbout, firstSeed: number, planned: num
   };
 }
 
-/** Adds the outcome of one seed. `run` names the hosts in what is told; `repro` is the path of its file. */
+/**
+ * Adds the outcome of one seed. `run` names the hosts in what is told; `repro` is the path of its file, or a
+ * list with one for each finding.
+ */
 export function addSeed(
   tally: ScenarioTally,
   outcome: SeedOutcome,
   run: RunHosts,
-  repro: string | null,
+  repro: string | null | readonly (string | null)[],
 ): void {
   const { seed, events, findings, inForce, lastEvents, unserved: why } = outcome;
   const { name: scenario, file, test } = tally.about;
+  const reproOf = (finding: Finding): string | null =>
+    typeof repro === 'object' && repro !== null ? (repro[findings.indexOf(finding)] ?? null) : repro;
   const reported = (finding: Finding): ExplainedViolation => ({
     ...hostsOf(run),
     scenario,
@@ -300,7 +309,7 @@ export function addSeed(
     finding,
     inForce,
     lastEvents,
-    repro,
+    repro: reproOf(finding),
     file,
     test,
     ...ignoredIn(outcome.counters),
@@ -327,7 +336,17 @@ export function addSeed(
       seeds: [seed],
       told: reported(finding),
     })),
-    violations: findings.map(({ property, rule, message }) => ({ seed, property, rule, message, repro })),
+    violations: findings.map((finding) => {
+      const { property, rule, subject, message } = finding;
+      return {
+        seed,
+        property,
+        rule,
+        ...(subject !== undefined && { subject }),
+        message,
+        repro: reproOf(finding),
+      };
+    }),
     undecided: outcome.undecided.map((open) => ({ seed, ...open })),
   });
 }
@@ -370,10 +389,28 @@ export function addTally(
     else known.seeds += seeds;
   }
   for (const kind of from.kinds) addKind(into, kind);
+  into.suspicions = withoutViolated(into.suspicions, into.kinds);
+}
+
+/** A suspicion says nothing new if a violation has its rule, and its subject or its function. */
+function withoutViolated(
+  suspicions: ScenarioTally['suspicions'],
+  kinds: readonly ViolationKind[],
+): ScenarioTally['suspicions'] {
+  const violations = kinds.map(({ told }) => told.finding).filter(({ subject }) => subject !== undefined);
+  const left = suspicions?.filter(
+    ({ finding: { rule }, subject }) =>
+      !violations.some(
+        (one) => one.rule === rule && (one.subject === subject || one.about?.['function'] === subject),
+      ),
+  );
+  return left?.length === 0 ? undefined : left;
 }
 
 function addKind({ kinds }: ScenarioTally, kind: ViolationKind): void {
-  const known = kinds.find(({ property }) => property === kind.property);
+  const known = kinds.find(
+    ({ told }) => kindOfViolation(told.finding) === kindOfViolation(kind.told.finding),
+  );
   if (known === undefined) {
     kinds.push({ ...kind, seeds: [...kind.seeds] });
     return;

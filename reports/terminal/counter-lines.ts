@@ -7,6 +7,7 @@ import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines } from './service-lines.ts';
 import { pairLines, unsweptLines } from './sweep-lines.ts';
+import { trialLines, unfinishedLines, untriedLines } from './trial-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
 export type SummaryLine = readonly [label: string, text: string];
@@ -18,6 +19,9 @@ type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
 const formats: { readonly [section: string]: Format } = {
   pairs: pairLines,
   unswept: unsweptLines,
+  'atomic-pairs': trialLines,
+  'atomic-unfinished': unfinishedLines,
+  'atomic-untried': untriedLines,
   calls: callLines,
   crashes: crashLines,
   'in-vain': inVainLines,

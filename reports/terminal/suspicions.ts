@@ -25,6 +25,8 @@ export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, s
     inForce: [],
     lastEvents: [],
   };
+  // A warning of `atomicCalls()` comes from a run of its own. As a rule, it gets a repro.
+  if (kind.finding.subject !== undefined) return formatSuspicion(kind, run, style);
   return formatSuspicion(kind, run, style, [
     `${label('seen in')}${exact(kind.seeds)} of ${counted(tally.seeds, 'seed')}`,
     `${label('Story:')}${replayCommand(run)}`,

@@ -23,6 +23,7 @@ import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { counterLines, warningsOf } from './counter-lines.ts';
 import { formatSuspicions } from './suspicions.ts';
+import { hasTrials } from './trial-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
 
 const maxReachesNamed = 8;
@@ -41,7 +42,10 @@ export function formatHeader(campaign: CampaignTally): string {
 const endedOperations = ({ counts }: ScenarioTally): number =>
   counts.operationsOk + counts.operationsFail + counts.operationsInfo;
 
-function formatSeedsOf({ property, seeds }: ViolationKind, { violations }: ScenarioTally): string[] {
+function formatSeedsOf(
+  { property, seeds }: Pick<ViolationKind, 'property' | 'seeds'>,
+  { violations }: ScenarioTally,
+): string[] {
   const rules = new Map(
     violations.filter((one) => one.property === property).map((one) => [one.seed, one.rule]),
   );
@@ -62,7 +66,9 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
   const seeds = `${exact(tally.seeds)} ${tally.seeds === 1 ? 'seed ' : 'seeds'}`;
   const head = `  ${mark(tally, style)} ${tally.about.name.padEnd(25)}${seeds.padStart(12)}${duration(tally.virtualUs).padStart(13)}    ops${exact(endedOperations(tally)).padStart(12)}`;
   const notes = [
-    ...tally.kinds.flatMap((kind) => formatSeedsOf(kind, tally)),
+    ...groups(tally.kinds, ({ property }) => property).flatMap(([property, kinds]) =>
+      formatSeedsOf({ property, seeds: [...new Set(kinds.flatMap(({ seeds }) => seeds))] }, tally),
+    ),
     ...(tally.undecided.length > 0 ? [`${counted(tally.undecided.length, 'verdict')} undecided`] : []),
     ...(tally.suspicions === undefined ? [] : [counted(tally.suspicions.length, 'suspicion')]),
     ...(tally.troubled > 0 ? [`${counted(tally.troubled, 'seed')} not to be trusted`] : []),
@@ -298,7 +304,9 @@ function propertiesSentence(campaign: CampaignTally): string {
   const off =
     switchedOff.size === 0
       ? ''
-      : `; switched off where a plan breaks its assumption: ${[...switchedOff].join(', ')}`;
+      : campaign.scenarios.every(hasTrials)
+        ? '; others are off in the seeds of atomicCalls()'
+        : `; switched off where a plan breaks its assumption: ${[...switchedOff].join(', ')}`;
   return `${exact(watched.size)} watched, ${short(sum(campaign, (s) => s.counts.observations))} observations; ${operations}${off}`;
 }
 

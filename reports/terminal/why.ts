@@ -35,7 +35,13 @@ export function formatKind(
   style: Style,
   next: NextSteps = replayHere,
 ): string[] {
-  return format(shownRun(kind), style, [seenIn(kind.seeds, runs)], next);
+  // Each trial belongs to one seed, so their number says nothing.
+  return format(
+    shownRun(kind),
+    style,
+    kind.told.finding.subject === undefined ? [seenIn(kind.seeds, runs)] : [],
+    next,
+  );
 }
 
 export function formatViolation(
@@ -53,7 +59,8 @@ function format(
   next: NextSteps,
 ): string[] {
   const { finding, shrunkFrom: from } = violation;
-  const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
+  const where = finding.place ?? `${instant(finding.at)} (event ${exact(finding.seq)})`;
+  const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${where}`;
   return [head, ...formatBody(violation, more, next(violation))];
 }
 
@@ -84,11 +91,16 @@ function replayHere(violation: ExplainedViolation): string[] {
   return [
     ...replayCommands(violation).map(([name, command]) => `${label(`${name}:`)}${command}`),
     // The options are for the run that is shown.
-    ...(violation.shrunkFrom !== undefined && violation.repro === null
+    ...((violation.shrunkFrom !== undefined && violation.repro === null) || isUntold(violation)
       ? []
       : [`${label('Debug:')}… ${debugOptions(violation)}`]),
     ...goOn(violation),
   ];
+}
+
+/** The run of a finding with a subject gets its story only in a replay. */
+function isUntold({ finding, story }: ExplainedViolation): boolean {
+  return finding.subject !== undefined && story === undefined;
 }
 
 function goOn(violation: ExplainedViolation): string[] {

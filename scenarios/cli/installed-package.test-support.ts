@@ -12,6 +12,8 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 const installed = inject('installed');
 /** The command line of the installed package. */
 export const program = join(installed, 'dist/scenarios/cli/main.js');
+/** A scenario inside this repository imports this build. `atomicCalls()` needs the same one to run it. */
+export const programOfCheckout = join(root, 'dist/scenarios/cli/main.js');
 
 function mustBeBuilt(): void {
   if (!existsSync(program)) throw new Error('build first: npm run build');

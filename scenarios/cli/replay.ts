@@ -99,7 +99,8 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) =>
     printRepro(replayed, repro, ref, args.what, outlet),
   );
-  if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0) return code;
+  if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0 || repro.plan.trials !== undefined)
+    return code;
   const { replayOtherSeeds } = await import('./replay-other-seeds.ts');
   const { what, scenario } = args;
   return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs }, outlet);
@@ -187,6 +188,12 @@ function printRepro(
   what: string,
   outlet: Outlet,
 ): number {
+  const [open] = replayed.result.undecided;
+  if (open !== undefined && repro.plan.trials !== undefined) {
+    outlet.say(wrap(`${outlet.style.warn('Undecided:')} ${open.message}.`, columns));
+    return exitCodes.undecided;
+  }
+  if (repro.plan.trials !== undefined) printSuspicions(replayed, ref, outlet);
   const facts = replayFacts(repro, ref, replayed);
   const answer = replayAnswer(facts);
   if (answer === 'nondeterministic') {

@@ -5,6 +5,7 @@ import type { Repro } from '../../reports/result/repro.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
+import { shellWord } from '../../reports/words/commands.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
@@ -41,6 +42,12 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   const experiments = experimentRuns(args.experiments);
   const out = args.out ?? config.out ?? standardOut;
   const repro = openRepro(what);
+  if (repro.plan.trials !== undefined)
+    throw new InputError(
+      'BAD_REPRO',
+      `${what} is a trial of atomicCalls(), which has only one or two requests already.`,
+      [`try: npx stormglass replay ${shellWord(what)}`],
+    );
   const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
   const name = basename(what).replace(/(\.shrunk)?\.(json|html?)$/i, '');
   const test = args.emit === undefined ? null : testTarget(args.emit, join(out, `${name}.test.ts`));

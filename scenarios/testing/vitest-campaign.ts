@@ -3,7 +3,7 @@
  * seeds.
  */
 import { buildIdentity } from '../engine/project/build-identity.ts';
-import { runPageName, runPagesFolder } from '../engine/page/page-names.ts';
+import { pagedOf, runPageName, runPagesFolder } from '../engine/page/page-names.ts';
 import type { RunPages } from '../engine/page/run-pages.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { HandOver } from './vitest-hand-over.ts';
@@ -77,7 +77,7 @@ export function pagesOfTests(
   for (const [i, { campaign, page, pageProblem }] of handOvers.entries()) {
     const kind = campaign.scenarios[0]!.kinds[0];
     if (kind === undefined) continue;
-    const violation = { scenario: names[i]!, seed: kind.told.seed, property: kind.property };
+    const violation = pagedOf({ ...kind.told.finding, scenario: names[i]!, seed: kind.told.seed });
     const name = runPageName(violation);
     const problem = links.length >= pagesMax ? `only the first ${pagesMax} have a page` : pageProblem;
     try {

@@ -1,6 +1,6 @@
 /** Examines the failing seed of a test, and makes its message and its page. */
 import type { ExplainedViolation, ScenarioTally } from '../../reports/result/tally.ts';
-import { formatViolation } from '../../reports/terminal/why.ts';
+import { formatBody, formatViolation } from '../../reports/terminal/why.ts';
 import { longerTestCommand, testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
 import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { headingOf } from '../../reports/words/heading.ts';
@@ -33,10 +33,14 @@ export function failureOf(result: SeedResult, call: FailedCall): CallEnd & { rea
   const { scenario, tally, first, test, wantsPage } = call;
   const { seed, hash } = result;
   const [kind] = tally.kinds;
-  const { shrunk, notes } = kind === undefined ? unexamined : examine(kind.told, call);
+  const { shrunk, notes } =
+    kind === undefined || kind.told.finding.subject !== undefined ? unexamined : examine(kind.told, call);
   if (kind !== undefined && shrunk !== null)
     kind.smallest = shrunkViolation(kind.told, shrunk, { seed, repro: null }, null);
-  const failure = formatFailure(result, first, test, kind?.smallest ?? kind?.told, notes);
+  // Each finding of `atomicCalls()` has a run of its own, so a seed may have several.
+  const others = tally.kinds.slice(1).filter(({ told }) => told.finding.subject !== undefined);
+  const further = others.flatMap(({ told }) => formatBody(told, [], []));
+  const failure = formatFailure(result, first, test, kind?.smallest ?? kind?.told, [...notes, ...further]);
   if (!wantsPage || test === null) return { failure, hash, page: null, pageProblem: null };
   // Only the smallest run has a condition. Without one, the page shows the whole run.
   const explained = shrunk?.explained === undefined ? undefined : shrunk;

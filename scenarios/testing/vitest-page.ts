@@ -7,7 +7,7 @@ import { shrunkFrom, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import { watching } from '../engine/shrink/try-run.ts';
 import { reportName } from '../engine/page/page-names.ts';
 import { runPageText } from '../engine/page/write-page.ts';
-import { runSeed } from '../engine/run/run-seed.ts';
+import { runSeed, shownPlan } from '../engine/run/run-seed.ts';
 import { recorderOf } from '../engine/run/what-led-to.ts';
 import { masked } from '../engine/secrets/mask.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
@@ -26,7 +26,7 @@ export function testPage(
   shrunk?: ShrunkRun,
 ): string | null {
   const pinned = shrunk?.smallest.run ?? null;
-  const plan = pinned?.plan ?? scenario.plan(seed);
+  const plan = pinned?.plan ?? shownPlan(scenario, seed);
   const recorder = recorderOf(scenario, plan);
   const judged = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);
   const result = { ...runSeed(judged, plan.world.seed, { ...pinned, plan, recorder }), ...shrunk?.explained };

@@ -55,7 +55,7 @@ export { countingListeners } from './trace/counted-listeners.ts';
 export { errorText } from './trace/errors.ts';
 export type { Tracer } from './trace/tracer.ts';
 export { makeTracer } from './trace/tracer.ts';
-export { currentRequest, markAsBuiltIn, workOn } from './trace/tracing.ts';
+export { currentRequest, markAsBuiltIn, probeOf, workOn } from './trace/tracing.ts';
 export type { DataUse } from './trace/tracing.ts';
 export { untraced } from './trace/untraced.ts';
 export { watchingTimers } from './trace/timer-places.ts';

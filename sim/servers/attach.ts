@@ -62,12 +62,15 @@ function restoringAsProgram(store: Store, { machine, program }: Guest): Store {
   };
   return {
     obstacle: () => store.obstacle(),
+    isReplica: () => store.isReplica?.() ?? false,
+    moveSequences: (first, apart) => store.moveSequences?.(first, apart),
     save() {
       const state = store.save();
       return {
         changes: () => state.changes(),
         obstacle: () => state.obstacle(),
         restore: () => asProgram(() => state.restore()),
+        ...(state.undo !== undefined && { undo: () => state.undo!() }),
         release: () => state.release(),
       };
     },

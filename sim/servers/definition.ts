@@ -1,5 +1,7 @@
 /** All that the rest of Stormglass knows of a built-in server. README.md shows one. */
+import type { ChangeFacts } from '../../core/observe-requests.ts';
 import type { Guest, Program } from '../guest/index.ts';
+import type { Change } from '../store.ts';
 import type { Protocol } from '../wire/protocol.ts';
 import type { Detection } from './detection.ts';
 
@@ -20,6 +22,8 @@ export interface ServerDefinition<Request = unknown> {
      */
     readonly knowsByAddress?: readonly string[];
   };
+  /** States what a change in its store means. Default: a record, and the place is its table. */
+  describeChange?(change: Change): ChangeFacts;
   /** Missing: `init app` never writes it into a scenario. */
   readonly detection?: Detection;
   /** The server passes requests on. Stories follow them through it, as through any program. */

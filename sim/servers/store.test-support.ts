@@ -93,7 +93,7 @@ export interface Dump {
 export function checkStore({ ask, store }: Driver, writes: fc.Arbitrary<string>, numRuns: number): void {
   const step = fc.record({
     codes: fc.array(writes, { minLength: 1, maxLength: 6 }),
-    action: fc.constantFrom('save', 'save', 'restore', 'restore', 'restore', 'release'),
+    action: fc.constantFrom('save', 'save', 'restore', 'restore', 'undo', 'undo', 'release'),
     which: fc.nat(),
   });
   const dump = (): Dump => ask('dump()') as Dump;
@@ -116,7 +116,8 @@ export function checkStore({ ask, store }: Driver, writes: fc.Arbitrary<string>,
         else if (action === 'release' && one !== first)
           saved.splice(saved.indexOf(one), 1)[0]!.state.release();
         else {
-          one.state.restore();
+          if (action === 'restore') one.state.restore();
+          else expect(sorted(one.state.undo!())).toEqual(sorted(changes));
           expect(one.state.changes()).toEqual([]);
           expect(dump()).toEqual(one.dump);
         }

@@ -3,6 +3,7 @@
  * kind the page shows the one of the lowest seed.
  */
 import { group, rollup } from 'd3-array';
+import { kindOfViolation } from '../../../properties/finding.ts';
 import { replayCommand, replayCommands, seedCommand, testCommand } from '../../words/commands.ts';
 import { headingOf, isFailedAssertion } from '../../words/heading.ts';
 import { shrunkSentence } from '../../words/shrunk-words.ts';
@@ -17,8 +18,8 @@ const sentenceMax = 600;
 /** Pages of runs by `runKey`: addresses relative to the page of the campaign. */
 export type RunPages = ReadonlyMap<string, string>;
 
-export function runKey(scenario: string, seed: number, property: string): string {
-  return JSON.stringify([scenario, seed, property]);
+export function runKey(scenario: string, seed: number, property: string, subject?: string): string {
+  return JSON.stringify([scenario, seed, kindOfViolation({ property, subject })]);
 }
 
 /** The fields that make a violation or search a kind, and its texts. */
@@ -57,7 +58,7 @@ export function kindsOf({ scenarios }: CampaignTally, pages: RunPages): Campaign
 }
 
 function grouped(all: readonly Seen[]): Seen[][] {
-  const groups = group(all, (one) => JSON.stringify([one.property, one.rule])).values();
+  const groups = group(all, (one) => JSON.stringify([one.property, one.rule, one.subject])).values();
   const lowest = [...groups].map((seen) => seen.sort((a, b) => a.seed - b.seed));
   return lowest.sort((a, b) => a[0]!.seed - b[0]!.seed);
 }
@@ -69,12 +70,13 @@ function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => s
     ({ length }) => length,
     ({ tally }) => tally.about.name,
   );
-  const { seed, property, rule } = first;
+  const { seed, property, rule, subject } = first;
   const scenario = first.tally.about.name;
   const smallest = smallestOf(first.tally, seed, property);
   const message = smallest?.finding.message ?? first.message;
   return {
     property,
+    ...(subject !== undefined && { subject }),
     scenario,
     seed,
     count: seen.length,
@@ -88,7 +90,7 @@ function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => s
     }),
     command: smallest === undefined ? command(first) : replayCommands(smallest)[0]![1],
     ...(smallest?.shrunkFrom !== undefined && { shrunk: shrunkSentence(smallest.shrunkFrom) }),
-    href: relative(pages.get(runKey(scenario, seed, property))),
+    href: relative(pages.get(runKey(scenario, seed, property, subject))),
   };
 }
 

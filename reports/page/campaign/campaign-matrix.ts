@@ -105,10 +105,13 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
   });
   switch (cell.state) {
     case 'violated': {
-      const { seeds, told } = cell.kind;
+      const {
+        seeds,
+        kind: { told },
+      } = cell;
       const said = oneLine(told.finding.message, messageMax);
-      const tip = `violated in ${exact(seeds.length)} of ${runs}, first by seed ${exact(told.seed)}. ${said}`;
-      return shown('violated', seeds.length, tip, kinds.placeOf('violated', scenario, cell.property));
+      const tip = `violated in ${exact(seeds)} of ${runs}, first by seed ${exact(told.seed)}. ${said}`;
+      return shown('violated', seeds, tip, kinds.placeOf('violated', scenario, cell.property));
     }
     case 'undecided': {
       const { length } = cell.searches;

@@ -96,6 +96,8 @@ export interface MatrixCell {
  */
 export interface ShownKind {
   readonly property: string;
+  /** Tells kinds of one property and rule apart. */
+  readonly subject?: string;
   readonly count: number;
   readonly scenarios: readonly { readonly scenario: string; readonly count: number }[];
   readonly scenario: string;

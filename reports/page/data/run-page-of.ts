@@ -60,7 +60,8 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
     schema: runPageSchemaVersion,
     about,
     verdict: verdictOf(input, known),
-    pair: finding === null ? null : conflictPair(known, finding),
+    // The two steps of a trial are not what was expected and what was observed.
+    pair: finding === null || finding.subject !== undefined ? null : conflictPair(known, finding),
     story,
     ...(explanation !== undefined && { explanation }),
     ...(explanation !== undefined && goOn != null && { goOn }),
@@ -90,6 +91,7 @@ function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: Pa
     const { sentence, rest } = verdictSentence(known, { ...finding, message: assertion ?? finding.message });
     const details = [...rest, ...(finding.details ?? [])];
     const verdict = { state: 'violated', property, rule, sentence, atUs: at, seq, details } as const;
+    if (finding.subject !== undefined) return { ...verdict, showsDetails: true };
     return assertion === null ? verdict : { ...verdict, rule: null, isAssertion: true };
   }
   const none = { rule, atUs: 0, seq: 0, details: [] };

@@ -80,14 +80,14 @@ function headingOf(sentence: string): string {
 }
 
 /** The rest that the finding says; and the whole of a sentence of which the heading has a part. */
-function detailsHtml({ sentence, details }: RunPage['verdict']): Html | null {
+function detailsHtml({ sentence, details, showsDetails = false }: RunPage['verdict']): Html | null {
   const more = headingOf(sentence).length + 1 < sentence.trimEnd().length;
   const lines = more ? [sentence, ...details] : details;
-  return lines.length === 0 ? null : openedHtml('What was found, in full', lines);
+  return lines.length === 0 ? null : openedHtml('What was found, in full', lines, showsDetails);
 }
 
-function openedHtml(summary: string, lines: readonly string[]): Html {
-  return html`<details class="finding">
+function openedHtml(summary: string, lines: readonly string[], isOpen = false): Html {
+  return html`<details class="finding" ${isOpen ? html` open` : null}>
     <summary>${summary}</summary>
     <div class="finding-text">${lines.map((line) => html`<p>${cut(line, 20_000)}</p>`)}</div>
   </details>`;

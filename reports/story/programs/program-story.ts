@@ -43,10 +43,11 @@ export interface ProgramStory {
 
 export function programStory(
   record: RunRecord,
-  log: readonly Line[],
+  all: readonly Line[],
   finding: Finding,
   findings: Findings | null = null,
 ): ProgramStory {
+  const log = finding.subject === undefined ? all : ofTrial(all, finding);
   const focus = focusOf(record, log, finding);
   const isPinned: IsPinned = ({ id, isEvidence }) =>
     isEvidence === true || findings?.named.includes(id) === true;
@@ -82,6 +83,13 @@ export function programStory(
     };
   });
   return { story, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
+}
+
+/** A trial begins with its request A. The calls before it have only made its state. */
+function ofTrial(log: readonly Line[], { evidence: [first] }: Finding): readonly Line[] {
+  const begun = callsIn(log).filter(({ fromUs }) => fromUs < (first?.at ?? 0));
+  const fromUs = Math.max(0, ...begun.map((call) => call.fromUs));
+  return log.filter(({ at }) => at >= fromUs);
 }
 
 function isBefore(a: Line, b: Line): boolean {

@@ -48,6 +48,7 @@ export function scenarioText(app: App, folder: string): string {
         : `openApi(${quote(app.url + document.path)})`;
   const imports = new Set([
     document ? 'openApi' : 'calls',
+    'atomicCalls',
     'healthy',
     'production',
     'scenario',
@@ -72,7 +73,7 @@ ${indented(options.join('\n'), 3)}
   ),
   workload: ${workload},
   faults: production(),
-  properties: healthy(),
+  properties: [...healthy(), atomicCalls()],
 });
 `;
 }

@@ -300,8 +300,8 @@ test('values and names stay text in the scenario', () => {
   const code = scenarioText(app, 'stormglass')
     .replace(/^import .*/, '')
     .replace('export default', '');
-  const first = (value: unknown): unknown => value;
-  const names = ['scenario', 'services', 'redis', 'calls', 'production', 'healthy'];
+  const first = (value: unknown = []): unknown => value;
+  const names = ['scenario', 'services', 'redis', 'calls', 'production', 'healthy', 'atomicCalls'];
   const { api } = runInNewContext(code, Object.fromEntries(names.map((name) => [name, first]))).process;
   expect(Object.entries(api.env)).toEqual([...app.env]);
   expect(api.env['`$${ran()}`']).toBe('`${ran()}`');

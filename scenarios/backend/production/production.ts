@@ -75,7 +75,7 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       const survey =
         surveys.get(amending.scenario.mixed!) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
       surveys.set(amending.scenario.mixed!, survey);
-      const drawn = drawRun(plan.world.seed, { context, survey, hosts, isUsed });
+      const drawn = drawRun(amending.turn ?? plan.world.seed, { context, survey, hosts, isUsed });
       return { ...withDrawn(plan, drawn), configuration: { restartMs } };
     },
     counter: (scenario, plan, count) =>

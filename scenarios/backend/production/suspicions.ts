@@ -119,7 +119,7 @@ export function suspicions(options: SuspicionOptions = {}): readonly Property[] 
 function propertyOf(
   option: keyof SuspicionOptions,
   rules: SuspicionRules,
-): Property & PlanAmender & PlanReader {
+): Property & PlanAmender & PlanReader & { readonly rules: SuspicionRules } {
   const { watch, ...about } = checks[option];
   const unlearnt: Property = {
     ...about,
@@ -135,9 +135,17 @@ function propertyOf(
   };
   return {
     ...unlearnt,
+    rules,
     amendPlan: (plan, context) => ({ ...plan, habits: habitsOf(context) }),
     forPlan: ({ habits }) => (habits === undefined ? unlearnt : { ...unlearnt, watch: watchWith(habits) }),
   };
+}
+
+/** The texts that the suspicion `halfDone` among these properties does not report. */
+export function halfDoneExceptions(properties: readonly Property[]): readonly string[] {
+  const halfDone = properties.find(({ id }) => id === checks.halfDone.id) as
+    { readonly rules?: SuspicionRules } | undefined;
+  return halfDone?.rules?.except ?? [];
 }
 
 const learnt = new WeakMap<Scenario, Habits>();

@@ -9,6 +9,7 @@ import { DOWNLOAD, HttpCalls } from './http-calls.ts';
 import { Login } from './login.ts';
 import type { Awaited } from './readiness.ts';
 import { Readiness } from './readiness.ts';
+import { isResend, resend } from './resend.ts';
 
 export interface ClientSettings {
   /** The client's number, from 0. */
@@ -76,6 +77,7 @@ export class Callee {
     const call = (): Promise<unknown> => this.#functionNamed(name).then((found) => found(fields));
     const login = this.#login;
     if (name === DOWNLOAD) return this.#http.download((fields as { url: string }).url);
+    if (isResend(fields)) return resend(this.#client, fields);
     if (login === null) return call();
     const result = login.ensure().then(call);
     result.then(

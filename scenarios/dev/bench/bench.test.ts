@@ -155,7 +155,9 @@ describe('the cost of checkers', () => {
       .map((file) => file.replaceAll('\\', '/'))
       .filter((file) => file.endsWith('.ts') && !/\.(test|test-support)\.ts$/.test(file))
       // These judge recorded runs, histories and services: no run of the built-in Raft pays for them.
-      .filter((file) => !/^(run|data|services|notes|suspicions|history\/(formats|consistency))\//.test(file));
+      .filter(
+        (file) => !/^(run|data|atomic|services|notes|suspicions|history\/(formats|consistency))\//.test(file),
+      );
     const shared = files.filter((file) => groupOf('f', `file:///x/properties/${file}`) === sharedGroup.id);
     expect(shared.filter((file) => file.includes('/')).sort()).toEqual([
       'history/history-handlers.ts',

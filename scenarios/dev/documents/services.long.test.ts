@@ -2,6 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { program, runNode } from '../../cli/installed-package.test-support.ts';
 import { examples } from './fixes.test-support.ts';
 import { projectOf, readPage } from './manual.test-support.ts';
 
@@ -14,6 +15,7 @@ const project = projectOf(
     'recipes/job-claimed-twice',
     'recipes/upsert-twice',
     'guides/production',
+    'guides/atomic-calls',
     'guides/shrink',
     'guides/read-a-failure',
     'guides/replay-and-debug',
@@ -31,6 +33,18 @@ test('production() finds the pool without a listener, and the fix holds', async 
   await project.expectAsShown('run --scenario orders-scenario.ts --seeds 5', 1);
   project.fix('orders.ts', /const pool = .*;/);
   await project.expectToHold('orders-scenario.ts', 5);
+});
+
+test('atomicCalls() finds that the last admins leave at once, and its repro passes after the fix', async () => {
+  await project.expectAsShown('run --scenario teams-scenario.ts --seeds 1', 1);
+  const [, repro] = /Replay: +npx stormglass (.*)/.exec(
+    project.captures.get('npx stormglass run --scenario teams-scenario.ts --seeds 1')!,
+  )!;
+  project.fix('teams.ts', /const \{ rows \}[^]*name = \$1', \[params.name\]\);/);
+  // A new process sees that a file has changed.
+  const { code, out } = runNode(project.folder, [program, ...repro!.split(' ')]);
+  expect(code, out).toBe(0);
+  await project.expectToHold('teams-scenario.ts', 2);
 });
 
 test('the failover fails as its page shows', async () => {

@@ -51,6 +51,7 @@ test('the blocks that are not type-checked here are those that other tests run',
     'visits.ts',
     'payout-job.ts',
     'orders.ts',
+    'teams.ts',
   ];
   expect([...fixes.keys()].sort()).toEqual(fixed.sort());
   expect([...forJest.keys()]).toEqual(['package.json', 'tsconfig.json', 'wallet.test.ts']);
@@ -108,6 +109,9 @@ test('all other blocks type-check', () => {
       "sender.ts",
       "shop-deployed.ts",
       "src/server.ts",
+      "teams-client.ts",
+      "teams-scenario.ts",
+      "teams.ts",
       "tickets.ts",
       "two-leaders.ts",
       "visitor.ts",

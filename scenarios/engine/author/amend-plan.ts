@@ -1,10 +1,21 @@
 /** Lets a fault or a property change the plan that a seed has drawn, such as by what a calm run has shown. */
+import type { Counters } from '../../../reports/result/counters.ts';
 import type { Scenario, ScenarioPlan } from './scenario.ts';
 
 export interface AmendContext {
   readonly scenario: Scenario;
   /** The plan of a seed before any amendment. */
   readonly drawn: (seed: number) => ScenarioPlan;
+  /** The number of the seed among those that no `SeedSharer` takes, from 1. Default: the seed. */
+  readonly turn?: number;
+}
+
+/** A property that takes some seeds for plans of its own. */
+export interface SeedSharer {
+  shareSeed(
+    seed: number,
+    context: AmendContext,
+  ): ({ readonly plan: ScenarioPlan } | { readonly turn: number }) & { readonly counters: Counters };
 }
 
 export interface PlanAmender {
@@ -14,7 +25,14 @@ export interface PlanAmender {
 
 /** @param items the faults of a scenario, then its properties. They amend the plan in this order */
 export function amendedPlan(seed: number, items: readonly object[], context: AmendContext): ScenarioPlan {
-  return items.filter(isAmender).reduce((plan, item) => item.amendPlan(plan, context), context.drawn(seed));
+  const amended = (own: AmendContext): ScenarioPlan =>
+    items.filter(isAmender).reduce((plan, item) => item.amendPlan(plan, own), context.drawn(seed));
+  const share = items.find((item): item is SeedSharer => 'shareSeed' in item)?.shareSeed(seed, context);
+  if (share === undefined) return amended(context);
+  return {
+    ...('plan' in share ? share.plan : amended({ ...context, turn: share.turn })),
+    counters: share.counters,
+  };
 }
 
 function isAmender(item: object): item is PlanAmender {

@@ -7,6 +7,7 @@ import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Property, Rotation } from '../../../properties/property.ts';
 import type { Habits } from '../../../properties/suspicions/habits.ts';
+import type { Counters } from '../../../reports/result/counters.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
@@ -261,6 +262,10 @@ export interface ScenarioPlan {
   readonly ignore?: readonly string[];
   /** The suspicions have learnt these habits from the calm run. @internal */
   readonly habits?: Habits;
+  /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */
+  readonly trials?: object;
+  /** Counts that the run begins with. A repro does not keep them. @internal */
+  readonly counters?: Counters;
   /** Outcomes of single messages. A repro keeps them beside its plan. */
   readonly decisions?: readonly Decision[];
 }

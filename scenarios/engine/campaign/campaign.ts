@@ -20,7 +20,7 @@ import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.
 import { InputError, inputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { digestOf, makeRepro } from '../replay/repro-file.ts';
-import type { SeedResult } from '../run/run-contract.ts';
+import type { OwnRun, SeedResult } from '../run/run-contract.ts';
 import type { Reply } from './worker-messages.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
 
@@ -407,12 +407,15 @@ class Campaign {
         this.#tally.nondeterminism.push({ ...trouble, message: difference, trace: null });
       }
       const hasRepro = plan !== null && result.findings.length > 0;
-      const path = !hasRepro ? null : this.#keep(tally, ref, result, plan, seedEpoch, arrival.ended);
+      const keep = (run: OwnRun): string | null =>
+        this.#keep(tally, ref, run.result, run.plan, seedEpoch, arrival.ended);
+      const path = result.runs?.map(keep) ?? (hasRepro ? keep({ plan, result }) : null);
       addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
       const [finding] = result.findings;
       const hasStory = tally.kinds.some(({ told }) => told.seed === seed);
       // Seeds are added up in order, so no later one takes the place of this one.
-      if (finding !== undefined && hasStory && arrival.ended) {
+      // A finding with a run of its own tells all in its details.
+      if (finding !== undefined && hasStory && arrival.ended && result.runs === undefined) {
         const pending = { tally, ref, seed, finding };
         this.#withoutStory.push(pending);
         if (this.#first === undefined) this.#first = pending;

@@ -60,7 +60,7 @@ export interface Replayed
  */
 export async function replayRun(options: ReplayOptions, acquire: AcquireWorker): Promise<Replayed> {
   const { ref, seed, repro, watchdogMs, onEvents } = options;
-  const pinned: Pinned | null = repro === null ? null : pinnedOf(repro);
+  let pinned: Pinned | null = repro === null ? null : pinnedOf(repro);
   let drawn: Replayed['drawn'] =
     repro === null || pinned === null ? null : { plan: pinned.plan, seedEpoch: repro.seedEpoch };
   if (options.isEndless === true && repro !== null) {
@@ -70,9 +70,10 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
   const worker = acquire();
   try {
     if (drawn === null) {
-      const planned = await worker.ask({ type: 'plan', ref, seed }, watchdogMs);
+      const planned = await worker.ask({ type: 'plan', ref, seed, isShown: true }, watchdogMs);
       if (planned.type !== 'planned') throw unexpected(planned);
       drawn = { plan: planned.plan, seedEpoch: planned.seedEpoch };
+      if (planned.plan.trials !== undefined) pinned = { plan: planned.plan, decisions: [], resolutions: [] };
     }
     const { world } = drawn.plan;
     const reply = await worker.ask(requestOf(options, pinned, drawn.plan), watchdogMs, (part) => {

@@ -45,9 +45,12 @@ interface Task {
   readonly kind: ViolationKind;
 }
 
-/** A finding without a rule is an event that never ended: each smaller run might lose another worker. */
+/**
+ * A finding without a rule is an event that never ended: each smaller run might lose another worker. One with
+ * a subject is a trial of one or two requests already.
+ */
 export function canShrink({ told }: ViolationKind): boolean {
-  return told.finding.rule !== undefined;
+  return told.finding.rule !== undefined && told.finding.subject === undefined;
 }
 
 /**

@@ -70,7 +70,13 @@ export type Request =
       readonly finding: Finding;
       readonly findIsolation: boolean;
     }
-  | { readonly type: 'plan'; readonly ref: ScenarioRef; readonly seed: number }
+  | {
+      readonly type: 'plan';
+      readonly ref: ScenarioRef;
+      readonly seed: number;
+      /** Asks for `shownPlan`. */
+      readonly isShown?: boolean;
+    }
   /** With `trace`, events come in `traced` messages before the answer. */
   | {
       readonly type: 'replay';

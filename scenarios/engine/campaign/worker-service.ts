@@ -26,7 +26,7 @@ import { runWhatIf } from '../replay/what-if.ts';
 import { ignoring } from '../run/ignoring.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
-import { explainSeed, runSeed } from '../run/run-seed.ts';
+import { explainSeed, runSeed, shownPlan } from '../run/run-seed.ts';
 import { usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
 import { recorderOf } from '../run/what-led-to.ts';
@@ -105,7 +105,14 @@ export class WorkerService {
     const onProgress = (us = 0): void => this.#beat(us);
     switch (request.type) {
       case 'plan':
-        return () => ({ type: 'planned', plan: scenario.plan(request.seed), seedEpoch });
+        return () => {
+          const { seed, isShown = false } = request;
+          return {
+            type: 'planned',
+            plan: isShown ? shownPlan(scenario, seed, { onProgress }) : scenario.plan(seed),
+            seedEpoch,
+          };
+        };
       case 'run':
         return () => this.#run(scenario, request);
       case 'tell-seed':
@@ -192,7 +199,7 @@ export class WorkerService {
     const result = runSeed(scenario, seed, options);
     this.#beat(result.virtualUs);
     // After a violation the judged run stopped early, so its hash cannot be compared.
-    const judged = result.findings.length === 0 ? result.hash : null;
+    const judged = result.findings.length === 0 || result.runs !== undefined ? result.hash : null;
     const verified = verify
       ? verifySeed(scenario, seed, judged, onProgress, result.events)
       : ({ same: true } as const);
@@ -274,8 +281,9 @@ export class WorkerService {
       seedEpoch,
       difference: null,
       ...(notPrinted !== undefined && { notPrinted }),
+      // The warnings of a seed's trials come from other runs.
       suspected: result.suspicions
-        ?.slice(0, suspicionsToldMax)
+        ?.slice(0, result.runs === undefined ? suspicionsToldMax : 0)
         .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
       uncalled: scenario.properties
         .filter(isAtEnd)

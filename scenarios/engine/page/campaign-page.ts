@@ -12,7 +12,10 @@ const missingListedMax = 3;
 
 export function campaignPageText(tally: CampaignTally, { links, missing }: RunPages): string {
   const pages = new Map(
-    links.map(({ scenario, seed, property, href }) => [runKey(scenario, seed, property), href]),
+    links.map(({ scenario, seed, property, subject, href }) => [
+      runKey(scenario, seed, property, subject),
+      href,
+    ]),
   );
   return campaignHtml(tally, { assets: pageAssets('campaign'), pages, notes: formatMissing(missing) });
 }

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { kindsOf } from '../../../reports/page/campaign/campaign-kinds.ts';
 import { readPageRepro } from '../../../reports/page/embedded-repro.ts';
 import { smallestOf, type CampaignTally } from '../../../reports/result/tally.ts';
-import { runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
+import { pagedOf, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import type { LinkedPage, RunPages } from './run-pages.ts';
 
 /**
@@ -14,8 +14,8 @@ import type { LinkedPage, RunPages } from './run-pages.ts';
  * @param out folder of the campaign's page, to which links are relative
  */
 export function existingPages(tally: CampaignTally, folders: readonly string[], out: string): RunPages {
-  const links = kindsOf(tally, new Map()).violations.flatMap(({ scenario, seed, property }): LinkedPage[] => {
-    const violation = { scenario, seed, property };
+  const links = kindsOf(tally, new Map()).violations.flatMap((kind): LinkedPage[] => {
+    const violation = pagedOf(kind);
     const name = runPageName(violation);
     const folder = folders.find((one) => isPageOf(join(one, runPagesFolder, name), violation, tally));
     if (folder === undefined) return [];
@@ -25,7 +25,11 @@ export function existingPages(tally: CampaignTally, folders: readonly string[], 
 }
 
 /** Whether the file exists and its repro, if it has one, belongs to this violation. */
-function isPageOf(path: string, { scenario, seed, property }: PagedViolation, tally: CampaignTally): boolean {
+function isPageOf(
+  path: string,
+  { scenario, seed, property, subject }: PagedViolation,
+  tally: CampaignTally,
+): boolean {
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(path);
@@ -37,7 +41,9 @@ function isPageOf(path: string, { scenario, seed, property }: PagedViolation, ta
   const { commit, violation } = reading.repro;
   const known = tally.scenarios.find(({ about }) => about.name === scenario);
   if (known === undefined) return false;
-  const own = known.violations.find((one) => one.seed === seed && one.property === property);
+  const own = known.violations.find(
+    (one) => one.seed === seed && one.property === property && one.subject === subject,
+  );
   const smallest = smallestOf(known, seed, property)?.finding;
   return commit === tally.commit && [own?.message, smallest?.message].includes(violation.message);
 }

@@ -17,6 +17,12 @@ export interface PagedViolation {
   readonly scenario: string;
   readonly seed: number;
   readonly property: string;
+  readonly subject?: string | undefined;
+}
+
+/** Without the other fields of a kind. */
+export function pagedOf({ scenario, seed, property, subject }: PagedViolation): PagedViolation {
+  return { scenario, seed, property, ...(subject !== undefined && { subject }) };
 }
 
 /**
@@ -24,8 +30,10 @@ export interface PagedViolation {
  * changed to be safe (a slash, capitals, great length), or if it contains a number that could be mistaken for
  * the seed. They keep names unique.
  */
-export function runPageName({ scenario, seed, property }: PagedViolation): string {
+export function runPageName({ scenario, seed, property, subject }: PagedViolation): string {
   const [first, last] = [safe(scenario), safe(property)];
+  if (subject !== undefined)
+    return `${first}-${seed}-${last}-${digestOf([scenario, property, subject])}.html`;
   const changed =
     first !== scenario || last !== property || numbered.test(scenario) || numbered.test(property);
   return `${first}-${seed}-${last}${changed ? `-${digestOf([scenario, property])}` : ''}.html`;

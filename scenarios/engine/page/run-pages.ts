@@ -16,7 +16,7 @@ import { replayRun } from '../campaign/replay-run.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import { makeRepro } from '../replay/repro-file.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { reportName, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
+import { pagedOf, reportName, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import { withWhatIf } from '../campaign/what-if-runs.ts';
 import { withShrunkRun } from './shrunk-page.ts';
 import { writeRunPage } from './write-page.ts';
@@ -107,19 +107,17 @@ interface Found {
   readonly repro: string | null;
 }
 
-function foundIn({ scenarios }: CampaignTally, { scenario, seed, property }: ShownKind): Found {
+function foundIn({ scenarios }: CampaignTally, { scenario, seed, property, subject }: ShownKind): Found {
   const tally = scenarios.find(({ about }) => about.name === scenario);
   const smallest = tally === undefined ? undefined : smallestOf(tally, seed, property);
-  const found = tally?.violations.find((one) => one.seed === seed && one.property === property);
+  const found = tally?.violations.find(
+    (one) => one.seed === seed && one.property === property && one.subject === subject,
+  );
   return {
     file: tally?.about.file ?? null,
     smallest: smallest?.repro ?? null,
     repro: found?.repro ?? null,
   };
-}
-
-function pagedOf({ scenario, seed, property }: ShownKind): PagedViolation {
-  return { scenario, seed, property };
 }
 
 async function makePage(
@@ -150,16 +148,19 @@ async function makeAndWrite(
   const ref = refs.get(scenario);
   if (ref === undefined) throw new Error(`no scenario "${scenario}" is known`);
   const shrunk = smallest === null ? null : openRepro(smallest);
-  const known = shrunk ?? endlessRun(path);
+  // A violation with a subject has a run of its own, which only its repro knows.
+  const own = kind.subject === undefined ? smallest : path;
+  if (kind.subject !== undefined && own === null) throw new Error('its repro was not kept');
+  const known = shrunk ?? (own === null ? endlessRun(path) : openRepro(own));
   const page = {
     property,
     whatIf,
     finding: null,
     failingSeeds: alike > 1 ? alike : null,
     command:
-      smallest === null
+      own === null
         ? `${seedCommand('replay', scenario, file)} --seed ${seed}`
-        : replayCommand({ scenario, seed, repro: smallest, file }),
+        : replayCommand({ scenario, seed, repro: own, file }),
     goOn: goOnCommand({ scenario, seed, repro: smallest, file }, shrunk?.explained?.explanation),
   };
   const isEndless = known?.hash === null;

@@ -74,7 +74,8 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
     linearizability: request.finding === null ? placed(run, finding) : null,
     whatIf: null,
   });
-  if (!request.whatIf || finding === null || request.finding !== null) return { page };
+  if (!request.whatIf || finding === null || request.finding !== null || plan.trials !== undefined)
+    return { page };
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;
@@ -111,7 +112,11 @@ function findingToShow({ findings }: SeedResult, { property, finding }: PageRequ
 function aboutRun(run: RecordedRun, request: PageRequest): RunAbout {
   const { scenario, ref, seed, plan, pinned, result, record } = run;
   const { servers, clients, absent } = plan.world;
-  const drawn = pinned === null || JSON.stringify(scenario.plan(seed)) === JSON.stringify(pinned.plan);
+  // The seed of a trial also shows its finding.
+  const drawn =
+    pinned === null ||
+    plan.trials !== undefined ||
+    JSON.stringify(scenario.plan(seed)) === JSON.stringify(pinned.plan);
   return {
     scenario: scenario.name,
     seed,

@@ -1,4 +1,5 @@
 /** Makes and writes repro files. `open-repro.ts` reads them. */
+import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { Repro } from '../../../reports/result/repro.ts';
 import { reproSchemaVersion } from '../../../reports/result/schema-versions.ts';
@@ -37,10 +38,10 @@ export function makeRepro(
 ): Repro {
   const [violation] = result.findings;
   if (violation === undefined) throw new Error(`seed ${result.seed} of ${ref.name} violated nothing`);
-  const { world, clients, groups, habits, atEnd, ignore, configuration = null } = plan;
+  const { world, clients, groups, habits, atEnd, ignore, trials, configuration = null } = plan;
   const { data, masks } = maskForStoring({
     configuration,
-    plan: { world, clients, groups, habits, atEnd, ignore },
+    plan: { world, clients, groups, habits, atEnd, ignore, trials },
   });
   const repro = {
     schema: reproSchemaVersion,
@@ -86,8 +87,11 @@ export function pinnedOf(repro: Repro): Pinned {
   return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;
 }
 
-export function reproName(scenario: string, seed: number): string {
-  return `${scenario.replaceAll(/[^A-Za-z0-9._-]+/g, '-')}-${seed}.json`;
+/** @param subject of the violation. One seed may have a repro for each of several */
+export function reproName(scenario: string, seed: number, subject?: string): string {
+  const digest =
+    subject === undefined ? '' : `-${createHash('sha256').update(subject).digest('hex').slice(0, 6)}`;
+  return `${scenario.replaceAll(/[^A-Za-z0-9._-]+/g, '-')}-${seed}${digest}.json`;
 }
 
 /**
@@ -95,6 +99,6 @@ export function reproName(scenario: string, seed: number): string {
  * @throws InputError OUT_NOT_WRITABLE
  */
 export function writeRepro(folder: string, repro: Repro): string {
-  const name = reproName(repro.scenario.name, repro.seed);
+  const name = reproName(repro.scenario.name, repro.seed, repro.violation.subject);
   return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
 }

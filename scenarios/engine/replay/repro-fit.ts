@@ -5,6 +5,7 @@
 import type { Decision, Episode, Resolution, WorldPlan } from '../../../sim/plan.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { steererOf } from '../run/steerer.ts';
 
 export interface Pinned {
   readonly plan: ScenarioPlan;
@@ -20,6 +21,8 @@ export function misfit(scenario: Scenario, { plan, decisions, resolutions }: Pin
   if (world.servers > most) {
     return `it has ${world.servers} servers; the system "${scenario.system.name}" runs at most ${most}`;
   }
+  if (plan.trials !== undefined && steererOf(scenario) === undefined)
+    return 'it is a trial of atomicCalls(), which the scenario no longer has';
   if (world.clocks.length < hosts) return `it has ${world.clocks.length} clocks for ${hosts} hosts`;
   if (clients.length < world.clients) return `it has ${clients.length} loads for ${world.clients} clients`;
   if (world.clients > 0 && scenario.system.client === undefined) {

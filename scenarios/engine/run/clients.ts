@@ -7,6 +7,7 @@ import { OPEN_CALLS_US, settlesFromUs } from '../author/settle-plan.ts';
 import { AfterwardsDriver, type Caller } from './afterwards.ts';
 import { BOOT_US, FinalCalls } from './final-calls.ts';
 import { Load } from './load-driver.ts';
+import type { SteeredWorld } from './steerer.ts';
 
 export class Clients {
   readonly finalCalls: FinalCalls | null;
@@ -14,18 +15,20 @@ export class Clients {
   readonly #system: System;
   readonly #plan: ScenarioPlan;
   readonly #world: () => World;
+  readonly #steered: SteeredWorld | null;
   readonly #loads: readonly Load[];
   /** From then on, clients begin no planned call. Infinity: the plan does not settle. */
   readonly #closedAtUs: number;
   #fleet: Fleet | undefined;
 
-  constructor(system: System, plan: ScenarioPlan, world: () => World) {
+  constructor(system: System, plan: ScenarioPlan, world: () => World, steered: SteeredWorld | null) {
     const closedAtUs = settlesFromUs(plan) ?? Infinity;
     const settles = closedAtUs !== Infinity;
     const isClosed = (): boolean => settles && world().nowUs >= closedAtUs;
     this.#system = system;
     this.#plan = plan;
     this.#world = world;
+    this.#steered = steered;
     this.#closedAtUs = closedAtUs;
     this.#loads = plan.clients.map((client, i) => new Load(client, i, plan.world.clients, isClosed));
     this.afterwards = settles
@@ -62,7 +65,8 @@ export class Clients {
       caller = { ports, ask, client: system.client(ports, configuration, done, waits, ask, groups) };
       return caller.client;
     });
-    const driven = this.afterwards?.drivenBy(caller, loaded) ?? loaded;
+    const driven =
+      this.#steered?.drive(caller, loaded) ?? this.afterwards?.drivenBy(caller, loaded) ?? loaded;
     const judges = this.finalCalls !== null && ports.node === world.servers;
     return judges ? this.finalCalls.drivenBy(ports, caller.client, driven) : driven;
   }

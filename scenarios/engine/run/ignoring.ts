@@ -1,7 +1,10 @@
 /** Lets runs go on past known findings. The texts are part of the plan, so repros keep them. */
 import type { Envelope, Observation } from '../../../core/observe.ts';
+import { textsIn, type Finding } from '../../../properties/finding.ts';
+import { addCounters } from '../../../reports/result/counters.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario } from '../author/scenario.ts';
+import type { SeedResult } from './run-contract.ts';
 
 const RESTART_US = 1_000_000;
 
@@ -9,6 +12,24 @@ export function ignoring(scenario: Scenario, texts: readonly string[] = []): Sce
   if (texts.length === 0) return scenario;
   const ignore = [...new Set(texts)];
   return { ...scenario, plan: (seed) => ({ ...scenario.plan(seed), ignore }) };
+}
+
+/** For findings that were made after their runs. */
+export function withoutIgnored(result: SeedResult, texts: readonly string[] = []): SeedResult {
+  if (texts.length === 0) return result;
+  const all = [...result.findings, ...(result.suspicions ?? []).map(({ finding }) => finding)];
+  const isKept = (finding: Finding): boolean => textsIn(finding, texts).length === 0;
+  const ignored = Object.fromEntries(
+    texts.map((text) => [text, all.filter((one) => textsIn(one, [text]).length > 0).length]),
+  );
+  const suspicions = result.suspicions?.filter(({ finding }) => isKept(finding));
+  return {
+    ...result,
+    findings: result.findings.filter(isKept),
+    suspicions: suspicions?.length === 0 ? undefined : suspicions,
+    ...(result.runs && { runs: result.runs.filter((run) => run.result.findings.every(isKept)) }),
+    counters: addCounters(result.counters, { ignored }),
+  };
 }
 
 /**

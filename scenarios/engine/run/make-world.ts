@@ -12,6 +12,7 @@ import { Revival } from './ignoring.ts';
 import { requestTriggers } from './request-triggers.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { RunRecorder } from './run-recorder.ts';
+import { steererOf } from './steerer.ts';
 
 type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
 
@@ -35,7 +36,9 @@ export function makeWorldAndLoad(
 ): MadeWorld {
   const { system } = scenario;
   const groups = plan.groups ?? [];
-  const clients = new Clients(system, plan, () => world);
+  const steered = plan.trials === undefined ? null : steererOf(scenario)!.steer(scenario, plan, () => world);
+  if (steered !== null) options.onSteered?.(steered);
+  const clients = new Clients(system, plan, () => world, steered);
   const { afterwards } = clients;
   const revival = plan.ignore === undefined ? null : new Revival();
   const factory = (ports: Ports): Process => {
@@ -51,13 +54,18 @@ export function makeWorldAndLoad(
   const listener = recorder ?? options.scout;
   const { onObservation } = options;
   const watch: Observe =
-    listener === undefined && onObservation === undefined && afterwards === null && revival === null
+    listener === undefined &&
+    onObservation === undefined &&
+    afterwards === null &&
+    revival === null &&
+    steered === null
       ? observe
       : (observation, envelope, kind) => {
           listener?.observe(observation, envelope);
           onObservation?.(observation, envelope);
           afterwards?.observe(observation, envelope);
           revival?.observe(observation, envelope);
+          steered?.hear(observation, envelope);
           observe(observation, envelope, kind);
         };
   const { observer } = runtimeOf(system);
@@ -103,15 +111,23 @@ export function makeWorldAndLoad(
             onSend?.(sent);
           },
         }),
-    isTold: recorder !== undefined,
-    ...((recorder !== undefined || hearsNotes || triggers !== null || afterwards !== null) && {
+    probe: steered?.probe,
+    isTold: recorder !== undefined || steered?.isTold === true,
+    ...((recorder !== undefined ||
+      hearsNotes ||
+      triggers !== null ||
+      afterwards !== null ||
+      steered !== null) && {
       onNote: observer((observation, envelope) => {
         recorder?.observe(observation, envelope);
         triggers?.(observation, envelope);
         afterwards?.observe(observation, envelope);
+        steered?.hear(observation, envelope);
         if (hearsNotes) observe(observation, envelope, observation.kind);
       }),
     }),
   });
+  // A script that has nothing to do ends its world before any program starts.
+  steered?.probe.look();
   return { world, clients };
 }

@@ -1,4 +1,5 @@
 /** Decides which properties judge a run. One whose assumption the plan breaks is switched off. */
+import { processAlive } from '../../../properties/process-alive.ts';
 import type { Assumption, Property } from '../../../properties/property.ts';
 import { driftOf } from '../../../sim/nemesis/clocks.ts';
 import { type Episode, type WorldPlan } from '../../../sim/plan.ts';
@@ -8,6 +9,7 @@ import { startOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import type { RunOptions } from './run-contract.ts';
+import { steererOf } from './steerer.ts';
 
 /** Whether the plan keeps every clock within ρ. */
 function driftStaysWithin(plan: WorldPlan, rhoPpm: number): boolean {
@@ -64,6 +66,7 @@ export function propertiesFor(
   plan: ScenarioPlan,
   options: RunOptions,
 ): { readonly on: readonly Property[]; readonly off: readonly string[] } {
+  if (plan.trials !== undefined) return propertiesForTrials(scenario);
   const broken = new Set<Assumption>();
   if (!driftStaysWithin(plan.world, scenario.rhoPpm)) broken.add('drift<=rho');
   if (!damageStaysWithin(scenario, plan)) broken.add('damage<=f');
@@ -80,6 +83,12 @@ export function propertiesFor(
       on.push(!isCut || judgesHistory ? property : withoutEnd(property, off));
   }
   return { on, off };
+}
+
+/** Trials put data back and have no load, so other properties cannot judge them. */
+function propertiesForTrials(scenario: Scenario): ReturnType<typeof propertiesFor> {
+  const on = [steererOf(scenario)!, processAlive];
+  return { on, off: scenario.properties.filter((one) => !on.includes(one)).map(({ id }) => id) };
 }
 
 /**

@@ -10,6 +10,7 @@ import type { DeliveredMessage, ReseedAt, SentMessage } from '../../../sim/world
 import type { DataPattern, FoundData } from './dump-data.ts';
 import type { RunRecorder } from './run-recorder.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
+import type { SteeredWorld } from './steerer.ts';
 
 /** All options are optional. By default the plan is drawn from the seed, and the run is judged. */
 export interface RunOptions {
@@ -57,6 +58,8 @@ export interface RunOptions {
   readonly recorder?: RunRecorder;
   /** Looks at a run that follows a schedule, and receives its observations. @internal */
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
+  /** Gets the script of a steered world. @internal */
+  readonly onSteered?: (steered: SteeredWorld) => void;
   /** Stop after this event, and do not judge the history. */
   readonly until?: number;
   /** With `until`: hosts whose state is returned. */
@@ -91,6 +94,14 @@ export interface SeedResult extends SeedOutcome {
   readonly views?: readonly HostView[];
   /** The data found for each pattern of `dumpData`. @internal */
   readonly data?: readonly FoundData[];
+  /** Set if each finding has a run of its own, in the order of `findings`. @internal */
+  readonly runs?: readonly OwnRun[];
+}
+
+/** A run with one finding. Its plan is the repro of that. */
+export interface OwnRun {
+  readonly plan: ScenarioPlan;
+  readonly result: SeedResult;
 }
 
 /** Counts of one run. */

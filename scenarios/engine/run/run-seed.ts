@@ -7,6 +7,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { perGroup, routed } from '../../../properties/per-group.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { Watchers } from '../../../properties/watchers.ts';
+import { addCounters } from '../../../reports/result/counters.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random.ts';
@@ -16,6 +17,7 @@ import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { aroundPlan } from './around-plan.ts';
 import { findData } from './dump-data.ts';
+import { withoutIgnored } from './ignoring.ts';
 import { countLongComputations } from './long-computations.ts';
 import { makeWorldAndLoad } from './make-world.ts';
 import { noteCounter } from './note-counter.ts';
@@ -26,6 +28,7 @@ import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
 import { serviceCounters } from './service-counters.ts';
 import { Settling } from './settling.ts';
+import { steererOf, type SteeredRun, type SteeredWorld } from './steerer.ts';
 import { describeThrown } from './thrown.ts';
 import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
 
@@ -48,7 +51,45 @@ export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   // Drawing a plan may take a run of its own.
   const plan = options.plan ?? scenario.plan(seed);
+  if (plan.trials !== undefined) return runTrials(scenario, seed, plan, options);
   return aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options));
+}
+
+/** Runs a plan with `trials` once, and leaves the judging to the caller. */
+export function runSteered(
+  scenario: Scenario,
+  seed: number,
+  plan: ScenarioPlan,
+  options: RunOptions,
+): SteeredRun {
+  let steered!: SteeredWorld;
+  const own = { ...options, tellStory: false, onSteered: (one: SteeredWorld) => void (steered = one) };
+  const result = aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, own));
+  return { result, steered };
+}
+
+function runTrials(scenario: Scenario, seed: number, plan: ScenarioPlan, options: RunOptions): SeedResult {
+  const startedAt = performance.now();
+  const first = runSteered(scenario, seed, plan, options);
+  if (options.until !== undefined) return first.result;
+  const { onProgress, eachSecond } = options;
+  const plain = { ...(onProgress && { onProgress }), ...(eachSecond && { eachSecond }) };
+  const judged = steererOf(scenario)!.judge(scenario, plan, first, (other) =>
+    runSteered(scenario, seed, other, plain),
+  );
+  const result = { ...withoutIgnored(judged, plan.ignore), elapsedMs: performance.now() - startedAt };
+  const [finding] = result.findings;
+  if (finding === undefined || result.runs !== undefined || options.tellStory === false) return result;
+  return { ...result, ...explainSeed(scenario, seed, finding, { ...options, plan, findIsolation: false }) };
+}
+
+/**
+ * The plan that a replay of a seed shows. If its findings have runs of their own, that is the first of these.
+ */
+export function shownPlan(scenario: Scenario, seed: number, options: RunOptions = {}): ScenarioPlan {
+  const plan = scenario.plan(seed);
+  if (plan.trials === undefined) return plan;
+  return runSeed(scenario, seed, { ...options, plan }).runs?.[0]?.plan ?? plan;
 }
 
 /**
@@ -121,7 +162,9 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   const { count } = watchers.counters;
   for (const name of scenario.system.addons ?? []) count('addons', name);
   const counting: readonly Counter[] = [
-    ...(scenario.mixed?.mixes ?? []).map((mix) => mix.counter(scenario, plan, count)),
+    ...(plan.trials === undefined ? (scenario.mixed?.mixes ?? []) : []).map((mix) =>
+      mix.counter(scenario, plan, count),
+    ),
     ...serviceCounters(scenario.system.services, count),
     noteCounter(count),
   ];
@@ -151,7 +194,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     succeeded,
     count,
   });
-  const counters = watchers.counters.taken();
+  const own = watchers.counters.taken();
+  const counters = plan.counters === undefined ? own : addCounters(own, plan.counters);
   const [first] = findings;
   const led =
     first === undefined || options.tellStory === false ? null : ledTo(scenario, plan, options, first);

@@ -24,7 +24,10 @@ function callCounter(count: Count): Counter {
   };
   return {
     on: {
-      invoked: ({ id, op }, { node, at }) => open.set(id, { name: functionOf(op), node, at }),
+      invoked({ id, op }, { node, at }) {
+        // The summary counts the trials of `atomicCalls()` apart.
+        if (!('$resend' in Object(op))) open.set(id, { name: functionOf(op), node, at });
+      },
       completed({ id, outcome }) {
         const call = open.get(id);
         open.delete(id);

@@ -1,4 +1,5 @@
 /** Keeps what a recorded run knows of a promise. */
+import type { CallStack } from '../../../core/observe-requests.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import type { Frame } from './lines.ts';
@@ -10,6 +11,7 @@ export interface Made extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   readonly number: number;
   /** The frame that made it; null: Node did. */
   readonly maker: Frame | null;
+  readonly stack: CallStack | undefined;
   /** `new`: by the constructor. `then`: for a handler. `await`: also for an asynchronous function. */
   readonly by: 'new' | 'then' | 'await';
   /** The promise that it waits for, until its handler runs. */

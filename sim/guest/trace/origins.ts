@@ -3,18 +3,20 @@
  * another request: a pool writes for the next one in its queue when it gets a connection back. The promises
  * that packages have given out know better.
  */
+import type { CallStack } from '../../../core/observe-requests.ts';
 import type { Guest } from '../program/guest.ts';
 import { placeIn } from './lines.ts';
 import type { Made } from './made.ts';
 import { driversOf, openPromises } from './made.ts';
 import type { Origin } from './notes.ts';
 import { currentLines, type PackageLines } from './package-lines.ts';
-import { inheritedPlace, promisesSoFar } from './promises.ts';
-import { bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
+import { inheritedPlace, inheritedStack, promisesSoFar } from './promises.ts';
+import { askingStack, bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
 
 /** These facts are known at a write. */
 export interface Writer extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   readonly lines: PackageLines;
+  readonly stack: CallStack | undefined;
   readonly guest: Guest;
   /** The packages between the program and the socket. */
   readonly packages: readonly string[];
@@ -37,6 +39,7 @@ export function currentWriter(guest: Guest): Writer {
     cause: toldCause(guest),
     place: placeIn(frames) || inheritedPlace(guest),
     lines,
+    stack: work?.stack ?? askingStack(guest, inheritedStack(guest)),
     packages,
     sender: work?.place ?? '',
     senderLines: work?.lines,

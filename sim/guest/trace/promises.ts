@@ -3,6 +3,7 @@
  * or a queue, and the handler that got an error.
  */
 import { promiseHooks } from 'node:v8';
+import type { CallStack } from '../../../core/observe-requests.ts';
 import { drainsDone } from '../engine/drain.ts';
 import { reasonOf } from '../engine/stack-sites.ts';
 import { currentGuest } from '../program/current.ts';
@@ -13,7 +14,7 @@ import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
 import { enterQueuedTask } from './queued-tasks.ts';
 import type { Work } from './tracing.ts';
-import { contexts, hasLines, toldCause } from './tracing.ts';
+import { askingStack, contexts, hasLines, toldCause } from './tracing.ts';
 
 const made = new WeakMap<Promise<unknown>, Made>();
 const ways: { readonly [builtin: string]: Made['by'] } = {
@@ -48,6 +49,11 @@ export function inheritedPlace(guest: Guest): string {
   return running?.guest === guest ? running.place : '';
 }
 
+/** As `inheritedPlace`. */
+export function inheritedStack(guest: Guest): CallStack | undefined {
+  return running?.guest === guest ? running.stack : undefined;
+}
+
 /**
  * For the context in which a chunk is read, also in a later tick of this callback.
  * @param listener gets the older promises that packages have settled so far, without a line of the program
@@ -75,6 +81,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
     cause: toldCause(guest),
     place: ownLine || inheritedPlace(guest),
     maker: isInNode ? null : (frames[0] ?? null),
+    stack: askingStack(guest, inheritedStack(guest)),
     by: ways[builtin] ?? 'await',
     parent: parent && made.get(parent),
     settled: null,

@@ -49,8 +49,9 @@ function noteAskers(
       if (noted[i] === promise) return;
       noted[i] = promise;
       conversation.usesPromises = true;
-      const { cause, place } = promise;
-      note(guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within: '' });
+      const { cause, place, stack } = promise;
+      const origin = { cause, place, within: '', ...(stack !== undefined && { stack }) };
+      note(guest, { kind: 'requestTraced', request: answers[i]!, ...origin });
     }),
   );
 }

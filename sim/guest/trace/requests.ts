@@ -1,7 +1,7 @@
 /** In a recorded run, notes the requests that servers take. */
 import type { IncomingMessage } from 'node:http';
 import { causeWithId, idOfCause } from '../../../core/text/causes.ts';
-import { describeHttp } from '../../../core/text/shapes.ts';
+import { describeHttp, isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import { formatBytes } from '../../wire/format.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Mark } from './conversation.ts';
@@ -15,9 +15,6 @@ type Content = Omit<Note<'requestTaken'>, 'kind' | 'request' | 'cause' | 'caused
 
 /** Reports compare whole requests, and show them. */
 const REQUEST_MAX = 2_000;
-/** The headers by which services recognise a request that they have had before. */
-const KEY_HEADER =
-  /idempoten|dedup|^(webhook|svix|ce|message|event|paypal-request|repeatability-request)-id$/i;
 
 /** @param mark of the write that sent it. @returns its id */
 export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, content: Content): string {
@@ -27,7 +24,9 @@ export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, 
   const cause = mark?.request ?? idOfCause({ kind: 'boot', host: peer, boot: 0 });
   const causedBy = causeWithId(cause);
   const place = mark?.writer?.place ?? '';
-  note(guest, { kind: 'requestTaken', request, cause, causedBy, from: peer, place, via, ...content });
+  const stack = mark?.writer?.stack;
+  const origin = { cause, causedBy, from: peer, place, via, ...(stack !== undefined && { stack }) };
+  note(guest, { kind: 'requestTaken', request, ...origin, ...content });
   return request;
 }
 
@@ -38,7 +37,7 @@ export function serve<T>(guest: Guest, message: IncomingMessage, work: () => T):
   const line = `${message.method} ${message.url}`;
   const text = formatBytes(trail.data, true, [], REQUEST_MAX);
   const { rawHeaders } = message;
-  const keyAt = rawHeaders.findIndex((name, i) => i % 2 === 0 && KEY_HEADER.test(name));
+  const keyAt = rawHeaders.findIndex((name, i) => i % 2 === 0 && isIdempotencyHeader(name));
   const request = noteRequest(guest, trail, trail.peers.markAt(trail.read - 1), {
     // The head may have come in several chunks.
     ...httpContent(text.startsWith(`${message.method} `) ? text : line),

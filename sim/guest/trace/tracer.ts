@@ -105,6 +105,7 @@ function take(guest: Guest, socket: object, name: string, described: DescribedRe
   // The request that runs a prepared statement has the same promise.
   if (promise !== undefined && content.isPreparation !== true) openPromises(writer.guest).delete(promise);
   conversation.causes.set(request, origin.cause);
-  note(guest, { kind: 'requestTraced', request, ...origin });
+  const stack = promise?.stack;
+  note(guest, { kind: 'requestTraced', request, ...origin, ...(stack !== undefined && { stack }) });
   return request;
 }

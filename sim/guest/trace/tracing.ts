@@ -5,9 +5,13 @@
  * nothing in runs that are not recorded. This file has the contexts; README.md explains the others.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { CallStack } from '../../../core/observe-requests.ts';
 import type { Observation } from '../../../core/ports.ts';
 import { idOfCause } from '../../../core/text/causes.ts';
+import type { HostPorts } from '../../host.ts';
+import type { Probe } from '../../steering.ts';
 import type { Guest } from '../program/guest.ts';
+import { wholeStack } from './call-stacks.ts';
 import { currentStack, placeIn } from './lines.ts';
 import type { Made } from './made.ts';
 import type { Origin } from './notes.ts';
@@ -25,6 +29,7 @@ export interface Work {
   readonly place?: string;
   /** The lines of packages that send it. */
   readonly lines?: PackageLines;
+  readonly stack?: CallStack | undefined;
   /** The callback reads an answer. A package may go on there with the work of another request. */
   readonly isShared?: boolean;
   /** Told of each promise that a package settles for that answer. */
@@ -43,6 +48,19 @@ export function isTraced({ ports }: Guest): boolean {
 /** Whether people will read the run. Only then do lines of code and the data of connections matter. */
 export function isTold({ ports }: Guest): boolean {
   return ports.isTold === true && ports.note !== undefined;
+}
+
+/** Undefined unless a script steers the world. */
+export function probeOf({ ports }: Guest): Probe | undefined {
+  return (ports as HostPorts).probe;
+}
+
+/**
+ * The frames through which the program has asked for what it does now. Undefined: nobody wants them.
+ * @param inherited from the work that it goes on with
+ */
+export function askingStack(guest: Guest, inherited: CallStack | undefined): CallStack | undefined {
+  return probeOf(guest)?.wantsStacks === true ? wholeStack(guest, inherited) : undefined;
 }
 
 export function markAsBuiltIn(guest: Guest): void {
@@ -95,7 +113,8 @@ export function sends<T>(guest: Guest, work: () => T): T {
   const outer = contexts.getStore();
   const place = placeIn(frames) || (outer?.place ?? '');
   const sent = { place, lines: frames.length > 0 ? lines : (outer?.lines ?? lines) };
-  return contexts.run({ request, cause: toldCause(guest), ...sent }, work);
+  const stack = askingStack(guest, outer?.stack);
+  return contexts.run({ request, cause: toldCause(guest), ...sent, stack }, work);
 }
 
 /** As `sends`, for a piece of an HTTP body. */

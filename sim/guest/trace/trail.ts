@@ -23,6 +23,7 @@ import {
   isTraced,
   note,
   noteAnswer,
+  probeOf,
 } from './tracing.ts';
 import { isUntraced } from './untraced.ts';
 
@@ -196,10 +197,29 @@ export class Trail {
     if (conversation === null) return;
     const start = this.own.written;
     for (const { length } of chunks) this.own.written += length;
+    this.showsSent(chunks);
     // A database tells its answers itself.
     if (!this.isTold || (!this.#isClient && conversation.isWithDatabase)) return;
     for (const { from, to, ...part } of conversation.splitter.split(this.#isClient, chunks))
       this.sends(part, start + to, this.#originOf(part, this.own.markAt(start + from)?.writer));
+  }
+
+  /** HTTP/2 calls only this, because its frames need no notes. */
+  showsSent(chunks: readonly Uint8Array[]): void {
+    for (const data of chunks) this.#showToProbe(true, data);
+  }
+
+  #showToProbe(isSent: boolean, data: Uint8Array): void {
+    if (!this.#isClient || this.conversation === null) return;
+    probeOf(this.#guest)?.traffic({
+      host: this.#guest.ports.node,
+      socket: this.#socket,
+      connection: this.conversation.name,
+      peer: this.peer,
+      port: this.#port,
+      isSent,
+      data,
+    });
   }
 
   #originOf({ form }: Pick<Part, 'form'>, writer: Writer | null | undefined): Origin {
@@ -238,6 +258,7 @@ export class Trail {
     const { peers } = this;
     peers.read += data.length;
     this.data = data;
+    this.#showToProbe(false, data);
     if (!this.isTold) return give();
     const { splitter, isWithDatabase } = conversation;
     const isRaw = !isWithDatabase && splitter.protocol !== 'http' && splitter.protocol !== 'websocket';

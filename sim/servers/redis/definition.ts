@@ -1,7 +1,7 @@
 import type { ServerDefinition } from '../definition.ts';
 import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
-import { describeAnswer, describeCommand } from './facts.ts';
+import { describeAnswer, describeChange, describeCommand } from './facts.ts';
 import { problemOfReplica } from './masters.ts';
 import { formatChunk } from './wire.ts';
 
@@ -14,6 +14,7 @@ export const redis: ServerDefinition<ParsedCommand> = {
     describeAnswer,
   },
   faults: { role: 'database' },
+  describeChange,
   detection,
   problemOf: problemOfReplica,
 };

@@ -1,6 +1,7 @@
 /** States what commands and replies mean to checkers and stories. */
-import type { AnswerFacts, RequestFacts } from '../../../core/observe-requests.ts';
+import type { AnswerFacts, ChangeFacts, RequestFacts } from '../../../core/observe-requests.ts';
 import { shapeOfKey, shortShape } from '../../../core/text/shapes.ts';
+import type { Change, Json } from '../../store.ts';
 import type { DescribedRequest } from '../../wire/protocol.ts';
 import { plainAnswer } from '../../wire/protocol.ts';
 import { formatCommand } from './wire.ts';
@@ -94,5 +95,19 @@ export function describeAnswer({ words }: ParsedCommand, text: string): AnswerFa
     isQueued: text === 'QUEUED',
     hasTaken: (blocks === true || name === 'XREADGROUP') && !/^\(?(nil|null)/i.test(text),
     isUnheard: action === 'publishes' && text === '0',
+  };
+}
+
+/** A change has whole entries, as `key-rows.ts` writes them. */
+export function describeChange({ place, key, ...sides }: Change): ChangeFacts {
+  const { before, after } = sides as {
+    readonly [side: string]: { value: Json; endsAtMs?: number } | undefined;
+  };
+  return {
+    kind: 'key',
+    name: place === '0' ? (key as string) : `${place}:${key as string}`,
+    before: before?.value,
+    after: after?.value,
+    expiresAtMs: (after ?? before)?.endsAtMs,
   };
 }

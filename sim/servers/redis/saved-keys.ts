@@ -30,10 +30,14 @@ export class SavedKeys implements Store, KeyKeeper {
   }
 
   obstacle(): string | null {
-    const { clients, replication, snapshots } = this.#server;
-    if (replication.link !== null) return 'it is a replica, whose data follows its master';
+    const { clients, snapshots } = this.#server;
+    if (this.isReplica()) return 'it is a replica, whose data follows its master';
     if ([...clients].some(({ queued }) => queued !== null)) return 'a transaction is open';
     return snapshots!.isSaving ? 'a snapshot is being written' : null;
+  }
+
+  isReplica(): boolean {
+    return this.#server.replication.link !== null;
   }
 
   save(): SavedState {

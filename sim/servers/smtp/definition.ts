@@ -6,6 +6,7 @@ const PORT = 1025;
 export const smtp: ServerDefinition = {
   name: 'smtp',
   faults: { role: 'third-party' },
+  describeChange: ({ place, after }) => ({ kind: 'mail', name: place, after }),
   detection: {
     title: 'SMTP',
     holds: 'mail',

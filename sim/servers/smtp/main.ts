@@ -5,6 +5,7 @@ import process from 'node:process';
 import { buffer } from 'node:stream/consumers';
 import type PostalMime from 'postal-mime';
 import type * as Smtp from 'smtp-server';
+import { savedList } from '../saved-list.ts';
 import { simulator } from '../simulator.ts';
 import type { Mail } from './mail.ts';
 
@@ -13,6 +14,12 @@ const { SMTPServer } = createRequire(SMTP_SERVER)(SMTP_SERVER) as typeof Smtp;
 const mails: Mail[] = [];
 
 simulator()?.showData(() => mails.map(({ to, subject }) => `${to.join(', ')}: ${subject}`));
+simulator()?.offerStore(
+  savedList(mails, ({ to, subject, text, html }) => ({
+    place: 'mails',
+    after: { to, subject, text: text || html },
+  })),
+);
 
 for (const port of SMTP_PORTS.split(' ')) {
   const server = new SMTPServer({

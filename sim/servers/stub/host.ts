@@ -1,7 +1,7 @@
 /** The simulator's side of a stub: it decides and notes which requests the stub treats badly. */
 import type { Random } from '../../../core/ports.ts';
 import type { Guest } from '../../guest/index.ts';
-import { currentRequest } from '../../guest/index.ts';
+import { currentRequest, probeOf } from '../../guest/index.ts';
 import { streamOf } from '../../random.ts';
 import { trialHere } from '../trial.ts';
 
@@ -13,6 +13,8 @@ export interface StubHost {
    * came before. So a run without other requests, or with another order of them, keeps that fate.
    */
   readonly randomFor: (words: string) => () => number;
+  /** The fate of the current request. A script that steers the world overrules the drawn one. */
+  readonly failureFor: (drawn: StubFailure | null) => StubFailure | null;
   /** The stub is about to treat the current request badly. @returns false if a trial spares the request */
   readonly fails: (how: StubFailure) => boolean;
 }
@@ -34,6 +36,11 @@ export function makeStubHost(guest: Guest): StubHost {
       counts.set(name, (counts.get(name) ?? 0) + 1);
       const stream = streamOf(seed, `${counts.get(name)} ${name}`);
       return () => stream.below(2 ** 31) / 2 ** 31;
+    },
+    failureFor(drawn) {
+      const probe = probeOf(guest);
+      if (probe === undefined) return drawn;
+      return probe.stubFails(currentRequest(guest)) ? 'error' : null;
     },
     fails(how) {
       const nth = (failures.get(ports.random) ?? 0) + 1;

@@ -10,6 +10,8 @@ import { dirname } from 'node:path';
 import process from 'node:process';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Json } from '../../store.ts';
+import { savedList } from '../saved-list.ts';
 import { simulator } from '../simulator.ts';
 import { syncFolder } from '../sync-folder.ts';
 import type { StubFailure } from './host.ts';
@@ -36,16 +38,25 @@ const FOLDER = '/var/lib/stub';
 
 const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
-const { randomFor, fails } = (simulator()?.host as StubHost | undefined) ?? {
+const { randomFor, failureFor, fails } = (simulator()?.host as StubHost | undefined) ?? {
   randomFor: () => Math.random,
+  failureFor: (drawn: StubFailure | null) => drawn,
   fails: () => true,
 };
 const requests: StubRequest[] = [];
+/** `response`: if it was given as JSON. */
+const results = new WeakMap<StubRequest, { readonly status: number; readonly response?: unknown }>();
 const starting = start();
 simulator()?.showData((isWanted = () => true) =>
   requests
     .filter(({ path }) => isWanted(path))
     .map(({ method, path, body }) => `${method} ${path} ${JSON.stringify(body)}`),
+);
+simulator()?.offerStore(
+  savedList(requests, (request) => ({
+    place: request.path,
+    after: JSON.parse(JSON.stringify({ ...request, ...results.get(request) })) as Json,
+  })),
 );
 
 createServer((request, response) => {
@@ -96,7 +107,7 @@ async function answer(
   }
 
   const random = randomFor(words);
-  const failure = failureOf(random());
+  const failure = failureFor(failureOf(random()));
   const latencyMs = between(settings.latencyMs, random);
   const lateMs = between(settings.lateMs, random);
   await sleep(latencyMs);
@@ -104,6 +115,7 @@ async function answer(
   const asked: StubRequest = { method, path, query: Object.fromEntries(searchParams), headers, body };
   const value = await route.answer({ ...asked, params: route.params, requests: [...requests] });
   requests.push(asked);
+  results.set(asked, value instanceof Response ? { status: value.status } : { status: 200, response: value });
   // The line before it may have no end.
   await log
     .write(`\n${JSON.stringify(asked)}`)

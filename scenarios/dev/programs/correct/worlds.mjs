@@ -1,6 +1,7 @@
 /** The scenarios of this folder, right or with their mistakes. */
 import {
   atEnd,
+  atomicCalls,
   balancer,
   calls,
   crashes,
@@ -145,6 +146,14 @@ export function worldOf(name, isMistaken) {
     workload: calls(functions, { thinkMs }),
     faults: [crashes(), pauses(), partitions(), lossyLinks()],
     properties: isMistaken ? parts.properties : [...parts.properties, lostUpdates()],
+  });
+}
+
+export function withAtomicCalls(name) {
+  return scenario({
+    ...partsOf(name, false),
+    workload: calls(worlds[name].functions),
+    properties: [atomicCalls()],
   });
 }
 

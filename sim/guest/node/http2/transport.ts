@@ -130,6 +130,7 @@ export class Transport {
     this.#writes += 1;
     this.#isWriting = true;
     socket.bytesWritten += chunks.reduce((sum, { length }) => sum + length, 0);
+    socket.trail?.showsSent(chunks);
     const oncomplete = (): void => this.#fromSocket(() => this.#wrote());
     if (socket.put({ oncomplete }, chunks) !== null) {
       this.#isWriting = false;

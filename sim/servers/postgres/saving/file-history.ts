@@ -73,6 +73,10 @@ export class FileHistory {
     return kept;
   }
 
+  get hasChanges(): boolean {
+    return this.#kept.size > 0;
+  }
+
   /** The pages that were written, cut off or added since. */
   *touched(): Generator<readonly [path: string, page: number]> {
     for (const [path, { size, pages }] of this.#kept) {

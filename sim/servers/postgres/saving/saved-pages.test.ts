@@ -113,6 +113,18 @@ test('a table that is larger than the buffers comes back, with its index', async
   });
 });
 
+test('sequences move apart, unless they are higher already or cannot get so high', async () => {
+  await withPostgres(({ store, sql }) => {
+    sql(
+      'CREATE SEQUENCE cached CACHE 10; CREATE SEQUENCE small AS smallint; CREATE SEQUENCE late START 900000',
+    );
+    const next = `SELECT nextval('users_id_seq') users, nextval('cached') cached, nextval('small') small, nextval('late') late`;
+    sql(next);
+    store.moveSequences!(100_000, 1_000);
+    expect(sql(next)).toEqual([{ users: '100001', cached: '101001', small: '2', late: '900001' }]);
+  });
+});
+
 test('a dropped table survives the checkpoint after its return, and a cached sequence repeats no value', async () => {
   await withPostgres(({ ask, store, sql }) => {
     sql('CREATE SEQUENCE numbers CACHE 10');

@@ -18,7 +18,15 @@ import { differingTuples } from './heap-pages.ts';
 import type { PageId } from './shared-state.ts';
 import { SharedState } from './shared-state.ts';
 import type { Table, Wanted } from './tables.ts';
-import { cannotCompare, checkLogin, nameOfDatabase, rowsIn, tablesIn } from './tables.ts';
+import {
+  cannotCompare,
+  checkLogin,
+  moveSequences,
+  nameOfDatabase,
+  otherDatabasesIn,
+  rowsIn,
+  tablesIn,
+} from './tables.ts';
 
 /** The files of relations, and the maps and caches that describe them. */
 const DATA_FILE = /^(base\/\d+|global)\/(?!pg_control)/;
@@ -36,8 +44,11 @@ interface State {
   readonly databases: readonly string[];
   /** By the ids of the backends. */
   readonly temporarySchemas: ReadonlyMap<number, number>;
-  /** By the OID of their database. They are read when they are first needed. */
+  /** The tables and the names of the databases, by their OIDs. They are read when they are first needed. */
   readonly tables: Map<string, readonly Table[]>;
+  readonly names: Map<string, string>;
+  /** Rows that `undo` has read of this state, by their table and their tuples. */
+  readonly rows: Map<string, readonly Row[]>;
 }
 
 export class SavedPages implements Store {
@@ -79,18 +90,25 @@ export class SavedPages implements Store {
       databases: this.#databases(),
       temporarySchemas: this.#temporarySchemas(),
       tables: new Map(),
+      names: new Map(),
+      rows: new Map(),
     };
     this.#states.add(state);
     return {
       changes: () => this.#changesSince(state),
       obstacle: () => this.obstacle() ?? this.#otherDatabases(state) ?? this.#newTemporarySchema(state),
-      restore: () => {
-        this.#putBack(state);
-        this.#shared.resetCaches(this.#cluster.processes.keys());
-        this.#inBackends(dropCachedSequenceValues);
-      },
+      restore: () => this.#restore(state, this.#suspectsSince(state)),
+      undo: () => this.#undo(state),
       release: () => this.#release(state),
     };
+  }
+
+  moveSequences(first: number, apart: number): void {
+    let moved = 0;
+    const move = (run: Query): void => void (moved += moveSequences(run, first + moved * apart, apart));
+    const others = this.#inSession(DEFAULT_NAME, (run) => (move(run), otherDatabasesIn(run)));
+    for (const database of others) this.#inSession(database, move);
+    this.#inBackends(dropCachedSequenceValues);
   }
 
   /** Call it when the program of the server has ended. */
@@ -145,6 +163,35 @@ export class SavedPages implements Store {
       : null;
   }
 
+  #restore(state: State, suspects: Suspects): void {
+    // To fill their caches again costs the backends more than a whole request.
+    const keepsCaches = !state.files.hasChanges && knownTablesOf(state, suspects) !== null;
+    this.#putBack(state);
+    if (!keepsCaches) this.#shared.resetCaches(this.#cluster.processes.keys());
+    this.#inBackends(dropCachedSequenceValues);
+  }
+
+  /** All that a read does to the buffers is undone by the restore, so this needs no copy of them. */
+  #undo(state: State): Change[] {
+    const suspects = this.#suspectsSince(state);
+    const known = knownTablesOf(state, suspects);
+    const rowsOf = (database: string, wanted: readonly Wanted[]): Row[] =>
+      this.#inSession(database, (run) => rowsIn(run, wanted));
+    const changes = known === null ? this.#changesSince(state) : null;
+    const after = [...(known ?? [])].flatMap(([database, wanted]) => rowsOf(database, wanted));
+    this.#restore(state, suspects);
+    const before = [...(known ?? [])].flatMap(([database, wanted]) => {
+      const key = JSON.stringify([database, wanted.map(([{ file }, tuples]) => [file, tuples])]);
+      if (!state.rows.has(key)) state.rows.set(key, rowsOf(database, wanted));
+      return state.rows.get(key)!;
+    });
+    return changes ?? changesBetween(before, after);
+  }
+
+  #inSession<T>(database: string, work: (run: Query) => T): T {
+    return inOwnSession(this.#kernel, this.#cluster, { database, at: this.#here() }, work);
+  }
+
   #putBack({ buffers, files }: State): void {
     this.#machine.memory.restore(buffers);
     files.putBack();
@@ -186,6 +233,7 @@ export class SavedPages implements Store {
   #read(state: State, oid: string, suspects: Suspects): { before: Row[]; after: Row[] } {
     const database =
       oid === DEFAULT_OID ? DEFAULT_NAME : this.#apart(DEFAULT_NAME, (run) => nameOfDatabase(run, oid));
+    state.names.set(oid, database);
     const goBack = (): void => {
       this.#putBack(state);
       this.#shared.resetCaches([OWN_PID]);
@@ -225,7 +273,7 @@ export class SavedPages implements Store {
 
   /** Even a read prunes pages and evicts buffers, which would change the run. So all of it is undone. */
   #apart<T>(database: string, work: (run: Query) => T): T {
-    const [kernel, cluster] = [this.#kernel, this.#cluster];
+    const cluster = this.#cluster;
     const { module, memory } = this.#machine;
     const shared = memory.saveShared();
     const signals = [...cluster.processes.values()].map(
@@ -233,7 +281,7 @@ export class SavedPages implements Store {
     );
     try {
       return FileHistory.undoing(module.files, () =>
-        inOwnSession(kernel, cluster, { database, at: this.#here() }, (run) => {
+        this.#inSession(database, (run) => {
           checkLogin(run);
           return work(run);
         }),
@@ -244,4 +292,22 @@ export class SavedPages implements Store {
       for (const [process, count] of signals) process.signals.length = count;
     }
   }
+}
+
+/**
+ * The suspects by the names of their databases. Null: one is not in a known table, as after a change of the
+ * schema.
+ */
+function knownTablesOf(
+  { tables, names }: State,
+  suspects: Suspects,
+): ReadonlyMap<string, readonly Wanted[]> | null {
+  const known = new Map<string, Wanted[]>();
+  for (const [path, tuples] of suspects) {
+    const [, oid = '', file] = path.split('/');
+    const table = tables.get(oid)?.find((one) => one.file === file);
+    if (table === undefined) return null;
+    known.set(names.get(oid)!, [...(known.get(names.get(oid)!) ?? []), [table, tuples]]);
+  }
+  return known;
 }

@@ -16,9 +16,12 @@ const PREPARED_COUNT = 4;
 export type PageId = readonly [path: string, page: number];
 
 export class SharedState {
-  /** The buffers with their table, and the places at which scans of large tables begin. */
-  readonly dataRanges: readonly Range[];
   readonly #module: Module;
+  /**
+   * The buffers with their descriptors and their table, and the places at which scans of large tables begin.
+   */
+  readonly #pool: Range;
+  readonly #scans: Range;
   readonly #blocksAt: number;
   readonly #descriptorBytes: number;
   readonly #buffers: number;
@@ -36,7 +39,8 @@ export class SharedState {
     };
     const [descriptors, blocks] = [find('Buffer Descriptors'), find('Buffer Blocks')];
     const pool = { from: descriptors.from, to: find('Shared Buffer Lookup Table').to };
-    this.dataRanges = [pool, find('Sync Scan Locations List')];
+    this.#pool = pool;
+    this.#scans = find('Sync Scan Locations List');
     this.#buffers = (blocks.to - blocks.from) / PAGE_BYTES;
     this.#blocksAt = blocks.from - pool.from;
     this.#descriptorBytes = (descriptors.to - descriptors.from) / this.#buffers;
@@ -50,9 +54,22 @@ export class SharedState {
     return this.#module.word(this.#prepared.from + PREPARED_COUNT) > 0;
   }
 
-  /** The bytes of the first of `dataRanges`, as they are now. */
+  /**
+   * All that a state must save. It begins as the pool does, and leaves out the buffers behind the last used
+   * one.
+   */
+  get dataRanges(): readonly Range[] {
+    const { from, to } = this.#pool;
+    let used = this.#buffers;
+    while (used > 0 && this.#module.word(from + (used - 1) * this.#descriptorBytes + Tag.file) === 0)
+      used -= 1;
+    const endOf = (buffers: number): number => from + this.#blocksAt + buffers * PAGE_BYTES;
+    return [{ from, to: endOf(used) }, { from: endOf(this.#buffers), to }, this.#scans];
+  }
+
+  /** The bytes of the pool, as they are now. */
   get pool(): Uint8Array {
-    const { from, to } = this.dataRanges[0]!;
+    const { from, to } = this.#pool;
     return this.#module.memory.subarray(from, to);
   }
 

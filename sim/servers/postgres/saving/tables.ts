@@ -59,6 +59,21 @@ export function nameOfDatabase(run: Query, oid: string): string {
   return ask(run, `SELECT datname FROM pg_database WHERE oid = ${oid}`)[0]![0]!;
 }
 
+export function otherDatabasesIn(run: Query): string[] {
+  const others = 'datallowconn AND NOT datistemplate AND datname <> current_database()';
+  return ask(run, `SELECT datname FROM pg_database WHERE ${others} ORDER BY oid`).map(([name]) => name!);
+}
+
+/** See `Store.moveSequences`. @returns how many sequences the database has */
+export function moveSequences(run: Query, first: number, apart: number): number {
+  return ask(
+    run,
+    `SELECT CASE WHEN seqincrement > 0 AND seqmax > next + ${apart}
+        AND coalesce(pg_sequence_last_value(seqrelid), seqstart) < next THEN setval(seqrelid, next) END
+      FROM (SELECT *, ${first} + ${apart} * (row_number() OVER (ORDER BY seqrelid) - 1) AS next FROM pg_sequence) s`,
+  ).length;
+}
+
 export function rowsIn(run: Query, wanted: readonly Wanted[]): Row[] {
   return wanted.flatMap(([{ source, place, key }, tuples]) => {
     if (source === null || tuples.length === 0) return [];

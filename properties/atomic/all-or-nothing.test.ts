@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest';
+import { judgeHalfDone } from './all-or-nothing.ts';
+import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
+import { added, key, outcome, roles, row, step } from './outcomes.test-support.ts';
+import type { Roles } from './roles.ts';
+
+const taken = row('products', 1, { id: 1, stock: 5 }, { id: 1, stock: 4 });
+const take = step(0, 'UPDATE products', ['db/products'], 10);
+const insert = step(0, 'INSERT INTO orders', ['db/orders'], 20);
+const whole = outcome([200], [taken, added('orders', 1)], [take, insert]);
+
+/** The program has crashed after its first write. */
+const broken = (changes: readonly DataChange[], ...later: OwnedStep[]): Outcome => ({
+  ...outcome([503], changes, [take, ...later]),
+  hit: take,
+});
+
+function judge(
+  left: Outcome,
+  all = whole,
+  more: Partial<Roles> = {},
+  usual = all.changes.map(({ area }) => area),
+) {
+  return judgeHalfDone(left, all, { roles: roles(more), isExcepted: () => false, usual });
+}
+
+test('a first write without the second is half done', () =>
+  expect(judge(broken([taken]))).toEqual({
+    differs: 'read',
+    done: take,
+    missing: insert,
+    rows: [
+      { label: 'products 1: stock', cells: ['4', '5', '4'] },
+      { label: 'orders 1', cells: ['(none)', '(none)', 'added'] },
+    ],
+  }));
+
+test('it is not half done if something finishes, undoes or marks it', () => {
+  const later = (name: string, area: string) => step('stray', name, [area], 900);
+  expect(judge(broken(whole.changes, later('INSERT INTO orders', 'db/orders')))).toBeNull();
+  expect(judge(broken([], later('UPDATE products back', 'db/products')))).toBeNull();
+  expect(
+    judge(broken([taken, added('failures', 1)], later('INSERT INTO failures', 'db/failures'))),
+  ).toBeNull();
+});
+
+test('a heartbeat after the fault handles nothing', () => {
+  const beat = step('stray', 'UPDATE heartbeats', ['db/heartbeats'], 900);
+  expect(judge(broken([taken], beat), whole, { routine: [beat.name] })?.differs).toBe('read');
+});
+
+test('a write that such requests do not always make is optional', () =>
+  expect(judge(broken([taken]), whole, {}, ['db/products'])).toBeNull());
+
+test('a missing cache entry does not count', () => {
+  const all = outcome(
+    [200],
+    [taken, key('product:1', undefined, '4')],
+    [take, step(0, 'SET', ['cache/product:*'], 20)],
+  );
+  expect(judge(broken([taken]), all, { caches: ['cache/product:*'] })).toBeNull();
+  expect(judge(broken([taken]), all)?.differs).toBe('read');
+});
+
+test('a missing line of a log, and a missing mail, make warnings', () => {
+  const logged = outcome(
+    [200],
+    [taken, added('audit_log', 1)],
+    [take, step(0, 'INSERT INTO audit_log', ['db/audit_log'], 20)],
+  );
+  expect(judge(broken([taken]), logged)?.differs).toBe('unread');
+  const mail: DataChange = {
+    kind: 'mail',
+    area: 'smtp/mails',
+    name: 'mail',
+    after: { to: 'ann@example.com' },
+  };
+  expect(judge(broken([taken]), outcome([200], [taken, mail], [take]))?.differs).toBe('mail');
+});
+
+test('a sweep that is routine marks a request if it writes to its table', () => {
+  const sweep = step('stray', 'UPDATE products expired', ['db/products'], 900);
+  expect(judge(broken([taken], sweep), whole, { routine: [sweep.name] })).toBeNull();
+});
+
+test('neither a gap in a counter nor a get-or-create is a part', () => {
+  const counter = row('products', 'next', { id: 'next', n: 6 }, { id: 'next', n: 7 });
+  expect(
+    judge(broken([counter]), outcome([200], [counter, added('orders', 1, { number: 7 })], [take, insert])),
+  ).toBeNull();
+  expect(judge(broken([taken]), whole, {}, ['db/orders'])).toBeNull();
+});

@@ -1,0 +1,137 @@
+/**
+ * The rule for one request that a fault has hit: no part of its writes may remain, unless something has
+ * finished, undone or marked it.
+ */
+import { common, isAmong, isLog } from './areas.ts';
+import { identityOf, numbersItems, risingIn } from './counters.ts';
+import type { IsExcepted, Item } from './items.ts';
+import { Runs } from './noise.ts';
+import type { Outcome, OwnedStep } from './outcome.ts';
+import { causedSteps, nameIn } from './outcome.ts';
+import type { Roles } from './roles.ts';
+import type { Step } from './steps.ts';
+import { lastingCommits } from './steps.ts';
+import type { Row } from './table.ts';
+import { dataRows } from './table.ts';
+
+export interface PartFacts {
+  readonly roles: Roles;
+  readonly isExcepted: IsExcepted;
+  /** The areas that such a request always writes. Other writes are optional. */
+  readonly usual: readonly string[];
+}
+
+export interface HalfDone {
+  /** `read`, `unread`: whether requests read a part that remains or is missing. `mail`: only mails differ. */
+  readonly differs: 'read' | 'unread' | 'mail';
+  /** The last write that remains, and the first that is missing. */
+  readonly done: Step;
+  readonly missing: Step | null;
+  /** Their columns are the run with the fault, no run, and the run without the fault. */
+  readonly rows: readonly Row[];
+}
+
+/** The areas of a step's commit that are parts of the work of its request. */
+export function partsOf(step: Step, { caches, incidental }: Roles): readonly string[] {
+  return lastingCommits(step).filter((area) => !caches.includes(area) && !incidental.includes(area));
+}
+
+/** @param whole the same request without a fault */
+export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts): HalfDone | null {
+  const { roles, isExcepted, usual } = facts;
+  const runs = new Runs([], isExcepted);
+  const columns = [broken, whole]
+    .map((outcome) => runs.add(outcome))
+    .map((run) => {
+      const view = runs.viewOf(run);
+      const parts = causedSteps(whole).flatMap((step) => partsOf(step, roles));
+      const isPart = (item: Item): boolean =>
+        item.kind === 'mail' ||
+        (isAmong(item.area, parts) && !roles.queues.includes(item.area) && !item.isTemporary);
+      return { view, items: run.items.filter((item) => isPart(item) && view.tells(item)) };
+    });
+  const [left, wanted] = columns.map(({ items }) => items) as [Item[], Item[]];
+  const areasOf = (step: Step): readonly string[] =>
+    common(
+      common(partsOf(step, roles), usual),
+      wanted.map(({ area }) => area),
+    );
+  const missing = stepsLacking(broken, whole).filter((step) => areasOf(step).length > 0);
+  const remains = lastingAreas(left, wanted, facts);
+  const done = causedSteps(broken).findLast((step) => common(partsOf(step, roles), remains).length > 0);
+  if (broken.hit === null || done === undefined) return null;
+  const missingAreas = missing.flatMap(areasOf);
+  const rows = dataRows([columns[0]!, { ...columns[0]!, items: [] }, columns[1]!]);
+  if (missing.length === 0) {
+    const [sent, due] = [left, wanted].map((items) => items.filter(({ kind }) => kind === 'mail').length);
+    return sent === due ? null : { differs: 'mail', done: writeOf(done, broken), missing: null, rows };
+  }
+  if (isHandled(broken, whole, { remains, missing: missingAreas }, roles)) return null;
+  const isRead = (area: string): boolean => area.endsWith('/') || isAmong(area, roles.read);
+  const matters = missingAreas.filter((area) => isRead(area) || !isLog(area));
+  const isHarmful = matters.length > 0 && [...matters, ...remains].some(isRead);
+  const first = missing.find((step) => common(areasOf(step), matters).length > 0) ?? missing[0]!;
+  return {
+    differs: isHarmful ? 'read' : 'unread',
+    done: writeOf(done, broken),
+    missing: writeOf(first, whole),
+    rows,
+  };
+}
+
+/** The areas in which a part remains. A log, a gap in a counter and an optional write are no parts. */
+function lastingAreas(
+  left: readonly Item[],
+  wanted: readonly Item[],
+  { roles, usual }: PartFacts,
+): readonly string[] {
+  const counters = risingIn(wanted)
+    .filter((one) => numbersItems(one, wanted))
+    .map(({ identity }) => identity);
+  return left
+    .filter((item) => item.kind !== 'mail' && !counters.includes(identityOf(item)))
+    .map(({ area }) => area)
+    .filter((area) => isAmong(area, usual) && !(isLog(area) && !isAmong(area, roles.read)));
+}
+
+/** The commit of a transaction says nothing, so its first write stands for it. */
+function writeOf(commit: Step, { steps }: Outcome): Step {
+  if (commit.writes.length > 0) return commit;
+  const own = steps.filter(
+    ({ sender, answeredUs }) => sender === commit.sender && answeredUs < commit.answeredUs,
+  );
+  const since = own.slice(
+    own.findLastIndex(({ commits, server }) => commits.length > 0 && server === commit.server) + 1,
+  );
+  return since.find(({ writes }) => common(writes, commit.commits).length > 0) ?? commit;
+}
+
+function stepsLacking(broken: Outcome, whole: Outcome): readonly Step[] {
+  const commitsOf = (outcome: Outcome): readonly Step[] =>
+    causedSteps(outcome).filter(({ commits }) => commits.length > 0);
+  const [made, due] = [commitsOf(broken), commitsOf(whole)];
+  return due.filter((step) => nameIn(due, step).nth > made.filter(({ name }) => name === step.name).length);
+}
+
+/**
+ * Any write after the fault may be a refund, a mark for later, or a sweep. The usual work of a job and
+ * routine writes count only in the areas of the request.
+ */
+function isHandled(
+  broken: Outcome,
+  whole: Outcome,
+  { remains, missing }: { readonly remains: readonly string[]; readonly missing: readonly string[] },
+  roles: Roles,
+): boolean {
+  const hit = broken.hit!;
+  const usual = new Set(whole.steps.map(({ name }) => name));
+  const handles = (step: OwnedStep): boolean => {
+    const parts = partsOf(step, roles);
+    if (parts.length === 0 || step.takenUs <= hit.answeredUs) return false;
+    if (step.owner === 'stray')
+      return !roles.routine.includes(step.name) || common(parts, [...remains, ...missing]).length > 0;
+    if (step.owner !== 'job' || hit.owner === 'job' || !usual.has(step.name)) return true;
+    return common(parts, missing).length > 0;
+  };
+  return broken.steps.some(handles);
+}

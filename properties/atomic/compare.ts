@@ -1,0 +1,179 @@
+/** Compares the data that two requests have left together with the data of one order. */
+import { countAt } from '../map-entries.ts';
+import { isAmong } from './areas.ts';
+import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
+import type { Item } from './items.ts';
+import { isShortLived } from './items.ts';
+import type { Run, Runs } from './noise.ts';
+import type { Outcome, Side } from './outcome.ts';
+import { causedSteps, hasSucceeded } from './outcome.ts';
+import type { Roles } from './roles.ts';
+import { areasIn, withAll } from './steps.ts';
+import type { View } from './view.ts';
+
+/** `unread`: only data differs that no request reads. */
+export type Difference = 'none' | 'unread' | 'read';
+
+export interface Comparison {
+  readonly runs: Runs;
+  readonly roles: Roles;
+  readonly together: Run;
+  /** A then B, and B then A. */
+  readonly orders: readonly Run[];
+  /** Only the number of requests to outside services counts, and not what they say. */
+  readonly ignoresPayloads?: boolean;
+}
+
+/** A second write of the same values raises it, too. */
+const VERSION = /^_*(v|ver|version|rev|revision|lock_?version)$/i;
+
+/** @param notMade the requests that `reference` lacks, because they were refused together */
+export function differenceOf(comparison: Comparison, reference: Run, notMade: readonly Side[]): Difference {
+  const { runs, roles, together, ignoresPayloads = false } = comparison;
+  const counts = countsIn(comparison, reference, notMade);
+  const { identities, issued } = countersOf(together, reference);
+  const [own, other] = [together, reference].map((run): Shown => ({
+    view: runs.viewOf(run, issued),
+    items: run.items
+      .filter(
+        (item) => counts(item) && !identities.includes(identityOf(item)) && !roles.caches.includes(item.area),
+      )
+      .map((item) => (ignoresPayloads && item.kind === 'request' ? { ...item, fields: [] } : item)),
+  })) as [Shown, Shown];
+  const levelled = { ...own, items: withVersionsOf(other.items, own.items) };
+  const isEqual = (select: (shown: Shown) => readonly Item[]): boolean =>
+    levelled.view.canonical(select(levelled)) === other.view.canonical(select(other));
+  if (hasStaleEntry(comparison, reference, counts)) return 'read';
+  if (isEqual(({ items }) => items)) return 'none';
+  return isEqual(({ view, items }) => readAmong(items, view, roles)) ? 'unread' : 'read';
+}
+
+interface Shown {
+  readonly view: View;
+  readonly items: readonly Item[];
+}
+
+/** Decides which items count when the run together is compared with this one. */
+export function countsIn(
+  { roles, together, orders }: Comparison,
+  reference: Run,
+  notMade: readonly Side[],
+): (item: Item) => boolean {
+  const outcomes = [together.outcome, reference.outcome] as const;
+  const leftOut = [
+    ...roles.queues,
+    ...strayAreas(outcomes),
+    // A key has less time left in an order than together.
+    ...outcomes.flatMap(({ changes }) => changes.filter(isShortLived).map(({ area }) => area)),
+    ...handledAreas(
+      together.outcome,
+      [reference, ...orders].map(({ outcome }) => outcome),
+    ),
+    ...notMade.flatMap((side) => [
+      ...roles.incidental,
+      ...undoneAreas(together.outcome, side),
+      ...areasOfRefusals(orders),
+    ]),
+  ];
+  return ({ area, isTemporary }) =>
+    !leftOut.includes(area) && !(isTemporary && notMade.length > 0 && !roles.caches.includes(area));
+}
+
+/** Background work has written these. If requests write there too, it must have written equally often. */
+function strayAreas(outcomes: readonly [Outcome, Outcome]): readonly string[] {
+  const caused = areasIn(outcomes.flatMap(causedSteps), 'commits');
+  const [some, others] = outcomes.map(({ steps }) =>
+    steps.flatMap(({ owner, commits }) => (owner === 'stray' ? commits : [])),
+  ) as [string[], string[]];
+  const countIn = (areas: readonly string[], area: string): number =>
+    areas.filter((one) => one === area).length;
+  return withAll(some, others).filter(
+    (area) => !caused.includes(area) || countIn(some, area) !== countIn(others, area),
+  );
+}
+
+/** A write that no order makes is the program's answer to the conflict, such as a refund. */
+function handledAreas(together: Outcome, references: readonly Outcome[]): readonly string[] {
+  const usual = new Set(references.flatMap(({ steps }) => steps.map(({ name }) => name)));
+  return areasIn(
+    causedSteps(together).filter(({ name, hasResult }) => hasResult && !usual.has(name)),
+    'writes',
+  );
+}
+
+/** A refused request that has committed to an area twice has undone or marked its first write. */
+function undoneAreas({ steps }: Outcome, side: Side): readonly string[] {
+  const commits = new Map<string, number>();
+  for (const step of steps) if (step.owner === side) for (const area of step.commits) countAt(commits, area);
+  return [...commits].flatMap(([area, count]) => (count > 1 ? [area] : []));
+}
+
+/** A request may write although it is refused, as it does when it keeps a rejected order. */
+function areasOfRefusals(orders: readonly Run[]): readonly string[] {
+  const steps = orders.flatMap(({ outcome }) =>
+    outcome.steps.filter(({ owner }) => typeof owner === 'number' && !hasSucceeded(outcome, owner)),
+  );
+  return areasIn(steps, 'commits');
+}
+
+/** A retry, or a request that counts as not made, may have taken a further number. */
+function countersOf(
+  together: Run,
+  reference: Run,
+): { readonly identities: readonly string[]; readonly issued: readonly number[] } {
+  const theirs = risingIn(reference.items);
+  const counters = risingIn(together.items).filter((own) => {
+    const other = theirs.find(({ identity }) => identity === own.identity);
+    return other !== undefined && own.to >= other.to && numbersItems(other, reference.items);
+  });
+  return { identities: counters.map(({ identity }) => identity), issued: counters.flatMap(numbersOf) };
+}
+
+/** A version that is higher than in the order hides no write. So it takes the value of the order. */
+function withVersionsOf(reference: readonly Item[], items: readonly Item[]): readonly Item[] {
+  return items.map((item) => {
+    const other = reference.find((one) => one.action === 'changed' && identityOf(one) === identityOf(item));
+    const fields = item.fields.map((field) => {
+      const theirs = other?.fields.find(({ path }) => path === field.path);
+      return theirs !== undefined && VERSION.test(field.path) && Number(field.after) > Number(theirs.after)
+        ? theirs
+        : field;
+    });
+    return { ...item, fields };
+  });
+}
+
+/** The items that requests read, and the new ones that those refer to. */
+export function readAmong(items: readonly Item[], view: View, { read }: Roles): readonly Item[] {
+  const isRead = ({ kind, area }: Item): boolean =>
+    kind === 'request' || kind === 'response' || (kind !== 'mail' && isAmong(area, read));
+  const referred = new Set(items.filter(isRead).flatMap((item) => [...view.idsIn(item)]));
+  const isReferredTo = (item: Item): boolean =>
+    item.key !== undefined && [...view.idsIn({ ...item, fields: [] })].some((id) => referred.has(id));
+  return items.filter((item) => isRead(item) || isReferredTo(item));
+}
+
+/**
+ * An absent entry is no difference. A present one must be that of the order, or of the order that fills it
+ * last.
+ */
+function hasStaleEntry(
+  { runs, roles, together, orders }: Comparison,
+  reference: Run,
+  counts: (item: Item) => boolean,
+): boolean {
+  const entries = [together, reference].flatMap(({ items }) =>
+    items.filter((item) => roles.caches.includes(item.area) && counts(item)),
+  );
+  return entries.some(({ name, change }) => {
+    const valueIn = (run: Run): string | undefined => {
+      const own = run.outcome.changes.find((one) => one.kind === 'key' && one.name === name);
+      const value = own === undefined ? change.before : own.after;
+      return value === undefined ? undefined : runs.viewOf(run).render(value, null);
+    };
+    const [value, expected] = [valueIn(together), valueIn(reference)];
+    const hasNewKey = runs.viewOf(together).render(name, null) !== name;
+    if (value === undefined || hasNewKey) return false;
+    return expected === undefined ? !orders.some((order) => valueIn(order) === value) : value !== expected;
+  });
+}

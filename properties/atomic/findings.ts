@@ -1,0 +1,198 @@
+/** Puts races and half-done requests into words. */
+import type { Evidence, Violation } from '../finding.ts';
+import type { HalfDone } from './all-or-nothing.ts';
+import { common } from './areas.ts';
+import { linesOf } from './lines.ts';
+import type { Outcome } from './outcome.ts';
+import { causedSteps } from './outcome.ts';
+import type { Race } from './race.ts';
+import type { Step } from './steps.ts';
+import { areasIn, isWrite } from './steps.ts';
+import type { Row } from './table.ts';
+
+/** A request, for people. */
+export interface Shown {
+  /** `POST /orders/*` */
+  readonly route: string;
+  /** With its arguments. */
+  readonly text: string;
+  /** The client's function that has sent it. */
+  readonly call: string;
+}
+
+export interface Told {
+  readonly violation: Violation & { readonly subject: string };
+  /** The text that names this finding in `except` and in `rule`. */
+  readonly name: string;
+}
+
+const ROWS_MAX = 4;
+const [LINE_MAX, LABEL_MAX, CELL_MAX] = [104, 38, 20];
+
+export function nameOfPair(a: string, b: string): string {
+  return `${a} + ${b}`;
+}
+
+export function nameOfSingle(route: string): string {
+  return `${route} alone`;
+}
+
+/** @param onTwo whether the requests went to two replicas */
+export function toldRace(
+  [a, b]: readonly [Shown, Shown],
+  race: Race,
+  together: Outcome,
+  onTwo: boolean,
+): Told {
+  const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
+  const [statusA, statusB] = together.responses.map((response) => response!.status);
+  const got = statusA === statusB ? `both get ${statusA}` : `get ${statusA} and ${statusB}`;
+  const message = {
+    responses: `${both} ${got}. Neither order of the two gives these responses.`,
+    repeat: `${both} ${got}. Neither order gives these responses, but the data is that of one order.`,
+    read: `${both} leave data that neither order of the two leaves.`,
+    unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
+  }[race.differs];
+  const steps = racingSteps(together);
+  const [readAt, writeAt] = steps === null ? ['', ''] : linesOf(...steps);
+  const name = nameOfPair(a.route, b.route);
+  const actor = steps?.[1].owner === 'job' ? "A's job" : 'A';
+  const stepLines =
+    steps === null
+      ? ['A and B are sent at the same moment.']
+      : [
+          stepLine(
+            `${actor} ${steps[0].isLookup || steps[0] === steps[1] ? 'reads' : 'writes'}`,
+            readAt,
+            steps[0],
+          ),
+          stepLine(
+            `B runs, then ${actor} ${steps[0] === steps[1] || isWrite(steps[1]) ? 'writes' : 'goes on'}`,
+            writeAt,
+            steps[1],
+          ),
+        ];
+  return {
+    name,
+    violation: {
+      rule: 'race',
+      // One line for two steps is that of a helper, which other races share.
+      subject:
+        writeAt === '' || (readAt === writeAt && steps![0] !== steps![1]) ? name : `${readAt} ${writeAt}`,
+      ...(writeAt !== '' && { place: writeAt }),
+      message,
+      evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
+      details: [
+        cut(`A: ${a.text}`, LINE_MAX),
+        cut(`B${onTwo ? ', on another replica' : ''}: ${b.text}`, LINE_MAX),
+        ...stepLines,
+        ...tableOf(['together', 'A then B', 'B then A'], race.rows),
+      ],
+    },
+  };
+}
+
+/** The step of A whose result B has made stale, and the write of A that followed. */
+function racingSteps(
+  together: Outcome,
+): readonly [Outcome['steps'][number], Outcome['steps'][number]] | null {
+  const { hit, hitUntilUs } = together;
+  if (hit === null) return null;
+  if (hit.answeredUs >= hitUntilUs) return [hit, hit];
+  const own = together.steps.filter(
+    ({ owner, sender }) => owner === hit.owner && (owner !== 'job' || sender === hit.sender),
+  );
+  const before = own.filter(({ answeredUs }) => answeredUs <= hit.answeredUs);
+  const after = own.filter((step) => !before.includes(step));
+  const others = causedSteps(together).filter((step) => !own.includes(step));
+  const [read, written] = [areasIn(others, 'reads'), areasIn(others, 'commits')];
+  const first =
+    before.findLast(({ reads, isLookup }) => isLookup && common(reads, written).length > 0) ??
+    before.findLast(({ reads, writes }) => common([...reads, ...writes], [...read, ...written]).length > 0);
+  const meets = ({ writes }: Step): boolean => common(writes, [...read, ...written]).length > 0;
+  return [first ?? hit, after.find(meets) ?? after.find(isWrite) ?? after[0] ?? hit];
+}
+
+/** @param fault the rest of a sentence that begins with "If": `shop-1 crashes` */
+export function toldHalfDone(
+  request: Shown,
+  { differs, done, missing, rows }: HalfDone,
+  fault: string,
+): Told {
+  const [doneAt, missingAt] = missing === null ? [done.place, ''] : linesOf(done, missing);
+  const name = nameOfSingle(request.route);
+  const what =
+    differs === 'mail'
+      ? 'sends too few or too many mails'
+      : 'stays half done. Nothing finishes, undoes or marks it';
+  return {
+    name,
+    violation: {
+      rule: 'half-done',
+      subject: doneAt === '' || doneAt === missingAt ? name : `${doneAt} without ${missingAt || 'its mail'}`,
+      ...(doneAt !== '' && { place: doneAt }),
+      about: { function: request.call },
+      message: `If ${fault}, ${request.route} ${what}.${differs === 'unread' ? ' No request reads the missing data.' : ''}`,
+      evidence: [evidenceOf(done)],
+      details: [
+        cut(request.text, LINE_MAX),
+        stepLine('It writes', doneAt, done),
+        ...(missing === null ? [] : [stepLine('It never writes', missingAt, missing)]),
+        ...tableOf(['with the fault', 'nothing', 'all'], rows),
+      ],
+    },
+  };
+}
+
+function stepLine(what: string, line: string, { text }: Step): string {
+  return cut(`${what}${line === '' ? '' : ` at ${line}`}: ${text}`, LINE_MAX);
+}
+
+function evidenceOf({ takenUs, server, text, request }: Step): Evidence {
+  return {
+    at: takenUs,
+    node: server,
+    text: `got ${cut(text, LINE_MAX)}`,
+    observation: { kind: 'requestTaken', request },
+  };
+}
+
+function tableOf(heads: readonly string[], rows: readonly Row[]): string[] {
+  if (rows.length === 0) return ['The same rows are there, but they refer to each other in another way.'];
+  const more = rows.length > ROWS_MAX ? `(${rows.length - ROWS_MAX} more differ)` : '';
+  const lines = [
+    [more, ...heads],
+    ...rows.slice(0, ROWS_MAX).map(({ label, cells }) => [cutLabel(label), ...cutApart(cells)]),
+  ];
+  const widths = lines[0]!.map((_, i) => Math.max(...lines.map((cells) => cells[i]!.length)));
+  return lines.map((cells) =>
+    cells
+      .map((cell, i) => cell.padEnd(widths[i]!))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+/** A long id gives way first, and the name of the field last. */
+function cutLabel(label: string): string {
+  const short =
+    label.length <= LABEL_MAX ? label : label.replace(/\b([\da-f]{4})[\da-f-]{12,}([\da-f]{4})\b/g, '$1…$2');
+  return short.length <= LABEL_MAX
+    ? short
+    : `${short.slice(0, LABEL_MAX / 2)}…${short.slice(1 - LABEL_MAX / 2)}`;
+}
+
+/** Long values keep the place at which they begin to differ. */
+function cutApart(cells: readonly string[]): readonly string[] {
+  const long = cells.filter(({ length }) => length > CELL_MAX);
+  let same = 0;
+  while (long.length > 1 && same < long[0]!.length && long.every((cell) => cell[same] === long[0]![same]))
+    same += 1;
+  const from = same < CELL_MAX / 2 || same === long[0]?.length ? 0 : same - CELL_MAX / 2;
+  return cells.map((cell) => cut(from > 0 && long.includes(cell) ? `…${cell.slice(from)}` : cell, CELL_MAX));
+}
+
+function cut(text: string, max: number): string {
+  const line = text.replaceAll(/\s+/g, ' ');
+  return line.length <= max ? line : `${line.slice(0, max - 1)}…`;
+}

@@ -1,0 +1,116 @@
+/** The changes of a trial that count, in a form that can be compared. */
+import type { Json } from '../../core/observe-requests.ts';
+import { isIdempotencyHeader } from '../../core/text/shapes.ts';
+import { idempotencyKeyOf } from '../suspicions/writes.ts';
+import { changesOutside, shownArea } from './areas.ts';
+import type { DataChange } from './outcome.ts';
+
+export interface Field {
+  /** `address.city`. Empty: the value has no fields. */
+  readonly path: string;
+  readonly before: Json | undefined;
+  /** Undefined: the field was removed. */
+  readonly after: Json | undefined;
+}
+
+export interface Item {
+  readonly kind: DataChange['kind'];
+  readonly area: string;
+  readonly name: string;
+  readonly key: Json | undefined;
+  readonly action: 'added' | 'changed' | 'removed';
+  /** Those that differ. A removed row without a key has all its fields. */
+  readonly fields: readonly Field[];
+  readonly isTemporary: boolean;
+  readonly change: DataChange;
+}
+
+/** Whether `except` names a table, a key, an outside service, or a column as `table.column`. */
+export type IsExcepted = (name: string) => boolean;
+
+/** Locks and the windows of rate limiters are gone before anybody could miss them. */
+const SHORT_LIVED_MS = 60_000;
+/** The length of a request differs with every interleaving. */
+const DURATION = /duration|elapsed|latency|took|response_?time/i;
+
+export function isShortLived({ expiresInMs = Infinity }: DataChange): boolean {
+  return expiresInMs <= SHORT_LIVED_MS;
+}
+
+export function itemsOf(changes: readonly DataChange[], isExcepted: IsExcepted): readonly Item[] {
+  return withoutRepeats(changes).flatMap((change) => {
+    const { kind, area, name, key, before, after, expiresInMs = Infinity } = change;
+    const table = shownArea(area);
+    if (isShortLived(change) || isExcepted(table) || isExcepted(name)) return [];
+    if (kind === 'request' && (change.isRefused === true || !changesOutside(name))) return [];
+    const action = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
+    const isNamed = action === 'removed' && (key !== undefined || kind === 'key');
+    const all = isNamed ? [] : action === 'removed' ? fieldsOf(undefined, before) : fieldsOf(before, after);
+    const isLeftOut = ({ path }: Field): boolean =>
+      DURATION.test(path) ||
+      [path, path.split('.', 1)[0]!].some((column) => isExcepted(`${table}.${column}`));
+    const fields = all.filter((field) => !isLeftOut(field));
+    if (action === 'changed' && fields.length === 0) return [];
+    return [{ kind, area, name, key, action, fields, isTemporary: expiresInMs < Infinity, change }];
+  });
+}
+
+/**
+ * An outside service carries out one request for each idempotency key, and a second PUT or DELETE adds
+ * nothing.
+ */
+function withoutRepeats(changes: readonly DataChange[]): readonly DataChange[] {
+  const seen = new Set<string>();
+  return changes.filter(({ kind, area, name, after, headers = {} }) => {
+    if (kind !== 'request') return true;
+    const text = JSON.stringify(after);
+    const header = Object.entries(headers).find(([one]) => isIdempotencyHeader(one))?.[1];
+    const key = header ?? idempotencyKeyOf({ text }) ?? (/^(PUT|DELETE) /.test(name) ? text : null);
+    const identity = JSON.stringify([area, name, key]);
+    return key === null || (!seen.has(identity) && seen.add(identity));
+  });
+}
+
+function fieldsOf(before: Json | undefined, after: Json | undefined): Field[] {
+  const [old, now] = [leavesOf(before), leavesOf(after)];
+  return [...new Set([...now.keys(), ...old.keys()])]
+    .map((path) => ({ path, before: old.get(path), after: now.get(path) }))
+    .filter((field) => JSON.stringify(field.before) !== JSON.stringify(field.after));
+}
+
+/** A list is one leaf. */
+export function leavesOf(
+  value: Json | undefined,
+  path = '',
+  leaves = new Map<string, Json>(),
+): Map<string, Json> {
+  const parsed = value === undefined ? undefined : opened(value);
+  if (parsed === undefined) return leaves;
+  if (!isObject(parsed)) return leaves.set(path, parsed);
+  for (const [name, inner] of Object.entries(parsed))
+    leavesOf(inner, path === '' ? name : `${path}.${name}`, leaves);
+  return leaves;
+}
+
+/** A text that holds JSON counts as that JSON. */
+export function opened(value: Json): Json {
+  if (typeof value !== 'string' || !/^[[{]/.test(value)) return value;
+  try {
+    return JSON.parse(value) as Json;
+  } catch {
+    return value;
+  }
+}
+
+export function isObject(value: Json | undefined): value is { readonly [name: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** All names and values in it, as texts. */
+export function textsIn(value: Json | undefined): string[] {
+  const parsed = value === undefined ? undefined : opened(value);
+  if (parsed === undefined) return [];
+  if (Array.isArray(parsed)) return parsed.flatMap(textsIn);
+  if (!isObject(parsed)) return [String(parsed)];
+  return Object.entries(parsed).flatMap(([name, inner]) => [name, ...textsIn(inner)]);
+}

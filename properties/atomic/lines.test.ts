@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { linesOf } from './lines.ts';
+import { step } from './outcomes.test-support.ts';
+
+/** Each frame is `line@start of its function`, the innermost first. */
+function at(...frames: string[]) {
+  const stack = frames.map((frame) => {
+    const [line, start] = frame.split('@') as [string, string];
+    return { line, start, owner: /^(pg|shop)\//.exec(line)?.[1] ?? '' };
+  });
+  return step(0, 'query', [], 0, { stack });
+}
+
+test('the lines are those of the function where two stacks part, not those of a helper', () => {
+  const [read, write] = [
+    at('pg/pool.js:4@1', 'db.ts:3@2', 'orders.ts:11@10', 'app.ts:7@6'),
+    at('pg/pool.js:4@1', 'db.ts:3@2', 'orders.ts:14@10', 'app.ts:7@6'),
+  ];
+  expect(linesOf(read, write)).toEqual(['orders.ts:11', 'orders.ts:14']);
+});
+
+test('an application that is a package has the lines, not its driver', () =>
+  expect(linesOf(at('pg/pool.js:4@1', 'shop/buy.js:5@2'), at('pg/pool.js:9@1', 'shop/buy.js:8@2'))).toEqual([
+    'shop/buy.js:5',
+    'shop/buy.js:8',
+  ]));
+
+test('steps of two functions keep their own lines', () =>
+  expect(linesOf(at('db.ts:3@2', 'api.ts:5@4'), at('db.ts:3@2', 'worker.ts:9@8'))).toEqual([
+    'api.ts:5',
+    'worker.ts:9',
+  ]));

@@ -1,0 +1,114 @@
+/**
+ * Decides which values of a run mean nothing. Each run of a trial has other random numbers and another clock.
+ * So a value is noise if a repeat of the same run does not have it. Without a repeat, only a time or a word
+ * that looks generated is noise, and only if no other run has it.
+ */
+import { addAt } from '../map-entries.ts';
+import { leavesOf, textsIn } from './items.ts';
+import type { IsExcepted, Item } from './items.ts';
+import { itemsOf } from './items.ts';
+import type { Outcome } from './outcome.ts';
+import type { Token } from './tokens.ts';
+import { looksGenerated, tokensOf } from './tokens.ts';
+import { fieldName, View, Vocabulary } from './view.ts';
+
+/** One run, ready to be compared. */
+export interface Run {
+  readonly outcome: Outcome;
+  readonly items: readonly Item[];
+  readonly vocabulary: Vocabulary;
+}
+
+const ID_FIELD = /(^|[._])(id|no|ref|code|token)$|Id$|[nN]umber$|[rR]eference$/;
+
+/** The runs from one state. */
+export class Runs {
+  readonly #isExcepted: IsExcepted;
+  readonly #all: Run[] = [];
+  readonly #repeats = new Map<Run, Run>();
+  /** The tokens of the requests, and of the data before the trial. */
+  readonly #old = new Set<string>();
+  readonly #randomFields = new Set<string>();
+
+  /** @param requests the texts of the requests */
+  constructor(requests: readonly string[], isExcepted: IsExcepted) {
+    this.#isExcepted = isExcepted;
+    this.#addOld(requests);
+  }
+
+  add(outcome: Outcome): Run {
+    const run = this.#runOf(outcome);
+    this.#all.push(run);
+    return run;
+  }
+
+  /** @returns false if the two differ in more than values, and so tell nothing about noise */
+  addRepeat(run: Run, outcome: Outcome, counts: (item: Item) => boolean): boolean {
+    const repeat = this.#runOf(outcome);
+    const statusesOf = ({ responses }: Outcome): string => responses.map((one) => one?.status).join();
+    if (statusesOf(outcome) !== statusesOf(run.outcome)) return false;
+    if (shapeOf(run.items.filter(counts)) !== shapeOf(repeat.items.filter(counts))) return false;
+    this.#repeats.set(run, repeat);
+    const [own, other] = [shortValuesOf(run), shortValuesOf(repeat)];
+    for (const [field, values] of own)
+      if (values !== (other.get(field) ?? values)) this.#randomFields.add(field);
+    return true;
+  }
+
+  /** @param issued numbers that counters have given out */
+  viewOf(run: Run, issued: readonly number[] = []): View {
+    const repeat = this.#repeats.get(run);
+    const others = this.#all.filter((other) => other !== run);
+    const handedOut = idsOfOutside(run);
+    const isGenerated = ({ type, text }: Token): boolean => {
+      if (type === 'serial' || (!/^\d+$/.test(text) && handedOut.includes(text))) return true;
+      if (this.#old.has(text)) return false;
+      if (repeat !== undefined) return !repeat.vocabulary.texts.has(text);
+      return (
+        (type === 'time' || looksGenerated(text)) && !others.some((one) => one.vocabulary.texts.has(text))
+      );
+    };
+    const numbers = new Set([...issued, ...handedOut.map(Number).filter(Number.isInteger)]);
+    return new View(run.vocabulary, { isGenerated, issued: numbers, randomFields: this.#randomFields });
+  }
+
+  #runOf(outcome: Outcome): Run {
+    const items = itemsOf(outcome.changes, this.#isExcepted);
+    this.#addOld(items.flatMap(({ change }) => textsIn(change.before)));
+    return { outcome, items, vocabulary: new Vocabulary(items) };
+  }
+
+  #addOld(texts: readonly string[]): void {
+    for (const text of texts) for (const token of tokensOf(text)) this.#old.add(token.text);
+  }
+}
+
+/** By field: its values that are one plain word or number. A program may draw them from a few. */
+function shortValuesOf({ items, vocabulary }: Run): ReadonlyMap<string, string> {
+  const values = new Map<string, string[]>();
+  for (const item of items)
+    for (const field of item.fields) {
+      const [token, ...more] = vocabulary.tokensOf(String(field.after));
+      if (more.length === 0 && token?.type === 'word' && !looksGenerated(token.text))
+        addAt(values, fieldName(item, field), token.text);
+    }
+  return new Map([...values].map(([field, texts]) => [field, texts.sort().join()]));
+}
+
+/** How many items each area has gained and lost. Values do not count. */
+export function shapeOf(items: readonly Item[]): string {
+  return items
+    .flatMap(({ area, action }) => (action === 'changed' ? [] : [`${area} ${action}`]))
+    .sort()
+    .join();
+}
+
+/** A stub often numbers what it has made: `ch_1`, `ch_2`. */
+function idsOfOutside({ outcome }: Run): readonly string[] {
+  return outcome.changes.flatMap(({ after, response }) => {
+    const sent = textsIn(after);
+    return [...leavesOf(response)].flatMap(([path, value]) =>
+      ID_FIELD.test(path) && /\d/.test(String(value)) && !sent.includes(String(value)) ? [String(value)] : [],
+    );
+  });
+}

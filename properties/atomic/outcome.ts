@@ -1,0 +1,63 @@
+/** The result of one trial, as plain data. */
+import type { ChangeFacts } from '../../core/observe-requests.ts';
+import type { Step } from './steps.ts';
+
+/** The two requests of a trial: 0 is A, and 1 is B. */
+export type Side = 0 | 1;
+export const SIDES: readonly Side[] = [0, 1];
+
+export interface Response {
+  /** `201`, `200 with errors`, `gRPC 9`, `no response` */
+  readonly status: string;
+  /** `refused`: it has been told no. `failed`: it cannot know what was done. */
+  readonly result: 'succeeded' | 'refused' | 'failed';
+  readonly body: string;
+}
+
+export interface DataChange extends Omit<ChangeFacts, 'kind' | 'expiresAtMs'> {
+  /** `response`: the body of a response, if bodies are compared. */
+  readonly kind: ChangeFacts['kind'] | 'response';
+  readonly area: string;
+  /** How long a key had to live when the last request had its response. */
+  readonly expiresInMs?: number | undefined;
+}
+
+/** `job`: background work that requests cause. `stray`: other background work. */
+export type Owner = Side | 'job' | 'stray';
+
+export interface OwnedStep extends Step {
+  readonly owner: Owner;
+}
+
+export interface Outcome {
+  /** Of A and of B. Null: it was not sent. */
+  readonly responses: readonly (Response | null)[];
+  /** How the data differs from that before the trial. */
+  readonly changes: readonly DataChange[];
+  /** In the order of their responses, without the clients' own requests and without empty polls. */
+  readonly steps: readonly OwnedStep[];
+  /** The step that was held, or hit by a fault. Null: there was none, or it never came. */
+  readonly hit: OwnedStep | null;
+  /** When that ended. */
+  readonly hitUntilUs: number;
+}
+
+/** Names a step across trials: the nth one with this name, from 1. */
+export interface StepName {
+  readonly name: string;
+  readonly nth: number;
+}
+
+export function nameIn(steps: readonly Step[], step: Step): StepName {
+  const alike = steps.filter(({ name }) => name === step.name);
+  return { name: step.name, nth: alike.indexOf(step) + 1 };
+}
+
+/** The steps that the requests have caused. */
+export function causedSteps({ steps }: Outcome): readonly OwnedStep[] {
+  return steps.filter(({ owner }) => owner !== 'stray');
+}
+
+export function hasSucceeded({ responses }: Outcome, side: Side): boolean {
+  return responses[side]?.result === 'succeeded';
+}

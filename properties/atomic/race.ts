@@ -1,0 +1,202 @@
+/**
+ * The rule for two requests: together they must do what they do one after the other, in some order. This is
+ * linearizability with the application as its own model (Burckhardt et al., Line-Up, PLDI 2010).
+ *
+ * The rule asks for the runs that it needs, so cheap trials and fresh runs are judged by the same code.
+ */
+import { common } from './areas.ts';
+import type { Comparison, Difference } from './compare.ts';
+import { countsIn, differenceOf, readAmong } from './compare.ts';
+import type { IsExcepted } from './items.ts';
+import type { Run } from './noise.ts';
+import { Runs, shapeOf } from './noise.ts';
+import type { Outcome, Response, Side } from './outcome.ts';
+import { hasSucceeded, SIDES } from './outcome.ts';
+import type { Roles } from './roles.ts';
+import { areasIn } from './steps.ts';
+import type { Row } from './table.ts';
+import { rowsOf } from './table.ts';
+
+/** Requests one after the other. */
+export interface Order {
+  readonly sides: readonly Side[];
+  /** The job of the first waits in its queue while the second runs. Default: it runs in between. */
+  readonly isJobLate?: true;
+}
+
+/** A run that the rule needs. */
+export interface Wanted {
+  /** Null: the run together. */
+  readonly order: Order | null;
+  /** From 1: a repeat, with other random numbers and another clock. */
+  readonly repeat: number;
+}
+
+export interface RaceFacts {
+  readonly roles: Roles;
+  readonly isExcepted: IsExcepted;
+  /** The texts of A and B. */
+  readonly requests: readonly string[];
+  /** Both are the same PUT or DELETE. */
+  readonly isIdempotent: boolean;
+  readonly hasJobs: boolean;
+  /** How often an order is repeated before its values count. One repeat may draw the same values. */
+  readonly repeats: number;
+}
+
+export interface Race {
+  /**
+   * - `responses`: the callers were told what no order tells them.
+   * - `read`, `unread`: data differs that requests read, or only other data.
+   * - `repeat`: a repeated PUT or DELETE differs only in its status.
+   */
+  readonly differs: 'responses' | 'read' | 'unread' | 'repeat';
+  /** Their columns are the run together, A then B, and B then A. */
+  readonly rows: readonly Row[];
+}
+
+export const A_THEN_B: Order = { sides: [0, 1] };
+export const B_THEN_A: Order = { sides: [1, 0] };
+
+const NOTHING: Outcome = { responses: [null, null], changes: [], steps: [], hit: null, hitUntilUs: 0 };
+
+interface Reference {
+  readonly order: Order;
+  readonly run: Run;
+  readonly notMade: readonly Side[];
+}
+
+export function isHarmful({ differs }: Race): boolean {
+  return differs === 'responses' || differs === 'read';
+}
+
+/**
+ * @returns null if an order explains the outcome; `unsure` if repeats of one run differ in more than values
+ */
+export function* judgeRace(
+  given: Outcome,
+  facts: RaceFacts,
+): Generator<Wanted, Race | 'unsure' | null, Outcome> {
+  const serial = [yield { order: A_THEN_B, repeat: 0 }, yield { order: B_THEN_A, repeat: 0 }];
+  const outcome = withRefusals(given, serial);
+  const runs = new Runs(facts.requests, facts.isExcepted);
+  const together = runs.add(outcome);
+  const orders = [A_THEN_B, B_THEN_A].map((order, i): Reference => ({
+    order,
+    run: runs.add(serial[i]!),
+    notMade: [],
+  }));
+  const references = [...orders];
+  function* add(order: Order): Generator<Wanted, void, Outcome> {
+    const run = runs.add(order.sides.length === 0 ? NOTHING : yield { order, repeat: 0 });
+    references.push({ order, run, notMade: SIDES.filter((side) => !order.sides.includes(side)) });
+  }
+  const comparison: Comparison = { runs, roles: facts.roles, together, orders: orders.map(({ run }) => run) };
+  const fitting = (): readonly Reference[] =>
+    references.filter(({ run }) => responsesFit(outcome, run.outcome));
+  const differences = (some: readonly Reference[]): readonly Difference[] =>
+    some.map(({ run, notMade }) => differenceOf(comparison, run, notMade));
+  const isExplained = (): boolean => differences(fitting()).includes('none');
+
+  if (isExplained()) return null;
+  // A request that was refused or has failed may count as not made.
+  const made = SIDES.filter((side) => hasSucceeded(outcome, side));
+  if (made.length < SIDES.length) yield* add({ sides: made });
+  if (isExplained()) return null;
+  if (facts.hasJobs) {
+    const alone: Outcome[] = [];
+    for (const side of SIDES) alone.push(yield { order: { sides: [side] }, repeat: 0 });
+    const differsOnlyInPayloads = fitting().some(
+      ({ run, notMade }) => differenceOf({ ...comparison, ignoresPayloads: true }, run, notMade) === 'none',
+    );
+    const hasSeenOther = fitting().length > 0 && readsAfterHold(outcome);
+    // A late job is an excuse only if it has reacted to the request that overtook it.
+    if (
+      differsOnlyInPayloads ||
+      hasSeenOther ||
+      jobWrites([outcome], facts.roles) !== jobWrites(alone, facts.roles)
+    )
+      for (const order of [A_THEN_B, B_THEN_A]) yield* add({ ...order, isJobLate: true });
+    if (isExplained()) return null;
+  }
+  const isRepeatable = facts.isIdempotent && fitting().length === 0;
+  const candidates = (isRepeatable ? orders : fitting()).filter((one) => mayDifferInNoise(comparison, one));
+  for (let repeat = 1; repeat <= facts.repeats && candidates.length > 0; repeat += 1) {
+    const counts = countsIn(comparison, candidates[0]!.run, candidates[0]!.notMade);
+    for (const { order, run } of repeat === 1
+      ? [{ order: null, run: together }, ...candidates]
+      : candidates) {
+      const again = order?.sides.length === 0 ? NOTHING : yield { order, repeat };
+      if (!runs.addRepeat(run, again, counts)) return 'unsure';
+    }
+    if (isExplained()) return null;
+  }
+  const rows = rowsOf(comparison);
+  if (fitting().length > 0)
+    return { differs: differences(fitting()).includes('unread') ? 'unread' : 'read', rows };
+  return {
+    differs: isRepeatable && differences(orders).some((one) => one !== 'read') ? 'repeat' : 'responses',
+    rows,
+  };
+}
+
+/** A request is refused, whatever its status, if it writes nothing and says what it says in neither order. */
+function withRefusals(together: Outcome, orders: readonly Outcome[]): Outcome {
+  const gistOf = (body: string): string => body.replace(/[\w+/=.-]*\d[\w+/=.-]*/g, '');
+  const writesIn = ({ steps }: Outcome, side: number): boolean =>
+    steps.some(({ owner, commits }) => owner === side && commits.length > 0);
+  const responses = together.responses.map((response, side): Response | null => {
+    if (response?.result !== 'succeeded' || writesIn(together, side)) return response;
+    const isOwn = orders.every(
+      (order) => writesIn(order, side) && gistOf(order.responses[side]!.body) !== gistOf(response.body),
+    );
+    return isOwn ? { ...response, result: 'refused' } : response;
+  });
+  return { ...together, responses };
+}
+
+/** Whether a held job has gone on to look up what a request wrote meanwhile. */
+function readsAfterHold({ steps, hit, hitUntilUs }: Outcome): boolean {
+  if (hit?.owner !== 'job') return false;
+  const written = areasIn(
+    steps.filter(({ owner, takenUs }) => typeof owner === 'number' && takenUs > hit.answeredUs),
+    'commits',
+  );
+  const later = steps.filter(
+    ({ owner, isLookup, takenUs }) => owner === 'job' && isLookup && takenUs >= hitUntilUs,
+  );
+  return common(areasIn(later, 'reads'), written).length > 0;
+}
+
+function jobWrites(outcomes: readonly Outcome[], { queues }: Roles): string {
+  const writes = outcomes.flatMap(({ steps }) =>
+    steps.filter(({ owner, commits }) => owner === 'job' && commits.some((area) => !queues.includes(area))),
+  );
+  return writes
+    .map(({ name }) => name)
+    .sort()
+    .join('\n');
+}
+
+function responsesFit(together: Outcome, reference: Outcome): boolean {
+  const fits = (own: Response, other: Response | null): boolean => {
+    if (own.result === 'failed') return true;
+    if (own.result === 'refused' && other?.result !== 'succeeded') return true;
+    return own.status === other?.status;
+  };
+  return together.responses.every((own, side) => fits(own!, reference.responses[side]!));
+}
+
+/** A repeat can explain other values, but no further row. */
+function mayDifferInNoise(comparison: Comparison, { run, notMade }: Reference): boolean {
+  const { runs, roles, together } = comparison;
+  const counts = countsIn(comparison, run, notMade);
+  const [own, other] = [together, run].map((one) =>
+    shapeOf(
+      readAmong(one.items, runs.viewOf(one), roles).filter(
+        (item) => counts(item) && !roles.caches.includes(item.area),
+      ),
+    ),
+  );
+  return own === other;
+}

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { areaOfKey } from './areas.ts';
+import { step } from './outcomes.test-support.ts';
+import { learnRoles } from './roles.ts';
+import type { Step } from './steps.ts';
+
+const select = (table: string) => step(0, `SELECT ${table}`, [], 0, { reads: [`db/${table}`] });
+const write = (table: string) => step(0, `write ${table}`, [`db/${table}`]);
+
+/** A command that finds its keys, or misses them. Only a lookup leaves them as they are. */
+function command(name: 'GET' | 'SET' | 'BLPOP', names: readonly string[], wasThere = true): Step {
+  const isChanged = name !== 'GET';
+  const keys = names.map((key) => ({
+    key,
+    area: areaOfKey('cache', key),
+    wasThere,
+    isThere: isChanged || wasThere,
+    isChanged,
+    isTemporary: false,
+  }));
+  const areas = keys.map(({ area }) => area);
+  return step(0, name, isChanged ? areas : [], 0, {
+    keys,
+    server: 9,
+    reads: areas,
+    blocks: name === 'BLPOP',
+  });
+}
+
+function rolesOf(requests: readonly Step[][], idle: readonly Step[] = [], job: readonly Step[] = []) {
+  const seen = requests.map((steps, i) => ({ kind: String(i), steps, status: 200, isSafe: false }));
+  return learnRoles(seen, idle, [job], { idle: [], routine: [], jobs: [] });
+}
+
+test('a key that is filled after a miss is a cache, unless a request changes it after a hit', () => {
+  const fills = [command('GET', ['user:1'], false), select('users'), command('SET', ['user:1'], false)];
+  expect(rolesOf([fills]).caches).toEqual(['cache/user:*']);
+  expect(rolesOf([fills, [command('GET', ['user:1']), command('SET', ['user:1'])]]).caches).toEqual([]);
+});
+
+test('a polled table is a queue, unless requests look it up', () => {
+  const job = [select('tasks'), write('tasks')];
+  expect(rolesOf([[write('tasks')]], [select('tasks')], job).queues).toEqual(['db/tasks']);
+  expect(rolesOf([[write('tasks')], [select('tasks')]], [select('tasks')], job).queues).toEqual([]);
+});
+
+test('the queue behind an outbox is a queue, too, and the work of its job is not', () => {
+  const relay = [select('outbox'), command('SET', ['mq:1:wait', 'mq:1:events']), write('outbox')];
+  const worker = [command('BLPOP', ['mq:1:wait']), write('points')];
+  const { queues } = rolesOf([[write('outbox')]], [select('outbox')], [...relay, ...worker]);
+  expect(queues.toSorted()).toEqual(['cache/mq:*:events', 'cache/mq:*:wait', 'db/outbox']);
+});
+
+test('a key for which an idle worker waits is a queue', () =>
+  expect(rolesOf([[command('SET', ['jobs'])]], [command('BLPOP', ['jobs'])]).queues).toEqual(['cache/jobs']));

@@ -1,0 +1,165 @@
+/** Learns from the baseline run what each area of data and each background step is for. */
+import { common } from './areas.ts';
+import type { Owner, Side } from './outcome.ts';
+import type { Step } from './steps.ts';
+import { areasIn, lastingCommits, withAll } from './steps.ts';
+
+/** The names of steps that programs send by themselves. */
+export interface Background {
+  /** They come without any request, as polls do. */
+  readonly idle: readonly string[];
+  /** Those among them that find or change data even then. They are never the work of a request. */
+  readonly routine: readonly string[];
+  /** They follow a request, after its response or in another program. */
+  readonly jobs: readonly string[];
+}
+
+export interface Roles extends Background {
+  /** Requests or jobs read these areas. */
+  readonly read: readonly string[];
+  /** Requests fill these keys after a miss. */
+  readonly caches: readonly string[];
+  /** The bookkeeping of queues. */
+  readonly queues: readonly string[];
+  /** Even a request that only reads, or is refused, writes these: the counters of a rate limiter, for one. */
+  readonly incidental: readonly string[];
+}
+
+/** A request of the baseline run, with its own steps. */
+export interface Seen {
+  readonly kind: string;
+  readonly steps: readonly Step[];
+  readonly status: number;
+  readonly isSafe: boolean;
+}
+
+/** A request of a trial. `toUs` is Infinity while it has no response. */
+export interface Sent {
+  readonly side: Side;
+  readonly call: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+const TOO_MANY_REQUESTS = 429;
+
+/** A pool may lose the context of a request. So a step without a known cause belongs to the open request. */
+export function ownerOf({ root, name, takenUs }: Step, sent: readonly Sent[], background: Background): Owner {
+  const cause = sent.find(({ call }) => root.kind === 'call' && root.id === call);
+  if (cause !== undefined) return cause.side;
+  if (background.jobs.includes(name)) return 'job';
+  if (root.kind === 'timer' || background.idle.includes(name)) return 'stray';
+  return sent.findLast(({ fromUs, toUs }) => fromUs <= takenUs && takenUs <= toUs)?.side ?? 'stray';
+}
+
+/** A poll may renew a lock, and still have found nothing. */
+export function isEmptyPoll(step: Step, { idle }: Pick<Background, 'idle'>): boolean {
+  return (
+    idle.includes(step.name) &&
+    lastingCommits(step).length === 0 &&
+    (!step.hasResult || step.commits.length > 0)
+  );
+}
+
+/** @param steps of a time without requests */
+export function learnBackground(steps: readonly Step[]): Background {
+  const idle = withAll(
+    [],
+    steps.map(({ name }) => name),
+  );
+  const routine = withAll(
+    [],
+    steps.flatMap((step) => (isEmptyPoll(step, { idle }) ? [] : [step.name])),
+  );
+  return { idle, routine, jobs: [] };
+}
+
+/**
+ * @param idle the steps of a time without requests @param jobs the steps of jobs, one list for each request
+ */
+export function learnRoles(
+  requests: readonly Seen[],
+  idle: readonly Step[],
+  jobs: readonly (readonly Step[])[],
+  background: Background,
+): Roles {
+  const own = requests.flatMap(({ steps }) => steps);
+  const queues = queuesIn(own, idle, jobs);
+  const caches = cachesIn(requests);
+  return {
+    ...background,
+    read: areasIn([...own, ...jobs.flat()], 'reads').filter((area) => !queues.includes(area)),
+    caches,
+    queues,
+    incidental: incidentalIn(requests).filter((area) => !caches.includes(area)),
+  };
+}
+
+/** Middleware writes for requests of several kinds, whatever becomes of them. */
+function incidentalIn(requests: readonly Seen[]): readonly string[] {
+  const isShared = (name: string, kind: string): boolean =>
+    requests.some((other) => other.kind !== kind && other.steps.some((step) => step.name === name));
+  const steps = requests.flatMap(({ kind, steps, status, isSafe }) => {
+    if (status === TOO_MANY_REQUESTS) return steps;
+    if (!isSafe && (status < 400 || status >= 500)) return [];
+    return steps.filter(({ name, commits }) => commits.length > 0 && isShared(name, kind));
+  });
+  return areasIn(steps, 'commits');
+}
+
+/**
+ * Workers poll a queue, or take their job from it. A table that requests look up is more than a queue. The
+ * keys that one command uses together with a polled one all belong to the queue.
+ */
+function queuesIn(
+  own: readonly Step[],
+  idle: readonly Step[],
+  jobs: readonly (readonly Step[])[],
+): readonly string[] {
+  const written = areasIn(own, 'commits');
+  const takes = jobs.flatMap((steps) => steps.filter(({ blocks }, i) => i === 0 || blocks));
+  const polled = common(written, areasIn([...idle, ...takes], 'reads'));
+  const lookedUp = areasIn(
+    own.filter(({ isLookup }) => isLookup),
+    'reads',
+  );
+  const ofJobs = jobs.flat();
+  const changedByJobs = areasIn(ofJobs, 'commits');
+  const keysOf = (step: Step): readonly string[] => step.keys.map(({ area }) => area);
+  // A job may pass work on, as the relay of an outbox does.
+  const awaited = common(
+    withAll(written, changedByJobs),
+    [...idle, ...takes].filter(({ blocks }) => blocks).flatMap(keysOf),
+  );
+  const queues = withAll(
+    awaited,
+    polled.filter((area) => changedByJobs.includes(area) && !lookedUp.includes(area)),
+  );
+  const beside = [...ofJobs, ...idle].map(keysOf).filter((areas) => common(areas, queues).length > 0);
+  const prefixes = queues.map((area) => area.split(':', 1)[0]!);
+  return withAll(
+    queues,
+    beside.flat().filter((area) => prefixes.includes(area.split(':', 1)[0]!)),
+  );
+}
+
+/**
+ * A request fills a cache after it has missed a key and asked another server. None changes a key that it has
+ * hit.
+ */
+function cachesIn(requests: readonly Seen[]): readonly string[] {
+  const [filled, updated] = [new Set<string>(), new Set<string>()];
+  for (const { steps } of requests)
+    for (const [i, lookup] of steps.entries())
+      for (const { key, area, wasThere } of lookup.isLookup ? lookup.keys : []) {
+        const later = steps.slice(i + 1);
+        const fill = later.findIndex(({ keys }) =>
+          keys.some((one) => one.key === key && one.isChanged && one.isThere),
+        );
+        if (fill < 0) continue;
+        const between = later.slice(0, fill).filter(({ server }) => server !== lookup.server);
+        const onlyAsks = between.length > 0 && between.every(({ commits }) => commits.length === 0);
+        (!wasThere && onlyAsks ? filled : updated).add(area);
+      }
+  return [...filled].filter((area) => !updated.has(area));
+}

@@ -1,0 +1,130 @@
+/** Lists what differs between runs, as the rows of a table with one column for each run. */
+import { groupBy } from '../map-entries.ts';
+import type { Comparison } from './compare.ts';
+import { countsIn, readAmong } from './compare.ts';
+import type { Item } from './items.ts';
+import { leavesOf } from './items.ts';
+import type { Run } from './noise.ts';
+import type { View } from './view.ts';
+
+export interface Row {
+  /** `products 7: stock` */
+  readonly label: string;
+  readonly cells: readonly string[];
+}
+
+export interface Column {
+  readonly view: View;
+  readonly items: readonly Item[];
+}
+
+const NOT_THERE = '(none)';
+
+/** The statuses, then the data that requests read, then other data. */
+export function rowsOf(comparison: Comparison): readonly Row[] {
+  const { runs, roles, together, orders } = comparison;
+  const all = [together, ...orders];
+  const counts = orders.map((order) => countsIn(comparison, order, []));
+  const columnOf = (run: Run): Column => ({
+    view: runs.viewOf(run),
+    items: run.items.filter((item) => counts.some((one) => one(item))),
+  });
+  const columns = all.map(columnOf);
+  const read = new Set(
+    columns.flatMap(({ view, items }) => readAmong(items, view, roles).map(({ area }) => area)),
+  );
+  const rowsIn = (isRead: boolean): readonly Row[] =>
+    dataRows(
+      columns.map(({ view, items }) => ({
+        view,
+        items: items.filter(({ area }) => read.has(area) === isRead),
+      })),
+    );
+  const statuses = ['A', 'B'].map((name, side) => ({
+    label: `response to ${name}`,
+    cells: all.map(({ outcome }) => outcome.responses[side]?.status ?? NOT_THERE),
+  }));
+  return [...statuses.filter(differs), ...rowsIn(true), ...rowsIn(false)];
+}
+
+/** The rows in which the first column equals no other one come first. */
+export function dataRows(columns: readonly Column[]): readonly Row[] {
+  const titled = columns.map(({ view, items }) =>
+    groupBy(
+      items.filter((item) => view.tells(item)),
+      (item) => `${item.area}\0${view.titleOf(item)}`,
+    ),
+  );
+  const titles = [...new Set(titled.flatMap((groups) => [...groups.keys()]))];
+  const rows = titles.flatMap((title) =>
+    rowsOfTitle(
+      title.split('\0')[1]!,
+      columns.map(({ view }, i) => ({ view, items: titled[i]!.get(title) ?? [] })),
+    ),
+  );
+  const isUnique = ({ cells: [first, ...others] }: Row): boolean => !others.includes(first!);
+  const differing = rows.filter(differs);
+  return [...differing.filter(isUnique), ...differing.filter((row) => !isUnique(row))];
+}
+
+/** @param columns their items have one title. There are several if their keys are generated */
+function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] {
+  const [sample] = columns.flatMap(({ items }) => items) as [Item];
+  const isOne = columns.every(({ items }) => items.length <= 1) && !title.includes('<id>');
+  if (isOne && sample.kind === 'key' && columns.some(({ items }) => items[0]?.action !== 'changed'))
+    return [{ label: title, cells: columns.map((column) => wholeValue(column, sample)) }];
+  const actions = columns.map(({ items }) => actionsOf(items, isOne && sample.key !== undefined));
+  const label = title.replace(/ <id>$/, '');
+  const isUpdate = columns.every(({ items }) => items.every(({ action }) => action === 'changed'));
+  const counts = !isUpdate && new Set(actions).size > 1 ? [{ label, cells: actions }] : [];
+  if (
+    new Set(columns.flatMap(({ items }, i) => (items.length === 0 ? [] : [actions[i]]))).size > 1 &&
+    !isUpdate
+  )
+    return counts;
+  const paths = new Set(
+    columns.flatMap(({ view, items }) =>
+      items.flatMap((item) => view.fieldsOf(item).map(({ path }) => path)),
+    ),
+  );
+  const rows = [...paths].map((path) => ({
+    label: path === '' ? label : `${label}: ${path}`,
+    cells: columns.map((column) => valuesAt(column, path, sample)),
+  }));
+  // Where a run lacks the item, only a field tells something that differs among the other runs.
+  const whereItIs = ({ cells }: Row): Row => ({
+    label,
+    cells: cells.filter((_, i) => columns[i]!.items.length > 0),
+  });
+  return counts.length === 0 ? rows : [...rows.filter((row) => differs(whereItIs(row))), ...counts];
+}
+
+function actionsOf(items: readonly Item[], isOne: boolean): string {
+  const counted = [
+    ...groupBy(items, ({ kind, action }) => (kind === 'request' || kind === 'mail' ? 'sent' : action)),
+  ];
+  if (counted.length === 0) return NOT_THERE;
+  return counted.map(([action, some]) => (isOne ? action : `${some.length} ${action}`)).join(', ');
+}
+
+function wholeValue({ view, items: [item] }: Column, sample: Item): string {
+  const value = item === undefined ? sample.change.before : item.change.after;
+  return value === undefined ? NOT_THERE : view.render(value, null);
+}
+
+/** A run that has not changed the field shows its old value. */
+function valuesAt({ view, items }: Column, path: string, sample: Item): string {
+  const old = ({ change }: Item): string => {
+    const value = leavesOf(change.before).get(path);
+    return value === undefined ? NOT_THERE : view.render(value, null);
+  };
+  const values = items.map((item) => {
+    const field = item.fields.find((one) => one.path === path);
+    return field === undefined ? old(item) : view.valueOf(item, field);
+  });
+  return values.length === 0 ? old(sample) : values.sort().join(', ');
+}
+
+function differs({ cells }: Row): boolean {
+  return new Set(cells).size > 1;
+}

@@ -1,0 +1,64 @@
+/** The lines of the summary that say what `atomicCalls()` has tried, and what is left. */
+import type { Counts } from '../result/counters.ts';
+import type { ScenarioTally } from '../result/tally.ts';
+import { counted, exact } from '../words/figures.ts';
+import { oneLine } from '../words/observation-words.ts';
+
+type Line = readonly [label: string, text: string];
+
+const LISTED_MAX = 5;
+
+export function hasTrials({ counters }: Pick<ScenarioTally, 'counters'>): boolean {
+  return counters?.['atomic-pairs'] !== undefined;
+}
+
+export function trialLines(
+  pairs: Counts,
+  { counters = {} }: Pick<ScenarioTally, 'counters'>,
+): readonly Line[] {
+  const singles = counters['atomic-singles'] ?? {};
+  const leftIn = (counts: Counts): string[] => Object.keys(counts).filter((name) => counts[name] === 0);
+  const share = (counts: Counts, noun: string): string => {
+    const all = Object.keys(counts).length;
+    return `${exact(all - leftIn(counts).length)} of ${counted(all, noun)}`;
+  };
+  const trials = counted(counters['judged']?.['atomic-calls trials'] ?? 0, 'trial');
+  const ofSingles = Object.keys(singles).length === 0 ? '' : ` and ${share(singles, 'single request')}`;
+  const tried = `${share(pairs, 'pair')}${ofSingles} tried, in ${trials}.`;
+  const [lastSeed] = Object.keys(counters['atomic-last-seed'] ?? {});
+  const unfinished = counters['atomic-unfinished'] ?? {};
+  const left = [...leftIn(pairs), ...leftIn(singles)].filter((name) => !(name in unfinished));
+  const seeds = lastSeed === '1' ? 'Seed 1 has all of them.' : `Seeds 1 to ${lastSeed} have all of them.`;
+  return [
+    ['atomic', `${tried} ${seeds}${left.length === 0 ? '' : ' Left for other seeds:'}`],
+    ...listed(left, 'atomic-pairs'),
+  ];
+}
+
+export function unfinishedLines(counts: Counts): readonly Line[] {
+  const names = Object.keys(counts);
+  const text =
+    'atomicCalls() could not finish these. In their trials a request was always refused, or the runs could not be compared:';
+  return names.length === 0 ? [] : [['warning', text], ...listed(names, 'atomic-unfinished')];
+}
+
+/** @param counts by sentences */
+export function untriedLines(counts: Counts): readonly Line[] {
+  const sentences = Object.keys(counts);
+  return sentences.length === 0
+    ? []
+    : [
+        ['warning', 'atomicCalls() tries these only beside another route, or not at all:'],
+        ...listed(sentences, 'atomic-untried'),
+      ];
+}
+
+function listed(texts: readonly string[], section: string): readonly Line[] {
+  const more = texts.length - LISTED_MAX;
+  return [
+    ...texts.slice(0, LISTED_MAX).map((text): Line => ['', `· ${oneLine(text)}`]),
+    ...(more > 0
+      ? [['', `· and ${exact(more)} more, under counters.${section} in the JSON report`] as const]
+      : []),
+  ];
+}

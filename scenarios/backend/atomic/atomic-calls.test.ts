@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { inMacrotask } from '../../engine/run/macrotask.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import type { AtomicCallsOptions, Scenario, ScenarioSpec } from '../../index.ts';
+import { atomicCalls, calls, pauses, redis, scenario, services, stub } from '../../index.ts';
+
+const files = {
+  'shop.mjs': `import { createServer } from 'node:http';
+    import { Redis } from 'ioredis';
+    const redis = new Redis('redis://redis');
+    let tickets = 0;
+    const routes = {
+      async seat(id) {
+        if ((await redis.scard('seats')) >= 3) return 409;
+        await redis.sadd('seats', id);
+      },
+      async safeSeat(id) {
+        const script = "if redis.call('scard', KEYS[1]) >= 3 then return 0 end return redis.call('sadd', KEYS[1], ARGV[1])";
+        if (!(await redis.eval(script, 1, 'seats', id))) return 409;
+      },
+      async pay(id) {
+        await fetch('http://bank/charges', { method: 'POST', body: id });
+        await redis.set('paid:' + id, 'yes');
+      },
+      async ticket(id) {
+        if (tickets >= 2) return 409;
+        await redis.set('ticket:' + id, 'yes');
+        tickets += 1;
+      },
+      closed: async () => 403,
+    };
+    createServer(async ({ url }, response) => {
+      const [, name, id] = url.split('/');
+      response.writeHead((await routes[name](id)) ?? 200).end();
+    }).listen(80);`,
+  'bank.mjs': `export default { 'POST /charges': () => ({}) };`,
+  'client.mjs': ['seat', 'safeSeat', 'pay', 'ticket', 'closed']
+    .map(
+      (name) =>
+        `export const ${name} = async ({ id }) => (await fetch('http://shop/${name}/' + id, { method: 'POST' })).text();`,
+    )
+    .join('\n'),
+};
+
+function shop(name: string, options?: AtomicCallsOptions, more: Partial<ScenarioSpec> = {}): Scenario {
+  const from = projectWith(files);
+  const hosts = {
+    redis: redis(),
+    bank: stub(`${from}/bank.mjs`),
+    shop: { run: './shop.mjs', replicas: name === 'ticket' ? 1 : 2 },
+  };
+  return scenario({
+    name: 'shop',
+    clients: 2,
+    process: services(hosts, { from, client: './client.mjs' }),
+    workload: calls({ [name]: ({ unique }) => ({ id: unique() }) }),
+    properties: [atomicCalls(options)],
+    ...more,
+  });
+}
+
+const run = (world: Scenario, options = {}) =>
+  inMacrotask(() => runSeed(world, 1, { tellStory: false, ...options }));
+
+test('a race at a limit is found, and its own plan shows it again', async () => {
+  const world = shop('seat');
+  const { findings, runs, counters } = await run(world);
+  expect(findings).toMatchObject([
+    { property: 'atomic-calls', rule: 'race', subject: 'shop.mjs:7 shop.mjs:8', place: 'shop.mjs:8' },
+  ]);
+  expect([findings[0]!.message, ...findings[0]!.details!].join('\n')).toMatchInlineSnapshot(`
+    "Two requests POST /seat/* at once both get 200. Neither order of the two gives these responses.
+    A: POST /seat/c1x9002
+    B, on another replica: POST /seat/c1x9003
+    A reads at shop.mjs:7: SCARD seats
+    B runs, then A writes at shop.mjs:8: SADD seats c1x9002
+                   together              A then B       B then A
+    response to A  200                   200            409
+    response to B  200                   409            200
+    seats          …01, c1x9002, c1x90…  …01, c1x9002]  …01, c1x9003]
+    To accept it: atomicCalls({ except: ['POST /seat/* + POST /seat/*'] })"
+  `);
+  expect(counters!['atomic-pairs']).toEqual({ 'POST /seat/* + POST /seat/*': 1 });
+  const { plan, result } = runs![0]!;
+  const again = await run(world, { plan: JSON.parse(JSON.stringify(plan)), tellStory: true });
+  expect(again).toMatchObject({ hash: result.hash, findings });
+  expect(JSON.stringify(again.story)).toMatch(/c1x9002.*c1x9003/);
+  expect(JSON.stringify(again.story)).not.toContain('c1x9001');
+});
+
+test('the same limit in a script passes, with its pair tried', async () => {
+  const { findings, suspicions, counters } = await run(shop('safeSeat'));
+  expect([findings, suspicions]).toEqual([[], undefined]);
+  expect(counters!['atomic-pairs']).toEqual({ 'POST /safeSeat/* + POST /safeSeat/*': 1 });
+});
+
+test('a charge without its mark is half done', async () => {
+  const { findings } = await run(shop('pay'));
+  expect(findings.map(({ message, details }) => [message, ...details!].join('\n'))).toMatchInlineSnapshot(`
+    [
+      "If shop crashes, POST /pay/* stays half done. Nothing finishes, undoes or marks it.
+    POST /pay/c1x1
+    It writes at shop.mjs:15: POST /charges c1x1
+    It never writes at shop.mjs:16: SET paid:c1x1 yes
+                   with the fault  nothing  all
+    POST /charges  1 sent          (none)   1 sent
+    paid:c1x1      (none)          (none)   yes
+    To accept it: atomicCalls({ except: ['POST /pay/* alone'] })",
+    ]
+  `);
+});
+
+test('a race in the memory of a program is found in fresh runs', async () => {
+  const { findings } = await run(shop('ticket'));
+  expect(findings).toMatchObject([{ rule: 'race', message: expect.stringContaining('both get 200') }]);
+});
+
+test('a crash in the baseline run is reported, and nothing counts as tried', async () => {
+  const client = `export const seat = () => void setTimeout(() => { throw new Error('broken'); });`;
+  const process = services(
+    { redis: redis() },
+    { from: projectWith({ 'client.mjs': client }), client: './client.mjs' },
+  );
+  const { findings, counters } = await run(shop('seat', {}, { process }));
+  expect(findings).toMatchObject([{ property: 'process-alive', message: expect.stringContaining('broken') }]);
+  expect(counters!['judged']).toEqual({ 'atomic-calls trials': 0 });
+});
+
+test('an accepted pair is not tried, and a route that never succeeds is named', async () => {
+  const workload = calls({ seat: ({ unique }) => ({ id: unique() }), closed: { id: 1 } });
+  const { findings, counters } = await run(
+    shop('seat', { except: ['POST /seat/* + POST /seat/*'] }, { workload }),
+  );
+  expect(findings).toEqual([]);
+  expect(counters).toMatchObject({
+    'atomic-untried': { 'POST /closed/* never succeeded in the baseline run': 0 },
+  });
+});
+
+test('beside faults, the trials take the second seed, and no other', async () => {
+  const world = shop('safeSeat', {}, { faults: [pauses()] });
+  const plans = await inMacrotask(() => [1, 2, 3, 6].map((seed) => world.plan(seed)));
+  expect(plans.map(({ trials }) => trials !== undefined)).toEqual([false, true, false, false]);
+});

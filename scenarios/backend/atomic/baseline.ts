@@ -1,0 +1,49 @@
+/**
+ * Makes the baseline run of a scenario. It has a fixed seed, so each worker and each shard gets the same
+ * list.
+ */
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { runSteered } from '../../engine/run/run-seed.ts';
+import type { Baseline, Kind } from './kinds.ts';
+import { withoutTrials } from './kinds.ts';
+import type { Lab } from './lab.ts';
+import type { Climb } from './ladders.ts';
+import { laddersOf, sampleAtLimit } from './ladders.ts';
+import { mayHaveLimit } from './survey.ts';
+import type { Task } from './task.ts';
+import { withTask } from './task.ts';
+import { planWalk } from './walk.ts';
+
+export const BASELINE_SEED = 1;
+
+/**
+ * It must not be called inside a promise or another run. @param quiet the plan of all trials, without a task
+ */
+export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPlan): Baseline {
+  const run = <Result>(task: Task): Result | undefined => {
+    const { steered } = runSteered(scenario, BASELINE_SEED, withTask(quiet, task), { onProgress: heartbeat });
+    return (steered as Lab<Result>).result;
+  };
+  const walk = planWalk(scenario.workload!, drawn(BASELINE_SEED));
+  const baseline = run<Baseline>({ type: 'survey', walk });
+  // The first seed makes the same walk, and reports what has ended it.
+  if (baseline === undefined)
+    return withoutTrials(
+      walk,
+      'no trial was made, because a program failed in the baseline run when a request was sent again',
+    );
+  const { kinds, roles } = baseline;
+  const withLimit = (kind: Kind): Kind => {
+    const [first, ...others] = kind.samples;
+    if (!kind.usesMemory || first === undefined || !(mayHaveLimit(kind, roles) || kind.lookups.length === 0))
+      return kind;
+    for (const ladder of laddersOf(first, kind, kinds, roles)) {
+      const found = run<Climb | null>({ type: 'ladder', walk, start: first.start, ladder });
+      if (found != null) return { ...kind, samples: [first, sampleAtLimit(first, found)] };
+    }
+    return { ...kind, samples: [first, ...others.slice(0, 1)] };
+  };
+  return { ...baseline, kinds: kinds.map(withLimit) };
+}

@@ -1,0 +1,161 @@
+/** Reads the arguments of a request as named fields, and writes other values into them. */
+import type { Json } from '../../../core/observe-requests.ts';
+import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
+import { bodyFormatOf } from './bodies.ts';
+import type { HttpRequest, Request } from './trial.ts';
+
+export type Value = string | number | boolean;
+/** By their places: `path 2`, `query page`, `header idempotency-key`, `body items 0 id`, or `user`. */
+export type Fields = ReadonlyMap<string, Value>;
+
+/** All headers that say who asks are one field. */
+export const USER = 'user';
+const USER_HEADER =
+  /authorization|cookie|token|user(?!-agent)|api-?key|session|tenant|account|customer|actor/;
+const FIELDS_MAX = 60;
+
+export function fieldsOf(request: Request): Fields {
+  const fields = new Map<string, Value>();
+  rewritten(request, (name, value) => (fields.size < FIELDS_MAX && fields.set(name, value), value));
+  return fields;
+}
+
+export function withFields(request: Request, values: Fields): Request {
+  const isSame = [...fieldsOf(request)].every(([name, value]) => (values.get(name) ?? value) === value);
+  return isSame ? request : rewritten(request, (name, value) => values.get(name) ?? value);
+}
+
+/** The word by which other routes may know a field: `orderid` for `/orders/*` and for `order_id`. */
+export function labelOf(field: string, { route }: Request): string {
+  const [place, ...rest] = field.split(' ');
+  const plain = (name: string): string =>
+    name
+      .toLowerCase()
+      .replace(/[^a-z]/g, '')
+      .replace(/s$/, '');
+  if (place !== 'path') return plain(rest.findLast((name) => !/^\d+$/.test(name)) ?? field);
+  const [before = '', own = ''] = segmentsOf(route).slice(Number(rest[0]) - 1);
+  return own === '*' || own === '{id}' ? `${plain(before)}id` : plain(own);
+}
+
+/** Values of the call's argument, and parts with digits, are ids. @param op of the call that sent it */
+export function routeOf({ method, target, version, ...rest }: HttpRequest, op: unknown): string {
+  const given = Object.entries(op as object).flatMap(([name, value]) =>
+    name === 'f' || name === 'function' ? [] : [value as unknown],
+  );
+  const isId = (part: string): boolean =>
+    given.some((value) => typeof value === 'string' && encodeURIComponent(value) === part) ||
+    (/[\d@%]/.test(part) && !/^(v\d+|[\w.]+\.[A-Z]\w*)$/.test(part)) ||
+    (/^[\w-]{20,}$/.test(part) && /[A-Z]/.test(part) && version === 1);
+  const path = target
+    .split('?', 1)[0]!
+    .split('/')
+    .map((part) => (part !== '' && isId(part) ? '*' : part));
+  const operation = /"query"\s*:\s*"[^{]*\{(?:\s|\\n)*(\w+)/.exec(rest.body)?.[1];
+  return `${method} ${path.join('/')}${operation === undefined ? '' : ` ${operation}`}`;
+}
+
+/** For people: the method, the target and the body. */
+export function textOf(request: Request): string {
+  if (request.http === undefined) {
+    const { f: _f, function: _function, ...argument } = request.op as { readonly [name: string]: unknown };
+    return `${request.call}(${JSON.stringify(argument)})`;
+  }
+  const { method, target, body } = request.http;
+  const value = bodyFormatOf(request.http)?.read(body);
+  if (isGraphQl(request))
+    return `${request.route} ${JSON.stringify((value as { variables?: Json }).variables ?? value)}`;
+  return `${method} ${target} ${value == null ? '' : JSON.stringify(value)}`.trim();
+}
+
+/** Its route ends with the name of its operation. */
+function isGraphQl({ route, http }: Request): boolean {
+  return /^\S+ \S+ \w/.test(route) && http?.body.startsWith('{') === true;
+}
+
+type Rewrite = (name: string, value: Value) => Value;
+
+function rewritten(request: Request, rewrite: Rewrite): Request {
+  if (request.http === undefined) {
+    const { f, function: called, ...argument } = request.op as { readonly [name: string]: Json };
+    const fields = rewrittenJson(argument, 'body', rewrite) as object;
+    return { ...request, op: { f, ...(called !== undefined && { function: called }), ...fields } };
+  }
+  const { http, route } = request;
+  const target = rewrittenTarget(http.target, route, rewrite);
+  const headers = rewrittenHeaders(http.headers, rewrite);
+  const format = bodyFormatOf(http);
+  const value = format?.read(http.body) ?? null;
+  // The operation is a part of the route, and no argument.
+  const isFixed = (name: string): boolean =>
+    /^body (operationName|jsonrpc)$/.test(name) || (name === 'body query' && isGraphQl(request));
+  const changed =
+    value === null
+      ? null
+      : rewrittenJson(value, 'body', (name, one) => (isFixed(name) ? one : rewrite(name, one)));
+  const body = JSON.stringify(changed) === JSON.stringify(value) ? http.body : format!.write(changed);
+  return { ...request, http: { ...http, target, headers, body } };
+}
+
+function segmentsOf(route: string): readonly string[] {
+  return route.split(' ')[1]!.split('/');
+}
+
+function rewrittenTarget(target: string, route: string, rewrite: Rewrite): string {
+  const [path = '', search] = target.split(/\?(.*)/s);
+  const [parts, template] = [path.split('/'), segmentsOf(route)];
+  const rewriteText = (name: string, text: string): string => {
+    const [value, changed] = [decoded(text), rewrite(name, decoded(text))];
+    return changed === value ? text : encodeURIComponent(changed);
+  };
+  // The route of an OpenAPI document lacks the base path.
+  const offset = parts.length - template.length;
+  const own = parts.map((part, i) =>
+    /^(\*|\{.*\})$/.test(template[i - offset] ?? '') ? rewriteText(`path ${i - offset}`, part) : part,
+  );
+  const query = search?.replace(
+    /([^&=]+)=([^&]*)/g,
+    (_, name: string, text: string) => `${name}=${rewriteText(`query ${name}`, text)}`,
+  );
+  return `${own.join('/')}${query === undefined ? '' : `?${query}`}`;
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+function rewrittenHeaders(headers: HttpRequest['headers'], rewrite: Rewrite): HttpRequest['headers'] {
+  const isOfUser = ([name]: readonly [string, string]): boolean =>
+    USER_HEADER.test(name) && !isIdempotencyHeader(name);
+  const own = headers.filter(isOfUser);
+  const user = own.length === 0 ? [] : (JSON.parse(String(rewrite(USER, JSON.stringify(own)))) as typeof own);
+  const others = headers
+    .filter((header) => !isOfUser(header))
+    .map(
+      ([name, value]) =>
+        [
+          name,
+          isIdempotencyHeader(name) || name === 'x-request-id'
+            ? String(rewrite(`header ${name}`, value))
+            : value,
+        ] as const,
+    );
+  return [...others, ...user];
+}
+
+function rewrittenJson(value: Json, name: string, rewrite: Rewrite): Json {
+  if (value === null) return null;
+  if (Array.isArray(value)) return value.map((one: Json, i) => rewrittenJson(one, `${name} ${i}`, rewrite));
+  if (typeof value === 'object')
+    return Object.fromEntries(
+      Object.entries(value).map(([key, one]) => [key, rewrittenJson(one, `${name} ${key}`, rewrite)]),
+    );
+  const changed = rewrite(name, value);
+  // A path has a number as text, and a body may want it as a number.
+  if (typeof value === 'string') return String(changed);
+  return typeof value === 'number' && Number.isFinite(Number(changed)) ? Number(changed) : changed;
+}

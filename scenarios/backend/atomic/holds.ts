@@ -1,0 +1,92 @@
+/** Chooses the steps at which a trial holds a request, or hits it with a fault. */
+import { partsOf } from '../../../properties/atomic/all-or-nothing.ts';
+import { common, isAmong } from '../../../properties/atomic/areas.ts';
+import type { Outcome, OwnedStep, Side } from '../../../properties/atomic/outcome.ts';
+import { causedSteps, nameIn } from '../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../properties/atomic/roles.ts';
+import type { Step } from '../../../properties/atomic/steps.ts';
+import { areasIn, isWrite } from '../../../properties/atomic/steps.ts';
+import type { Hold, Schedule, StepFault } from './trial.ts';
+
+export interface Held {
+  readonly hold: Hold;
+  /**
+   * False: nothing before it meets the other request's data. Then only the memory of one replica can race.
+   */
+  readonly meetsData: boolean;
+}
+
+/** A request that writes in a loop does not get a trial for each round. */
+const HOLDS_MAX = 12;
+
+/** The steps of the first request of an order, with those of its jobs. */
+export function stepsOfFirst(outcome: Outcome, first: Side): readonly OwnedStep[] {
+  const steps = causedSteps(outcome);
+  const second = steps.findIndex(({ owner }) => owner === 1 - first);
+  return second < 0 ? steps : steps.slice(0, second);
+}
+
+/**
+ * One hold before each write, and one where a worker takes the job. Two holds do the same if no step between
+ * them meets the other request, so only the first of them counts as meeting data.
+ * @param others the steps of the other request in both orders
+ * @param isAnywhere a hold also goes before each read, because a write to memory is no step
+ */
+export function holdsOf(
+  steps: readonly OwnedStep[],
+  others: readonly Step[],
+  roles: Roles,
+  isAnywhere: boolean,
+): readonly Held[] {
+  const isData = (area: string): boolean => !roles.queues.includes(area) && isAmong(area, roles.read);
+  const [read, written] = [areasIn(others, 'reads').filter(isData), areasIn(others, 'writes').filter(isData)];
+  const meets = ({ reads, writes, commits }: Step): boolean =>
+    common(reads, written).length + common([...writes, ...commits], [...read, ...written]).length > 0;
+  const stepBefore = (step: OwnedStep): OwnedStep | undefined =>
+    steps.slice(0, steps.indexOf(step)).findLast(({ answeredUs }) => answeredUs <= step.takenUs);
+  const take = steps.find(({ owner }) => owner === 'job');
+  const writes = steps.filter(
+    (step) =>
+      isWrite(step) &&
+      (step.owner !== 'job' ||
+        step.writes.some((area) => !roles.queues.includes(area)) ||
+        step.writes.length === 0),
+  );
+  const wanted = new Set([take, ...writes.filter((step) => step !== take).map(stepBefore)]);
+  const holds: Held[] = [];
+  let hasMet = false;
+  for (const step of steps) {
+    if (step.canStop)
+      holds.push({ hold: { ...nameIn(steps, step), isInside: true }, meetsData: meets(step) });
+    hasMet ||= meets(step) || step === take;
+    if (!isAnywhere && !wanted.has(step)) continue;
+    holds.push({ hold: nameIn(steps, step), meetsData: hasMet });
+    hasMet = false;
+  }
+  const chosen = [
+    ...holds.filter(({ meetsData }) => meetsData),
+    ...holds.filter(({ meetsData }) => !meetsData),
+  ];
+  return chosen.slice(0, HOLDS_MAX);
+}
+
+/**
+ * A crash after each commit but the last. Then a lost response or a failing stub at each step.
+ */
+export function faultsOf(whole: Outcome, roles: Roles): readonly Schedule[] {
+  const steps = causedSteps(whole);
+  const commits = steps.filter((step) => partsOf(step, roles).length > 0);
+  const hasMail = whole.changes.some(({ kind }) => kind === 'mail');
+  const [first, last] = [steps.findIndex(isWrite), steps.indexOf(commits.at(-1)!)];
+  const between = first < 0 ? [] : steps.slice(first, hasMail ? undefined : last + 1);
+  const at = (fault: StepFault, some: readonly Step[]): readonly Schedule[] =>
+    some.slice(0, HOLDS_MAX).map((step) => ({ type: 'fault', fault, at: nameIn(steps, step) }));
+  return [
+    ...at('halt', hasMail ? commits : commits.slice(0, -1)),
+    ...at(
+      'stub-error',
+      between.filter(({ to }) => to === 'outside'),
+    ),
+    ...at('lost-answer', between),
+  ];
+}

@@ -1,0 +1,56 @@
+/** Says what each host of a world is. */
+import type { HostRole } from '../../../properties/atomic/steps.ts';
+import { serviceAt } from '../../../properties/services/service-at.ts';
+import type { ServiceFacts } from '../../../sim/faults.ts';
+import { hostName } from '../../../sim/plan.ts';
+import type { WorldPlan } from '../../../sim/plan.ts';
+import { definitionOf } from '../../../sim/servers/index.ts';
+
+export class Hosts {
+  readonly services: readonly ServiceFacts[];
+  readonly clients: number;
+  readonly #world: WorldPlan;
+  readonly #roles: readonly HostRole[];
+
+  constructor(services: readonly ServiceFacts[], world: WorldPlan) {
+    this.services = services;
+    this.clients = world.clients;
+    this.#world = world;
+    this.#roles = Array.from({ length: world.servers }, (_, host): HostRole => {
+      const { name: service, kind } = serviceAt(services, host)!;
+      const definition = definitionOf(kind);
+      if (definition === undefined || definition.isProxy === true) return { service, role: 'service' };
+      return { service, role: definition.faults.role === 'database' ? 'database' : 'outside' };
+    });
+  }
+
+  /** Mails are no steps, so only the data shows them. */
+  get hasMail(): boolean {
+    return this.services.some(({ kind }) => definitionOf(kind)?.detection?.holds === 'mail');
+  }
+
+  roleOf(host: number): HostRole {
+    return this.#roles[host] ?? { service: 'client', role: 'service' };
+  }
+
+  nameOf(host: number): string {
+    return hostName(host, this.#world);
+  }
+
+  /** @param client its number, from 0 */
+  ofClient(client: number): number {
+    return this.#world.servers + client;
+  }
+
+  isClient(host: number): boolean {
+    return host >= this.#world.servers;
+  }
+
+  isProxy(host: number): boolean {
+    return definitionOf(serviceAt(this.services, host)?.kind ?? '')?.isProxy === true;
+  }
+
+  replicasOf(host: number): readonly number[] {
+    return serviceAt(this.services, host)?.hosts ?? [];
+  }
+}

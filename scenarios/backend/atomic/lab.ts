@@ -1,0 +1,226 @@
+/**
+ * Runs a script beside a world. The script is a generator: it yields what it waits for, and goes on between
+ * two events. It makes the calls of all clients.
+ */
+import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
+import type { Process } from '../../../core/ports.ts';
+import type { Step } from '../../../properties/atomic/steps.ts';
+import { StepLog } from '../../../properties/atomic/steps.ts';
+import { addAt } from '../../../properties/map-entries.ts';
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import type { Probe, Steering, Traffic } from '../../../sim/steering.ts';
+import { supervisorOf } from '../../../sim/supervisor.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Caller } from '../../engine/run/afterwards.ts';
+import type { SteeredWorld } from '../../engine/run/steerer.ts';
+import { AFTERWARDS_TIMER } from '../../engine/runtimes/load-timer.ts';
+import { Gate } from './gate.ts';
+import type { Hosts } from './hosts.ts';
+import { ServerData } from './server-data.ts';
+
+interface Wait {
+  readonly untilUs: number;
+  readonly isOver: () => boolean;
+}
+
+export type Script<T = void> = Generator<Wait, T, void>;
+
+export interface Call {
+  /** -1 until its client has begun it. */
+  id: number;
+  readonly fromUs: number;
+  end: { readonly atUs: number; readonly isOk: boolean; readonly value: unknown } | null;
+}
+
+/** A script hears of steps at once, in the middle of an event. It may only inject faults then. */
+export interface StepListener {
+  taken?(step: Step): void;
+  stopped?(step: Step): void;
+  answered?(step: Step): void;
+  stubFails?(step: Step): boolean;
+}
+
+export interface Settling {
+  readonly quietUs: number;
+  readonly maxUs: number;
+  /** Whether a step shows that the system is still at work. */
+  readonly isWork: (step: Step) => boolean;
+  /** Ends the wait early. */
+  readonly isOver?: () => boolean;
+}
+
+/** A step without a response for so long has been lost. */
+const LOST_US = 30_000_000;
+const LOOK_US = 20_000;
+const never = (): boolean => false;
+
+export class Lab<Result = unknown> implements SteeredWorld, Probe {
+  readonly hosts: Hosts;
+  readonly steps: StepLog;
+  readonly gate: Gate;
+  readonly data: ServerData;
+  readonly isTold: boolean;
+  /** The value that the script has returned. A script may also set it earlier. */
+  result: Result | undefined;
+  lastCall: Call | null = null;
+  listener: StepListener = {};
+  wantsStacks = false;
+  readonly #world: () => World;
+  readonly #script: Script<Result>;
+  #wait: Wait = { untilUs: 0, isOver: never };
+  readonly #callers = new Map<number, Caller>();
+  readonly #due = new Map<number, { readonly op: unknown; readonly call: Call }[]>();
+  readonly #open = new Map<number, Call>();
+  #timers: { readonly atUs: number; readonly work: () => void }[] = [];
+
+  constructor(hosts: Hosts, world: () => World, isTold: boolean, script: (lab: Lab) => Script<Result>) {
+    this.hosts = hosts;
+    this.isTold = isTold;
+    this.#world = world;
+    this.steps = new StepLog((host) => hosts.roleOf(host));
+    this.gate = new Gate(hosts, (connection, on) => this.steering.delay(connection, on));
+    this.data = new ServerData(hosts, world);
+    this.#script = script(this);
+  }
+
+  get probe(): Probe {
+    return this;
+  }
+
+  get nowUs(): number {
+    return this.#world().nowUs;
+  }
+
+  get events(): number {
+    return this.#world().events;
+  }
+
+  get wallMs(): number {
+    return this.#callers.values().next().value!.ports.clock.wallUs() / 1_000;
+  }
+
+  get steering(): Steering {
+    return this.#world().steering!;
+  }
+
+  /** Whether all clients have started, have waited for the services, and have logged in. */
+  get areClientsReady(): boolean {
+    const callers = [...this.#callers.values()];
+    return (
+      callers.length === this.hosts.clients && callers.every(({ client }) => client.isWaiting?.() !== true)
+    );
+  }
+
+  /** The ports on which a host's programs listen. */
+  portsOf(host: number): readonly number[] {
+    const caller = this.#callers.values().next().value;
+    return (caller && supervisorOf(caller.ports)?.fleet.of(host).listening()) ?? [];
+  }
+
+  /* Called by the script. */
+
+  /** @returns false if the time has run out */
+  *until(isOver: () => boolean, maxUs: number): Script<boolean> {
+    if (!isOver()) yield { untilUs: this.nowUs + maxUs, isOver };
+    return isOver();
+  }
+
+  *sleep(us: number): Script {
+    yield* this.until(never, us);
+  }
+
+  /** Waits until the system has done no work for a while. */
+  *settle({ quietUs, maxUs, isWork, isOver = never }: Settling): Script {
+    const endUs = this.nowUs + maxUs;
+    let untilUs = this.nowUs + quietUs;
+    while (this.nowUs < Math.min(untilUs, endUs)) {
+      const seen = this.steps.answered.length;
+      if (yield* this.until(isOver, Math.min(untilUs, endUs) - this.nowUs)) return;
+      const last = this.steps.answered.slice(seen).findLast(isWork);
+      if (last !== undefined) untilUs = last.answeredUs + quietUs;
+      if (this.hasOpenStep()) untilUs = Math.max(untilUs, this.nowUs + LOOK_US);
+    }
+  }
+
+  /** Whether a database or an outside service is working on a request. */
+  hasOpenStep(to?: Step['to']): boolean {
+    const { open } = this.steps;
+    for (const step of open.values()) if (this.nowUs - step.takenUs > LOST_US) open.delete(step.request);
+    return [...open.values()].some(
+      (step) => step.to !== 'service' && step.to === (to ?? step.to) && !step.blocks,
+    );
+  }
+
+  later(us: number, work: () => void): void {
+    this.#timers.push({ atUs: this.nowUs + us, work });
+    this.steering.lookAt(this.nowUs + us);
+  }
+
+  /** @param client its number, from 0 */
+  call(client: number, op: unknown): Call {
+    const host = this.hosts.ofClient(client);
+    const call: Call = { id: -1, fromUs: this.nowUs, end: null };
+    this.lastCall = call;
+    addAt(this.#due, host, { op, call });
+    const { timers, clock } = this.#callers.get(host)!.ports;
+    timers.set(AFTERWARDS_TIMER, clock.monotonicUs());
+    return call;
+  }
+
+  /* Called by the world. */
+
+  look(): void {
+    const { nowUs } = this;
+    if (this.#timers.some(({ atUs }) => atUs <= nowUs)) {
+      const due = this.#timers.filter(({ atUs }) => atUs <= nowUs);
+      this.#timers = this.#timers.filter((timer) => !due.includes(timer));
+      for (const { work } of due) work();
+    }
+    while (!this.#world().isStopped && (nowUs >= this.#wait.untilUs || this.#wait.isOver())) {
+      heartbeat();
+      const next = this.#script.next();
+      if (next.done === true) {
+        this.result = next.value;
+        return this.#world().stop();
+      }
+      this.#wait = next.value;
+      this.steering.lookAt(next.value.untilUs);
+    }
+  }
+
+  traffic(traffic: Traffic): void {
+    this.gate.hear(traffic);
+  }
+
+  stubFails(request: string): boolean {
+    const step = this.steps.open.get(request);
+    return step !== undefined && this.listener.stubFails?.(step) === true;
+  }
+
+  hear(observation: Observation, envelope: Envelope): void {
+    const note = observation as KnownObservation;
+    if (note.kind === 'completed') {
+      const call = this.#open.get(note.id);
+      if (this.#open.delete(note.id))
+        call!.end = { atUs: envelope.at, isOk: note.outcome === 'ok', value: note.value };
+    }
+    const step = this.steps.hear(note, envelope);
+    if (step === undefined) return;
+    if (note.kind === 'requestTaken') this.listener.taken?.(step);
+    else if (note.kind === 'requestAnswered') this.listener.answered?.(step);
+    else if (note.kind === 'statementPaused' && note.row !== undefined) this.listener.stopped?.(step);
+  }
+
+  drive(caller: Caller, process: Process): Process {
+    const host = caller.ports.node;
+    this.#callers.set(host, caller);
+    const begin = (): void => {
+      for (const { op, call } of this.#due.get(host)?.splice(0) ?? []) {
+        call.id = caller.ask(op);
+        this.#open.set(call.id, call);
+        caller.client.invoke(call.id, op, 0);
+      }
+    };
+    return { ...process, wake: (key) => (key === AFTERWARDS_TIMER ? begin() : process.wake(key)) };
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * Finds the limits of a system. Races show where the order of two requests matters: at the last seat, or the
+ * last piece in stock. So a ladder repeats a request until it is refused.
+ */
+import type { Background } from '../../../properties/atomic/roles.ts';
+import { fieldsOf, withFields } from './fields.ts';
+import type { Kind, Sample } from './kinds.ts';
+import type { Lab, Script } from './lab.ts';
+import { otherValues, renewed } from './partners.ts';
+import { TrialRun } from './trial-run.ts';
+import type { Request } from './trial.ts';
+
+export interface Ladder {
+  readonly requests: readonly Request[];
+  /** One field takes other values. A refusal may then be about its value, so the ladder goes on. */
+  readonly isVaried: boolean;
+  /** False: its requests change nothing that a trial can see. */
+  readonly writes: boolean;
+  readonly quietUs: number;
+  readonly background: Background;
+}
+
+/** The requests that have succeeded, and the one that was refused after them. */
+export interface Climb {
+  readonly done: readonly Request[];
+  readonly status: string;
+  readonly refused: Request;
+}
+
+const [REPEATS_MAX, STEPS_MAX] = [120, 400];
+/** Each repeat that changes nothing but the memory of a program may need a fresh world later. */
+const UNSEEN_REPEATS_MAX = 25;
+const [VARIED_MAX, VALUES_MAX] = [2, 12];
+const LADDER_US_MAX = 120_000_000;
+
+export function laddersOf(
+  { request, start, expected }: Sample,
+  kind: Kind,
+  all: readonly Kind[],
+  background: Background,
+): readonly Ladder[] {
+  const common = { writes: expected.writes, quietUs: kind.quietUs, background };
+  const most = Math.min(
+    expected.writes ? REPEATS_MAX : UNSEEN_REPEATS_MAX,
+    Math.ceil(STEPS_MAX / Math.max(1, kind.steps)),
+  );
+  const repeats = Array.from({ length: most }, (_, i) => renewed(request, kind, i + 1));
+  const varied = [...fieldsOf(request)]
+    .filter(([name]) => !kind.unique.includes(name))
+    .map(([name, value]) =>
+      otherValues(name, value, start, kind, all)
+        .slice(0, VALUES_MAX)
+        .map((other, i) => withFields(renewed(request, kind, i + 1), new Map([[name, other]]))),
+    )
+    .filter(({ length }) => length > 1)
+    .slice(0, VARIED_MAX);
+  return [repeats, ...varied].map((requests, i) => ({
+    ...common,
+    requests: [request, ...requests],
+    isVaried: i > 0,
+  }));
+}
+
+/** @returns null if there is no limit beyond the first request */
+export function* climb(
+  lab: Lab,
+  { requests, isVaried, writes, quietUs, background }: Ladder,
+): Script<Climb | null> {
+  const done: Request[] = [];
+  const endUs = lab.nowUs + LADDER_US_MAX;
+  let [status, refused]: [string, Request | null] = ['', null];
+  for (const request of requests) {
+    const run = new TrialRun(lab, background);
+    run.send(0, request);
+    yield* run.waitForResponses();
+    yield* run.settle(quietUs);
+    const {
+      responses: [response],
+      steps,
+    } = run.outcome([]);
+    const hasWritten = steps.some((step) => step.owner !== 'stray' && step.commits.length > 0);
+    const isStep = response!.result === 'succeeded' && (hasWritten || !writes);
+    if (isStep) [status, refused] = [response!.status, null];
+    else refused ??= request;
+    if (isStep) done.push(request);
+    if ((!isStep && !isVaried) || lab.nowUs > endUs) break;
+  }
+  return refused === null || done.length < 2 ? null : { done, status, refused };
+}
+
+/** The state before the last success. */
+export function sampleAtLimit({ start, expected }: Sample, { done, status, refused }: Climb): Sample {
+  return {
+    start: { ...start, then: done.slice(0, -1) },
+    request: done.at(-1)!,
+    refused,
+    expected: { ...expected, status },
+  };
+}

@@ -1,0 +1,86 @@
+/** The options of `atomicCalls()`. */
+import { inspect } from 'node:util';
+import { shownArea } from '../../../properties/atomic/areas.ts';
+import { nameOfPair, nameOfSingle } from '../../../properties/atomic/findings.ts';
+import { patternOf } from '../../../properties/patterns.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { Request } from './trial.ts';
+
+/** Options of `atomicCalls()`. In their texts, `*` stands for any text. */
+export interface AtomicCallsOptions {
+  /**
+   * Accepted findings, and data that does not count. Each finding prints the text that names it. A text is a
+   * route or a function (`POST /likes`), a pair (`POST /likes + DELETE /posts/*`), the half-done requests of
+   * a route (`POST /orders alone`), a table, a key or a stub (`audit_log`, `views:*`), or a column
+   * (`posts.views`).
+   */
+  readonly except?: readonly string[];
+  /** Also compares the bodies of responses: of all routes, or of these. Default: only their statuses. */
+  readonly bodies?: boolean | readonly string[];
+  /** Makes warnings violations: all, or those of these routes, functions and pairs. */
+  readonly rule?: boolean | readonly string[];
+}
+
+export interface Settings {
+  readonly exceptsRoute: (route: string, call: string) => boolean;
+  readonly exceptsPair: (one: string, other: string) => boolean;
+  /** @param areas that such a request writes */
+  readonly exceptsSingle: (route: string, call: string, areas: readonly string[]) => boolean;
+  readonly exceptsData: (name: string) => boolean;
+  readonly comparesBody: (request: Request) => boolean;
+  /** @param names of a warning, and of its routes */
+  readonly isRule: (names: readonly string[]) => boolean;
+}
+
+/** @throws ScenarioError */
+export function checkOptions(options: AtomicCallsOptions): void {
+  checkNames('options of atomicCalls()', options, { except: true, bodies: true, rule: true });
+  for (const [name, value] of Object.entries(options) as [string, unknown][]) {
+    const isTexts = Array.isArray(value) && value.every((one) => typeof one === 'string');
+    const takesBoolean = name !== 'except';
+    if (value === undefined || isTexts || (takesBoolean && typeof value === 'boolean')) continue;
+    throw new ScenarioError(
+      `${name} of atomicCalls() takes ${takesBoolean ? 'true, false or ' : ''}a list of texts; got ${inspect(value)}.`,
+      `Write ${name}: ['POST /orders'].`,
+    );
+  }
+}
+
+/** @param halfDone the exceptions of the suspicion `halfDone`, which also hold here */
+export function settingsOf(
+  { except = [], bodies = false, rule = false }: AtomicCallsOptions,
+  halfDone: readonly string[],
+): Settings {
+  const isPair = (text: string): boolean => text.includes(' + ');
+  const isSingle = (text: string): boolean => text.endsWith(nameOfSingle(''));
+  const excepts = matcherOf(except.filter((text) => !isPair(text) && !isSingle(text)));
+  const [exceptsPair, exceptsSingle] = [
+    findingMatcherOf(except.filter(isPair)),
+    findingMatcherOf(except.filter(isSingle)),
+  ];
+  const [isExempt, hasBody, isRule] = [matcherOf(halfDone), matcherOf(bodies), matcherOf(rule)];
+  return {
+    exceptsRoute: (route, call) => excepts(route) || excepts(call),
+    exceptsPair: (one, other) => exceptsPair(nameOfPair(one, other)) || exceptsPair(nameOfPair(other, one)),
+    exceptsSingle: (route, call, areas) =>
+      exceptsSingle(nameOfSingle(route)) || [call, ...areas.map(shownArea)].some(isExempt),
+    exceptsData: excepts,
+    comparesBody: ({ route, call }) => hasBody(route) || hasBody(call),
+    isRule: (names) => names.some(isRule),
+  };
+}
+
+/** In the name of a finding, `/*` is one part of a path. So the name accepts no finding of a longer route. */
+function findingMatcherOf(texts: readonly string[]): (name: string) => boolean {
+  const patterns = texts.map(
+    (text) => new RegExp(patternOf(text).source.replaceAll('\\/.*', '\\/[^/]*'), 's'),
+  );
+  return (name) => patterns.some((pattern) => pattern.test(name));
+}
+
+function matcherOf(texts: boolean | readonly string[]): (name: string) => boolean {
+  if (typeof texts === 'boolean') return () => texts;
+  const patterns = texts.map(patternOf);
+  return (name) => patterns.some((pattern) => pattern.test(name));
+}

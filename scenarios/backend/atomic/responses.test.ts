@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { responseOf } from './responses.ts';
+import type { Request } from './trial.ts';
+
+test.each([
+  [201, null, '{}', '201', 'succeeded'],
+  [409, null, '', '409', 'refused'],
+  [200, null, '{"ok":false}', '200', 'refused'],
+  [503, null, '', '503', 'failed'],
+  [200, null, '{"errors":[{"message":"sold out"}]}', '200 with errors', 'failed'],
+  [200, 0, '', 'gRPC OK', 'succeeded'],
+  [200, 9, '', 'gRPC 9', 'refused'],
+  [200, 14, '', 'gRPC 14', 'failed'],
+  [0, null, '', 'no response', 'failed'],
+])('HTTP %i, gRPC %s and the body %j are "%s", %s', (status, grpcStatus, body, shown, result) => {
+  const call = { id: 1, fromUs: 0, end: { atUs: 1, isOk: true, value: { status, grpcStatus, body } } };
+  expect(responseOf({ http: {} } as Request, call)).toMatchObject({ status: shown, result });
+});

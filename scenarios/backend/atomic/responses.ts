@@ -1,0 +1,52 @@
+/** Decides what a response has told its caller. */
+import type { Response } from '../../../properties/atomic/outcome.ts';
+import type { Resent } from '../services/resend.ts';
+import type { Call } from './lab.ts';
+import type { Request } from './trial.ts';
+
+/** UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS leave open what was done. */
+const GRPC_FAILURES = [2, 4, 13, 14, 15];
+const NONE: Response = { status: 'no response', result: 'failed', body: '' };
+
+export function responseOf(request: Request, { end }: Call): Response {
+  if (end === null) return NONE;
+  if (!end.isOk) return { status: 'rejected', result: 'failed', body: '' };
+  if (request.http !== undefined) return httpResponse(end.value as Resent);
+  return {
+    status: 'resolved',
+    result: saysNo(end.value) ? 'refused' : 'succeeded',
+    body: JSON.stringify(end.value),
+  };
+}
+
+function httpResponse({ status, grpcStatus, body }: Resent): Response {
+  if (status === 0) return NONE;
+  if (grpcStatus === 0) return { status: 'gRPC OK', result: 'succeeded', body };
+  if (grpcStatus !== null)
+    return {
+      status: `gRPC ${grpcStatus}`,
+      result: GRPC_FAILURES.includes(grpcStatus) ? 'failed' : 'refused',
+      body,
+    };
+  if (status >= 400) return { status: String(status), result: status >= 500 ? 'failed' : 'refused', body };
+  const value = parsed(body);
+  const { errors } = (value ?? {}) as { readonly errors?: unknown };
+  // GraphQL does not say whether a mutation with errors has changed anything.
+  if (Array.isArray(errors) && errors.length > 0)
+    return { status: `${status} with errors`, result: 'failed', body };
+  return { status: String(status), result: saysNo(value) ? 'refused' : 'succeeded', body };
+}
+
+/** Such a request may count as not made. Its status is still compared as it is. */
+function saysNo(value: unknown): boolean {
+  const { ok, success, error } = (value ?? {}) as { readonly [name: string]: unknown };
+  return value === false || ok === false || success === false || Boolean(error);
+}
+
+function parsed(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    return null;
+  }
+}

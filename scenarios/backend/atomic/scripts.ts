@@ -1,0 +1,69 @@
+/** Gives the world of each task its script. */
+import { CannotRun } from '../../../sim/cannot-run.ts';
+import { Steering } from '../../../sim/steering.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { Tried } from './cheap-trials.ts';
+import { tryCheaply } from './cheap-trials.ts';
+import { tryFreshly, walkTo } from './fresh-trial.ts';
+import { Hosts } from './hosts.ts';
+import { withoutTrials } from './kinds.ts';
+import type { Script } from './lab.ts';
+import { Lab } from './lab.ts';
+import { climb } from './ladders.ts';
+import type { Settings } from './options.ts';
+import { progressOf } from './search.ts';
+import { Obstacle } from './starts.ts';
+import { survey } from './survey.ts';
+import type { Task } from './task.ts';
+import { taskOf } from './task.ts';
+
+export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
+  return new Hosts(system.services ?? [], plan.world);
+}
+
+export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
+  const task = taskOf(plan);
+  const isTold = task.type === 'trial' && task.isTold;
+  return new Lab(hostsOf(scenario, plan), world, isTold, (lab) => scriptOf(lab, task, settings));
+}
+
+function* scriptOf(lab: Lab, task: Task, settings: Settings): Script<unknown> {
+  // The world of another copy does not know the connections of these programs, so it would hold no request.
+  if (!(lab.steering instanceof Steering))
+    throw new CannotRun(
+      'UNSUPPORTED',
+      'atomicCalls() comes from another installation of Stormglass than the one that runs it.',
+      'Run npx stormglass in the project of the scenario.',
+    );
+  const { comparesBody } = settings;
+  try {
+    switch (task.type) {
+      case 'survey':
+        return yield* survey(lab, task.walk, comparesBody);
+      case 'ladder':
+        yield* walkTo(lab, task.walk, task.start);
+        return yield* climb(lab, task.ladder);
+      case 'trial':
+        return yield* tryFreshly({ lab, roles: task.roles, comparesBody }, task);
+      case 'subjects': {
+        const { roles, subjects } = task;
+        const tried: Tried = {
+          progress: new Map(subjects.map((one) => [one.name, progressOf(one)])),
+          trials: 0,
+        };
+        lab.result = tried;
+        if (task.walk.length > 0)
+          yield* tryCheaply({ lab, roles, comparesBody }, task, { roles, hosts: lab.hosts, settings }, tried);
+        return tried;
+      }
+    }
+  } catch (error) {
+    if (!(error instanceof Obstacle)) throw error;
+    if (task.type !== 'survey') return null;
+    return withoutTrials(
+      task.walk,
+      `no trial was made, because Stormglass cannot put back the data of ${error.message}`,
+    );
+  }
+}

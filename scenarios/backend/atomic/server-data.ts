@@ -1,0 +1,103 @@
+/** Saves the data of all servers at once, lists what has changed, and puts it back. */
+import type { ChangeFacts } from '../../../core/observe-requests.ts';
+import { areaOfKey, areaOfOutside, areaOfTable } from '../../../properties/atomic/areas.ts';
+import type { DataChange } from '../../../properties/atomic/outcome.ts';
+import { FIRST_SERIAL, SERIALS_APART } from '../../../properties/atomic/tokens.ts';
+import type { ServiceFacts } from '../../../sim/faults.ts';
+import { definitionOf } from '../../../sim/servers/index.ts';
+import type { Change, SavedState, Store } from '../../../sim/store.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Hosts } from './hosts.ts';
+
+export interface SavedData {
+  /** @param nowMs the time from which the life of a key counts */
+  changes(nowMs: number): readonly DataChange[];
+  /** Why it cannot be put back now. Null: it can. */
+  obstacle(): string | null;
+  restore(): void;
+  /** Lists the changes, and restores. */
+  undo(nowMs: number): readonly DataChange[];
+  release(): void;
+}
+
+interface Server {
+  readonly service: ServiceFacts;
+  readonly store: Store;
+}
+
+export class ServerData {
+  readonly #hosts: Hosts;
+  readonly #world: () => World;
+
+  constructor(hosts: Hosts, world: () => World) {
+    this.#hosts = hosts;
+    this.#world = world;
+  }
+
+  /** Why the data cannot be saved now, with the name of the server. Null: it can. */
+  obstacle(): string | null {
+    return firstObstacle(this.#servers().map(({ service, store }) => [service, store]));
+  }
+
+  /** There must be no obstacle. */
+  save(): SavedData {
+    const states = this.#servers().map(({ service, store }) => [service, store.save()] as const);
+    const listed = (list: (state: SavedState) => readonly Change[], nowMs: number): readonly DataChange[] =>
+      states.flatMap(([service, state]) =>
+        this.#withoutReplicaNames(list(state)).map((change) => changeOf(service, change, nowMs)),
+      );
+    return {
+      changes: (nowMs) => listed((state) => state.changes(), nowMs),
+      undo: (nowMs) => listed((state) => state.undo!(), nowMs),
+      obstacle: () => firstObstacle(states),
+      restore: () => states.forEach(([, state]) => state.restore()),
+      release: () => states.forEach(([, state]) => state.release()),
+    };
+  }
+
+  /** Lets sequences go on with numbers that no other data has. A repeat gets other ones. */
+  moveSequences(isRepeat: boolean): void {
+    for (const { store } of this.#servers())
+      store.moveSequences?.(FIRST_SERIAL + (isRepeat ? SERIALS_APART / 2 : 0), SERIALS_APART);
+  }
+
+  #servers(): readonly Server[] {
+    return this.#hosts.services.flatMap((service) =>
+      service.hosts.flatMap((host) => {
+        const store = this.#world().storeOf(host);
+        return store === null || store.isReplica?.() === true ? [] : [{ service, store }];
+      }),
+    );
+  }
+
+  /** It is chance which replica has taken a job. */
+  #withoutReplicaNames(changes: readonly Change[]): readonly Change[] {
+    const names = this.#hosts.services.filter(({ hosts }) => hosts.length > 1).map(({ name }) => name);
+    if (names.length === 0) return changes;
+    const text = JSON.stringify(changes);
+    const plain = text.replace(new RegExp(String.raw`\b(${names.join('|')})-\d\b`, 'g'), '$1');
+    return plain === text ? changes : (JSON.parse(plain) as Change[]);
+  }
+}
+
+function firstObstacle(all: readonly (readonly [ServiceFacts, Store | SavedState])[]): string | null {
+  for (const [{ name }, one] of all) {
+    const obstacle = one.obstacle();
+    if (obstacle !== null) return `${name}: ${obstacle}`;
+  }
+  return null;
+}
+
+function changeOf({ name: service, kind: server }: ServiceFacts, change: Change, nowMs: number): DataChange {
+  const { place, ...sides } = change;
+  const record: ChangeFacts = { kind: 'record', name: place.split('.').at(-1)!, ...sides };
+  const { expiresAtMs, ...facts } = definitionOf(server)?.describeChange?.(change) ?? record;
+  const { kind, name } = facts;
+  const area =
+    kind === 'key'
+      ? areaOfKey(service, name)
+      : kind === 'request'
+        ? areaOfOutside(service)
+        : areaOfTable(service, name);
+  return { ...facts, area, ...(expiresAtMs !== undefined && { expiresInMs: expiresAtMs - nowMs }) };
+}

@@ -1,0 +1,168 @@
+/** Follows one trial: sends its requests, finds the step that it aims at, and adds up its outcome. */
+import type {
+  DataChange,
+  Outcome,
+  OwnedStep,
+  Owner,
+  Side,
+  StepName,
+} from '../../../properties/atomic/outcome.ts';
+import { SIDES } from '../../../properties/atomic/outcome.ts';
+import type { Background, Sent } from '../../../properties/atomic/roles.ts';
+import { isEmptyPoll, ownerOf } from '../../../properties/atomic/roles.ts';
+import type { Step } from '../../../properties/atomic/steps.ts';
+import type { Fault } from '../../../sim/faults.ts';
+import type { Resend } from '../services/resend.ts';
+import type { Hosts } from './hosts.ts';
+import type { Call, Lab, Script } from './lab.ts';
+import { responseOf } from './responses.ts';
+import type { Request } from './trial.ts';
+
+const RESPONSE_US_MAX = 30_000_000;
+const SETTLE_US_MAX = 30_000_000;
+
+interface Made {
+  readonly side: Side;
+  readonly request: Request | null;
+  readonly call: Call;
+}
+
+export class TrialRun {
+  /** The step that was aimed at, once it has come. */
+  hit: Step | null = null;
+  #hitUntilUs = Infinity;
+  /** The wall time at which the last response came. */
+  answeredMs: number;
+  readonly #lab: Lab;
+  readonly #background: Background;
+  readonly #from: number;
+  readonly #made: Made[] = [];
+
+  constructor(lab: Lab, background: Background) {
+    this.#lab = lab;
+    this.#background = background;
+    this.#from = lab.steps.answered.length;
+    this.answeredMs = lab.wallMs;
+    lab.listener = {};
+  }
+
+  send(side: Side, request: Request): Call {
+    const call = this.#lab.call(request.client, opOf(request, this.#lab.hosts));
+    this.#made.push({ side, request, call });
+    return call;
+  }
+
+  /** The latest call of the walk is the request of this trial. */
+  follow(): void {
+    const lab = this.#lab;
+    this.#made.push({
+      side: 0,
+      request: null,
+      get call() {
+        return lab.lastCall!;
+      },
+    });
+  }
+
+  *waitForResponses(): Script {
+    yield* this.#lab.until(() => this.#made.every(({ call }) => call.end !== null), RESPONSE_US_MAX);
+    this.answeredMs = this.#lab.wallMs;
+  }
+
+  *settle(
+    quietUs: number,
+    { maxUs = SETTLE_US_MAX + quietUs, isOver }: { maxUs?: number; isOver?: () => boolean } = {},
+  ): Script {
+    yield* this.#lab.settle({
+      quietUs,
+      maxUs,
+      isWork: (step) => this.isWork(step),
+      ...(isOver && { isOver }),
+    });
+  }
+
+  /** Whether the requests of this trial have caused the step. */
+  isWork(step: Step): boolean {
+    return this.counts(step) && this.ownerOf(step) !== 'stray';
+  }
+
+  ownerOf(step: Step): Owner {
+    const sent = this.#made.map(({ side, call }): Sent => ({
+      side,
+      call: call.id,
+      fromUs: call.fromUs,
+      toUs: call.end?.atUs ?? Infinity,
+    }));
+    return ownerOf(step, sent, this.#background);
+  }
+
+  /** @returns a test for each step of the trial, which is true for one of them */
+  finder({ name, nth }: StepName): (step: Step) => boolean {
+    let seen = 0;
+    return (step) => step.name === name && this.ownerOf(step) !== 'stray' && (seen += 1) === nth;
+  }
+
+  /** Starts a fault at a step. @returns the function that ends it */
+  inject(fault: Fault, step: Step, hosts = [step.sender, step.server]): () => void {
+    const { request, name, text, sender, server, connection, isLookup } = step;
+    const effect = isLookup ? 'reads' : 'writes';
+    const aimed = {
+      request,
+      step: name,
+      text,
+      effect,
+      isCommit: false,
+      sender,
+      server,
+      connection,
+      call: null,
+    } as const;
+    const end = this.#lab.steering.inject(fault, hosts, aimed);
+    this.hit = step;
+    return () => {
+      this.#hitUntilUs = this.#lab.nowUs;
+      end();
+    };
+  }
+
+  get steps(): readonly OwnedStep[] {
+    const all = this.#lab.steps.answered.slice(this.#from);
+    return all.flatMap((step) => (this.counts(step) ? [{ ...step, owner: this.ownerOf(step) }] : []));
+  }
+
+  /** @param comparesBody whether the body of a response is a part of the outcome */
+  outcome(
+    changes: readonly DataChange[],
+    comparesBody: (request: Request) => boolean = () => false,
+  ): Outcome {
+    const { steps } = this;
+    const made = SIDES.map((side) => this.#made.find((one) => one.side === side));
+    const responses = made.map((one) => (one?.request == null ? null : responseOf(one.request, one.call)));
+    const bodies = SIDES.flatMap((side): DataChange[] => {
+      const response = responses[side];
+      if (response?.result !== 'succeeded' || !comparesBody(made[side]!.request!)) return [];
+      return [bodyChange(side, response.body)];
+    });
+    const hit = steps.find(({ request }) => request === this.hit?.request) ?? null;
+    return { responses, changes: [...bodies, ...changes], steps, hit, hitUntilUs: this.#hitUntilUs };
+  }
+
+  /** False for the clients' own requests, and for polls that find nothing. */
+  counts(step: Step): boolean {
+    const { hosts } = this.#lab;
+    if (step.to === 'service' && (hosts.isClient(step.sender) || hosts.isProxy(step.sender))) return false;
+    return typeof this.ownerOf(step) === 'number' || !isEmptyPoll(step, this.#background);
+  }
+}
+
+export function bodyChange(side: Side, body: string): DataChange {
+  return { kind: 'response', area: `client/body ${side}`, name: `body for ${'AB'[side]}`, after: body };
+}
+
+function opOf(request: Request, hosts: Hosts): unknown {
+  if (request.http === undefined) return request.op;
+  // Reports show the start of a call's argument.
+  const { target, body, host, ...rest } = request.http;
+  const resend: Resend = { $resend: { target, body, ...rest, hostName: hosts.nameOf(host) } };
+  return { f: request.route, ...resend };
+}

@@ -1,0 +1,165 @@
+/**
+ * The walk makes calls of the workload one after another. It depends on nothing that a run has learnt, so
+ * every world of a scenario reaches the same states with the same ids.
+ */
+import type { Step } from '../../../properties/atomic/steps.ts';
+import { groupBy } from '../../../properties/map-entries.ts';
+import { functionOf } from '../../../properties/services/health/calls.ts';
+import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { longerLoad } from '../production/longer-load.ts';
+import type { Lab, Script } from './lab.ts';
+import type { HttpRequest, PlannedCall, Position } from './trial.ts';
+
+/** A request of the walk, or a call that has sent none. */
+export interface Walked {
+  readonly position: Position;
+  readonly planned: PlannedCall;
+  readonly call: number;
+  readonly http: HttpRequest | null;
+  /** 0: it has no response, or it has passed the gate together with another request. */
+  readonly status: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** All steps until the system had settled again. */
+  readonly steps: readonly Step[];
+}
+
+export interface Visitor {
+  /**
+   * Called before each request, when the system has settled.
+   * @param next null before the first request of a call, which has not begun yet
+   * @returns false to end the walk here
+   */
+  before(position: Position, next: HttpRequest | null): Script<boolean>;
+  after?(walked: Walked): void;
+}
+
+const [ROUNDS_LEAST, CALLS_LEAST] = [5, 40];
+const REQUESTS_PER_CALL_MAX = 200;
+const START_US_MAX = 180_000_000;
+const START_QUIET_US = 2_000_000;
+const CALL_US_MAX = 30_000_000;
+const RESPONSE_US_MAX = 10_000_000;
+/** A client's request waits at the gate meanwhile, so this must stay below its time limit. */
+const [QUIET_US, SETTLE_US_MAX] = [100_000, 1_500_000];
+
+/**
+ * In each round, one client calls each function. The first round calls each twice, so that there are two of
+ * each thing. Every other round goes backwards, so that each function also comes early.
+ */
+export function planWalk(workload: Workload, plan: ScenarioPlan): readonly PlannedCall[] {
+  const byFunction = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
+    groupBy(operations, ({ op }) => functionOf(op));
+  const drawn = plan.clients.flatMap(({ operations }) => [...byFunction(operations).keys()]);
+  const names = workload.functions ?? [...new Set(drawn)];
+  const rounds = Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, names.length)));
+  const each = Math.ceil(rounds / plan.clients.length) + 1;
+  const loads = plan.clients.map((_, client) =>
+    byFunction(
+      longerLoad(workload, plan, client, (operations) => {
+        const found = byFunction(operations);
+        return names.every((name) => (found.get(name)?.length ?? 0) >= each);
+      }),
+    ),
+  );
+  return Array.from({ length: rounds }, (_, round) => {
+    const client = round % loads.length;
+    return (round % 2 === 0 ? names : names.toReversed()).flatMap((name) => {
+      const next = loads[client]!.get(name)?.splice(0, round === 0 ? 2 : 1) ?? [];
+      return next.map(({ op }) => ({ client, op }));
+    });
+  }).flat();
+}
+
+export function* walk(lab: Lab, calls: readonly PlannedCall[], visitor: Visitor): Script {
+  yield* waitForStart(lab);
+  for (const [call, planned] of calls.entries()) {
+    if (!(yield* visitor.before({ call, request: 0 }, null))) return;
+    if (!(yield* makeCall(lab, call, planned, visitor))) return;
+  }
+}
+
+/** A program may migrate its database before it listens, or fail and start again. */
+function* waitForStart(lab: Lab): Script {
+  const endUs = lab.nowUs + START_US_MAX;
+  const programs = lab.hosts.services.flatMap(({ hosts }) => hosts);
+  const state = (): string => programs.map((host) => lab.portsOf(host).length).join();
+  yield* lab.until(() => lab.areClientsReady, START_US_MAX);
+  for (let before = ''; before !== state() && lab.nowUs < endUs;) {
+    before = state();
+    yield* lab.settle({
+      quietUs: START_QUIET_US,
+      maxUs: 5 * START_QUIET_US,
+      isWork: ({ commits }) => commits.length > 0,
+    });
+  }
+  yield* rest(lab);
+}
+
+/** @returns false if the visitor has ended the walk. The gate then stays closed */
+function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visitor): Script<boolean> {
+  const { gate, steps } = lab;
+  const host = lab.hosts.ofClient(planned.client);
+  gate.close(host);
+  const call = lab.call(planned.client, planned.op);
+  let from = steps.answered.length;
+  const isAtGate = (): Script<boolean> =>
+    lab.until(() => call.end !== null || gate.waiting.length > 0, CALL_US_MAX);
+  function* finish(request: number, sent: Pick<Walked, 'http' | 'status' | 'fromUs'>): Script {
+    const toUs = lab.nowUs;
+    yield* rest(lab, call.id);
+    visitor.after?.({
+      position: { call: index, request },
+      planned,
+      call: call.id,
+      ...sent,
+      toUs,
+      steps: steps.answered.slice(from),
+    });
+    from = steps.answered.length;
+  }
+  yield* isAtGate();
+  if (gate.waiting.length === 0)
+    yield* finish(0, { http: null, status: call.end?.isOk === true ? 200 : 0, fromUs: call.fromUs });
+  for (let request = 0; request < REQUESTS_PER_CALL_MAX && gate.waiting.length > 0; request += 1) {
+    if (request > 0 && !(yield* visitor.before({ call: index, request }, gate.waiting[0]!.requests[0]!)))
+      return false;
+    const waiting = gate.waiting.shift()!;
+    const [fromUs, seen] = [lab.nowUs, steps.answered.length];
+    const response = (): Step | undefined =>
+      steps.answered
+        .slice(seen)
+        .find(({ connection, sender }) => connection === waiting.connection && sender === host);
+    gate.pass(waiting);
+    yield* lab.until(() => response() !== undefined || call.end !== null, RESPONSE_US_MAX);
+    const status = waiting.requests.length === 1 ? (response()?.status ?? 0) : 0;
+    yield* finish(request, { http: { ...waiting.requests[0]!, ...gate.forwarded }, status, fromUs });
+    yield* isAtGate();
+  }
+  gate.open();
+  for (const waiting of gate.waiting.splice(0)) gate.pass(waiting);
+  return true;
+}
+
+/** Waits until the system has settled, and its data can be saved. */
+function* rest(lab: Lab, call?: number): Script {
+  const isWork = ({ commits, root }: Step): boolean =>
+    commits.length > 0 || (root.kind === 'call' && root.id === call);
+  yield* lab.settle({ quietUs: QUIET_US, maxUs: SETTLE_US_MAX, isWork });
+  yield* waitUntilFree(lab, () => lab.data.obstacle(), SETTLE_US_MAX);
+}
+
+/** @returns the obstacle that has stayed; null: there is none */
+export function* waitUntilFree(
+  lab: Lab,
+  obstacleOf: () => string | null,
+  maxUs: number,
+): Script<string | null> {
+  const endUs = lab.nowUs + maxUs;
+  // The pauses grow, so that they cannot keep the rhythm of a poll.
+  for (let pauseUs = 3_000; ; pauseUs += 1_300) {
+    const obstacle = obstacleOf();
+    if (obstacle === null || lab.nowUs >= endUs) return obstacle;
+    yield* lab.sleep(pauseUs);
+  }
+}

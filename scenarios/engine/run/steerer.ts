@@ -1,0 +1,40 @@
+/**
+ * A plan with `trials` has no load and no episodes. A property steers its world with a script, and judges it
+ * by further runs. `atomicCalls()` is such a property.
+ */
+import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Process } from '../../../core/ports.ts';
+import type { Property } from '../../../properties/property.ts';
+import type { Probe } from '../../../sim/steering.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import type { Caller } from './afterwards.ts';
+import type { SeedResult } from './run-contract.ts';
+
+export interface Steerer {
+  steer(scenario: Scenario, plan: ScenarioPlan, world: () => World): SteeredWorld;
+  /** @param first the run of the plan itself @param run makes a further one */
+  judge(scenario: Scenario, plan: ScenarioPlan, first: SteeredRun, run: RunSteered): SeedResult;
+}
+
+/** The script of one world. */
+export interface SteeredWorld {
+  readonly probe: Probe;
+  /** Whether the notes of its run must have lines of code. */
+  readonly isTold: boolean;
+  /** Takes all observations and notes of the world. */
+  hear(observation: Observation, envelope: Envelope): void;
+  /** Wraps the process of a client, so that the script can make its calls. */
+  drive(caller: Caller, process: Process): Process;
+}
+
+export interface SteeredRun {
+  readonly result: SeedResult;
+  readonly steered: SteeredWorld;
+}
+
+export type RunSteered = (plan: ScenarioPlan) => SteeredRun;
+
+export function steererOf({ properties }: Pick<Scenario, 'properties'>): (Property & Steerer) | undefined {
+  return properties.find((one): one is Property & Steerer => 'steer' in one);
+}
