@@ -7,7 +7,7 @@ import { fieldsOf, withFields } from './fields.ts';
 import type { Kind, Sample } from './kinds.ts';
 import type { Lab, Script } from './lab.ts';
 import { otherValues, renewed } from './partners.ts';
-import { TrialRun } from './trial-run.ts';
+import { sendAlone } from './trial-run.ts';
 import type { Request } from './trial.ts';
 
 export interface Ladder {
@@ -70,10 +70,7 @@ export function* climb(
   const endUs = lab.nowUs + LADDER_US_MAX;
   let [status, refused]: [string, Request | null] = ['', null];
   for (const request of requests) {
-    const run = new TrialRun(lab, background);
-    run.send(0, request);
-    yield* run.waitForResponses();
-    yield* run.settle(quietUs);
+    const run = yield* sendAlone(lab, background, request, quietUs);
     const {
       responses: [response],
       steps,

@@ -3,7 +3,7 @@ import type { Background } from '../../../properties/atomic/roles.ts';
 import { wordsOf } from './gate.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
-import { TrialRun } from './trial-run.ts';
+import { sendAlone, TrialRun } from './trial-run.ts';
 import type { Case, Link, Request } from './trial.ts';
 import { waitUntilFree } from './walk.ts';
 
@@ -19,12 +19,7 @@ export function* sendAll(
   requests: readonly Request[],
   quietUs: number,
 ): Script {
-  for (const request of requests) {
-    const run = new TrialRun(lab, background);
-    run.send(0, request);
-    yield* run.waitForResponses();
-    yield* run.settle(quietUs);
-  }
+  for (const request of requests) yield* sendAlone(lab, background, request, quietUs);
 }
 
 /**

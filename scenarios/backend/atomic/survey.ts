@@ -16,7 +16,7 @@ import { climb, laddersOf, sampleAtLimit } from './ladders.ts';
 import { jobsOf, pollPeriodUs, QUIET_US, quietUsOf } from './pace.ts';
 import type { SavedData } from './server-data.ts';
 import { restore, sendAll } from './starts.ts';
-import { TrialRun } from './trial-run.ts';
+import { sendAlone, TrialRun } from './trial-run.ts';
 import type { PlannedCall, Request } from './trial.ts';
 import type { Logged } from './walk-log.ts';
 import { uniqueFields, WalkLog } from './walk-log.ts';
@@ -295,10 +295,7 @@ function* withLimit(
     const sample = sampleAtLimit(first, found);
     yield* restore(lab, saved);
     yield* sendAll(lab, roles, sample.start.then, kind.quietUs);
-    const run = new TrialRun(lab, roles);
-    run.send(0, sample.request);
-    yield* run.waitForResponses();
-    yield* run.settle(kind.quietUs);
+    const run = yield* sendAlone(lab, roles, sample.request, kind.quietUs);
     // A limit that outlasts the data is in the memory of a program.
     if (run.outcome([]).responses[0]!.status !== found.status) return { ...kind, usesMemory: true };
     return { ...kind, samples: [first, sample, ...kind.samples.slice(1)] };

@@ -155,6 +155,20 @@ export class TrialRun {
   }
 }
 
+/** Sends one request, and waits for its response and its jobs. */
+export function* sendAlone(
+  lab: Lab,
+  background: Background,
+  request: Request,
+  quietUs: number,
+): Script<TrialRun> {
+  const run = new TrialRun(lab, background);
+  run.send(0, request);
+  yield* run.waitForResponses();
+  yield* run.settle(quietUs);
+  return run;
+}
+
 export function bodyChange(side: Side, body: string): DataChange {
   return { kind: 'response', area: `client/body ${side}`, name: `body for ${'AB'[side]}`, after: body };
 }
