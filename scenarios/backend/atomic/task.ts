@@ -1,7 +1,7 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
 import type { Roles } from '../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { Ladder } from './ladders.ts';
+import type { Ladder } from './baseline/ladders.ts';
 import type { PlannedCall, Start, Subject, Trial } from './trial.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** Turns the verdict of a fresh run into a violation or a warning. */
-import type { Told } from '../../../properties/atomic/findings.ts';
-import type { Finding, Suspicion } from '../../../properties/finding.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
+import type { Told } from '../../../../properties/atomic/findings.ts';
+import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Verdict } from './fresh-runs.ts';
 import type { Searcher } from './search.ts';
-import type { Trial } from './trial.ts';
+import type { Trial } from '../trial.ts';
 
 export const ID = 'atomic-calls';
 

@@ -1,10 +1,10 @@
 /** Says what each host of a world is. */
-import type { HostRole } from '../../../properties/atomic/steps.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
-import type { ServiceFacts } from '../../../sim/faults.ts';
-import { hostName } from '../../../sim/plan.ts';
-import type { WorldPlan } from '../../../sim/plan.ts';
-import { definitionOf } from '../../../sim/servers/index.ts';
+import type { HostRole } from '../../../../properties/atomic/steps.ts';
+import { serviceAt } from '../../../../properties/services/service-at.ts';
+import type { ServiceFacts } from '../../../../sim/faults.ts';
+import { hostName } from '../../../../sim/plan.ts';
+import type { WorldPlan } from '../../../../sim/plan.ts';
+import { definitionOf } from '../../../../sim/servers/index.ts';
 
 export class Hosts {
   readonly services: readonly ServiceFacts[];

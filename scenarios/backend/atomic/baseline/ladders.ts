@@ -2,13 +2,13 @@
  * Finds the limits of a system. Races show where the order of two requests matters: at the last seat, or the
  * last piece in stock. So a ladder repeats a request until it is refused.
  */
-import type { Background } from '../../../properties/atomic/roles.ts';
-import { fieldsOf, withFields } from './fields.ts';
-import type { Kind, Sample } from './kinds.ts';
-import type { Lab, Script } from './lab.ts';
-import { otherValues, renewed } from './partners.ts';
-import { sendAlone } from './trial-run.ts';
-import type { Request } from './trial.ts';
+import type { Background } from '../../../../properties/atomic/roles.ts';
+import { fieldsOf, withFields } from '../requests/fields.ts';
+import type { Kind, Sample } from '../requests/kinds.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import { otherValues, renewed } from '../requests/partners.ts';
+import { sendAlone } from '../world/trial-run.ts';
+import type { Request } from '../trial.ts';
 
 export interface Ladder {
   readonly requests: readonly Request[];

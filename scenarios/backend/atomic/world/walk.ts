@@ -2,13 +2,13 @@
  * The walk makes calls of the workload one after another. It depends on nothing that a run has learnt, so
  * every world of a scenario reaches the same states with the same ids.
  */
-import type { Step } from '../../../properties/atomic/steps.ts';
-import { groupBy } from '../../../properties/map-entries.ts';
-import { functionOf } from '../../../properties/services/health/calls.ts';
-import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
-import { longerLoad } from '../production/longer-load.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
+import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import { longerLoad } from '../../production/longer-load.ts';
 import type { Lab, Script } from './lab.ts';
-import type { HttpRequest, PlannedCall, Position } from './trial.ts';
+import type { HttpRequest, PlannedCall, Position } from '../trial.ts';
 
 /** A request of the walk, or a call that has sent none. */
 export interface Walked {

@@ -2,19 +2,19 @@
  * Makes the baseline run of a scenario. It has a fixed seed, so each worker and each shard gets the same
  * list.
  */
-import { heartbeat } from '../../../sim/heartbeat.ts';
-import type { AmendContext } from '../../engine/author/amend-plan.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import { runSteered } from '../../engine/run/run-seed.ts';
-import type { Baseline, Kind } from './kinds.ts';
-import { withoutTrials } from './kinds.ts';
-import type { Lab } from './lab.ts';
+import { heartbeat } from '../../../../sim/heartbeat.ts';
+import type { AmendContext } from '../../../engine/author/amend-plan.ts';
+import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import { runSteered } from '../../../engine/run/run-seed.ts';
+import type { Baseline, Kind } from '../requests/kinds.ts';
+import { withoutTrials } from '../requests/kinds.ts';
+import type { Lab } from '../world/lab.ts';
 import type { Climb } from './ladders.ts';
 import { laddersOf, sampleAtLimit } from './ladders.ts';
 import { mayHaveLimit } from './survey.ts';
-import type { Task } from './task.ts';
-import { withTask } from './task.ts';
-import { planWalk } from './walk.ts';
+import type { Task } from '../task.ts';
+import { withTask } from '../task.ts';
+import { planWalk } from '../world/walk.ts';
 
 export const BASELINE_SEED = 1;
 

@@ -1,8 +1,8 @@
 /** Reads the arguments of a request as named fields, and writes other values into them. */
-import type { Json } from '../../../core/observe-requests.ts';
-import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
+import type { Json } from '../../../../core/observe-requests.ts';
+import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { bodyFormatOf } from './bodies.ts';
-import type { HttpRequest, Request } from './trial.ts';
+import type { HttpRequest, Request } from '../trial.ts';
 
 export type Value = string | number | boolean;
 /** By their places: `path 2`, `query page`, `header idempotency-key`, `body items 0 id`, or `user`. */

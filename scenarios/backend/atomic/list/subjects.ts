@@ -2,15 +2,15 @@
  * Makes the list of all that a scenario tries, the most promising first, and cuts it into parts for the
  * seeds.
  */
-import { common, isAmong } from '../../../properties/atomic/areas.ts';
-import { nameOfPair, nameOfSingle } from '../../../properties/atomic/findings.ts';
-import type { Roles } from '../../../properties/atomic/roles.ts';
-import type { Baseline, Kind, Sample } from './kinds.ts';
-import { isSafe } from './kinds.ts';
-import type { Settings } from './options.ts';
-import { partnersOfOtherKind, partnersOfSameKind } from './partners.ts';
-import { linksOf } from './starts.ts';
-import type { Case, Request, Subject } from './trial.ts';
+import { common, isAmong } from '../../../../properties/atomic/areas.ts';
+import { nameOfPair, nameOfSingle } from '../../../../properties/atomic/findings.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import type { Baseline, Kind, Sample } from '../requests/kinds.ts';
+import { isSafe } from '../requests/kinds.ts';
+import type { Settings } from '../options.ts';
+import { partnersOfOtherKind, partnersOfSameKind } from '../requests/partners.ts';
+import { linksOf } from '../world/starts.ts';
+import type { Case, Request, Subject } from '../trial.ts';
 
 /** A seed starts the programs and makes the walk once, so it should have some hundred trials. */
 const TRIALS_PER_SEED = 400;

@@ -1,12 +1,12 @@
 /** Chooses the steps at which a trial holds a request, or hits it with a fault. */
-import { partsOf } from '../../../properties/atomic/all-or-nothing.ts';
-import { common, isAmong } from '../../../properties/atomic/areas.ts';
-import type { Outcome, OwnedStep, Side } from '../../../properties/atomic/outcome.ts';
-import { causedSteps, nameIn } from '../../../properties/atomic/outcome.ts';
-import type { Roles } from '../../../properties/atomic/roles.ts';
-import type { Step } from '../../../properties/atomic/steps.ts';
-import { areasIn, isWrite } from '../../../properties/atomic/steps.ts';
-import type { Hold, Schedule, StepFault } from './trial.ts';
+import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { common, isAmong } from '../../../../properties/atomic/areas.ts';
+import type { Outcome, OwnedStep, Side } from '../../../../properties/atomic/outcome.ts';
+import { causedSteps, nameIn } from '../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, isWrite } from '../../../../properties/atomic/steps.ts';
+import type { Hold, Schedule, StepFault } from '../trial.ts';
 
 export interface Held {
   readonly hold: Hold;

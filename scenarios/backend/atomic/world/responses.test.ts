@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { responseOf } from './responses.ts';
-import type { Request } from './trial.ts';
+import type { Request } from '../trial.ts';
 
 test.each([
   [201, null, '{}', '201', 'succeeded'],

@@ -1,12 +1,12 @@
 /** Saves the data of all servers at once, lists what has changed, and puts it back. */
-import type { ChangeFacts } from '../../../core/observe-requests.ts';
-import { areaOfKey, areaOfOutside, areaOfTable } from '../../../properties/atomic/areas.ts';
-import type { DataChange } from '../../../properties/atomic/outcome.ts';
-import { FIRST_SERIAL, SERIALS_APART } from '../../../properties/atomic/tokens.ts';
-import type { ServiceFacts } from '../../../sim/faults.ts';
-import { definitionOf } from '../../../sim/servers/index.ts';
-import type { Change, SavedState, Store } from '../../../sim/store.ts';
-import type { World } from '../../../sim/world.ts';
+import type { ChangeFacts } from '../../../../core/observe-requests.ts';
+import { areaOfKey, areaOfOutside, areaOfTable } from '../../../../properties/atomic/areas.ts';
+import type { DataChange } from '../../../../properties/atomic/outcome.ts';
+import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/atomic/tokens.ts';
+import type { ServiceFacts } from '../../../../sim/faults.ts';
+import { definitionOf } from '../../../../sim/servers/index.ts';
+import type { Change, SavedState, Store } from '../../../../sim/store.ts';
+import type { World } from '../../../../sim/world.ts';
 import type { Hosts } from './hosts.ts';
 
 export interface SavedData {

@@ -1,21 +1,21 @@
 /**
  * Judges trials in fresh worlds. The memory of programs is as new there, so only these runs make findings.
  */
-import type { Told } from '../../../properties/atomic/findings.ts';
-import { toldHalfDone, toldRace } from '../../../properties/atomic/findings.ts';
-import type { Outcome } from '../../../properties/atomic/outcome.ts';
-import { A_THEN_B, isHarmful } from '../../../properties/atomic/race.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { OwnRun } from '../../engine/run/run-contract.ts';
-import type { RunSteered, SteeredRun } from '../../engine/run/steerer.ts';
-import { textOf } from './fields.ts';
-import type { Lab } from './lab.ts';
-import { hasTwoPlacements } from './schedules.ts';
+import type { Told } from '../../../../properties/atomic/findings.ts';
+import { toldHalfDone, toldRace } from '../../../../properties/atomic/findings.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { A_THEN_B, isHarmful } from '../../../../properties/atomic/race.ts';
+import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { OwnRun } from '../../../engine/run/run-contract.ts';
+import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
+import { textOf } from '../requests/fields.ts';
+import type { Lab } from '../world/lab.ts';
+import { hasTwoPlacements } from '../world/schedules.ts';
 import type { Asking, Searcher } from './search.ts';
 import { ALONE, isAsExpected, judgeBroken, judgeTogether, keyOfTrial } from './search.ts';
-import type { TaskOf } from './task.ts';
-import { withTask } from './task.ts';
-import type { PlannedCall, Trial } from './trial.ts';
+import type { TaskOf } from '../task.ts';
+import { withTask } from '../task.ts';
+import type { PlannedCall, Trial } from '../trial.ts';
 
 export type Verdict =
   | { readonly state: 'passed' }

@@ -1,8 +1,8 @@
 /** Decides what a response has told its caller. */
-import type { Response } from '../../../properties/atomic/outcome.ts';
-import type { Resent } from '../services/resend.ts';
+import type { Response } from '../../../../properties/atomic/outcome.ts';
+import type { Resent } from '../../services/resend.ts';
 import type { Call } from './lab.ts';
-import type { Request } from './trial.ts';
+import type { Request } from '../trial.ts';
 
 /** UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS leave open what was done. */
 const GRPC_FAILURES = [2, 4, 13, 14, 15];

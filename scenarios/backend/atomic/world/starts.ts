@@ -1,10 +1,10 @@
 /** Brings a world into the state in which a trial starts. */
-import type { Background } from '../../../properties/atomic/roles.ts';
+import type { Background } from '../../../../properties/atomic/roles.ts';
 import { wordsOf } from './gate.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
 import { sendAlone, TrialRun } from './trial-run.ts';
-import type { Case, Link, Request } from './trial.ts';
+import type { Case, Link, Request } from '../trial.ts';
 import { waitUntilFree } from './walk.ts';
 
 const OBSTACLE_US_MAX = 10_000_000;

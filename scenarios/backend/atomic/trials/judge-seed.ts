@@ -1,18 +1,18 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
-import type { Finding, Suspicion } from '../../../properties/finding.ts';
-import { addCounters } from '../../../reports/result/counters.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { OwnRun, SeedResult } from '../../engine/run/run-contract.ts';
-import type { RunSteered, SteeredRun } from '../../engine/run/steerer.ts';
+import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import { addCounters } from '../../../../reports/result/counters.ts';
+import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
+import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
 import type { Tried } from './cheap-trials.ts';
 import { ID, withFound } from './found.ts';
 import { FreshRuns } from './fresh-runs.ts';
-import type { Lab } from './lab.ts';
+import type { Lab } from '../world/lab.ts';
 import type { Progress, Searcher, Suspect } from './search.ts';
 import { keyOfTrial, progressOf, search } from './search.ts';
-import type { TaskOf } from './task.ts';
-import { withTask } from './task.ts';
-import type { Subject } from './trial.ts';
+import type { TaskOf } from '../task.ts';
+import { withTask } from '../task.ts';
+import type { Subject } from '../trial.ts';
 
 /** A subject with unfinished cases gets at most this many worlds with restored data. */
 const WORLDS_MAX = 3;

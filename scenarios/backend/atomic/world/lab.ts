@@ -2,18 +2,18 @@
  * Runs a script beside a world. The script is a generator: it yields what it waits for, and goes on between
  * two events. It makes the calls of all clients.
  */
-import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
-import type { Process } from '../../../core/ports.ts';
-import type { Step } from '../../../properties/atomic/steps.ts';
-import { StepLog } from '../../../properties/atomic/steps.ts';
-import { addAt } from '../../../properties/map-entries.ts';
-import { heartbeat } from '../../../sim/heartbeat.ts';
-import type { Probe, Steering, Traffic } from '../../../sim/steering.ts';
-import { supervisorOf } from '../../../sim/supervisor.ts';
-import type { World } from '../../../sim/world.ts';
-import type { Caller } from '../../engine/run/afterwards.ts';
-import type { SteeredWorld } from '../../engine/run/steerer.ts';
-import { AFTERWARDS_TIMER } from '../../engine/runtimes/load-timer.ts';
+import type { Envelope, KnownObservation, Observation } from '../../../../core/observe.ts';
+import type { Process } from '../../../../core/ports.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { StepLog } from '../../../../properties/atomic/steps.ts';
+import { addAt } from '../../../../properties/map-entries.ts';
+import { heartbeat } from '../../../../sim/heartbeat.ts';
+import type { Probe, Steering, Traffic } from '../../../../sim/steering.ts';
+import { supervisorOf } from '../../../../sim/supervisor.ts';
+import type { World } from '../../../../sim/world.ts';
+import type { Caller } from '../../../engine/run/afterwards.ts';
+import type { SteeredWorld } from '../../../engine/run/steerer.ts';
+import { AFTERWARDS_TIMER } from '../../../engine/runtimes/load-timer.ts';
 import { Gate } from './gate.ts';
 import type { Hosts } from './hosts.ts';
 import { ServerData } from './server-data.ts';

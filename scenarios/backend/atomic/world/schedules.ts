@@ -1,16 +1,16 @@
 /** Carries out the schedule of a trial, from a state that is prepared. */
-import type { Outcome, Side } from '../../../properties/atomic/outcome.ts';
-import type { Roles } from '../../../properties/atomic/roles.ts';
-import type { Step } from '../../../properties/atomic/steps.ts';
-import { lateAnswer, lostAnswer } from '../../../sim/nemesis/answers.ts';
-import { crash } from '../../../sim/nemesis/crashes.ts';
-import { slowStatement } from '../../../sim/nemesis/statements.ts';
+import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { lateAnswer, lostAnswer } from '../../../../sim/nemesis/answers.ts';
+import { crash } from '../../../../sim/nemesis/crashes.ts';
+import { slowStatement } from '../../../../sim/nemesis/statements.ts';
 import type { Hosts } from './hosts.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
-import { RESTART_MS } from './task.ts';
+import { RESTART_MS } from '../task.ts';
 import { TrialRun } from './trial-run.ts';
-import type { Case, Hold, Request, Schedule, Trial } from './trial.ts';
+import type { Case, Hold, Request, Schedule, Trial } from '../trial.ts';
 
 /** All that the trials of one world share. */
 export interface Bench {

@@ -1,16 +1,16 @@
 /** The script of a seed: it makes the walk once, and then puts only the data back for each trial. */
-import type { Outcome } from '../../../properties/atomic/outcome.ts';
-import type { Script } from './lab.ts';
-import type { Bench } from './schedules.ts';
-import { runSchedule } from './schedules.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Script } from '../world/lab.ts';
+import type { Bench } from '../world/schedules.ts';
+import { runSchedule } from '../world/schedules.ts';
 import type { Progress, Searcher } from './search.ts';
 import { keyOfTrial, search } from './search.ts';
-import type { SavedData } from './server-data.ts';
-import { Obstacle, prepare, restore, waitOrThrow } from './starts.ts';
-import type { TaskOf } from './task.ts';
-import type { Case, Trial } from './trial.ts';
-import { isBefore, keyOfPosition } from './trial.ts';
-import { walk } from './walk.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { Obstacle, prepare, restore, waitOrThrow } from '../world/starts.ts';
+import type { TaskOf } from '../task.ts';
+import type { Case, Trial } from '../trial.ts';
+import { isBefore, keyOfPosition } from '../trial.ts';
+import { walk } from '../world/walk.ts';
 
 /** What a world has done so far. */
 export interface Tried {

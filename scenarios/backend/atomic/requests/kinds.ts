@@ -1,7 +1,7 @@
 /** The types of what the baseline run has learnt about the requests of a scenario. */
-import type { Roles } from '../../../properties/atomic/roles.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Fields } from './fields.ts';
-import type { Case, PlannedCall, Position, Request, Start } from './trial.ts';
+import type { Case, PlannedCall, Position, Request, Start } from '../trial.ts';
 
 /** One request of the walk. */
 export interface Instance {

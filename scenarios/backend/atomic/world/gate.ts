@@ -2,13 +2,13 @@
  * Records the requests of a client's call, and lets them pass one by one. So a function with several requests
  * has a state of the system before each of them.
  */
-import { looksGenerated } from '../../../properties/atomic/tokens.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
-import type { Traffic } from '../../../sim/steering.ts';
-import { WholeRequests } from '../../../sim/wire/whole-requests.ts';
-import { isResending } from '../services/resend.ts';
+import { looksGenerated } from '../../../../properties/atomic/tokens.ts';
+import { madeAt } from '../../../../properties/map-entries.ts';
+import type { Traffic } from '../../../../sim/steering.ts';
+import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
+import { isResending } from '../../services/resend.ts';
 import type { Hosts } from './hosts.ts';
-import type { HttpRequest } from './trial.ts';
+import type { HttpRequest } from '../trial.ts';
 
 export interface Waiting {
   readonly connection: string;

@@ -1,14 +1,14 @@
 /** Keeps the requests of the baseline's walk, and the states before those that may become samples. */
-import { isRoute, shownCall } from '../../../core/text/call-names.ts';
-import { groupBy } from '../../../properties/map-entries.ts';
-import { functionOf } from '../../../properties/services/health/calls.ts';
-import { fieldsOf, routeOf, USER } from './fields.ts';
-import { wordsOf } from './gate.ts';
-import type { Instance } from './kinds.ts';
-import type { Lab, Script } from './lab.ts';
-import type { SavedData } from './server-data.ts';
-import type { Position, Request } from './trial.ts';
-import type { Visitor, Walked } from './walk.ts';
+import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { fieldsOf, routeOf, USER } from '../requests/fields.ts';
+import { wordsOf } from '../world/gate.ts';
+import type { Instance } from '../requests/kinds.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { SavedData } from '../world/server-data.ts';
+import type { Position, Request } from '../trial.ts';
+import type { Visitor, Walked } from '../world/walk.ts';
 
 export interface Logged extends Instance {
   readonly walked: Walked;

@@ -1,9 +1,9 @@
 /** Decides which background work belongs to a request, and how long a trial must wait for it. */
-import { common } from '../../../properties/atomic/areas.ts';
-import type { Outcome } from '../../../properties/atomic/outcome.ts';
-import type { Background } from '../../../properties/atomic/roles.ts';
-import type { Step } from '../../../properties/atomic/steps.ts';
-import { groupBy } from '../../../properties/map-entries.ts';
+import { common } from '../../../../properties/atomic/areas.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Background } from '../../../../properties/atomic/roles.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
 
 /** Long enough for work that follows a response at once, such as a mail. */
 export const QUIET_US = 250_000;

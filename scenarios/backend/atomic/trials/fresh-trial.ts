@@ -1,16 +1,16 @@
 /** The script of a fresh run: the walk up to one state, and one trial. Nothing is put back. */
-import { partsOf } from '../../../properties/atomic/all-or-nothing.ts';
-import type { Outcome } from '../../../properties/atomic/outcome.ts';
-import type { Lab, Script } from './lab.ts';
-import type { Bench } from './schedules.ts';
-import { aimFault, runSchedule } from './schedules.ts';
-import type { SavedData } from './server-data.ts';
-import { prepare, withOwnIds } from './starts.ts';
-import type { TaskOf } from './task.ts';
-import { TrialRun } from './trial-run.ts';
-import type { PlannedCall, Position, Trial } from './trial.ts';
-import { isBefore } from './trial.ts';
-import { walk } from './walk.ts';
+import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { Bench } from '../world/schedules.ts';
+import { aimFault, runSchedule } from '../world/schedules.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { prepare, withOwnIds } from '../world/starts.ts';
+import type { TaskOf } from '../task.ts';
+import { TrialRun } from '../world/trial-run.ts';
+import type { PlannedCall, Position, Trial } from '../trial.ts';
+import { isBefore } from '../trial.ts';
+import { walk } from '../world/walk.ts';
 
 const MINUTE_US = 60_000_000;
 /** Times in whole seconds differ between two runs, and from those of the walk. */

@@ -2,21 +2,21 @@
  * Searches the cases of one subject for a trial that breaks the rule. It only asks for trials, so it runs on
  * restored data as well as in fresh worlds.
  */
-import type { HalfDone } from '../../../properties/atomic/all-or-nothing.ts';
-import { judgeHalfDone } from '../../../properties/atomic/all-or-nothing.ts';
-import { Runs } from '../../../properties/atomic/noise.ts';
-import type { Outcome, Side } from '../../../properties/atomic/outcome.ts';
-import { causedSteps, SIDES } from '../../../properties/atomic/outcome.ts';
-import type { Race } from '../../../properties/atomic/race.ts';
-import { A_THEN_B, B_THEN_A, isHarmful, judgeRace } from '../../../properties/atomic/race.ts';
-import type { Roles } from '../../../properties/atomic/roles.ts';
-import { fieldsOf, textOf } from './fields.ts';
+import type { HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
+import { judgeHalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
+import { Runs } from '../../../../properties/atomic/noise.ts';
+import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
+import { causedSteps, SIDES } from '../../../../properties/atomic/outcome.ts';
+import type { Race } from '../../../../properties/atomic/race.ts';
+import { A_THEN_B, B_THEN_A, isHarmful, judgeRace } from '../../../../properties/atomic/race.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { fieldsOf, textOf } from '../requests/fields.ts';
 import { faultsOf, holdsOf, stepsOfFirst } from './holds.ts';
-import type { Hosts } from './hosts.ts';
-import type { Settings } from './options.ts';
-import { hasTwoPlacements } from './schedules.ts';
-import { bodyChange } from './trial-run.ts';
-import type { Case, Schedule, Subject, Trial } from './trial.ts';
+import type { Hosts } from '../world/hosts.ts';
+import type { Settings } from '../options.ts';
+import { hasTwoPlacements } from '../world/schedules.ts';
+import { bodyChange } from '../world/trial-run.ts';
+import type { Case, Schedule, Subject, Trial } from '../trial.ts';
 
 export interface Searcher {
   readonly roles: Roles;

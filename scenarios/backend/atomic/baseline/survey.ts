@@ -3,24 +3,24 @@
  * again from their states. So it learns what each kind of request reads and writes, which jobs it causes, and
  * whether restored data is enough to repeat it.
  */
-import { common } from '../../../properties/atomic/areas.ts';
-import type { Outcome, OwnedStep } from '../../../properties/atomic/outcome.ts';
-import type { Background, Roles, Seen } from '../../../properties/atomic/roles.ts';
-import { learnBackground, learnRoles, ownerOf } from '../../../properties/atomic/roles.ts';
-import type { Step } from '../../../properties/atomic/steps.ts';
-import { areasIn, withAll } from '../../../properties/atomic/steps.ts';
-import type { Baseline, Kind, Sample } from './kinds.ts';
-import { isSafe } from './kinds.ts';
-import type { Lab, Script } from './lab.ts';
+import { common } from '../../../../properties/atomic/areas.ts';
+import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
+import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
+import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, withAll } from '../../../../properties/atomic/steps.ts';
+import type { Baseline, Kind, Sample } from '../requests/kinds.ts';
+import { isSafe } from '../requests/kinds.ts';
+import type { Lab, Script } from '../world/lab.ts';
 import { climb, laddersOf, sampleAtLimit } from './ladders.ts';
 import { jobsOf, pollPeriodUs, QUIET_US, quietUsOf } from './pace.ts';
-import type { SavedData } from './server-data.ts';
-import { restore, sendAll } from './starts.ts';
-import { sendAlone, TrialRun } from './trial-run.ts';
-import type { PlannedCall, Request } from './trial.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { restore, sendAll } from '../world/starts.ts';
+import { sendAlone, TrialRun } from '../world/trial-run.ts';
+import type { PlannedCall, Request } from '../trial.ts';
 import type { Logged } from './walk-log.ts';
 import { uniqueFields, WalkLog } from './walk-log.ts';
-import { walk } from './walk.ts';
+import { walk } from '../world/walk.ts';
 
 /** Longer than the period of most timers that programs have. */
 const IDLE_US = 65_000_000;

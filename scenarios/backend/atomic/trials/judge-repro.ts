@@ -1,16 +1,16 @@
 /** Judges the one trial of a repro. */
-import type { Outcome } from '../../../properties/atomic/outcome.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
-import type { RunSteered, SteeredRun } from '../../engine/run/steerer.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { SeedResult } from '../../../engine/run/run-contract.ts';
+import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
 import { ID, withFound } from './found.ts';
 import type { Verdict } from './fresh-runs.ts';
 import { FreshRuns } from './fresh-runs.ts';
-import type { Lab } from './lab.ts';
+import type { Lab } from '../world/lab.ts';
 import type { Searcher } from './search.ts';
 import { progressOf, search } from './search.ts';
-import type { TaskOf } from './task.ts';
-import type { Request, Subject } from './trial.ts';
+import type { TaskOf } from '../task.ts';
+import type { Request, Subject } from '../trial.ts';
 
 export function judgeRepro(
   plan: ScenarioPlan,

@@ -2,8 +2,8 @@
 import type { Fields, Value } from './fields.ts';
 import { fieldsOf, labelOf, USER, withFields } from './fields.ts';
 import type { Instance, Kind, Sample } from './kinds.ts';
-import type { Position, Request } from './trial.ts';
-import { isBefore } from './trial.ts';
+import type { Position, Request } from '../trial.ts';
+import { isBefore } from '../trial.ts';
 
 const [OF_SAME_KIND_MAX, OF_OTHER_KIND_MAX] = [7, 5];
 const VARIED_FIELDS_MAX = 3;
