@@ -42,7 +42,7 @@ export function toldRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  onTwo: boolean,
+  { onTwo, queues }: { readonly onTwo: boolean; readonly queues: readonly string[] },
 ): Told {
   const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
   const [statusA, statusB] = together.responses.map((response) => response!.status);
@@ -53,7 +53,7 @@ export function toldRace(
     read: `${both} leave data that neither order of the two leaves.`,
     unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
   }[race.differs];
-  const steps = racingSteps(together);
+  const steps = racingSteps(together, queues);
   const [readAt, writeAt] = steps === null ? ['', ''] : linesOf(...steps);
   const name = nameOfPair(a.route, b.route);
   const actor = steps?.[1].owner === 'job' ? "A's job" : 'A';
@@ -95,6 +95,7 @@ export function toldRace(
 /** The step of A whose result B has made stale, and the write of A that followed. */
 function racingSteps(
   together: Outcome,
+  queues: readonly string[],
 ): readonly [Outcome['steps'][number], Outcome['steps'][number]] | null {
   const { hit, hitUntilUs } = together;
   if (hit === null) return null;
@@ -102,10 +103,14 @@ function racingSteps(
   const own = together.steps.filter(
     ({ owner, sender }) => owner === hit.owner && (owner !== 'job' || sender === hit.sender),
   );
-  const before = own.filter(({ answeredUs }) => answeredUs <= hit.answeredUs);
-  const after = own.filter((step) => !before.includes(step));
   const others = causedSteps(together).filter((step) => !own.includes(step));
-  const [read, written] = [areasIn(others, 'reads'), areasIn(others, 'commits')];
+  // A request may have sent other steps beside the one that was held.
+  const overtakenUs = others.find(({ takenUs }) => takenUs > hit.answeredUs)?.takenUs ?? hit.answeredUs;
+  const before = own.filter(({ answeredUs }) => answeredUs <= overtakenUs);
+  const after = own.filter((step) => !before.includes(step));
+  const dataIn = (use: 'reads' | 'commits'): readonly string[] =>
+    areasIn(others, use).filter((area) => !queues.includes(area));
+  const [read, written] = [dataIn('reads'), dataIn('commits')];
   const first =
     before.findLast(({ reads, isLookup }) => isLookup && common(reads, written).length > 0) ??
     before.findLast(({ reads, writes }) => common([...reads, ...writes], [...read, ...written]).length > 0);

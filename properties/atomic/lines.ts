@@ -2,25 +2,36 @@
 import type { CallStack } from '../../core/observe-requests.ts';
 import type { Step } from './steps.ts';
 
+/** The packages that stand between an application and its servers. */
+const DRIVER =
+  /^(pg(-|$)|postgres$|mongo|ioredis|redis$|@redis|bull|knex|tarn|objection|typeorm|sequelize|kysely|drizzle|@prisma|@mikro-orm|undici|axios|bluebird|kareem|mquery|retry|standard-as-callback)/;
+
 /**
  * The lines of two steps, in the function where their stacks part. That function has the mistake, while the
  * innermost line is often a helper that sends all queries. A line is empty if it is not known.
  */
 export function linesOf(first: Step, second: Step): readonly [string, string] {
-  const own = [first, second].map(({ stack }) => stack.filter(({ owner }) => owner === ''));
-  const hasOwn = own.every(({ length }) => length > 0);
-  const [one, other] = (hasOwn ? own : [first.stack, second.stack]) as [CallStack, CallStack];
+  const [one, other] = [applicationFrames(first), applicationFrames(second)];
   const functionOf = ({ line, start }: CallStack[number]): string => `${line.replace(/\d+$/, '')}${start}`;
   const isIn = (stack: CallStack, line: string): boolean => stack.some((frame) => frame.line === line);
   const partings = one.flatMap((frame) => {
     const sibling = other.find((next) => functionOf(next) === functionOf(frame) && !isIn(one, next.line));
     return sibling === undefined || isIn(other, frame.line) ? [] : [{ frame, sibling }];
   });
-  // An application that is a package calls its driver, whose stacks part, too.
+  // The stacks may also part inside a library that the application calls.
   const parting = partings.find(({ frame }) => frame.owner === partings.at(-1)!.frame.owner);
   if (parting !== undefined) return [parting.frame.line, parting.sibling.line];
-  const lineOf = (step: Step, stack: CallStack, beside: CallStack): string =>
-    (hasOwn ? stack.find(({ line }) => !isIn(beside, line))?.line : undefined) ??
-    (step.place || (stack.at(-1)?.line ?? ''));
+  const lineOf = (step: Step, stack: CallStack, beside: CallStack): string => {
+    const differing = stack.filter(({ line }) => !isIn(beside, line));
+    // In a package, the innermost lines are those of its storage layer.
+    const frame = differing.find(({ owner }) => owner === '') ?? differing.at(-1);
+    return frame?.line ?? (step.place || (stack[0] ?? step.stack.at(-1))?.line) ?? '';
+  };
   return [lineOf(first, one, other), lineOf(second, other, one)];
+}
+
+/** The frames of the program's own files. An application that is a package has those of that package, too. */
+function applicationFrames({ stack }: Step): CallStack {
+  const application = stack.find(({ owner }) => !DRIVER.test(owner))?.owner;
+  return stack.filter(({ owner }) => owner === '' || owner === application);
 }

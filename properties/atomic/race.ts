@@ -4,7 +4,7 @@
  *
  * The rule asks for the runs that it needs, so cheap trials and fresh runs are judged by the same code.
  */
-import { common } from './areas.ts';
+import { common, isAmong } from './areas.ts';
 import type { Comparison, Difference } from './compare.ts';
 import { countsIn, differenceOf, readAmong } from './compare.ts';
 import type { IsExcepted } from './items.ts';
@@ -13,7 +13,7 @@ import { Runs, shapeOf } from './noise.ts';
 import type { Outcome, Response, Side } from './outcome.ts';
 import { hasSucceeded, SIDES } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { areasIn } from './steps.ts';
+import { areasIn, withAll } from './steps.ts';
 import type { Row } from './table.ts';
 import { rowsOf } from './table.ts';
 
@@ -37,7 +37,7 @@ export interface RaceFacts {
   readonly isExcepted: IsExcepted;
   /** The texts of A and B. */
   readonly requests: readonly string[];
-  /** Both are the same PUT or DELETE. */
+  /** B only asks again for the state that A asks for, as a repeated PUT or DELETE does. */
   readonly isIdempotent: boolean;
   readonly hasJobs: boolean;
   /** How often an order is repeated before its values count. One repeat may draw the same values. */
@@ -48,11 +48,13 @@ export interface Race {
   /**
    * - `responses`: the callers were told what no order tells them.
    * - `read`, `unread`: data differs that requests read, or only other data.
-   * - `repeat`: a repeated PUT or DELETE differs only in its status.
+   * - `repeat`: such a repeat differs only in its status.
    */
   readonly differs: 'responses' | 'read' | 'unread' | 'repeat';
   /** Their columns are the run together, A then B, and B then A. */
   readonly rows: readonly Row[];
+  /** If only such data differs: the areas that the two have changed, and that no request reads. */
+  readonly unread?: readonly string[];
 }
 
 export const A_THEN_B: Order = { sides: [0, 1] };
@@ -87,9 +89,9 @@ export function* judgeRace(
     notMade: [],
   }));
   const references = [...orders];
-  function* add(order: Order): Generator<Wanted, void, Outcome> {
+  function* referenceOf(order: Order): Generator<Wanted, Reference, Outcome> {
     const run = runs.add(order.sides.length === 0 ? NOTHING : yield { order, repeat: 0 });
-    references.push({ order, run, notMade: SIDES.filter((side) => !order.sides.includes(side)) });
+    return { order, run, notMade: SIDES.filter((side) => !order.sides.includes(side)) };
   }
   const comparison: Comparison = { runs, roles: facts.roles, together, orders: orders.map(({ run }) => run) };
   const fitting = (): readonly Reference[] =>
@@ -101,22 +103,14 @@ export function* judgeRace(
   if (isExplained()) return null;
   // A request that was refused or has failed may count as not made.
   const made = SIDES.filter((side) => hasSucceeded(outcome, side));
-  if (made.length < SIDES.length) yield* add({ sides: made });
+  if (made.length < SIDES.length) references.push(yield* referenceOf({ sides: made }));
   if (isExplained()) return null;
   if (facts.hasJobs) {
-    const alone: Outcome[] = [];
-    for (const side of SIDES) alone.push(yield { order: { sides: [side] }, repeat: 0 });
-    const differsOnlyInPayloads = fitting().some(
-      ({ run, notMade }) => differenceOf({ ...comparison, ignoresPayloads: true }, run, notMade) === 'none',
-    );
-    const hasSeenOther = fitting().length > 0 && readsAfterHold(outcome);
-    // A late job is an excuse only if it has reacted to the request that overtook it.
-    if (
-      differsOnlyInPayloads ||
-      hasSeenOther ||
-      jobWrites([outcome], facts.roles) !== jobWrites(alone, facts.roles)
-    )
-      for (const order of [A_THEN_B, B_THEN_A]) yield* add({ ...order, isJobLate: true });
+    const late: Reference[] = [];
+    for (const { sides } of [A_THEN_B, B_THEN_A]) late.push(yield* referenceOf({ sides, isJobLate: true }));
+    const mayExplain = (one: Reference): boolean =>
+      responsesFit(outcome, one.run.outcome) && mayDifferInNoise(comparison, one);
+    if (late.some(mayExplain) && (yield* hasJobReacted(comparison, fitting()))) references.push(...late);
     if (isExplained()) return null;
   }
   const isRepeatable = facts.isIdempotent && fitting().length === 0;
@@ -132,8 +126,14 @@ export function* judgeRace(
     if (isExplained()) return null;
   }
   const rows = rowsOf(comparison);
-  if (fitting().length > 0)
-    return { differs: differences(fitting()).includes('unread') ? 'unread' : 'read', rows };
+  if (differences(fitting()).includes('unread')) {
+    const areas = withAll(
+      [],
+      together.items.map(({ area }) => area),
+    );
+    return { differs: 'unread', rows, unread: areas.filter((area) => !isAmong(area, facts.roles.read)) };
+  }
+  if (fitting().length > 0) return { differs: 'read', rows };
   return {
     differs: isRepeatable && differences(orders).some((one) => one !== 'read') ? 'repeat' : 'responses',
     rows,
@@ -153,6 +153,24 @@ function withRefusals(together: Outcome, orders: readonly Outcome[]): Outcome {
     return isOwn ? { ...response, result: 'refused' } : response;
   });
   return { ...together, responses };
+}
+
+/** A late job is an excuse only if it has reacted to the request that overtook it. */
+function* hasJobReacted(
+  comparison: Comparison,
+  fitting: readonly Reference[],
+): Generator<Wanted, boolean, Outcome> {
+  const {
+    together: { outcome },
+    roles,
+  } = comparison;
+  const differsOnlyInPayloads = fitting.some(
+    ({ run, notMade }) => differenceOf({ ...comparison, ignoresPayloads: true }, run, notMade) === 'none',
+  );
+  if (differsOnlyInPayloads || (fitting.length > 0 && readsAfterHold(outcome))) return true;
+  const alone: Outcome[] = [];
+  for (const side of SIDES) alone.push(yield { order: { sides: [side] }, repeat: 0 });
+  return jobWrites([outcome], roles) !== jobWrites(alone, roles);
 }
 
 /** Whether a held job has gone on to look up what a request wrote meanwhile. */

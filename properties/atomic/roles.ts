@@ -1,5 +1,5 @@
 /** Learns from the baseline run what each area of data and each background step is for. */
-import { common } from './areas.ts';
+import { common, isLog } from './areas.ts';
 import type { Owner, Side } from './outcome.ts';
 import type { Step } from './steps.ts';
 import { areasIn, lastingCommits, withAll } from './steps.ts';
@@ -15,7 +15,7 @@ export interface Background {
 }
 
 export interface Roles extends Background {
-  /** Requests or jobs read these areas. */
+  /** Requests or jobs read these areas. Queues and audit logs are not among them. */
   readonly read: readonly string[];
   /** Requests fill these keys after a miss. */
   readonly caches: readonly string[];
@@ -42,6 +42,7 @@ export interface Sent {
 }
 
 const TOO_MANY_REQUESTS = 429;
+const LOG_KINDS_LEAST = 3;
 
 /** A pool may lose the context of a request. So a step without a known cause belongs to the open request. */
 export function ownerOf({ root, name, takenUs }: Step, sent: readonly Sent[], background: Background): Owner {
@@ -86,13 +87,33 @@ export function learnRoles(
   const own = requests.flatMap(({ steps }) => steps);
   const queues = queuesIn(own, idle, jobs);
   const caches = cachesIn(requests);
+  const unread = [...queues, ...logsIn(requests)];
   return {
     ...background,
-    read: areasIn([...own, ...jobs.flat()], 'reads').filter((area) => !queues.includes(area)),
+    read: areasIn([...own, ...jobs.flat()], 'reads').filter((area) => !unread.includes(area)),
     caches,
     queues,
     incidental: incidentalIn(requests).filter((area) => !caches.includes(area)),
   };
+}
+
+/**
+ * An audit log may be shown, and still only tells of other data. So requests of several kinds write it, and
+ * most of them write that data, too.
+ */
+function logsIn(requests: readonly Seen[]): readonly string[] {
+  const written = requests.map(({ kind, steps }) => ({ kind, areas: areasIn(steps, 'commits') }));
+  return withAll(
+    [],
+    written.flatMap(({ areas }) => areas.filter(isLog)),
+  ).filter((area) => {
+    const writers = written.filter(({ areas }) => areas.includes(area));
+    const withData = writers.filter(({ areas }) => !areas.every(isLog));
+    return (
+      new Set(withData.map(({ kind }) => kind)).size >= LOG_KINDS_LEAST &&
+      2 * withData.length > writers.length
+    );
+  });
 }
 
 /** Middleware writes for requests of several kinds, whatever becomes of them. */

@@ -5,7 +5,7 @@
 import type { DiskError, Ports, Process } from '../../core/ports.ts';
 import type { Connection as Stream, ConnectionEvents } from './connection.ts';
 import type { Segment } from './segment.ts';
-import { NetworkStack } from './network-stack.ts';
+import { isNetworkStack, NetworkStack } from './network-stack.ts';
 
 /** The timer key that connections use. The process can use those below. */
 export const CONNECTIONS_TIMER = 60;
@@ -61,10 +61,9 @@ export class ProcessWithConnections implements Process {
 
   constructor(ports: Ports, make: (ports: ConnectedPorts) => ConnectedProcess) {
     const { left } = ports;
-    this.#network =
-      left instanceof NetworkStack
-        ? left.continueWith(ports)
-        : new NetworkStack<Messages>(ports, CONNECTIONS_TIMER);
+    this.#network = isNetworkStack<Messages>(left)
+      ? left.continueWith(ports)
+      : new NetworkStack<Messages>(ports, CONNECTIONS_TIMER);
     this.#network.endpoints.listen(PORT, (stream) => {
       const end = new MessageEnd(stream.address.peer, this.#process);
       end.stream = stream;

@@ -2,7 +2,8 @@
 import type { Observation } from '../../core/ports.ts';
 import type { Host } from '../host.ts';
 import type { Connection } from './connection.ts';
-import { NetworkStack } from './network-stack.ts';
+import type { NetworkStack } from './network-stack.ts';
+import { isNetworkStack } from './network-stack.ts';
 
 /** An established TCP connection between two hosts. */
 export interface ConnectionFacts {
@@ -113,8 +114,8 @@ export class ConnectionFaults {
 function endsOn({ id: host, process }: Host): End[] {
   // The stack of a killed program stands in for it.
   const stack = (process as { networkStack?: unknown } | null)?.networkStack ?? process;
-  if (!(stack instanceof NetworkStack)) return [];
-  return (stack as NetworkStack).endpoints.connections
+  if (!isNetworkStack(stack)) return [];
+  return stack.endpoints.connections
     .filter(({ address }) => address.peer !== host)
     .map((connection) => ({ host, stack, connection }));
 }

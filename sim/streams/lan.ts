@@ -4,6 +4,7 @@
  */
 import type { Ports, Random } from '../../core/ports.ts';
 import type { WorldPlan } from '../plan.ts';
+import { BRAND, hasBrand } from './brands.ts';
 
 /** How long an answer of the name server stays valid: as from Docker's, and as from that of Kubernetes. */
 const TTL_S = 600;
@@ -52,6 +53,7 @@ export function addressOf(host: number, moves = 0): string {
 }
 
 export class Lan {
+  readonly [BRAND] = 'Lan';
   /** Whether the plan is of `tcpVersion` 1. */
   readonly isFirstVersion: boolean;
   readonly ttlS: number;
@@ -162,5 +164,5 @@ export class Lan {
 const undisturbed = new Lan({ tcpVersion: 2, episodes: [] }, () => 0);
 
 export function lanOf({ lan }: Ports): Lan {
-  return lan instanceof Lan ? lan : undisturbed;
+  return hasBrand(lan, 'Lan') ? (lan as Lan) : undisturbed;
 }

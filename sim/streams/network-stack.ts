@@ -5,13 +5,19 @@
  */
 import type { Ports, Process, Random } from '../../core/ports.ts';
 import { Alarms } from './alarms.ts';
+import { BRAND, hasBrand } from './brands.ts';
 import type { Alarm } from './connection.ts';
 import { Endpoints } from './endpoints.ts';
 import { lanOf } from './lan.ts';
 import { isSegment } from './segment.ts';
 import type { Data, Segment } from './segment.ts';
 
+export function isNetworkStack<D extends Data = Uint8Array>(value: unknown): value is NetworkStack<D> {
+  return hasBrand(value, 'NetworkStack');
+}
+
 export class NetworkStack<D extends Data = Uint8Array> implements Process {
+  readonly [BRAND] = 'NetworkStack';
   readonly endpoints: Endpoints<D>;
   /** Deadlines of connections. A process may add its own. */
   readonly alarms = new Alarms();

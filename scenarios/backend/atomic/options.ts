@@ -29,6 +29,7 @@ export interface Settings {
   readonly exceptsSingle: (route: string, call: string, areas: readonly string[]) => boolean;
   readonly exceptsData: (name: string) => boolean;
   readonly comparesBody: (request: Request) => boolean;
+  readonly hasRules: boolean;
   /** @param names of a warning, and of its routes */
   readonly isRule: (names: readonly string[]) => boolean;
 }
@@ -67,6 +68,7 @@ export function settingsOf(
       exceptsSingle(nameOfSingle(route)) || [call, ...areas.map(shownArea)].some(isExempt),
     exceptsData: excepts,
     comparesBody: ({ route, call }) => hasBody(route) || hasBody(call),
+    hasRules: rule !== false,
     isRule: (names) => names.some(isRule),
   };
 }

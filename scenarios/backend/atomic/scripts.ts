@@ -2,7 +2,8 @@
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { Steering } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { Scenario, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { explore } from './routes/explorer.ts';
 import type { Tried } from './trials/cheap-trials.ts';
 import { tryCheaply } from './trials/cheap-trials.ts';
 import { tryFreshly, walkTo } from './trials/fresh-trial.ts';
@@ -25,10 +26,12 @@ export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
   const isTold = task.type === 'trial' && task.isTold;
-  return new Lab(hostsOf(scenario, plan), world, isTold, (lab) => scriptOf(lab, task, settings));
+  return new Lab(hostsOf(scenario, plan), world, isTold, (lab) =>
+    scriptOf(lab, task, settings, scenario.workload!),
+  );
 }
 
-function* scriptOf(lab: Lab, task: Task, settings: Settings): Script<unknown> {
+function* scriptOf(lab: Lab, task: Task, settings: Settings, workload: Workload): Script<unknown> {
   // The world of another copy does not know the connections of these programs, so it would hold no request.
   if (!(lab.steering instanceof Steering))
     throw new CannotRun(
@@ -39,6 +42,8 @@ function* scriptOf(lab: Lab, task: Task, settings: Settings): Script<unknown> {
   const { comparesBody } = settings;
   try {
     switch (task.type) {
+      case 'routes':
+        return yield* explore(lab, workload);
       case 'survey':
         return yield* survey(lab, task.walk, comparesBody);
       case 'ladder':

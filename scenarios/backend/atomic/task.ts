@@ -8,6 +8,7 @@ import type { PlannedCall, Start, Subject, Trial } from './trial.ts';
  * The value of `ScenarioPlan.trials`. Each world first makes the calls of the walk, as far as it needs them.
  */
 export type Task = { readonly walk: readonly PlannedCall[] } & (
+  | { readonly type: 'routes' }
   | { readonly type: 'survey' }
   | { readonly type: 'ladder'; readonly start: Start; readonly ladder: Ladder }
   | {

@@ -4,13 +4,14 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import type { System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
-import type { CallContext, CallFields, CallsOptions } from '../services/calls.ts';
+import type { CallFields, CallsOptions } from '../services/calls.ts';
 import { calls } from '../services/calls.ts';
 import { ApiDocument, refuse } from './document.ts';
 import { offeredAt } from './offered.ts';
 import { drawRequest } from './requests.ts';
 import type { Route } from './routes.ts';
 import { basePathOf, routesOf } from './routes.ts';
+import type { DrawContext } from './values.ts';
 
 /** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
 export interface OpenApiOptions extends CallsOptions {
@@ -75,6 +76,7 @@ function lazily(make: (system: System) => Workload, system?: System): Workload {
     get functions() {
       return made?.functions ?? [];
     },
+    drawRoute: (route, context) => workload().drawRoute!(route, context),
     draw: (context) => workload().draw(context),
   };
 }
@@ -91,9 +93,10 @@ function callsOf(document: ApiDocument, { url, only, except = [], ...options }: 
   const hasPath = pathname !== '/' || url!.endsWith('/');
   const baseOf = (route: Route): string =>
     origin + (hasPath ? pathname.replace(/\/$/, '') : (route.basePath ?? basePathOf(document.root)));
-  const draw = (route: Route) => (context: CallContext) =>
+  const draw = (route: Route) => (context: DrawContext) =>
     drawRequest(document, route, baseOf(route), context) as unknown as CallFields;
-  return calls(Object.fromEntries(routes.map((route) => [route.name, draw(route)])), options);
+  const draws = Object.fromEntries(routes.map((route) => [route.name, draw(route)]));
+  return { ...calls(draws, options), drawRoute: (route, context) => draws[route]!(context) };
 }
 
 function routesLike(pattern: string, routes: readonly Route[], { place }: ApiDocument): readonly Route[] {

@@ -1,10 +1,10 @@
 /** Draws the request of one call of a route. */
-import type { CallContext } from '../services/calls.ts';
 import type { HttpCall, Joined } from '../services/http-calls.ts';
 import { ownersOf } from '../services/known-values.ts';
 import type { ApiDocument } from './document.ts';
 import { isPart } from './document.ts';
 import type { Parameter, Route } from './routes.ts';
+import type { DrawContext } from './values.ts';
 import { Values } from './values.ts';
 
 type Pair = readonly [name: string, value: unknown];
@@ -17,7 +17,7 @@ export function drawRequest(
   document: ApiDocument,
   route: Route,
   base: string,
-  context: CallContext,
+  context: DrawContext,
 ): HttpCall {
   const values = new Values(document, context);
   const ownerAt = (path: string): string => ownersOf(path).at(-1) ?? '';

@@ -25,6 +25,8 @@ const GIVEN =
 /** Such fields name what an earlier call has made, as in a login, and so compete with that call. */
 const REUSED = /e-?mail$|user_?name$|^login$|password$/i;
 
+export type DrawContext = Pick<CallContext, 'random' | 'unique'>;
+
 /** Where a value stands. */
 export interface Spot {
   readonly name: string;
@@ -45,7 +47,7 @@ export class Values {
   readonly #reuses: boolean;
   #left = VALUES_MAX;
 
-  constructor(document: ApiDocument, { random, unique }: CallContext) {
+  constructor(document: ApiDocument, { random, unique }: DrawContext) {
     this.#document = document;
     this.#random = random;
     this.#id = unique();

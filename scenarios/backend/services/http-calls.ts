@@ -1,6 +1,7 @@
 /** Sends the calls of `openApi()` with the `fetch` of a client's program. */
+import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
-import { FILE, hasGuess, KnownValues, ownersOf } from './known-values.ts';
+import { FILE, FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
 
 interface Fields {
   readonly [name: string]: unknown;
@@ -17,6 +18,14 @@ export interface HttpCall {
   /** The media type of the body. Default: JSON. */
   readonly type?: string;
   readonly body?: unknown;
+  /** The call returns an `HttpResponse`, whatever its status. Default: it returns a status, or throws. */
+  readonly returnsResponse?: true;
+}
+
+export interface HttpResponse {
+  readonly status: number;
+  /** The parsed body. The id in a `location` header, or a bare one, becomes its field `id`. */
+  readonly data: Json;
 }
 
 /** A list that a query holds as one value. */
@@ -70,7 +79,7 @@ export class HttpCalls {
     this.#headers = lowerCased(
       Symbol.iterator in headers ? Object.fromEntries(headers as Headers & Fields) : headers,
     );
-    this.#known.learn(values, [], false);
+    this.#known.learn(values, [FROM_LOGIN], false);
   }
 
   async download(url: string): Promise<{ status: number; text: string }> {
@@ -79,12 +88,12 @@ export class HttpCalls {
   }
 
   /** @param route `POST /links/{id}`. @throws RouteError */
-  async send(route: string, planned: HttpCall): Promise<{ status: number }> {
+  async send(route: string, planned: HttpCall): Promise<{ status: number } | HttpResponse> {
     const [method, template] = route.split(/ (.*)/) as [string, string];
     const key = JSON.stringify([route, planned]);
     const call = this.#filled.get(key) ?? (this.#known.filled(planned, method === 'DELETE') as HttpCall);
     this.#filled.set(key, call);
-    const isGuess = hasGuess(planned.path ?? {}, call.path ?? {});
+    const isGuess = call.returnsResponse !== true && hasGuess(planned.path ?? {}, call.path ?? {});
     if (isGuess && (this.#badGuesses.get(route) ?? 0) >= GUESSES_MAX)
       throw new RouteError(0, 'not sent, because no answer has given an id for its path');
     const { type = 'application/json' } = call;
@@ -109,12 +118,14 @@ export class HttpCalls {
     if (mayBeGone) this.#known.forget(Object.values(call.path ?? {}).at(-1), ownersOf(template));
     if (isGuess) this.#badGuesses.set(route, mayBeGone ? (this.#badGuesses.get(route) ?? 0) + 1 : 0);
     // A redirect is no success: it may lead to the page of a login.
+    const location = answer.headers.get('location');
+    if (answer.status < 300) this.#learn(method, ownersOf(template), call, location, text);
+    if (call.returnsResponse === true) return { status: answer.status, data: dataOf(text, location) };
     if (answer.status >= 300)
       throw new RouteError(
         answer.status,
         `status ${answer.status} ${text.replace(/\s+/g, ' ').slice(0, SHOWN_MAX)}`.trim(),
       );
-    this.#learn(method, ownersOf(template), call, answer.headers.get('location'), text);
     return { status: answer.status };
   }
 
@@ -130,8 +141,7 @@ export class HttpCalls {
     const data = parsed(text);
     this.#known.learn(withoutIds(call.body), owners, isMade);
     if (isMade && location !== null) this.#known.learn({ id: location.split('/').at(-1) }, owners, true);
-    const isBareId = isMade && typeof data !== 'object' && /\d/.test(text) && !/\s/.test(text);
-    this.#known.learn(isBareId ? { id: data } : data, owners, isMade);
+    this.#known.learn(isMade && isBareId(data, text) ? { id: data } : data, owners, isMade);
   }
 
   #encoded(body: unknown, type: string): NonNullable<RequestInit['body']> {
@@ -203,9 +213,20 @@ function lowerCased(headers: Fields): Record<string, string> {
   );
 }
 
-function parsed(text: string): unknown {
+function isBareId(data: Json, text: string): boolean {
+  return typeof data !== 'object' && /\d/.test(text) && !/\s/.test(text);
+}
+
+function dataOf(text: string, location: string | null): Json {
+  const data = parsed(text);
+  if (typeof data === 'object') return data;
+  if (isBareId(data, text)) return { id: data };
+  return location === null ? data : { id: location.split('/').at(-1)! };
+}
+
+function parsed(text: string): Json {
   try {
-    return JSON.parse(text);
+    return JSON.parse(text) as Json;
   } catch {
     return text;
   }

@@ -21,12 +21,15 @@ export interface Known {
 /** Stands in a planned request for an uploaded file. */
 export const FILE = '$file';
 
+/** Stands before the keys of what the login has returned. No response replaces those values. */
+export const FROM_LOGIN = '$';
+
 /** The newest values of each key are kept. */
 const KEPT = 8;
 const DEPTH_MAX = 6;
 const TEXT_MAX = 4_096;
 /** Fields that wrap a result, and do not say what it is. */
-const WRAPPER = /^(data|items?|results?|rows|records|docs|list|content|payload|body|edges|nodes?)$/i;
+export const WRAPPER = /^(data|items?|results?|rows|records|docs|list|content|payload|body|edges|nodes?)$/i;
 
 /** The things that a path is about: its last names, in the singular. `/users/{id}/posts` is about posts. */
 export function ownersOf(path: string): readonly string[] {
@@ -82,7 +85,10 @@ export class KnownValues {
   forget(value: unknown, owners: readonly string[]): void {
     for (const kept of [this.#made, this.#seen])
       for (const [key, values] of kept)
-        if (typeof value === 'string' || owners.some((owner) => key.startsWith(owner)))
+        if (
+          !key.startsWith(FROM_LOGIN) &&
+          (typeof value === 'string' || owners.some((owner) => key.startsWith(owner)))
+        )
           kept.set(
             key,
             values.filter((one) => one !== value),
@@ -121,7 +127,7 @@ function isUseful(value: unknown): boolean {
   return typeof value === 'number' || (typeof value === 'string' && value !== '' && value.length <= TEXT_MAX);
 }
 
-function singular(name: string): string {
+export function singular(name: string): string {
   const word = name.toLowerCase().replace(/[^a-z0-9]/g, '');
   return word.replace(/ies$/, 'y').replace(/(?<=ss|us|x|ch|sh)es$|(?<![su])s$/, '');
 }

@@ -165,6 +165,8 @@ export interface Workload {
   readonly functions?: readonly string[];
   /** A generated workload may have to ask the system. It needs no module of the user. @internal */
   forSystem?(system: System): Workload;
+  /** A workload of routes draws the request of one of them. @internal */
+  drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
   draw(context: {
     readonly client: number;
     readonly clients: number;

@@ -8,6 +8,7 @@ import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
 import type { Baseline, Kind } from '../requests/kinds.ts';
 import { withoutTrials } from '../requests/kinds.ts';
+import type { Explored } from '../routes/attempts.ts';
 import type { Lab } from '../world/lab.ts';
 import type { Climb } from './ladders.ts';
 import { laddersOf, sampleAtLimit } from './ladders.ts';
@@ -26,7 +27,12 @@ export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPla
     const { steered } = runSteered(scenario, BASELINE_SEED, withTask(quiet, task), { onProgress: heartbeat });
     return (steered as Lab<Result>).result;
   };
-  const walk = planWalk(scenario.workload!, drawn(BASELINE_SEED));
+  const workload = scenario.workload!;
+  const explored = workload.drawRoute && run<Explored>({ type: 'routes', walk: [] });
+  const walk = explored?.walk ?? planWalk(workload, drawn(BASELINE_SEED));
+  const refused = [...(explored?.refused ?? [])].map(
+    ([route, why]) => `${route} never succeeded in the baseline run (${why})`,
+  );
   const baseline = run<Baseline>({ type: 'survey', walk });
   // The first seed makes the same walk, and reports what has ended it.
   if (baseline === undefined)
@@ -45,5 +51,5 @@ export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPla
     }
     return { ...kind, samples: [first, ...others.slice(0, 1)] };
   };
-  return { ...baseline, kinds: kinds.map(withLimit) };
+  return { ...baseline, kinds: kinds.map(withLimit), untried: [...refused, ...baseline.untried] };
 }

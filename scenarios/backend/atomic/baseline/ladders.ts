@@ -2,7 +2,10 @@
  * Finds the limits of a system. Races show where the order of two requests matters: at the last seat, or the
  * last piece in stock. So a ladder repeats a request until it is refused.
  */
-import type { Background } from '../../../../properties/atomic/roles.ts';
+import { isAmong } from '../../../../properties/atomic/areas.ts';
+import { Runs } from '../../../../properties/atomic/noise.ts';
+import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { fieldsOf, withFields } from '../requests/fields.ts';
 import type { Kind, Sample } from '../requests/kinds.ts';
 import type { Lab, Script } from '../world/lab.ts';
@@ -16,8 +19,9 @@ export interface Ladder {
   readonly isVaried: boolean;
   /** False: its requests change nothing that a trial can see. */
   readonly writes: boolean;
+  readonly usesMemory: boolean;
   readonly quietUs: number;
-  readonly background: Background;
+  readonly roles: Roles;
 }
 
 /** The requests that have succeeded, and the one that was refused after them. */
@@ -30,26 +34,32 @@ export interface Climb {
 const [REPEATS_MAX, STEPS_MAX] = [120, 400];
 /** Each repeat that changes nothing but the memory of a program may need a fresh world later. */
 const UNSEEN_REPEATS_MAX = 25;
-const [VARIED_MAX, VALUES_MAX] = [2, 12];
+const VARIED_MAX = 2;
+/** A varied ladder has up to so many values, and fewer if its requests take many steps. */
+const [VALUES_LEAST, VALUES_MAX, VARIED_STEPS_MAX] = [4, 12, 80];
 const LADDER_US_MAX = 120_000_000;
 
 export function laddersOf(
   { request, start, expected }: Sample,
   kind: Kind,
   all: readonly Kind[],
-  background: Background,
+  roles: Roles,
 ): readonly Ladder[] {
-  const common = { writes: expected.writes, quietUs: kind.quietUs, background };
+  const common = { writes: expected.writes, usesMemory: kind.usesMemory, quietUs: kind.quietUs, roles };
   const most = Math.min(
     expected.writes ? REPEATS_MAX : UNSEEN_REPEATS_MAX,
     Math.ceil(STEPS_MAX / Math.max(1, kind.steps)),
   );
   const repeats = Array.from({ length: most }, (_, i) => renewed(request, kind, i + 1));
+  const values = Math.max(
+    VALUES_LEAST,
+    Math.min(VALUES_MAX, Math.ceil(VARIED_STEPS_MAX / Math.max(1, kind.steps))),
+  );
   const varied = [...fieldsOf(request)]
     .filter(([name]) => !kind.unique.includes(name))
     .map(([name, value]) =>
       otherValues(name, value, start, kind, all)
-        .slice(0, VALUES_MAX)
+        .slice(0, values)
         .map((other, i) => withFields(renewed(request, kind, i + 1), new Map([[name, other]]))),
     )
     .filter(({ length }) => length > 1)
@@ -64,13 +74,19 @@ export function laddersOf(
 /** @returns null if there is no limit beyond the first request */
 export function* climb(
   lab: Lab,
-  { requests, isVaried, writes, quietUs, background }: Ladder,
+  { requests, isVaried, writes, usesMemory, quietUs, roles }: Ladder,
 ): Script<Climb | null> {
   const done: Request[] = [];
   const endUs = lab.nowUs + LADDER_US_MAX;
   let [status, refused]: [string, Request | null] = ['', null];
   for (const request of requests) {
-    const run = yield* sendAlone(lab, background, request, quietUs);
+    const before =
+      done.length === 1 && writes && !isVaried && !usesMemory && lab.data.obstacle() === null
+        ? lab.data.save()
+        : null;
+    const run = yield* sendAlone(lab, roles, request, quietUs);
+    const changes = before?.changes(run.answeredMs);
+    before?.release();
     const {
       responses: [response],
       steps,
@@ -80,9 +96,21 @@ export function* climb(
     if (isStep) [status, refused] = [response!.status, null];
     else refused ??= request;
     if (isStep) done.push(request);
+    if (isStep && changes !== undefined && !changesData(run.outcome(changes), roles)) break;
     if ((!isStep && !isVaried) || lab.nowUs > endUs) break;
   }
   return refused === null || done.length < 2 ? null : { done, status, refused };
+}
+
+/** A repeat that changes only times and logs comes no closer to a limit. */
+function changesData(outcome: Outcome, { read }: Roles): boolean {
+  const runs = new Runs([], () => false);
+  const run = runs.add(outcome);
+  const isCounter = ({ kind }: DataChange): boolean => kind === 'key';
+  return (
+    outcome.changes.some(isCounter) ||
+    run.items.some((item) => isAmong(item.area, read) && runs.viewOf(run).tells(item))
+  );
 }
 
 /** The state before the last success. */

@@ -3,7 +3,7 @@
  * again from their states. So it learns what each kind of request reads and writes, which jobs it causes, and
  * whether restored data is enough to repeat it.
  */
-import { common } from '../../../../properties/atomic/areas.ts';
+import { common, isAmong, isLog } from '../../../../properties/atomic/areas.ts';
 import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
@@ -265,7 +265,7 @@ function kindOf(
     steps: most(() => true),
     writingSteps: most((step) => step.writes.length > 0) + mails,
     quietUs,
-    hasJobs: jobs.length > 0,
+    hasJobs: areasIn(jobs, 'commits').some((area) => !isLog(area) || isAmong(area, roles.read)),
     usesMemory: probes.some(({ isAsInWalk }) => !isAsInWalk),
   };
 }

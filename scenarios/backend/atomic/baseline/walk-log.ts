@@ -50,7 +50,7 @@ export class WalkLog implements Visitor {
   }
 
   after(walked: Walked): void {
-    const request = requestOf(walked);
+    const request = requestOf(walked, this.#lab.gate.names);
     const fields = fieldsOf(request);
     const logged: Logged = {
       request,
@@ -124,10 +124,10 @@ function pathOf({ walked: { steps } }: Logged): string {
     .join();
 }
 
-function requestOf({ planned: { client, op }, http }: Walked): Request {
+function requestOf({ planned: { client, op }, http }: Walked, names: ReadonlySet<string>): Request {
   const call = functionOf(op);
   if (http === null) return { client, route: shownCall(call), call, op };
-  return { client, route: isRoute(call) ? call : routeOf(http, op), call, http };
+  return { client, route: isRoute(call) ? call : routeOf(http, op, names), call, http };
 }
 
 /** The text fields in which each request has a value that the client has made up. */

@@ -4,11 +4,10 @@
  */
 import { common, isAmong } from '../../../../properties/atomic/areas.ts';
 import { nameOfPair, nameOfSingle } from '../../../../properties/atomic/findings.ts';
-import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Baseline, Kind, Sample } from '../requests/kinds.ts';
 import { isSafe } from '../requests/kinds.ts';
 import type { Settings } from '../options.ts';
-import { partnersOfOtherKind, partnersOfSameKind } from '../requests/partners.ts';
+import { mayShare, partnersOfOtherKind, partnersOfSameKind } from '../requests/partners.ts';
 import { linksOf } from '../world/starts.ts';
 import type { Case, Request, Subject } from '../trial.ts';
 
@@ -17,11 +16,17 @@ const TRIALS_PER_SEED = 400;
 /** A trial in a fresh world costs as much as so many cheap ones. */
 const FRESH_COST = 12;
 
-/** `check`: one looks up what the other writes. `update`: both only change the same area. */
-type Conflict = 'mutual' | 'check' | 'update';
+/**
+ * Most rules that a database does not enforce are about unique values and references (Bailis et al., Feral
+ * Concurrency Control, SIGMOD 2015). So a route with itself goes first, and then these, in this order:
+ * - `reference`: one removes the thing to which the body of the other refers.
+ * - `removal`, `mutual`: each looks up what the other writes; one of them removes something, or none does.
+ * - `check`: one looks up what the other writes.
+ * - `update`: both only change the same area.
+ */
+type Conflict = 'reference' | 'removal' | 'mutual' | 'check' | 'update';
 
 export function subjectsOf(baseline: Baseline, settings: Settings): readonly Subject[] {
-  const { roles } = baseline;
   const kinds = baseline.kinds.filter(
     ({ name, instances }) => !settings.exceptsRoute(name, instances[0]!.request.call),
   );
@@ -31,7 +36,8 @@ export function subjectsOf(baseline: Baseline, settings: Settings): readonly Sub
   );
   const pairs = partners.flatMap((one, i) =>
     partners.slice(i + 1).flatMap((other) => {
-      const conflict = one.samples.length + other.samples.length === 0 ? null : conflictOf(one, other, roles);
+      const conflict =
+        one.samples.length + other.samples.length === 0 ? null : conflictOf(one, other, baseline);
       return conflict === null ? [] : [{ conflict, kinds: [one, other] as const }];
     }),
   );
@@ -41,6 +47,8 @@ export function subjectsOf(baseline: Baseline, settings: Settings): readonly Sub
       .flatMap(({ kinds: [one, other] }) => pairOf(one, other, baseline, settings));
   const all = [
     ...tried.flatMap((kind) => pairOf(kind, kind, baseline, settings)),
+    ...pairsWith('reference'),
+    ...pairsWith('removal'),
     ...pairsWith('mutual'),
     ...tried.flatMap((kind) => singleOf(kind, baseline, settings)),
     ...pairsWith('check'),
@@ -50,18 +58,43 @@ export function subjectsOf(baseline: Baseline, settings: Settings): readonly Sub
 }
 
 /** Null: the order of the two cannot matter. */
-function conflictOf(one: Kind, other: Kind, { read, incidental, queues }: Roles): Conflict | null {
+function conflictOf(
+  one: Kind,
+  other: Kind,
+  { roles: { read, incidental, queues }, kinds }: Baseline,
+): Conflict | null {
   const meet = (used: readonly string[], { writes }: Kind): boolean =>
     common(writes, used).some(
       (area) => !incidental.includes(area) && !queues.includes(area) && isAmong(area, read),
     );
   const checks = [meet(one.lookups, other), meet(other.lookups, one)];
-  if (checks.every(Boolean)) return 'mutual';
+  const isReference = removesTargetOf(one, other, kinds) || removesTargetOf(other, one, kinds);
+  if (checks.some(Boolean) && isReference) return 'reference';
+  if (checks.every(Boolean)) return [one, other].some(removes) ? 'removal' : 'mutual';
   if (checks.some(Boolean)) return 'check';
   const sharesMemory = one.usesMemory && other.usesMemory;
   return sharesMemory || meet([...one.reads, ...one.writes], other) || meet(other.reads, one)
     ? 'update'
     : null;
+}
+
+function removes({ name }: Kind): boolean {
+  return /delete|remove|archive|cancel|leave/i.test(name);
+}
+
+function removesTargetOf(remover: Kind, other: Kind, all: readonly Kind[]): boolean {
+  const fieldsIn = ({ instances }: Kind, place: string): readonly string[] =>
+    [...new Set(instances.flatMap(({ fields }) => [...fields.keys()]))].filter((name) =>
+      name.startsWith(place),
+    );
+  const target = fieldsIn(remover, 'path').at(-1);
+  return (
+    removes(remover) &&
+    target !== undefined &&
+    fieldsIn(other, 'body').some(
+      (name) => !other.unique.includes(name) && mayShare(remover, target, other, name, all),
+    )
+  );
 }
 
 function pairOf(one: Kind, other: Kind, baseline: Baseline, settings: Settings): readonly Subject[] {

@@ -38,12 +38,21 @@ export function labelOf(field: string, { route }: Request): string {
   return own === '*' || own === '{id}' ? `${plain(before)}id` : plain(own);
 }
 
-/** Values of the call's argument, and parts with digits, are ids. @param op of the call that sent it */
-export function routeOf({ method, target, version, ...rest }: HttpRequest, op: unknown): string {
+/**
+ * Values of the call's argument, and parts with digits, are ids.
+ * @param op of the call that sent it
+ * @param names further ids
+ */
+export function routeOf(
+  { method, target, version, ...rest }: HttpRequest,
+  op: unknown,
+  names: ReadonlySet<string> = new Set(),
+): string {
   const given = Object.entries(op as object).flatMap(([name, value]) =>
     name === 'f' || name === 'function' ? [] : [value as unknown],
   );
   const isId = (part: string): boolean =>
+    names.has(part) ||
     given.some((value) => typeof value === 'string' && encodeURIComponent(value) === part) ||
     (/[\d@%]/.test(part) && !/^(v\d+|[\w.]+\.[A-Z]\w*)$/.test(part)) ||
     (/^[\w-]{20,}$/.test(part) && /[A-Z]/.test(part) && version === 1);
@@ -53,6 +62,17 @@ export function routeOf({ method, target, version, ...rest }: HttpRequest, op: u
     .map((part) => (part !== '' && isId(part) ? '*' : part));
   const operation = /"query"\s*:\s*"[^{]*\{(?:\s|\\n)*(\w+)/.exec(rest.body)?.[1];
   return `${method} ${path.join('/')}${operation === undefined ? '' : ` ${operation}`}`;
+}
+
+/**
+ * Whether the second request only asks again for the state that the first one asks for. An API without PUT,
+ * PATCH and DELETE has the verb in its route.
+ */
+export function isRepeat(a: Request, b: Request): boolean {
+  if (a.route !== b.route) return false;
+  if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
+  const isSame = textOf(a) === textOf(b) && fieldsOf(a).get(USER) === fieldsOf(b).get(USER);
+  return isSame && /^(PUT|PATCH) |log-?out|sign-?out|\b(delete|remove)/i.test(a.route);
 }
 
 /** For people: the method, the target and the body. */

@@ -37,6 +37,7 @@ export interface Kind {
   readonly steps: number;
   readonly writingSteps: number;
   readonly quietUs: number;
+  /** Whether its jobs change more than a log. */
   readonly hasJobs: boolean;
   /** It behaves differently after its data was put back. */
   readonly usesMemory: boolean;

@@ -1,4 +1,5 @@
 /** Chooses second requests whose arguments meet those of a first one. */
+import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Fields, Value } from './fields.ts';
 import { fieldsOf, labelOf, USER, withFields } from './fields.ts';
 import type { Instance, Kind, Sample } from './kinds.ts';
@@ -174,20 +175,32 @@ export function otherValues(
 /**
  * Whether two fields name the same sort of thing: they, or fields with their labels, have had the same value.
  */
-function mayShare(kind: Kind, field: string, other: Kind, otherField: string, all: readonly Kind[]): boolean {
-  const valuesOf = (own: Kind, name: string): ReadonlySet<string> => {
-    const label = labelOf(name, own.instances[0]!.request);
-    const instances = name.startsWith('path') ? all.flatMap((one) => one.instances) : own.instances;
-    return new Set(
-      instances.flatMap(({ fields, request }) =>
-        [...fields].flatMap(([one, value]) =>
-          typeof value !== 'boolean' && labelOf(one, request) === label ? [String(value)] : [],
-        ),
-      ),
-    );
-  };
+export function mayShare(
+  kind: Kind,
+  field: string,
+  other: Kind,
+  otherField: string,
+  all: readonly Kind[],
+): boolean {
+  const valuesOf = (own: Kind, name: string): ReadonlySet<string> =>
+    valuesByLabel(name.startsWith('path') ? all : own).get(labelOf(name, own.instances[0]!.request)) ??
+    new Set();
   const [some, others] = [valuesOf(kind, field), valuesOf(other, otherField)];
   return field !== USER && otherField !== USER && [...some].some((value) => others.has(value));
+}
+
+/** An API has thousands of pairs, and each asks for these. */
+const labelled = new WeakMap<object, ReadonlyMap<string, ReadonlySet<string>>>();
+
+function valuesByLabel(kinds: Kind | readonly Kind[]): ReadonlyMap<string, ReadonlySet<string>> {
+  if (labelled.has(kinds)) return labelled.get(kinds)!;
+  const values = new Map<string, Set<string>>();
+  for (const { fields, request } of [kinds].flat().flatMap(({ instances }) => instances))
+    for (const [name, value] of fields)
+      if (typeof value !== 'boolean')
+        madeAt(values, labelOf(name, request), () => new Set()).add(String(value));
+  labelled.set(kinds, values);
+  return values;
 }
 
 /** Requests that differ only in unique fields do the same. */

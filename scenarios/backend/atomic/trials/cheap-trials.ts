@@ -10,7 +10,7 @@ import { Obstacle, prepare, restore, waitOrThrow } from '../world/starts.ts';
 import type { TaskOf } from '../task.ts';
 import type { Case, Trial } from '../trial.ts';
 import { isBefore, keyOfPosition } from '../trial.ts';
-import { walk } from '../world/walk.ts';
+import { waitForPrograms, walk } from '../world/walk.ts';
 
 /** What a world has done so far. */
 export interface Tried {
@@ -24,7 +24,6 @@ export interface Tried {
 const SECOND_US = 1_000_000;
 /** Each prepared state of a database takes megabytes. */
 const PREPARED_MAX = 8;
-const RESTART_US_MAX = 60_000_000;
 
 export function* tryCheaply(
   bench: Bench,
@@ -44,9 +43,7 @@ export function* tryCheaply(
       return starts.length === 0 || starts.some((start) => isBefore(position, start));
     },
   });
-  const programs = lab.hosts.services
-    .flatMap(({ hosts }) => hosts)
-    .filter((host) => lab.portsOf(host).length > 0);
+  const programs = new Set<number>();
   try {
     for (const subject of subjects) {
       tried.current = subject.name;
@@ -55,8 +52,7 @@ export function* tryCheaply(
       for (let next = asking.next(); next.done !== true;) {
         const key = keyOfTrial(next.value, true);
         if (!known.has(key)) {
-          // A program may have died of the last trial.
-          yield* lab.until(() => programs.every((host) => lab.portsOf(host).length > 0), RESTART_US_MAX);
+          yield* waitForPrograms(lab, programs);
           known.set(key, yield* runCheaply(bench, states, next.value));
           tried.trials += 1;
         }

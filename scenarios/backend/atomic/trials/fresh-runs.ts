@@ -110,8 +110,12 @@ export class FreshRuns {
     if (race === null)
       return otherState(trial, yield { ...trial, schedule: { type: 'order', order: A_THEN_B } }) ?? PASSED;
     const [a, b] = trial.case.requests.map((request) => ({ ...request, text: textOf(request) }));
-    const isOnTwo = !trial.isOnOne && hasTwoPlacements(trial.case, this.#searcher.hosts);
-    return { state: 'found', told: toldRace([a!, b!], race, outcome, isOnTwo), isHarmful: isHarmful(race) };
+    const onTwo = !trial.isOnOne && hasTwoPlacements(trial.case, this.#searcher.hosts);
+    return {
+      state: 'found',
+      told: toldRace([a!, b!], race, outcome, { onTwo, queues: this.#searcher.roles.queues }),
+      isHarmful: isHarmful(race),
+    };
   }
 
   *#judgeSingle(trial: Trial, outcome: Outcome, usual: readonly string[]): Asking<Verdict> {

@@ -30,6 +30,8 @@ export class SeedJudge {
   /** By the subjects of their findings. */
   readonly #violations = new Map<string, OwnRun>();
   readonly #warnings = new Map<string, Suspicion>();
+  /** As in `Suspect`, of those warnings. */
+  readonly #unread = new Set<string>();
   /** The names of the subjects with a verdict for some trial, and of those that have no case left. */
   readonly #judged = new Set<string>();
   readonly #finished = new Set<string>();
@@ -88,7 +90,7 @@ export class SeedJudge {
   #restOf(subject: Subject, { suspects, left, hasVerdict }: Progress): Subject[] {
     const ordered = [
       ...suspects.filter(({ isHarmful }) => isHarmful),
-      ...suspects.filter(({ isHarmful }) => !isHarmful).slice(0, 1),
+      ...suspects.filter((one) => !one.isHarmful && !this.#hasWarnedOf(one)).slice(0, 1),
     ];
     if (hasVerdict) this.#judged.add(subject.name);
     if (ordered.some((suspect) => this.#isViolation(suspect, subject)) || left.size === 0) {
@@ -99,7 +101,15 @@ export class SeedJudge {
     return [{ ...subject, cases: [...left], cleared }];
   }
 
-  #isViolation({ trial }: Suspect, { usual }: Subject): boolean {
+  /**
+   * Most pairs of an application may differ in its audit log. One warning says so, unless a rule asks for
+   * more.
+   */
+  #hasWarnedOf({ unread }: Suspect): boolean {
+    return unread !== undefined && this.#unread.has(unread) && !this.#searcher.settings.hasRules;
+  }
+
+  #isViolation({ trial, unread }: Suspect, { usual }: Subject): boolean {
     const { plan, result: plain, verdict } = this.#fresh.tell(trial, usual);
     if (plain.findings.length > 0) return true;
     if (verdict.state !== 'found' || plain.undecided.length > 0) return false;
@@ -107,6 +117,7 @@ export class SeedJudge {
     const [warning] = result.suspicions ?? [];
     if (warning !== undefined && !this.#warnings.has(warning.subject!))
       this.#warnings.set(warning.subject!, warning);
+    if (warning !== undefined && unread !== undefined) this.#unread.add(unread);
     this.#keep({ plan, result });
     return verdict.isHarmful;
   }

@@ -10,7 +10,7 @@ import { causedSteps, SIDES } from '../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import { A_THEN_B, B_THEN_A, isHarmful, judgeRace } from '../../../../properties/atomic/race.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { fieldsOf, textOf } from '../requests/fields.ts';
+import { fieldsOf, isRepeat, textOf } from '../requests/fields.ts';
 import { faultsOf, holdsOf, stepsOfFirst } from './holds.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Settings } from '../options.ts';
@@ -29,6 +29,8 @@ export interface Suspect {
   /** Its first request is the one that is held. */
   readonly trial: Trial;
   readonly isHarmful: boolean;
+  /** The areas that differ, if no request reads them. */
+  readonly unread?: string | undefined;
 }
 
 /** Grows while the search goes on, because its world may end at any time. */
@@ -137,7 +139,8 @@ function* searchPair(
       progress.hasVerdict = true;
       if (race === null) continue;
       if (isHarmful(race)) return [...suspects, { trial: together, isHarmful: true }];
-      if (suspects.length === 0) suspects.push({ trial: together, isHarmful: false });
+      if (suspects.length === 0)
+        suspects.push({ trial: together, isHarmful: false, unread: race.unread?.join() });
     }
   }
   return suspects;
@@ -187,7 +190,6 @@ export function* judgeTogether(
   repeats: number,
 ): Asking<Race | 'unsure' | null> {
   const { requests, hasJobs } = trial.case;
-  const [a, b] = requests.map(({ http }) => http);
   const judging = judgeRace(outcome, {
     roles,
     isExcepted: settings.exceptsData,
@@ -195,8 +197,7 @@ export function* judgeTogether(
       textOf(request),
       ...[...fieldsOf(request).values()].map(String),
     ]),
-    isIdempotent:
-      /^(PUT|DELETE)$/.test(a?.method ?? '') && a?.method === b?.method && a?.target === b?.target,
+    isIdempotent: isRepeat(requests[0]!, requests[1]!),
     hasJobs,
     repeats,
   });
@@ -260,7 +261,11 @@ function* searchSingle(
     const real: Schedule =
       schedule.type === 'fault' && schedule.fault === 'halt' ? { ...schedule, fault: 'crash' } : schedule;
     if (found !== null)
-      suspects.push({ trial: { ...trial, schedule: real }, isHarmful: found.differs === 'read' });
+      suspects.push({
+        trial: { ...trial, schedule: real },
+        isHarmful: found.differs === 'read',
+        unread: found.differs === 'unread' ? `without ${found.missing!.writes.join()}` : undefined,
+      });
   }
   return suspects;
 }

@@ -17,6 +17,7 @@ export interface Waiting {
 }
 
 const WORD = /[\w-]+/g;
+const NAME = /"(?:\w*(?:_id|Id|ID)|id|slug|code|token|key|name)"\s*:\s*"([\w-]+)"/g;
 
 export class Gate {
   readonly waiting: Waiting[] = [];
@@ -24,6 +25,8 @@ export class Gate {
   readonly ids: string[][] = [];
   /** The words of all responses, and of the requests that have passed. */
   readonly words = new Set<string>();
+  /** The words that first came in a response, in a field that names a thing. They may look like any word. */
+  readonly names = new Set<string>();
   /** Where a balancer has last sent a request. */
   forwarded: Pick<HttpRequest, 'host' | 'port' | 'isTls'> | null = null;
   readonly #hosts: Hosts;
@@ -60,7 +63,8 @@ export class Gate {
       this.forwarded = { host: peer, port, isTls };
     if (!this.#hosts.isClient(host) || this.#hosts.roleOf(peer).role !== 'service' || isResending(socket))
       return;
-    if (!isSent) return host === this.#client ? this.#learn(Buffer.from(data).toString('latin1')) : undefined;
+    if (!isSent)
+      return host === this.#client ? this.#learnResponse(Buffer.from(data).toString('latin1')) : undefined;
     const requests = madeAt(this.#readers, connection, () => new WholeRequests()).read(data);
     if (host !== this.#client) return;
     for (const request of requests) {
@@ -72,6 +76,11 @@ export class Gate {
         .find((one) => one.connection === connection)!
         .requests.push({ ...request, host: peer, port, isTls });
     }
+  }
+
+  #learnResponse(text: string): void {
+    for (const [, name] of text.matchAll(NAME)) if (!this.words.has(name!)) this.names.add(name!);
+    this.#learn(text);
   }
 
   #learn(text: string): void {

@@ -2,13 +2,16 @@
  * The walk makes calls of the workload one after another. It depends on nothing that a run has learnt, so
  * every world of a scenario reaches the same states with the same ids.
  */
+import type { Json } from '../../../../core/observe-requests.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { longerLoad } from '../../production/longer-load.ts';
+import type { HttpResponse } from '../../services/http-calls.ts';
 import type { Lab, Script } from './lab.ts';
 import type { HttpRequest, PlannedCall, Position } from '../trial.ts';
+import { withValues } from './references.ts';
 
 /** A request of the walk, or a call that has sent none. */
 export interface Walked {
@@ -38,6 +41,7 @@ const [ROUNDS_LEAST, CALLS_LEAST] = [5, 40];
 const REQUESTS_PER_CALL_MAX = 200;
 const START_US_MAX = 180_000_000;
 const START_QUIET_US = 2_000_000;
+const RESTART_US_MAX = 60_000_000;
 const CALL_US_MAX = 30_000_000;
 const RESPONSE_US_MAX = 10_000_000;
 /** A client's request waits at the gate meanwhile, so this must stay below its time limit. */
@@ -73,14 +77,16 @@ export function planWalk(workload: Workload, plan: ScenarioPlan): readonly Plann
 
 export function* walk(lab: Lab, calls: readonly PlannedCall[], visitor: Visitor): Script {
   yield* waitForStart(lab);
-  for (const [call, planned] of calls.entries()) {
+  const responses: Json[] = [];
+  for (const [call, { client, op }] of calls.entries()) {
     if (!(yield* visitor.before({ call, request: 0 }, null))) return;
-    if (!(yield* makeCall(lab, call, planned, visitor))) return;
+    if (!(yield* makeCall(lab, call, { client, op: withValues(op, responses) }, visitor))) return;
+    responses.push((lab.lastCall!.end?.value as Partial<HttpResponse> | null | undefined)?.data ?? null);
   }
 }
 
 /** A program may migrate its database before it listens, or fail and start again. */
-function* waitForStart(lab: Lab): Script {
+export function* waitForStart(lab: Lab): Script {
   const endUs = lab.nowUs + START_US_MAX;
   const programs = lab.hosts.services.flatMap(({ hosts }) => hosts);
   const state = (): string => programs.map((host) => lab.portsOf(host).length).join();
@@ -94,6 +100,16 @@ function* waitForStart(lab: Lab): Script {
     });
   }
   yield* rest(lab);
+}
+
+/**
+ * A program may have died of the last request.
+ * @param programs the hosts that have listened so far. It adds to them
+ */
+export function* waitForPrograms(lab: Lab, programs: Set<number>): Script {
+  const listens = (host: number): boolean => lab.portsOf(host).length > 0;
+  for (const host of lab.hosts.services.flatMap(({ hosts }) => hosts).filter(listens)) programs.add(host);
+  yield* lab.until(() => [...programs].every(listens), RESTART_US_MAX);
 }
 
 /** @returns false if the visitor has ended the walk. The gate then stays closed */
@@ -142,7 +158,7 @@ function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visit
 }
 
 /** Waits until the system has settled, and its data can be saved. */
-function* rest(lab: Lab, call?: number): Script {
+export function* rest(lab: Lab, call?: number): Script {
   const isWork = ({ commits, root }: Step): boolean =>
     commits.length > 0 || (root.kind === 'call' && root.id === call);
   yield* lab.settle({ quietUs: QUIET_US, maxUs: SETTLE_US_MAX, isWork });

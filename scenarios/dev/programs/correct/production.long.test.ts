@@ -2,7 +2,12 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
-import { runCommand } from '../../../cli/installed-package.test-support.ts';
+import {
+  program,
+  programOfCheckout,
+  runCommand,
+  runNode,
+} from '../../../cli/installed-package.test-support.ts';
 
 /**
  * Three seeds have one run of each kind. `CORRECT_SEEDS=300` is the full trial: about two hours of one core.
@@ -27,3 +32,11 @@ test.each([
   },
   240_000 + seeds * 30_000,
 );
+
+test('the command line of another installation injects the same faults', () => {
+  const words = ['run', 'transfers', '--scenario', scenarios, '--seeds', '3', '--workers', '1'];
+  const [own, other] = [programOfCheckout, program].map(
+    (main) => /^ {2}hash.*/m.exec(runNode(folderWith({}), [main, ...words]).out)![0],
+  );
+  expect(other).toBe(own);
+}, 240_000);

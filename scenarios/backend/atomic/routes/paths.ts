@@ -1,0 +1,130 @@
+/** Reads from the paths of an API which things it has, and which routes make them. */
+import { ownersOf, singular } from '../../services/known-values.ts';
+
+export interface Parameter {
+  readonly name: string;
+  /** `user` for `/users/{id}`. */
+  readonly thing: string;
+}
+
+export interface Path {
+  /** `POST /users/{id}/posts` */
+  readonly route: string;
+  readonly method: string;
+  /** The path without the names of its parameters, which differ between routes. */
+  readonly shape: string;
+  readonly parameters: readonly Parameter[];
+  /** The thing that it is about: `post` for `/users/{id}/posts` and for `/posts/{id}`. */
+  readonly thing: string;
+}
+
+const CREATES = /\/(create|new|add)\/?$/;
+/** Such a route may end the session of its client. */
+const ENDS_SESSION = /log-?out|sign-?out|password|revoke|deactivate|\/me\/?$/i;
+
+/** The usual fields that name a thing, the likeliest first. */
+export const NAMES = ['id', 'uuid', 'objectid', 'slug', 'name', 'username', 'key', 'code'];
+
+export class Api {
+  readonly paths: readonly Path[];
+  readonly #parameters: readonly Parameter[];
+  /** The things that paths name. */
+  readonly #things: ReadonlySet<string>;
+
+  constructor(routes: readonly string[]) {
+    this.paths = routes.map(pathOf);
+    this.#parameters = this.paths.flatMap(({ parameters }) => parameters);
+    this.#things = new Set(this.#parameters.map(({ thing }) => thing));
+  }
+
+  /** The routes that may make a thing for this route. `POST /users` goes first for `GET /users/{id}`. */
+  makersOf(thing: string | undefined, user: Path): readonly Path[] {
+    const own = this.paths.filter((one) => one.thing === thing);
+    const posts = own.filter(({ method, shape }) => method === 'POST' && !shape.endsWith('{}'));
+    // A client chooses the name of such a thing.
+    if (posts.length === 0)
+      return own.filter(({ method, shape }) => method === 'PUT' && shape.endsWith('{}'));
+    const rank = ({ shape }: Path): number => {
+      if (
+        user.shape.startsWith(`${shape}/{}`) &&
+        own.some((one) => one.shape === `${shape}/{}` && !isRead(one))
+      )
+        return 0;
+      return own.some((one) => one.shape === `${shape}/{}` && !isRead(one)) ? 1 : 2;
+    };
+    return posts.toSorted((a, b) => rank(a) - rank(b));
+  }
+
+  /** Whether it is the usual way to make a thing that paths name. */
+  makes(path: Path): boolean {
+    return this.#things.has(path.thing) && this.makersOf(path.thing, path)[0] === path;
+  }
+
+  /** The route whose work a DELETE undoes, if its path ends with no id: `POST /posts/{id}/like`. */
+  undoneBy({ method, shape }: Path): Path | undefined {
+    if (method !== 'DELETE' || shape.endsWith('{}')) return undefined;
+    return this.paths.find((one) => one.shape === shape && ['POST', 'PUT'].includes(one.method));
+  }
+
+  /**
+   * The thing that a field of a body names: `segment` for `segments`, `segmentIds` and `parentSegment`. A
+   * plain
+   * `id` names the last thing of the path, unless the route makes that thing.
+   * @param isId whether only the service can make its value
+   */
+  thingOfField(name: string, isId: boolean, path: Path): string | undefined {
+    const words = name.split(/[_-]|(?<=[a-z])(?=[A-Z])/).map(singular);
+    const named = NAMES.includes(words.at(-1)!) ? words.slice(0, -1) : words;
+    if (isId && named.join() === 'parent') return this.#things.has(path.thing) ? path.thing : undefined;
+    const candidates =
+      isId && named.length === 0
+        ? path.shape.split('/').map(singular).reverse()
+        : named.map((_, i) => named.slice(i).join(''));
+    const thing = candidates.find((one) => this.#things.has(one));
+    return thing === path.thing && this.makes(path) ? undefined : thing;
+  }
+
+  /** The fields by which to name a thing: that of the request, and then those of the paths. */
+  fieldsOf(thing: string, asked: string): readonly string[] {
+    const inPaths = this.#parameters.flatMap((one) => (one.thing === thing ? [one.name] : []));
+    return [asked, ...inPaths].map((name) => fieldIn(name, thing));
+  }
+}
+
+/** `id` for the field `userId` of a user; empty for the field `user`. */
+export function fieldIn(name: string, thing: string): string {
+  const own = singular(name);
+  return own.startsWith(thing) && !NAMES.includes(own) ? own.slice(thing.length) : own;
+}
+
+function pathOf(route: string): Path {
+  const [method, path] = route.split(/ (.*)/) as [string, string];
+  const thingAt = (prefix: string): string => ownersOf(prefix).at(-1) ?? '';
+  return {
+    route,
+    method,
+    shape: path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, ''),
+    parameters: [...path.matchAll(/\{([^}]+)\}/g)].map(({ 1: name, index }) => ({
+      name: name!,
+      thing: thingAt(path.slice(0, index)) || singular(name!),
+    })),
+    thing: thingAt(path.replace(CREATES, '')),
+  };
+}
+
+export function isRead({ method }: Path): boolean {
+  return method === 'GET' || method === 'HEAD';
+}
+
+/**
+ * An order in which the routes can all use the same things: writes, reads, and then deletions from the inside
+ * out.
+ */
+export function inUsableOrder(paths: readonly Path[]): readonly Path[] {
+  const stage = (one: Path): number => {
+    if (isRead(one)) return 1;
+    return ENDS_SESSION.test(one.route) ? 3 : one.method === 'DELETE' ? 2 : 0;
+  };
+  const depth = (one: Path): number => (one.method === 'DELETE' ? one.shape.split('/').length : 0);
+  return paths.toSorted((a, b) => stage(a) - stage(b) || depth(b) - depth(a));
+}

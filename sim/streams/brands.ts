@@ -1,0 +1,9 @@
+/**
+ * Recognizes an object of another copy of this package, which `instanceof` does not. The command line makes
+ * the world, and a scenario may import its programs from another installation.
+ */
+export const BRAND: unique symbol = Symbol.for('stormglass.brand');
+
+export function hasBrand(value: unknown, name: string): boolean {
+  return (value as { readonly [BRAND]?: string } | null | undefined)?.[BRAND] === name;
+}
