@@ -27,7 +27,7 @@ export interface Told {
 }
 
 const ROWS_MAX = 4;
-const [LINE_MAX, LABEL_MAX, CELL_MAX] = [104, 38, 20];
+const [LINE_MAX, PATH_MAX, LABEL_MAX, CELL_MAX] = [104, 40, 38, 20];
 
 export function nameOfPair(a: string, b: string): string {
   return `${a} + ${b}`;
@@ -150,7 +150,13 @@ export function toldHalfDone(
 }
 
 function stepLine(what: string, line: string, { text }: Step): string {
-  return cut(`${what}${line === '' ? '' : ` at ${line}`}: ${text}`, LINE_MAX);
+  const start = `${what}${line === '' ? '' : ` at ${shortLine(line)}`}: `;
+  return start + cut(text, Math.max(LINE_MAX - start.length, PATH_MAX));
+}
+
+/** The statement must still fit beside the long path of a package. */
+function shortLine(line: string): string {
+  return line.length <= PATH_MAX ? line : line.replace(/^(@[^/]+\/)?([^/]+)\/.+\//, '$1$2/…/');
 }
 
 function evidenceOf({ takenUs, server, text, request }: Step): Evidence {

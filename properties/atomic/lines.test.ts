@@ -6,7 +6,7 @@ import { step } from './outcomes.test-support.ts';
 function at(...frames: string[]) {
   const stack = frames.map((frame) => {
     const [line, start] = frame.split('@') as [string, string];
-    return { line, start, owner: /^(pg|shop)\//.exec(line)?.[1] ?? '' };
+    return { line, start, owner: /^(pg|shop|router)\//.exec(line)?.[1] ?? '' };
   });
   return step(0, 'query', [], 0, { stack });
 }
@@ -30,3 +30,11 @@ test('steps of two functions keep their own lines', () =>
     'api.ts:5',
     'worker.ts:9',
   ]));
+
+test('a package whose steps are in two callbacks has the lines, not the router that called it', () =>
+  expect(
+    linesOf(
+      at('pg/pool.js:4@1', 'shop/db.js:3@2', 'shop/buy.js:5@4', 'router/layer.js:7@1'),
+      at('pg/pool.js:4@1', 'shop/db.js:3@2', 'shop/buy.js:9@8', 'router/layer.js:7@1'),
+    ),
+  ).toEqual(['shop/buy.js:5', 'shop/buy.js:9']));

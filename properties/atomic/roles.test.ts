@@ -53,3 +53,10 @@ test('the queue behind an outbox is a queue, too, and the work of its job is not
 
 test('a key for which an idle worker waits is a queue', () =>
   expect(rolesOf([[command('SET', ['jobs'])]], [command('BLPOP', ['jobs'])]).queues).toEqual(['cache/jobs']));
+
+test('an audit log does not count as read, but the only store of events does', () => {
+  const logged = ['orders', 'users', 'items'].map((table) => [write(table), write('events')]);
+  expect(rolesOf([...logged, [select('events'), select('orders')]]).read).toEqual(['db/orders']);
+  const sourced = Array.from({ length: 3 }, () => [select('events'), write('events')]);
+  expect(rolesOf(sourced).read).toEqual(['db/events']);
+});

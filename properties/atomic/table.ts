@@ -49,10 +49,21 @@ export function rowsOf(comparison: Comparison): readonly Row[] {
 
 /** The rows in which the first column equals no other one come first. */
 export function dataRows(columns: readonly Column[]): readonly Row[] {
+  const titlesIn = columns.map(({ view, items }) => new Set(items.map((item) => view.titleOf(item))));
+  // The new rows of each run have ids of their own, even if those do not look generated.
+  const isOwn = (item: Item, title: string): boolean =>
+    item.kind === 'record' &&
+    item.action === 'added' &&
+    !title.endsWith('<id>') &&
+    /\S{8}$/.test(title) &&
+    item.key !== undefined &&
+    titlesIn.filter((titles) => titles.has(title)).length === 1;
+  const titleOf = (item: Item, view: View): string =>
+    isOwn(item, view.titleOf(item)) ? `${item.name} <id>` : view.titleOf(item);
   const titled = columns.map(({ view, items }) =>
     groupBy(
       items.filter((item) => view.tells(item)),
-      (item) => `${item.area}\0${view.titleOf(item)}`,
+      (item) => `${item.area}\0${titleOf(item, view)}`,
     ),
   );
   const titles = [...new Set(titled.flatMap((groups) => [...groups.keys()]))];

@@ -14,10 +14,11 @@ import * as shrink from './sections/shrink.ts';
 import * as simulator from './sections/simulator.ts';
 import * as standardChaos from './sections/standard-chaos.ts';
 import * as stores from './sections/stores.ts';
+import * as trials from './sections/trials.ts';
 
 /** The sections of `npm run bench`. Some need files of the repository. */
 export const allSections: readonly Section[] = [
-  ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, stores, application],
+  ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, stores, trials, application],
   ...coreSections,
   ...[checker, groups, host, etcd, shrink, profile],
 ];

@@ -29,8 +29,12 @@ export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPla
   };
   const workload = scenario.workload!;
   const explored = workload.drawRoute && run<Explored>({ type: 'routes', walk: [] });
-  const walk = explored?.walk ?? planWalk(workload, drawn(BASELINE_SEED));
-  const refused = [...(explored?.refused ?? [])].map(
+  // Without any success, the drawn calls at least show what has failed.
+  const walk =
+    explored !== undefined && explored.walk.length > 0
+      ? explored.walk
+      : planWalk(workload, drawn(BASELINE_SEED));
+  const refused = [...(walk === explored?.walk ? explored.refused : [])].map(
     ([route, why]) => `${route} never succeeded in the baseline run (${why})`,
   );
   const baseline = run<Baseline>({ type: 'survey', walk });

@@ -183,8 +183,8 @@ class Prober {
       ({ root, commits }) => root.kind === 'call' && root.id === walked.call && commits.length > 0,
     );
     // The walk knows only the status of HTTP, which is 200 for gRPC and GraphQL.
-    const isSameStatus = /^\d+$/.test(status)
-      ? Number(status) === walked.status
+    const isSameStatus = /^\d+( with an error result)?$/.test(status)
+      ? Number.parseInt(status) === walked.status
       : result === 'succeeded' || !wroteInWalk;
     const isAsInWalk = isSameStatus && (writes || !wroteInWalk);
     const expected = isAsInWalk ? { status, writes } : { status: '', writes: wroteInWalk };

@@ -15,6 +15,8 @@ import type { Case, Request, Subject } from '../trial.ts';
 const TRIALS_PER_SEED = 400;
 /** A trial in a fresh world costs as much as so many cheap ones. */
 const FRESH_COST = 12;
+/** Two such requests race less often than two that add something. */
+const IDEMPOTENT = /^(PUT|PATCH|DELETE) /;
 
 /**
  * Most rules that a database does not enforce are about unique values and references (Bailis et al., Feral
@@ -45,9 +47,12 @@ export function subjectsOf(baseline: Baseline, settings: Settings): readonly Sub
     pairs
       .filter(({ conflict }) => conflict === wanted)
       .flatMap(({ kinds: [one, other] }) => pairOf(one, other, baseline, settings));
+  const twice = (some: readonly Kind[]): readonly Subject[] =>
+    some.flatMap((kind) => pairOf(kind, kind, baseline, settings));
   const all = [
-    ...tried.flatMap((kind) => pairOf(kind, kind, baseline, settings)),
+    ...twice(tried.filter(({ name }) => !IDEMPOTENT.test(name))),
     ...pairsWith('reference'),
+    ...twice(tried.filter(({ name }) => IDEMPOTENT.test(name))),
     ...pairsWith('removal'),
     ...pairsWith('mutual'),
     ...tried.flatMap((kind) => singleOf(kind, baseline, settings)),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fieldsOf, labelOf, routeOf, withFields } from './fields.ts';
+import { areNamedAlike, fieldsOf, isRepeat, labelOf, routeOf, withFields } from './fields.ts';
 import type { HttpRequest, Request } from '../trial.ts';
 
 function http(target: string, body = '', headers: Record<string, string> = {}): HttpRequest {
@@ -71,4 +71,29 @@ test.each([
 ])('a body of the type %s', (type, body, field, changed) => {
   const request = requestOf(http('/seats', body, { 'content-type': type }));
   expect(withFields(request, new Map([[field, 'bobby']])).http!.body).toBe(changed);
+});
+
+test('a word that a response has given as an id is no part of a route', () =>
+  expect(routeOf(http('/links/WiJTqJzW/stats'), {}, new Set(['WiJTqJzW']))).toBe('POST /links/*/stats'));
+
+test.each([
+  ['body segments 0', true],
+  ['body segmentIds 0', true],
+  ['body segmentName', false],
+  ['body userId', false],
+])('%s is named like the id in /segments/7: %s', (field, isAlike) =>
+  expect(areNamedAlike('path 2', requestOf(http('/segments/7')), field, requestOf(http('/flags')))).toBe(
+    isAlike,
+  ),
+);
+
+test.each([
+  ['PUT', '/seats/1', 'ann', true],
+  ['PUT', '/seats/1', 'bob', false],
+  ['DELETE', '/seats/1', 'bob', true],
+  ['POST', '/logout', 'ann', true],
+  ['POST', '/coupons/1/redeem', 'ann', false],
+])('%s %s by ann, and then by %s, is a repeat: %s', (method, target, user, expected) => {
+  const by = (authorization: string) => requestOf({ ...http(target, '', { authorization }), method });
+  expect(isRepeat(by('ann'), by(user))).toBe(expected);
 });

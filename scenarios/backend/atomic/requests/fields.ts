@@ -1,6 +1,7 @@
 /** Reads the arguments of a request as named fields, and writes other values into them. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
+import { singular } from '../../services/known-values.ts';
 import { bodyFormatOf } from './bodies.ts';
 import type { HttpRequest, Request } from '../trial.ts';
 
@@ -36,6 +37,25 @@ export function labelOf(field: string, { route }: Request): string {
   if (place !== 'path') return plain(rest.findLast((name) => !/^\d+$/.test(name)) ?? field);
   const [before = '', own = ''] = segmentsOf(route).slice(Number(rest[0]) - 1);
   return own === '*' || own === '{id}' ? `${plain(before)}id` : plain(own);
+}
+
+/**
+ * Whether the names of two fields say that they hold the same sort of value: `/segments/{id}`, `segments` and
+ * `segmentIds` do, and `userId` and `userName` do not.
+ */
+export function areNamedAlike(field: string, request: Request, otherField: string, other: Request): boolean {
+  const [own, theirs] = [sortOf(field, request), sortOf(otherField, other)];
+  const isSameKey = own.key === theirs.key || own.key === '' || theirs.key === '';
+  return own.thing !== '' && own.thing === theirs.thing && isSameKey;
+}
+
+function sortOf(field: string, request: Request): { readonly thing: string; readonly key: string } {
+  const [, thing = '', key = ''] = /^(.*?)(uuid|id|name|slug)?$/.exec(labelOf(field, request))!;
+  const [place, index] = field.split(' ');
+  return {
+    thing: singular(place === 'path' ? (segmentsOf(request.route)[Number(index) - 1] ?? '') : thing),
+    key,
+  };
 }
 
 /**

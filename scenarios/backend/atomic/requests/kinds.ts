@@ -55,8 +55,13 @@ export interface Baseline {
   readonly whyNone?: string;
 }
 
+const GRAPHQL_QUERY = /"query"\s*:\s*"(\s|\\n)*(query\b[^"]*)?\{/;
+
+/** Whether the request should only read. */
 export function isSafe({ http }: Request): boolean {
-  return http !== undefined && ['GET', 'HEAD', 'OPTIONS'].includes(http.method);
+  return (
+    http !== undefined && (['GET', 'HEAD', 'OPTIONS'].includes(http.method) || GRAPHQL_QUERY.test(http.body))
+  );
 }
 
 export function withoutTrials(walk: readonly PlannedCall[], whyNone: string): Baseline {

@@ -1,7 +1,7 @@
 /** Chooses second requests whose arguments meet those of a first one. */
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Fields, Value } from './fields.ts';
-import { fieldsOf, labelOf, USER, withFields } from './fields.ts';
+import { areNamedAlike, fieldsOf, labelOf, USER, withFields } from './fields.ts';
 import type { Instance, Kind, Sample } from './kinds.ts';
 import type { Position, Request } from '../trial.ts';
 import { isBefore } from '../trial.ts';
@@ -174,6 +174,7 @@ export function otherValues(
 
 /**
  * Whether two fields name the same sort of thing: they, or fields with their labels, have had the same value.
+ * For a part of a path, a like name is enough.
  */
 export function mayShare(
   kind: Kind,
@@ -185,8 +186,13 @@ export function mayShare(
   const valuesOf = (own: Kind, name: string): ReadonlySet<string> =>
     valuesByLabel(name.startsWith('path') ? all : own).get(labelOf(name, own.instances[0]!.request)) ??
     new Set();
+  if (field === USER || otherField === USER) return false;
   const [some, others] = [valuesOf(kind, field), valuesOf(other, otherField)];
-  return field !== USER && otherField !== USER && [...some].some((value) => others.has(value));
+  return (
+    [...some].some((value) => others.has(value)) ||
+    ([field, otherField].some((name) => name.startsWith('path')) &&
+      areNamedAlike(field, kind.instances[0]!.request, otherField, other.instances[0]!.request))
+  );
 }
 
 /** An API has thousands of pairs, and each asks for these. */

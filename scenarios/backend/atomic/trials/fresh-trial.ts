@@ -15,6 +15,7 @@ import { walk } from '../world/walk.ts';
 const MINUTE_US = 60_000_000;
 /** Times in whole seconds differ between two runs, and from those of the walk. */
 const VARIANTS_APART_US = 1_100_000;
+const VARIANTS_MAX = 100;
 /** A request may leave work to a timer or a delayed job. */
 const LATE_WORK_US = 65_000_000;
 /** The wait for a sweep that recovers half-done work. Only a system with few events gets the longer one. */
@@ -31,7 +32,7 @@ export function* tryFreshly(bench: Bench, { walk: calls, trial }: TaskOf<'trial'
   const variant = variantOf(trial);
   yield* lab.sleep((variant + 1) * VARIANTS_APART_US);
   const saved = yield* prepare(lab, roles, own.case, trial.repeat > 0);
-  lab.steering.reseed(variant);
+  lab.steering.reseed(variant + VARIANTS_MAX * kindOfOrder(trial));
   lab.wantsStacks = lab.isTold;
   const [run, halted] = yield* runSchedule(bench, own, saved);
   const outcome = halted ?? run.outcome(saved.changes(run.answeredMs), comparesBody);
@@ -58,6 +59,13 @@ export function* walkTo(lab: Lab, calls: readonly PlannedCall[], end: Position):
 function variantOf({ schedule, repeat }: Trial): number {
   const sides = schedule.type === 'order' ? schedule.order.sides : [];
   return (sides.length === 0 ? 0 : 1 + sides[0]!) + 3 * repeat;
+}
+
+/** Orders that begin alike must still draw other ids, or those would seem to mean something. */
+function kindOfOrder({ schedule }: Trial): number {
+  if (schedule.type !== 'order') return 0;
+  if (schedule.order.isJobLate === true) return 2;
+  return schedule.order.sides.length === 1 ? 1 : 0;
 }
 
 /** The client's own call makes the request, and may repeat it. Its later requests never pass the gate. */

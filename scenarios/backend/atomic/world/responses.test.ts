@@ -8,6 +8,8 @@ test.each([
   [200, null, '{"ok":false}', '200', 'refused'],
   [503, null, '', '503', 'failed'],
   [200, null, '{"errors":[{"message":"sold out"}]}', '200 with errors', 'failed'],
+  [200, null, '{"data":{"pay":{"errorCode":"DECLINED"}}}', '200 with an error result', 'refused'],
+  [200, null, '{"data":{"pay":{"userErrors":[]}}}', '200', 'succeeded'],
   [200, 0, '', 'gRPC OK', 'succeeded'],
   [200, 9, '', 'gRPC 9', 'refused'],
   [200, 14, '', 'gRPC 14', 'failed'],

@@ -34,7 +34,21 @@ function httpResponse({ status, grpcStatus, body }: Resent): Response {
   // GraphQL does not say whether a mutation with errors has changed anything.
   if (Array.isArray(errors) && errors.length > 0)
     return { status: `${status} with errors`, result: 'failed', body };
+  if (hasErrorResult(value)) return { status: `${status} with an error result`, result: 'refused', body };
   return { status: String(status), result: saysNo(value) ? 'refused' : 'succeeded', body };
+}
+
+/** Many GraphQL schemas return a refusal as data: a member of a union, or a list `userErrors`. */
+function hasErrorResult(value: unknown): boolean {
+  const { data } = (value ?? {}) as { readonly data?: unknown };
+  return Object.values(data ?? {}).some((result) => {
+    const { __typename, errorCode, userErrors } = (result ?? {}) as { readonly [name: string]: unknown };
+    return (
+      /Error(Result)?$/.test(String(__typename)) ||
+      typeof errorCode === 'string' ||
+      (Array.isArray(userErrors) && userErrors.length > 0)
+    );
+  });
 }
 
 /** Such a request may count as not made. Its status is still compared as it is. */

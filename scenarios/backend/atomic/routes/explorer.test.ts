@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { projectWith } from '../../../../sim/guest/harness.test-support.ts';
+import { inMacrotask } from '../../../engine/run/macrotask.ts';
+import { runSeed } from '../../../engine/run/run-seed.ts';
+import { atomicCalls, openApi, redis, scenario, services } from '../../../index.ts';
+
+const takes = (properties: object) => ({
+  requestBody: { content: { 'application/json': { schema: { properties } } } },
+});
+const paths = {
+  '/teams/{team}/labels/{id}': { delete: {} },
+  '/teams/{team}/notes': { post: takes({ label: { type: 'string' } }) },
+  '/teams/{team}/labels': { post: {} },
+  '/teams/{team}/export': { post: {} },
+};
+
+/** A label that a note has must stay. The document does not say that `label` is the id of one. */
+const server = `import { createServer } from 'node:http';
+  import { json } from 'node:stream/consumers';
+  import { Redis } from 'ioredis';
+  const redis = new Redis('redis://redis');
+  async function answer(request) {
+    const [, , team, things, id] = request.url.split('/');
+    if (team !== 'red') return [404];
+    if (things === 'export') return [402, { message: 'not in your plan' }];
+    if (request.method === 'DELETE') {
+      if (await redis.sismember('used', id)) return [409];
+      return [(await redis.srem('labels', id)) ? 204 : 404];
+    }
+    if (things === 'labels') {
+      const label = { id: crypto.randomUUID() };
+      await redis.sadd('labels', label.id);
+      return [201, { data: label }];
+    }
+    const { label } = await json(request);
+    if (label === undefined) return [201];
+    if (!(await redis.sismember('labels', label))) return [422];
+    await redis.sadd('used', label);
+    return [201];
+  }
+  createServer(async (request, response) => {
+    const [status, body] = await answer(request);
+    response.writeHead(status).end(JSON.stringify(body));
+  }).listen(80);`;
+
+function run(team: string) {
+  const from = projectWith({
+    'api.mjs': server,
+    'client.mjs': `export const login = async () => ({ team: '${team}' });`,
+    'openapi.json': JSON.stringify({ openapi: '3.0.0', paths }),
+  });
+  const world = scenario({
+    name: 'notes',
+    clients: 1,
+    process: services({ redis: redis(), api: './api.mjs' }, { from, client: './client.mjs', login: 'login' }),
+    workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
+    properties: [atomicCalls()],
+  });
+  return inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+}
+
+test('routes get the things that they name, so a race about a reference is found', async () => {
+  const { findings, counters } = await run('red');
+  expect(findings.map(({ message }) => message)).toEqual([
+    'POST /teams/{team}/notes and DELETE /teams/{team}/labels/{id} at once get 201 and 204. Neither order of the two gives these responses.',
+  ]);
+  expect(Object.keys(counters!['atomic-untried']!)).toEqual([
+    'POST /teams/{team}/export never succeeded in the baseline run (402 not in your plan)',
+  ]);
+});
+
+test('if no request succeeds, each route is named and nothing counts as tried', async () => {
+  const { counters } = await run('blue');
+  expect(Object.keys(counters!['atomic-untried']!)).toHaveLength(4);
+  expect(counters!['atomic-pairs']).toEqual({});
+});
