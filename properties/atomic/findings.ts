@@ -27,6 +27,7 @@ export interface Told {
 }
 
 const ROWS_MAX = 4;
+const STATEMENT_LEAST = 40;
 const [LINE_MAX, PATH_MAX, LABEL_MAX, CELL_MAX] = [104, 40, 38, 20];
 
 export function nameOfPair(a: string, b: string): string {
@@ -149,9 +150,10 @@ export function toldHalfDone(
   };
 }
 
-function stepLine(what: string, line: string, { text }: Step): string {
-  const start = `${what}${line === '' ? '' : ` at ${shortLine(line)}`}: `;
-  return start + cut(text, Math.max(LINE_MAX - start.length, PATH_MAX));
+function stepLine(what: string, line: string, { text, stack }: Step): string {
+  const isOfPackage = stack.some((frame) => frame.line === line && frame.owner !== '');
+  const start = `${what}${line === '' ? '' : ` at ${isOfPackage ? shortLine(line) : line}`}: `;
+  return start + cut(text, Math.max(LINE_MAX - start.length, STATEMENT_LEAST));
 }
 
 /** The statement must still fit beside the long path of a package. */

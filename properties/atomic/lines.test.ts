@@ -38,3 +38,8 @@ test('a package whose steps are in two callbacks has the lines, not the router t
       at('pg/pool.js:4@1', 'shop/db.js:3@2', 'shop/buy.js:9@8', 'router/layer.js:7@1'),
     ),
   ).toEqual(['shop/buy.js:5', 'shop/buy.js:9']));
+
+test('own lines go before those of a library in which the stacks part', () =>
+  expect(
+    linesOf(at('shop/query.js:20@1', 'auth.ts:9@8'), at('shop/query.js:31@1', 'orders.ts:40@30')),
+  ).toEqual(['auth.ts:9', 'orders.ts:40']));

@@ -11,7 +11,7 @@ const DRIVER =
  * innermost line is often a helper that sends all queries. A line is empty if it is not known.
  */
 export function linesOf(first: Step, second: Step): readonly [string, string] {
-  const [one, other] = [applicationFrames(first), applicationFrames(second)];
+  const [one, other] = framesOf(first, second);
   const functionOf = ({ line, start }: CallStack[number]): string => `${line.replace(/\d+$/, '')}${start}`;
   const isIn = (stack: CallStack, line: string): boolean => stack.some((frame) => frame.line === line);
   const partings = one.flatMap((frame) => {
@@ -28,6 +28,14 @@ export function linesOf(first: Step, second: Step): readonly [string, string] {
     return frame?.line ?? (step.place || (stack[0] ?? step.stack.at(-1))?.line) ?? '';
   };
   return [lineOf(first, one, other), lineOf(second, other, one)];
+}
+
+/** If the program's own frames differ, a library that both steps use does not count. */
+function framesOf(first: Step, second: Step): readonly [CallStack, CallStack] {
+  const ownFrames = ({ stack }: Step): CallStack => stack.filter(({ owner }) => owner === '');
+  const [one, other] = [ownFrames(first), ownFrames(second)];
+  const differ = one.length > 0 && other.length > 0 && one[0]!.line !== other[0]!.line;
+  return differ ? [one, other] : [applicationFrames(first), applicationFrames(second)];
 }
 
 /** The frames of the program's own files. An application that is a package has those of that package, too. */

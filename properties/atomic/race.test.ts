@@ -110,6 +110,16 @@ describe('responses', () => {
     const refunded = () => outcome([204, 204], [gone(1), stock(7)]);
     expect(differs({ ...runs, together: refunded }, { isIdempotent: true })).toBe('responses');
   });
+
+  test('two PUTs with other bodies are a repeat only if no order refuses one', () => {
+    const withSecond = (status: number): Runs => ({
+      together: () => outcome([201, 201], [stock(4)]),
+      ab: () => outcome([201, status], [stock(4)]),
+      ba: () => outcome([status, 201], [stock(4)]),
+    });
+    expect(differs(withSecond(200), { isOverwrite: true })).toBe('repeat');
+    expect(differs(withSecond(409), { isOverwrite: true })).toBe('responses');
+  });
 });
 
 describe('data', () => {

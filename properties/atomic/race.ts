@@ -39,6 +39,8 @@ export interface RaceFacts {
   readonly requests: readonly string[];
   /** B only asks again for the state that A asks for, as a repeated PUT or DELETE does. */
   readonly isIdempotent: boolean;
+  /** Both replace the same thing. That is a repeat, too, unless an order refuses one of them. */
+  readonly isOverwrite?: boolean;
   readonly hasJobs: boolean;
   /** How often an order is repeated before its values count. One repeat may draw the same values. */
   readonly repeats: number;
@@ -48,12 +50,12 @@ export interface Race {
   /**
    * - `responses`: the callers were told what no order tells them.
    * - `read`, `unread`: data differs that requests read, or only other data.
-   * - `repeat`: such a repeat differs only in its status.
+   * - `repeat`: B only repeats A, and only a status differs.
    */
   readonly differs: 'responses' | 'read' | 'unread' | 'repeat';
   /** Their columns are the run together, A then B, and B then A. */
   readonly rows: readonly Row[];
-  /** If only such data differs: the areas that the two have changed, and that no request reads. */
+  /** If only such data differs: the areas that some run has changed, and that no request reads. */
   readonly unread?: readonly string[];
 }
 
@@ -113,7 +115,9 @@ export function* judgeRace(
     if (late.some(mayExplain) && (yield* hasJobReacted(comparison, fitting()))) references.push(...late);
     if (isExplained()) return null;
   }
-  const isRepeatable = facts.isIdempotent && fitting().length === 0;
+  const isNeverRefused = serial.every((order) => SIDES.every((side) => hasSucceeded(order, side)));
+  const isRepeatable =
+    (facts.isIdempotent || (facts.isOverwrite === true && isNeverRefused)) && fitting().length === 0;
   const candidates = (isRepeatable ? orders : fitting()).filter((one) => mayDifferInNoise(comparison, one));
   for (let repeat = 1; repeat <= facts.repeats && candidates.length > 0; repeat += 1) {
     const counts = countsIn(comparison, candidates[0]!.run, candidates[0]!.notMade);
@@ -129,7 +133,7 @@ export function* judgeRace(
   if (differences(fitting()).includes('unread')) {
     const areas = withAll(
       [],
-      together.items.map(({ area }) => area),
+      [together, ...comparison.orders].flatMap(({ items }) => items.map(({ area }) => area)),
     );
     return { differs: 'unread', rows, unread: areas.filter((area) => !isAmong(area, facts.roles.read)) };
   }

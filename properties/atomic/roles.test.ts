@@ -5,7 +5,7 @@ import { learnRoles } from './roles.ts';
 import type { Step } from './steps.ts';
 
 const select = (table: string) => step(0, `SELECT ${table}`, [], 0, { reads: [`db/${table}`] });
-const write = (table: string) => step(0, `write ${table}`, [`db/${table}`]);
+const write = (table: string) => step(0, `write ${table}`, [`db/${table}`], 0, { reads: [] });
 
 /** A command that finds its keys, or misses them. Only a lookup leaves them as they are. */
 function command(name: 'GET' | 'SET' | 'BLPOP', names: readonly string[], wasThere = true): Step {
@@ -59,4 +59,10 @@ test('an audit log does not count as read, but the only store of events does', (
   expect(rolesOf([...logged, [select('events'), select('orders')]]).read).toEqual(['db/orders']);
   const sourced = Array.from({ length: 3 }, () => [select('events'), write('events')]);
   expect(rolesOf(sourced).read).toEqual(['db/events']);
+});
+
+test('a table of events whose rows requests change is no log', () => {
+  const update = step(0, 'UPDATE events', ['db/events'], 0, { reads: ['db/events'] });
+  const booking = Array.from({ length: 3 }, () => [update, write('bookings')]);
+  expect(rolesOf(booking).read).toEqual(['db/events']);
 });

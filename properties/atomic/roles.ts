@@ -98,20 +98,20 @@ export function learnRoles(
 }
 
 /**
- * An audit log may be shown, and still only tells of other data. So requests of several kinds write it, and
- * most of them write that data, too.
+ * An audit log may be shown, and still only tells of other data. So requests of several kinds add to it, most
+ * of them beside that data and without reading the log. None changes an entry.
  */
 function logsIn(requests: readonly Seen[]): readonly string[] {
-  const written = requests.map(({ kind, steps }) => ({ kind, areas: areasIn(steps, 'commits') }));
-  return withAll(
-    [],
-    written.flatMap(({ areas }) => areas.filter(isLog)),
-  ).filter((area) => {
-    const writers = written.filter(({ areas }) => areas.includes(area));
-    const withData = writers.filter(({ areas }) => !areas.every(isLog));
+  const all = requests.flatMap(({ steps }) => steps);
+  return areasIn(all, 'commits').filter((area) => {
+    if (!isLog(area) || all.some(({ reads, writes }) => reads.includes(area) && writes.includes(area)))
+      return false;
+    const writers = requests.filter(({ steps }) => areasIn(steps, 'commits').includes(area));
+    const loggers = writers.filter(
+      ({ steps }) => !areasIn(steps, 'commits').every(isLog) && !areasIn(steps, 'reads').includes(area),
+    );
     return (
-      new Set(withData.map(({ kind }) => kind)).size >= LOG_KINDS_LEAST &&
-      2 * withData.length > writers.length
+      new Set(loggers.map(({ kind }) => kind)).size >= LOG_KINDS_LEAST && 2 * loggers.length > writers.length
     );
   });
 }

@@ -69,6 +69,11 @@ export class StepLog {
   readonly #steps = new Map<string, Step>();
   /** By session: the areas that its open transaction has changed. */
   readonly #uncommitted = new Map<string, readonly string[]>();
+  /**
+   * By connection: the cause of its open transaction. `pg` sends a statement that has waited for another one
+   * in the context of whoever opened the connection.
+   */
+  readonly #transactions = new Map<string, Cause>();
   /** By connection: the first command that waits for its transaction. */
   readonly #queued = new Map<string, string>();
   /** The note of a deletion does not say that the key would have expired. */
@@ -106,7 +111,7 @@ export class StepLog {
       sender: taken.from,
       server,
       connection: taken.via,
-      root,
+      root: root.kind === 'call' ? root : (this.#transactions.get(taken.via) ?? root),
       takenUs: at,
       answeredUs: Infinity,
       status: null,
@@ -171,6 +176,8 @@ export class StepLog {
     step.writes = withAll(areasOf(result.writes.map(({ target }) => target)), hidden);
     step.hasResult = !result.isEmpty && facts.isControl !== true;
     const made = withAll(this.#uncommitted.get(ran.session) ?? [], [...changed, ...hidden]);
+    if (!ran.inTransaction) this.#transactions.delete(step.connection);
+    else if (step.root.kind === 'call') this.#transactions.set(step.connection, step.root);
     if (ran.inTransaction) return void this.#uncommitted.set(ran.session, made);
     this.#uncommitted.delete(ran.session);
     if (result.status === 'failed' || result.status === 'rolled-back') return;

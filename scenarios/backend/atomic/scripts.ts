@@ -32,7 +32,7 @@ export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings
 }
 
 function* scriptOf(lab: Lab, task: Task, settings: Settings, workload: Workload): Script<unknown> {
-  // The world of another copy does not know the connections of these programs, so it would hold no request.
+  // Steering is no public interface, so another installation may steer in another way.
   if (!(lab.steering instanceof Steering))
     throw new CannotRun(
       'UNSUPPORTED',

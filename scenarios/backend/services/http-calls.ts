@@ -219,9 +219,9 @@ function isBareId(data: Json, text: string): boolean {
 
 function dataOf(text: string, location: string | null): Json {
   const data = parsed(text);
-  if (typeof data === 'object') return data;
   if (isBareId(data, text)) return { id: data };
-  return location === null ? data : { id: location.split('/').at(-1)! };
+  if (location === null || Array.isArray(data)) return data;
+  return { id: location.split('/').at(-1)!, ...(typeof data === 'object' && data) };
 }
 
 function parsed(text: string): Json {

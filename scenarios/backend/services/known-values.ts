@@ -73,8 +73,10 @@ export class KnownValues {
       const own = singular(name);
       // A new thing may refer to old ones, such as its author.
       if (typeof value === 'object' && WRAPPER.test(name)) this.learn(value, owners, isMade, depth + 1);
-      else if (typeof value === 'object') this.learn(value, [own], isMade && owners.includes(own), depth + 1);
-      else if (isUseful(value))
+      else if (typeof value === 'object') {
+        const inner = owners.includes(FROM_LOGIN) ? [own, FROM_LOGIN + own] : [own];
+        this.learn(value, inner, isMade && owners.includes(own), depth + 1);
+      } else if (isUseful(value))
         for (const key of [own, ...owners.map((owner) => owner + own)])
           for (const kept of isMade ? [this.#made, this.#seen] : [this.#seen])
             kept.set(key, [...(kept.get(key) ?? []).filter((one) => one !== value), value].slice(-KEPT));

@@ -106,9 +106,9 @@ export function* climb(
 function changesData(outcome: Outcome, { read }: Roles): boolean {
   const runs = new Runs([], () => false);
   const run = runs.add(outcome);
-  const isCounter = ({ kind }: DataChange): boolean => kind === 'key';
+  const isKey = ({ kind }: DataChange): boolean => kind === 'key';
   return (
-    outcome.changes.some(isCounter) ||
+    outcome.changes.some(isKey) ||
     run.items.some((item) => isAmong(item.area, read) && runs.viewOf(run).tells(item))
   );
 }

@@ -265,7 +265,9 @@ function kindOf(
     steps: most(() => true),
     writingSteps: most((step) => step.writes.length > 0) + mails,
     quietUs,
-    hasJobs: areasIn(jobs, 'commits').some((area) => !isLog(area) || isAmong(area, roles.read)),
+    hasJobs: jobs.some(({ to, commits }) =>
+      commits.some((area) => to === 'outside' || !isLog(area) || isAmong(area, roles.read)),
+    ),
     usesMemory: probes.some(({ isAsInWalk }) => !isAsInWalk),
   };
 }

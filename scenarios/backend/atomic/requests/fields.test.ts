@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { areNamedAlike, fieldsOf, isRepeat, labelOf, routeOf, withFields } from './fields.ts';
+import { areNamedAlike, asksAgain, fieldsOf, labelOf, routeOf, withFields } from './fields.ts';
 import type { HttpRequest, Request } from '../trial.ts';
 
 function http(target: string, body = '', headers: Record<string, string> = {}): HttpRequest {
@@ -93,7 +93,17 @@ test.each([
   ['DELETE', '/seats/1', 'bob', true],
   ['POST', '/logout', 'ann', true],
   ['POST', '/coupons/1/redeem', 'ann', false],
+  ['PATCH', '/products/1/take', 'ann', false],
+  ['POST', '/stock/remove', 'ann', false],
 ])('%s %s by ann, and then by %s, is a repeat: %s', (method, target, user, expected) => {
   const by = (authorization: string) => requestOf({ ...http(target, '', { authorization }), method });
-  expect(isRepeat(by('ann'), by(user))).toBe(expected);
+  expect(asksAgain(by('ann'), by(user))).toBe(expected);
 });
+
+test.each([
+  ['/orders/7/cancel', 'POST /orders/*/cancel'],
+  ['/orders/blue/cancel', 'POST /orders/*/cancel'],
+  ['/blue', 'POST /*'],
+])('if responses have named orders, cancel and blue, %s is %s', (target, route) =>
+  expect(routeOf(http(target), {}, new Set(['orders', 'cancel', 'blue']))).toBe(route),
+);

@@ -72,27 +72,35 @@ export function routeOf(
     name === 'f' || name === 'function' ? [] : [value as unknown],
   );
   const isId = (part: string): boolean =>
-    names.has(part) ||
     given.some((value) => typeof value === 'string' && encodeURIComponent(value) === part) ||
     (/[\d@%]/.test(part) && !/^(v\d+|[\w.]+\.[A-Z]\w*)$/.test(part)) ||
     (/^[\w-]{20,}$/.test(part) && /[A-Z]/.test(part) && version === 1);
+  // A menu or a list of permissions may name the fixed parts of a path. An id seldom follows another one.
+  const isName = (parts: readonly string[], i: number): boolean =>
+    names.has(parts[i]!) && !isId(parts[i - 1]!) && !isName(parts, i - 1) && (i > 1 || parts.length === 2);
   const path = target
     .split('?', 1)[0]!
     .split('/')
-    .map((part) => (part !== '' && isId(part) ? '*' : part));
+    .map((part, i, parts) => (part !== '' && (isId(part) || isName(parts, i)) ? '*' : part));
   const operation = /"query"\s*:\s*"[^{]*\{(?:\s|\\n)*(\w+)/.exec(rest.body)?.[1];
   return `${method} ${path.join('/')}${operation === undefined ? '' : ` ${operation}`}`;
 }
 
 /**
- * Whether the second request only asks again for the state that the first one asks for. An API without PUT,
- * PATCH and DELETE has the verb in its route.
+ * Whether the second request only asks again for the state that the first one asks for, as a repeated PUT or
+ * DELETE does. An API without these methods has the verb in its route.
  */
-export function isRepeat(a: Request, b: Request): boolean {
+export function asksAgain(a: Request, b: Request): boolean {
   if (a.route !== b.route) return false;
   if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
   const isSame = textOf(a) === textOf(b) && fieldsOf(a).get(USER) === fieldsOf(b).get(USER);
-  return isSame && /^(PUT|PATCH) |log-?out|sign-?out|\b(delete|remove)/i.test(a.route);
+  const hasVerb = /^PUT |log-?out|sign-?out|\bdelete/i.test(a.route);
+  return isSame && (hasVerb || (isGraphQl(a) && a.route.includes(' remove')));
+}
+
+/** Whether both are a PUT to one target, whatever their bodies. */
+export function putsSameTarget(a: Request, b: Request): boolean {
+  return a.http?.method === 'PUT' && b.http?.method === 'PUT' && a.http.target === b.http.target;
 }
 
 /** For people: the method, the target and the body. */
@@ -109,7 +117,7 @@ export function textOf(request: Request): string {
 }
 
 /** Its route ends with the name of its operation. */
-function isGraphQl({ route, http }: Request): boolean {
+export function isGraphQl({ route, http }: Request): boolean {
   return /^\S+ \S+ \w/.test(route) && http?.body.startsWith('{') === true;
 }
 

@@ -55,13 +55,13 @@ export interface Baseline {
   readonly whyNone?: string;
 }
 
-const GRAPHQL_QUERY = /"query"\s*:\s*"(\s|\\n)*(query\b[^"]*)?\{/;
+const GRAPHQL_QUERY = /"query"\s*:\s*"(\s|\\n)*(query\b[^"]*)?\{(\s|\\n)*[a-z_]/i;
 
 /** Whether the request should only read. */
 export function isSafe({ http }: Request): boolean {
-  return (
-    http !== undefined && (['GET', 'HEAD', 'OPTIONS'].includes(http.method) || GRAPHQL_QUERY.test(http.body))
-  );
+  if (http === undefined) return false;
+  const isQuery = GRAPHQL_QUERY.test(http.body) && !/(\b|\\n)mutation\b/.test(http.body);
+  return isQuery || ['GET', 'HEAD', 'OPTIONS'].includes(http.method);
 }
 
 export function withoutTrials(walk: readonly PlannedCall[], whyNone: string): Baseline {

@@ -78,16 +78,21 @@ export class Attempts {
         draft.call,
       );
       const text = JSON.stringify(call, (name, value: unknown) => (name === 'pick' ? 0 : value));
-      if (sent.has(text) || sent.add(text).size > ATTEMPTS_MAX) continue;
+      if (sent.size === ATTEMPTS_MAX) break;
+      if (sent.has(text)) continue;
+      sent.add(text);
       const { status, data, hasWritten } = yield* this.#send(path, call);
       if (status === 0 || status >= 300) {
         if (refused.has(path.route)) refused.set(path.route, refusalOf(status, data));
         if (NOT_FOUND.includes(status) || call.body === undefined) guess += 1;
         continue;
       }
-      draft.choices.forEach(({ key }, i) => this.#chosen.set(key, places[i]!));
       if (hasWritten || found === null) found = { call, data };
+      // Some routes succeed for any id, and then do nothing.
+      if (hasWritten || (isRead(path) && !isEmpty(data)))
+        draft.choices.forEach(({ key }, i) => this.#chosen.set(key, places[i]!));
       if (hasWritten || isRead(path)) break;
+      guess += 1;
     }
     if (found === null || !isUseful(found.data)) return null;
     refused.delete(path.route);
@@ -110,6 +115,10 @@ export class Attempts {
       hasWritten,
     };
   }
+}
+
+function isEmpty(data: Json): boolean {
+  return Object.keys(data ?? {}).length === 0;
 }
 
 function refusalOf(status: number, data: Json): string {

@@ -74,3 +74,52 @@ test('if no request succeeds, each route is named and nothing counts as tried', 
   expect(Object.keys(counters!['atomic-untried']!)).toHaveLength(4);
   expect(counters!['atomic-pairs']).toEqual({});
 });
+
+test('a claim gets a listed category, and is submitted before it is approved', async () => {
+  const from = projectWith({
+    'api.mjs': `import { createServer } from 'node:http';
+      import { json } from 'node:stream/consumers';
+      import { Redis } from 'ioredis';
+      const redis = new Redis('redis://redis');
+      async function answer(request) {
+        const [, things, id, action] = request.url.split('/');
+        if (things === 'categories') return [200, [{ code: 'travel' }]];
+        if (things === 'folders') return [403];
+        if (id === undefined) {
+          if ((await json(request)).category_code !== 'travel') return [422];
+          const claim = { id: crypto.randomUUID() };
+          await redis.set('claim:' + claim.id, 'draft');
+          return [201, claim];
+        }
+        if ((await redis.get('claim:' + id)) !== { submit: 'draft', approve: 'submit' }[action]) return [409];
+        await redis.set('claim:' + id, action);
+        return [200];
+      }
+      createServer(async (request, response) => {
+        const [status, body] = await answer(request);
+        response.writeHead(status).end(JSON.stringify(body));
+      }).listen(80);`,
+    'openapi.json': JSON.stringify({
+      openapi: '3.0.0',
+      paths: {
+        '/categories': { get: {} },
+        '/claims': { post: takes({ category_code: { type: 'string' } }) },
+        '/claims/{id}/approve': { post: {} },
+        '/claims/{id}/submit': { post: {} },
+        // Its maker needs another folder, and never succeeds.
+        '/folders/{name}': { put: takes({ parentId: { type: 'string' } }) },
+      },
+    }),
+  });
+  const world = scenario({
+    name: 'claims',
+    clients: 1,
+    process: services({ redis: redis(), api: './api.mjs' }, { from }),
+    workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
+    properties: [atomicCalls()],
+  });
+  const { counters } = await inMacrotask(() => world.plan(1));
+  expect(Object.keys(counters!['atomic-untried']!)).toEqual([
+    'PUT /folders/{name} never succeeded in the baseline run (403)',
+  ]);
+});

@@ -17,7 +17,7 @@ import { Attempts } from './attempts.ts';
 import type { Slot, Style } from './drafts.ts';
 import { inStyle, isKnown, slotsOf, withSlot } from './drafts.ts';
 import type { Parameter, Path } from './paths.ts';
-import { Api, fieldIn, inUsableOrder, isRead } from './paths.ts';
+import { Api, endingSession, fieldIn, inUsableOrder, isRead } from './paths.ts';
 import type { Name } from './things.ts';
 import { bestNames, namesInResponse, namesOfMade } from './things.ts';
 
@@ -27,6 +27,7 @@ import { bestNames, namesInResponse, namesOfMade } from './things.ts';
 type Scope = Map<string, readonly Name[]>;
 
 const DRAFTS = 20;
+const CHANGES_MAX = 8;
 /** Many products begin with one project, workspace or tenant. */
 const USUAL_NAMES = ['default', 1];
 
@@ -38,9 +39,13 @@ export function* explore(lab: Lab, workload: Workload): Script<Explored> {
   const attempts = new Attempts(lab, api.paths);
   lab.result = attempts.explored;
   yield* waitForStart(lab);
-  yield* new Explorer(api, attempts, draw).useNewThings();
+  const first = new Explorer(api, attempts, draw);
+  yield* first.useNewThings();
+  yield* first.useChangedThings();
   attempts.client = 1 % lab.hosts.clients;
-  yield* new Explorer(api, attempts, draw).useSameThings();
+  const second = new Explorer(api, attempts, draw);
+  yield* second.useSameThings();
+  yield* second.endSession();
   return attempts.explored;
 }
 
@@ -71,6 +76,27 @@ class Explorer {
     }
   }
 
+  /**
+   * A route may need a thing in a later state: a claim is approved only after it was submitted. So the other
+   * routes change a new thing step by step, and a refused route is tried after each step.
+   */
+  *useChangedThings(): Script {
+    const { refused } = this.#attempts.explored;
+    const writing = inUsableOrder(this.#api.paths).filter((one) => !isRead(one));
+    for (const path of writing.filter(({ route }) => isConflict(refused.get(route)))) {
+      const scope: Scope = new Map();
+      if ((yield* this.#succeed(path, scope, 'small')) !== null) continue;
+      const thing = [...scope.keys()].at(-1);
+      const changes = writing.filter(
+        (one) => one.method !== 'DELETE' && !refused.has(one.route) && one.parameters.at(-1)?.thing === thing,
+      );
+      for (const change of [...changes, ...changes].slice(0, CHANGES_MAX)) {
+        if ((yield* this.#succeed(change, scope, 'large')) === null) continue;
+        if ((yield* this.#succeed(path, scope, 'small')) !== null) break;
+      }
+    }
+  }
+
   /** Each route meets what the routes before it have done. */
   *useSameThings(): Script {
     const scope: Scope = new Map();
@@ -78,6 +104,11 @@ class Explorer {
       if (this.#api.makes(path) && !scope.has(path.thing)) yield* this.#make(path, scope, 'large');
       else yield* this.#succeed(path, scope, isRead(path) ? 'small' : 'large');
     }
+  }
+
+  *endSession(): Script {
+    const scope: Scope = new Map();
+    for (const path of endingSession(this.#api.paths)) yield* this.#succeed(path, scope, 'small');
   }
 
   #succeed(
@@ -91,7 +122,7 @@ class Explorer {
       Array.from({ length: DRAFTS }, () => this.#draw(path)),
       style,
       isLink,
-    );
+    ).filter(({ body }) => body === undefined || !isRead(path));
     const seconds: Scope = new Map();
     return this.#attempts.succeed(
       path,
@@ -120,7 +151,9 @@ class Explorer {
       if (thing === undefined) continue;
       const own = choices.find(({ key }) => key.startsWith(`${thing} `));
       const isSecond =
-        own !== undefined && scope.has(thing) && fieldIn(slot.name, thing) !== fieldIn(own.at[1]!, thing);
+        own !== undefined &&
+        (scope.get(thing)?.length ?? 0) > 0 &&
+        fieldIn(slot.name, thing) !== fieldIn(own.at[1]!, thing);
       if (own !== undefined && !isSecond) {
         choices.push({ ...own, at: slot.at });
         continue;
@@ -207,6 +240,11 @@ class Explorer {
     }
     return [];
   }
+}
+
+/** Whether a refusal may be about the state of a thing. @param refusal begins with its status */
+function isConflict(refusal: string | undefined): boolean {
+  return /^(400|409|412|422|423)/.test(refusal ?? '');
 }
 
 function keyOf({ name, thing }: Parameter): string {

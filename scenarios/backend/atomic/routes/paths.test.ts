@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Api, inUsableOrder } from './paths.ts';
+import { Api, endingSession, inUsableOrder } from './paths.ts';
 
 const api = new Api([
   'DELETE /posts/{slug}',
@@ -43,15 +43,23 @@ test('a DELETE without an id undoes the POST of its path', () => {
   expect(api.undoneBy(path('DELETE /posts/{slug}'))).toBeUndefined();
 });
 
-test('deletions go from the inside out, and a logout comes last', () =>
+test('deletions go from the inside out', () =>
   expect(
     inUsableOrder(api.paths)
       .map(({ route }) => route)
-      .slice(-5),
+      .slice(-4),
   ).toEqual([
     'GET /users/{userId}',
     'DELETE /posts/{slug}/comments/{id}',
     'DELETE /posts/{slug}/like',
     'DELETE /posts/{slug}',
-    'POST /logout',
   ]));
+
+test('a logout comes after the routes that need its session', () => {
+  const { paths } = new Api(['GET /logout', 'PUT /me', 'GET /me']);
+  expect([...inUsableOrder(paths), ...endingSession(paths)].map(({ route }) => route)).toEqual([
+    'GET /me',
+    'PUT /me',
+    'GET /logout',
+  ]);
+});

@@ -19,8 +19,8 @@ export interface Path {
 }
 
 const CREATES = /\/(create|new|add)\/?$/;
-/** Such a route may end the session of its client. */
-const ENDS_SESSION = /log-?out|sign-?out|password|revoke|deactivate|\/me\/?$/i;
+const LOGOUT = /log-?out|sign-?out/i;
+const OF_ACCOUNT = /password|revoke|deactivate|\/me\/?$/i;
 
 /** The usual fields that name a thing, the likeliest first. */
 export const NAMES = ['id', 'uuid', 'objectid', 'slug', 'name', 'username', 'key', 'code'];
@@ -30,11 +30,16 @@ export class Api {
   readonly #parameters: readonly Parameter[];
   /** The things that paths name. */
   readonly #things: ReadonlySet<string>;
+  /** The things that a route without parameters lists, such as the categories of a shop. */
+  readonly #listed: ReadonlySet<string>;
 
   constructor(routes: readonly string[]) {
     this.paths = routes.map(pathOf);
     this.#parameters = this.paths.flatMap(({ parameters }) => parameters);
     this.#things = new Set(this.#parameters.map(({ thing }) => thing));
+    this.#listed = new Set(
+      this.paths.flatMap((one) => (isRead(one) && one.parameters.length === 0 ? [one.thing] : [])),
+    );
   }
 
   /** The routes that may make a thing for this route. `POST /users` goes first for `GET /users/{id}`. */
@@ -45,12 +50,8 @@ export class Api {
     if (posts.length === 0)
       return own.filter(({ method, shape }) => method === 'PUT' && shape.endsWith('{}'));
     const rank = ({ shape }: Path): number => {
-      if (
-        user.shape.startsWith(`${shape}/{}`) &&
-        own.some((one) => one.shape === `${shape}/{}` && !isRead(one))
-      )
-        return 0;
-      return own.some((one) => one.shape === `${shape}/{}` && !isRead(one)) ? 1 : 2;
+      if (!own.some((one) => one.shape === `${shape}/{}` && !isRead(one))) return 2;
+      return user.shape.startsWith(`${shape}/{}`) ? 0 : 1;
     };
     return posts.toSorted((a, b) => rank(a) - rank(b));
   }
@@ -68,8 +69,7 @@ export class Api {
 
   /**
    * The thing that a field of a body names: `segment` for `segments`, `segmentIds` and `parentSegment`. A
-   * plain
-   * `id` names the last thing of the path, unless the route makes that thing.
+   * plain `id` names the last thing of the path, unless the route makes that thing.
    * @param isId whether only the service can make its value
    */
   thingOfField(name: string, isId: boolean, path: Path): string | undefined {
@@ -80,7 +80,9 @@ export class Api {
       isId && named.length === 0
         ? path.shape.split('/').map(singular).reverse()
         : named.map((_, i) => named.slice(i).join(''));
-    const thing = candidates.find((one) => this.#things.has(one));
+    const thing = candidates.find(
+      (one) => this.#things.has(one) || (this.#listed.has(one) && one !== path.thing),
+    );
     return thing === path.thing && this.makes(path) ? undefined : thing;
   }
 
@@ -118,13 +120,22 @@ export function isRead({ method }: Path): boolean {
 
 /**
  * An order in which the routes can all use the same things: writes, reads, and then deletions from the inside
- * out.
+ * out. It leaves out the routes of `endingSession`.
  */
 export function inUsableOrder(paths: readonly Path[]): readonly Path[] {
-  const stage = (one: Path): number => {
-    if (isRead(one)) return 1;
-    return ENDS_SESSION.test(one.route) ? 3 : one.method === 'DELETE' ? 2 : 0;
-  };
+  const stage = (one: Path): number => (isRead(one) ? 1 : one.method === 'DELETE' ? 2 : 0);
   const depth = (one: Path): number => (one.method === 'DELETE' ? one.shape.split('/').length : 0);
-  return paths.toSorted((a, b) => stage(a) - stage(b) || depth(b) - depth(a));
+  return paths
+    .filter((one) => !mayEndSession(one))
+    .toSorted((a, b) => stage(a) - stage(b) || depth(b) - depth(a));
+}
+
+/** The routes that may end the session of their client. Those that surely do come last. */
+export function endingSession(paths: readonly Path[]): readonly Path[] {
+  const stage = ({ route, method }: Path): number => Number(LOGOUT.test(route) || method === 'DELETE');
+  return paths.filter(mayEndSession).toSorted((a, b) => stage(a) - stage(b));
+}
+
+function mayEndSession(path: Path): boolean {
+  return LOGOUT.test(path.route) || (!isRead(path) && OF_ACCOUNT.test(path.route));
 }

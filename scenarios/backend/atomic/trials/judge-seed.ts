@@ -35,6 +35,8 @@ export class SeedJudge {
   /** The names of the subjects with a verdict for some trial, and of those that have no case left. */
   readonly #judged = new Set<string>();
   readonly #finished = new Set<string>();
+  /** The names of the subjects with a suspect that a fresh run has neither confirmed nor cleared. */
+  readonly #undecided = new Set<string>();
   #trials = 0;
 
   constructor(plan: ScenarioPlan, task: TaskOf<'subjects'>, searcher: Searcher, run: RunSteered) {
@@ -109,10 +111,12 @@ export class SeedJudge {
     return unread !== undefined && this.#unread.has(unread) && !this.#searcher.settings.hasRules;
   }
 
-  #isViolation({ trial, unread }: Suspect, { usual }: Subject): boolean {
+  #isViolation({ trial, unread }: Suspect, { name, usual }: Subject): boolean {
     const { plan, result: plain, verdict } = this.#fresh.tell(trial, usual);
     if (plain.findings.length > 0) return true;
+    if (verdict.state === 'undecided' || plain.undecided.length > 0) this.#undecided.add(name);
     if (verdict.state !== 'found' || plain.undecided.length > 0) return false;
+    if (verdict.isHarmful) this.#undecided.delete(name);
     const result = withFound(plain, verdict, trial, this.#searcher);
     const [warning] = result.suspicions ?? [];
     if (warning !== undefined && !this.#warnings.has(warning.subject!))
@@ -137,7 +141,8 @@ export class SeedJudge {
     if (subjects.length === 0) this.#keep({ plan: this.#plan, result });
     for (const run of this.#fresh.failed) this.#keep(run);
     const runs = [...this.#violations.values()];
-    const isTried = ({ name }: Subject): boolean => this.#finished.has(name) && this.#judged.has(name);
+    const isTried = ({ name }: Subject): boolean =>
+      this.#finished.has(name) && this.#judged.has(name) && !this.#undecided.has(name);
     const ones = (isWanted: (subject: Subject) => boolean): { [name: string]: number } =>
       Object.fromEntries(subjects.filter(isWanted).map(({ name }) => [name, 1]));
     const counters = {

@@ -10,7 +10,7 @@ import { causedSteps, SIDES } from '../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import { A_THEN_B, B_THEN_A, isHarmful, judgeRace } from '../../../../properties/atomic/race.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { fieldsOf, isRepeat, textOf } from '../requests/fields.ts';
+import { asksAgain, fieldsOf, putsSameTarget, textOf } from '../requests/fields.ts';
 import { faultsOf, holdsOf, stepsOfFirst } from './holds.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Settings } from '../options.ts';
@@ -197,7 +197,8 @@ export function* judgeTogether(
       textOf(request),
       ...[...fieldsOf(request).values()].map(String),
     ]),
-    isIdempotent: isRepeat(requests[0]!, requests[1]!),
+    isIdempotent: asksAgain(requests[0]!, requests[1]!),
+    isOverwrite: putsSameTarget(requests[0]!, requests[1]!),
     hasJobs,
     repeats,
   });

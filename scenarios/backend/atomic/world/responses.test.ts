@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { responseOf } from './responses.ts';
 import type { Request } from '../trial.ts';
 
+const requestTo = (route: string) => ({ route, http: { body: '{}' } }) as Request;
+
 test.each([
   [201, null, '{}', '201', 'succeeded'],
   [409, null, '', '409', 'refused'],
@@ -16,5 +18,11 @@ test.each([
   [0, null, '', 'no response', 'failed'],
 ])('HTTP %i, gRPC %s and the body %j are "%s", %s', (status, grpcStatus, body, shown, result) => {
   const call = { id: 1, fromUs: 0, end: { atUs: 1, isOk: true, value: { status, grpcStatus, body } } };
-  expect(responseOf({ http: {} } as Request, call)).toMatchObject({ status: shown, result });
+  expect(responseOf(requestTo('POST /graphql pay'), call)).toMatchObject({ status: shown, result });
+});
+
+test('outside GraphQL, a field errorCode refuses nothing', () => {
+  const value = { status: 201, grpcStatus: null, body: '{"data":{"payment":{"errorCode":"none"}}}' };
+  const call = { id: 1, fromUs: 0, end: { atUs: 1, isOk: true, value } };
+  expect(responseOf(requestTo('POST /payments'), call).result).toBe('succeeded');
 });

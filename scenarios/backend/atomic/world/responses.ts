@@ -1,6 +1,7 @@
 /** Decides what a response has told its caller. */
 import type { Response } from '../../../../properties/atomic/outcome.ts';
 import type { Resent } from '../../services/resend.ts';
+import { isGraphQl } from '../requests/fields.ts';
 import type { Call } from './lab.ts';
 import type { Request } from '../trial.ts';
 
@@ -11,7 +12,7 @@ const NONE: Response = { status: 'no response', result: 'failed', body: '' };
 export function responseOf(request: Request, { end }: Call): Response {
   if (end === null) return NONE;
   if (!end.isOk) return { status: 'rejected', result: 'failed', body: '' };
-  if (request.http !== undefined) return httpResponse(end.value as Resent);
+  if (request.http !== undefined) return httpResponse(end.value as Resent, isGraphQl(request));
   return {
     status: 'resolved',
     result: saysNo(end.value) ? 'refused' : 'succeeded',
@@ -19,7 +20,7 @@ export function responseOf(request: Request, { end }: Call): Response {
   };
 }
 
-function httpResponse({ status, grpcStatus, body }: Resent): Response {
+function httpResponse({ status, grpcStatus, body }: Resent, isOfGraphQl: boolean): Response {
   if (status === 0) return NONE;
   if (grpcStatus === 0) return { status: 'gRPC OK', result: 'succeeded', body };
   if (grpcStatus !== null)
@@ -34,7 +35,8 @@ function httpResponse({ status, grpcStatus, body }: Resent): Response {
   // GraphQL does not say whether a mutation with errors has changed anything.
   if (Array.isArray(errors) && errors.length > 0)
     return { status: `${status} with errors`, result: 'failed', body };
-  if (hasErrorResult(value)) return { status: `${status} with an error result`, result: 'refused', body };
+  if (isOfGraphQl && hasErrorResult(value))
+    return { status: `${status} with an error result`, result: 'refused', body };
   return { status: String(status), result: saysNo(value) ? 'refused' : 'succeeded', body };
 }
 
@@ -45,7 +47,7 @@ function hasErrorResult(value: unknown): boolean {
     const { __typename, errorCode, userErrors } = (result ?? {}) as { readonly [name: string]: unknown };
     return (
       /Error(Result)?$/.test(String(__typename)) ||
-      typeof errorCode === 'string' ||
+      (typeof errorCode === 'string' && errorCode !== '') ||
       (Array.isArray(userErrors) && userErrors.length > 0)
     );
   });
