@@ -4,6 +4,8 @@ import { currentSites } from '../engine/stack-sites.ts';
 import type { Guest } from '../program/guest.ts';
 import { frameAt, MANY } from './lines.ts';
 
+const FRAMES_MAX = 3 * MANY;
+
 /**
  * The current stack, and then the callers that it has lost. A driver sends a request in a later callback,
  * whose stack has only the driver's own frames.
@@ -16,7 +18,8 @@ export function wholeStack(guest: Guest, inherited: CallStack = []): CallStack {
   });
   const owners = new Set(current.map(({ owner }) => owner));
   const firstCaller = inherited.findIndex(({ owner }) => !owners.has(owner));
-  return owners.has('') || firstCaller < 0
-    ? current
-    : [...current, ...inherited.slice(firstCaller)].slice(-MANY);
+  if (owners.has('') || firstCaller < 0) return current;
+  // A chain of middleware repeats its lines, and must not push out the frames of the handler.
+  const byLine = new Map([...current, ...inherited.slice(firstCaller)].map((frame) => [frame.line, frame]));
+  return [...byLine.values()].slice(0, FRAMES_MAX);
 }
