@@ -16,6 +16,10 @@ export function wholeStack(guest: Guest, inherited: CallStack = []): CallStack {
     const start = `${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
     return frame === null ? [] : [{ ...frame, start }];
   });
+  return withCallers(current, inherited);
+}
+
+export function withCallers(current: CallStack, inherited: CallStack): CallStack {
   const owners = new Set(current.map(({ owner }) => owner));
   const firstCaller = inherited.findIndex(({ owner }) => !owners.has(owner));
   if (owners.has('') || firstCaller < 0) return current;
