@@ -18,6 +18,8 @@ export interface Waiting {
 
 const WORD = /[\w-]+/g;
 const NAME = /"(?:\w*(?:_id|Id|ID)|id|slug|code|token|key|name)"\s*:\s*"([\w-]+)"/g;
+/** Both cases, but not as in `camelCase`: a short link such as `aMFqxq`. */
+const RANDOM_LETTERS = /:\s*"((?=\w*[a-z])(?=\w*[A-Z](?![a-z]{2}))\w+)"/g;
 
 export class Gate {
   readonly waiting: Waiting[] = [];
@@ -25,7 +27,7 @@ export class Gate {
   readonly ids: string[][] = [];
   /** The words of all responses, and of the requests that have passed. */
   readonly words = new Set<string>();
-  /** The words that first came in a response, in a field that names a thing. They may look like any word. */
+  /** The words that first came in a response, as random letters or in a field that names a thing. */
   readonly names = new Set<string>();
   /** Where a balancer has last sent a request. */
   forwarded: Pick<HttpRequest, 'host' | 'port' | 'isTls'> | null = null;
@@ -79,7 +81,7 @@ export class Gate {
   }
 
   #learnResponse(text: string): void {
-    for (const [, name] of text.matchAll(NAME)) if (!this.words.has(name!)) this.names.add(name!);
+    for (const name of namesIn(text)) if (!this.words.has(name)) this.names.add(name);
     this.#learn(text);
   }
 
@@ -89,6 +91,10 @@ export class Gate {
       this.words.add(word);
     }
   }
+}
+
+export function namesIn(json: string): readonly string[] {
+  return [NAME, RANDOM_LETTERS].flatMap((pattern) => [...json.matchAll(pattern)].map(([, name]) => name!));
 }
 
 export function wordsOf(text: string): readonly string[] {
