@@ -2,6 +2,7 @@
 import type { Evidence, Violation } from '../finding.ts';
 import type { HalfDone } from './all-or-nothing.ts';
 import { common } from './areas.ts';
+import type { IsDriver } from './lines.ts';
 import { linesOf } from './lines.ts';
 import type { Outcome } from './outcome.ts';
 import { causedSteps } from './outcome.ts';
@@ -43,7 +44,11 @@ export function toldRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  { onTwo, queues }: { readonly onTwo: boolean; readonly queues: readonly string[] },
+  {
+    onTwo,
+    queues,
+    isDriver,
+  }: { readonly onTwo: boolean; readonly queues: readonly string[]; readonly isDriver: IsDriver },
 ): Told {
   const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
   const [statusA, statusB] = together.responses.map((response) => response!.status);
@@ -55,7 +60,7 @@ export function toldRace(
     unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
   }[race.differs];
   const steps = racingSteps(together, queues);
-  const [readAt, writeAt] = steps === null ? ['', ''] : linesOf(...steps);
+  const [readAt, writeAt] = steps === null ? ['', ''] : linesOf(...steps, isDriver);
   const name = nameOfPair(a.route, b.route);
   const actor = steps?.[1].owner === 'job' ? "A's job" : 'A';
   const stepLines =
@@ -124,8 +129,9 @@ export function toldHalfDone(
   request: Shown,
   { differs, done, missing, rows }: HalfDone,
   fault: string,
+  isDriver: IsDriver,
 ): Told {
-  const [doneAt, missingAt] = missing === null ? [done.place, ''] : linesOf(done, missing);
+  const [doneAt, missingAt] = missing === null ? [done.place, ''] : linesOf(done, missing, isDriver);
   const name = nameOfSingle(request.route);
   const what =
     differs === 'mail'

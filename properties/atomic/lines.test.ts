@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import { linesOf } from './lines.ts';
+import * as lines from './lines.ts';
 import { step } from './outcomes.test-support.ts';
+import type { Step } from './steps.ts';
+
+const linesOf = (first: Step, second: Step) => lines.linesOf(first, second, (name) => name === 'pg');
 
 /** Each frame is `line@start of its function`, the innermost first. */
 function at(...frames: string[]) {

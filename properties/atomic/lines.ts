@@ -2,16 +2,19 @@
 import type { CallStack } from '../../core/observe-requests.ts';
 import type { Step } from './steps.ts';
 
-/** The packages that stand between an application and its servers. */
-const DRIVER =
-  /^(pg(-|$)|postgres$|mongo|ioredis|redis$|@redis|bull|knex|tarn|objection|typeorm|sequelize|kysely|drizzle|@prisma|@mikro-orm|undici|axios|bluebird|kareem|mquery|retry|standard-as-callback)/;
+/** Whether a package is a client of some server. */
+export type IsDriver = (name: string) => boolean;
+
+/** Further packages that stand between an application and its servers. */
+const LIBRARY =
+  /^(bull|knex|tarn|objection|typeorm|sequelize|kysely|drizzle|@prisma|@mikro-orm|undici|axios|bluebird|kareem|mquery|retry|standard-as-callback)/;
 
 /**
  * The lines of two steps, in the function where their stacks part. That function has the mistake, while the
  * innermost line is often a helper that sends all queries. A line is empty if it is not known.
  */
-export function linesOf(first: Step, second: Step): readonly [string, string] {
-  const [one, other] = framesOf(first, second);
+export function linesOf(first: Step, second: Step, isDriver: IsDriver): readonly [string, string] {
+  const [one, other] = framesOf(first, second, isDriver);
   const functionOf = ({ line, start }: CallStack[number]): string => `${line.replace(/\d+$/, '')}${start}`;
   const isIn = (stack: CallStack, line: string): boolean => stack.some((frame) => frame.line === line);
   const partings = one.flatMap((frame) => {
@@ -31,15 +34,15 @@ export function linesOf(first: Step, second: Step): readonly [string, string] {
 }
 
 /** If the program's own frames differ, a library that both steps use does not count. */
-function framesOf(first: Step, second: Step): readonly [CallStack, CallStack] {
+function framesOf(first: Step, second: Step, isDriver: IsDriver): readonly [CallStack, CallStack] {
   const ownFrames = ({ stack }: Step): CallStack => stack.filter(({ owner }) => owner === '');
   const [one, other] = [ownFrames(first), ownFrames(second)];
   const differ = one.length > 0 && other.length > 0 && one[0]!.line !== other[0]!.line;
-  return differ ? [one, other] : [applicationFrames(first), applicationFrames(second)];
+  return differ ? [one, other] : [applicationFrames(first, isDriver), applicationFrames(second, isDriver)];
 }
 
 /** The frames of the program's own files. An application that is a package has those of that package, too. */
-function applicationFrames({ stack }: Step): CallStack {
-  const application = stack.find(({ owner }) => !DRIVER.test(owner))?.owner;
+function applicationFrames({ stack }: Step, isDriver: IsDriver): CallStack {
+  const application = stack.find(({ owner }) => !isDriver(owner) && !LIBRARY.test(owner))?.owner;
   return stack.filter(({ owner }) => owner === '' || owner === application);
 }

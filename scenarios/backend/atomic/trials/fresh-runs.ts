@@ -5,6 +5,7 @@ import type { Told } from '../../../../properties/atomic/findings.ts';
 import { toldHalfDone, toldRace } from '../../../../properties/atomic/findings.ts';
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { A_THEN_B, isHarmful } from '../../../../properties/atomic/race.ts';
+import { definitions } from '../../../../sim/servers/index.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
@@ -113,7 +114,7 @@ export class FreshRuns {
     const onTwo = !trial.isOnOne && hasTwoPlacements(trial.case, this.#searcher.hosts);
     return {
       state: 'found',
-      told: toldRace([a!, b!], race, outcome, { onTwo, queues: this.#searcher.roles.queues }),
+      told: toldRace([a!, b!], race, outcome, { onTwo, queues: this.#searcher.roles.queues, isDriver }),
       isHarmful: isHarmful(race),
     };
   }
@@ -126,7 +127,7 @@ export class FreshRuns {
     const fault = faultWords(trial, outcome, this.#searcher);
     return {
       state: 'found',
-      told: toldHalfDone({ ...request, text: textOf(request) }, found, fault),
+      told: toldHalfDone({ ...request, text: textOf(request) }, found, fault, isDriver),
       isHarmful: found.differs === 'read',
     };
   }
@@ -140,6 +141,12 @@ function otherState({ case: given }: Trial, outcome: Outcome): Verdict | null {
     state: 'undecided',
     why: `${given.requests[0]!.route} now gets ${status}, even alone. Run the scenario again to choose new trials`,
   };
+}
+
+/** The helpers of a client package begin with its name. */
+function isDriver(name: string): boolean {
+  const family = name.replace(/^@/, '').split(/[-/]/, 1)[0]!;
+  return definitions.some(({ detection }) => [name, family].some((one) => detection?.package.test(one)));
 }
 
 function faultWords({ schedule }: Trial, { hit }: Outcome, { hosts }: Searcher): string {
