@@ -1,7 +1,8 @@
 /** `atomicCalls()` must find each mistake of the market with only its client and workload. */
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
 import { program, programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
 
@@ -49,25 +50,32 @@ const listed = (...reports: Report[]): string[] =>
     .flatMap(({ violations }) => violations.map(({ subject, message }) => `${subject}: ${message}`))
     .sort();
 
-test(
-  'all ten races and both half-done requests are found, also by two workers and two shards, and each repro replays',
-  () => {
-    const folder = folderWith({});
-    const whole = run(folder, 'market', '--workers', '1');
+describe('the market', { timeout: TIMEOUT_MS }, () => {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'market-')));
+  let whole: ReturnType<typeof run>;
+  beforeAll(() => void (whole = run(folder, 'market', '--workers', '1')), TIMEOUT_MS);
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  test('all ten races and both half-done requests are found', () => {
     expect(whole.code).toBe(1);
     expect(featuresOf(whole, 'race')).toBe('admins cart folder ledger parcel profile room seats stock tree');
     expect(featuresOf(whole, 'half-done')).toBe('cart stock');
+  });
+
+  test('two shards with two workers find the same', () => {
     const shards = ['1/2', '2/2'].map((shard) =>
       run(folderWith({}), 'market', '--shard', shard, '--workers', '2'),
     );
     expect(listed(...shards)).toEqual(listed(whole));
+  });
+
+  test('each repro replays alone', () => {
     for (const { repro } of whole.violations) {
       const { code, out } = runNode(folder, [programOfCheckout, 'replay', repro, ...scenario]);
       expect([code, out.slice(0, 9)], out).toEqual([1, 'Same run:']);
     }
-  },
-  TIMEOUT_MS,
-);
+  });
+});
 
 test(
   'the mended market passes, with all pairs tried',
