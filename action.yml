@@ -24,7 +24,7 @@ inputs:
     default: stormglass
 outputs:
   exit-code:
-    description: '0 all held, 1 a violation, 2 bad or unsupported input, 3 nondeterminism or an internal error, 4 undecided or coverage not met.'
+    description: '0 passed, 1 a violation, 2 bad or unsupported input, 3 nondeterminism or an internal error, 4 undecided or coverage not met.'
     value: ${{ steps.stormglass.outputs.exit-code }}
 runs:
   using: composite

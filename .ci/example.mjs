@@ -25,6 +25,6 @@ must(1, told, 'run', '--seeds', '2', '--workers', '2', '--no-shrink');
 must(1, ['Same run:'], 'replay', repro);
 const text = readFileSync(shop, 'utf8');
 writeFileSync(shop, text.replace('body: id }', "body: id, headers: { 'idempotency-key': id } }"));
-must(0, ['All held'], 'run', '--seed', '1');
+must(0, ['Passed:'], 'run', '--seed', '1');
 writeFileSync(shop, text);
 console.log(JSON.parse(readFileSync(repro, 'utf8')).hash);

@@ -75,7 +75,7 @@ export const processAlive: Property = {
             ...(details.length > 0 && { details }),
             expected:
               how === 'failed-assertion'
-                ? side('the assertion holds', `The program of ${name} checks this.`)
+                ? side('the assertion passes', `The program of ${name} checks this.`)
                 : side('no error', `The process of ${name} handles every event and returns.`),
             observed: side(reason, `The program of ${name} went no further.`),
             // A story has one line for this, so the place comes before the reason.

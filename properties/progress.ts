@@ -238,7 +238,7 @@ function watchProgress(context: WatchContext): Watch {
     // A system without replicas has neither leaders nor entries.
     const hasReplicas = hasRecovered || highestTerm > 0 || lastCommitAt > 0;
     // If no operation ever ended, the faults are not the cause.
-    const silent = 'No operation has ended since the run began: every client waits for its first answer.';
+    const silent = 'No operation has ended since the run began: every client waits for its first response.';
     const why = hasReplicas ? ` ${reason(at)}` : hasAnswered ? '' : ` ${silent}`;
     const message = `No progress after ${phase} healed: ${violation.message}.${why}`;
     context.fail({ ...violation, message });

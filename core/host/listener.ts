@@ -129,7 +129,7 @@ export class Listener {
       if (total <= clientBytesMax) return;
       total -= one.heldBytes;
       one.drop(
-        `was dropped: unfinished frames and unread answers take over ${clientBytesMax / mebibyte} MiB`,
+        `was dropped: unfinished frames and unread responses take over ${clientBytesMax / mebibyte} MiB`,
       );
     }
   }

@@ -20,7 +20,7 @@ import type { Configuration, Request, Roles, Step } from './change-history.ts';
 /** Judges what the callers of changes of the members were answered. */
 export const changeAnswers: Property = {
   id: 'change-answers',
-  sentence: 'The members change only as callers asked, no removed server returns, and the answers are true.',
+  sentence: 'The members change only as callers asked, no removed server returns, and the responses are true.',
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'global-order',
@@ -183,7 +183,7 @@ class ChangeWatch implements Watch {
       const isDone =
         isSameRoles(answer, request) &&
         this.#committed.some((one) => isTold(one, answer) && one.outgoing.length === 0);
-      if (!isDone) return ['not-done', `the answer names no committed entry with ${wished} alone`];
+      if (!isDone) return ['not-done', `the response names no committed entry with ${wished} alone`];
       // The caller may have heard of members that were undone later.
       const known = this.#steps.find(({ to }) => to.since === request.replaces);
       if (known !== undefined && known.committed.at < request.invoked.at && since < request.replaces)
@@ -228,7 +228,7 @@ function wrongAnswer(id: number, [rule, why]: Untruth, told: Evidence, request?:
     rule,
     message: `The caller of operation ${id} ${told.text}, but ${why}.`,
     about: { operation: id },
-    expected: side('another answer', `${why[0]!.toUpperCase()}${why.slice(1)}.`),
+    expected: side('another response', `${why[0]!.toUpperCase()}${why.slice(1)}.`),
     observed: side(told.text.replace('heard ', ''), `The caller of operation ${id} heard this.`),
     evidence: request === undefined ? [told] : [request.invoked, told],
   };

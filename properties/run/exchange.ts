@@ -21,7 +21,7 @@ export class Exchange {
       else known.push(message);
     });
     messages.label.forEach((label, message) => {
-      if (label === 'answer')
+      if (label === 'response')
         this.#answers.set(`${messages.step[message]!} ${messages.to[message]!}`, message);
     });
   }

@@ -28,14 +28,14 @@ function asked(run = new RecordBuilder(1, 2)): RecordBuilder {
 test('an answer that was lost is not heard', () => {
   const run = asked();
   const answered = run.step(server, answers);
-  run.send(answered, client, 'answer', 0);
+  run.send(answered, client, 'response', 0);
   expect(requestsOf(run.record())).toMatchObject([{ answered, heard: -1 }]);
 });
 
 test('an answer that was lost and sent again is heard when its first copy arrives', () => {
   const run = asked();
   const answered = run.step(server, answers);
-  const lost = run.send(answered, client, 'answer', 0);
+  const lost = run.send(answered, client, 'response', 0);
   const heard = run.step(client, { message: run.repeat(run.step(server), lost), text: '200 OK' });
   run.step(client, { message: run.repeat(run.step(server), lost) });
   expect(requestsOf(run.record())).toMatchObject([{ answered, heard, answer: '200 OK' }]);

@@ -82,10 +82,10 @@ function foundOf(log: CallLog, call: LoggedCall, most: number): Found {
     names: [],
     violation: {
       rule: 'amplified',
-      message: `${call.words} caused ${length} requests. In a calm run, such a call causes at most ${most}.`,
+      message: `${call.words} caused ${length} requests. In a baseline run, such a call causes at most ${most}.`,
       expected: side(
         `fewer than ${FACTOR * most} requests`,
-        `That is ${FACTOR} times as many as in a calm run.`,
+        `That is ${FACTOR} times as many as in a baseline run.`,
       ),
       observed: side(
         `${length} requests`,

@@ -244,7 +244,7 @@ function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmC
       message: `${call.words} is half done. It led to ${has} at ${seconds(written.at(-1)![1].commit.at)}, but never to ${lacks}. Nothing finished or undid it.`,
       expected: side(
         `${parts.length} writes, or none`,
-        `All ${calmCalls} such calls of a calm run made them.`,
+        `All ${calmCalls} such calls of a baseline run made them.`,
       ),
       observed: side(`${written.length} of them`, `Missing: ${lacks}.`),
       about: call.about,

@@ -205,7 +205,7 @@ function foundOf([first, second]: Pair, isWithoutFault: boolean): Found {
       message: `${who} led to ${kind === 'row' ? `two rows in ${target}` : `the same ${label} twice`}, ${times}.`,
       expected: side(
         'once',
-        kind === 'row' ? 'A calm run never has two such rows.' : 'Each such request has an effect.',
+        kind === 'row' ? 'A baseline run never has two such rows.' : 'Each such request has an effect.',
       ),
       observed: side('twice', `${label}, ${times}.`),
       ...(call !== undefined && { about: call.about }),

@@ -108,11 +108,11 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
     const said = [
       cut(finding.message, maxMessage),
       `Seen in ${exact(seeds)} of ${counted(tally.seeds, 'seed')}.`,
-      `Story: ${replayCommand({ scenario, file, test, seed, repro: null, ...ignoredIn(tally.counters) })}`,
+      `Timeline: ${replayCommand({ scenario, file, test, seed, repro: null, ...ignoredIn(tally.counters) })}`,
       `As a rule: ${toRule}`,
       `Silence: ${toSilence}`,
     ];
-    add('warning', `Suspicion: ${name(finding.property)} in ${own}, seed ${exact(seed)}`, said.join('\n'));
+    add('warning', `Warning: ${name(finding.property)} in ${own}, seed ${exact(seed)}`, said.join('\n'));
   }
   if (tally.seeds === 0) add('warning', `${own} was not run`, 'No seed was run.');
   const coverage = coverageOf(tally);

@@ -41,10 +41,10 @@ function placeOfCheck({ details = [] }: Finding): Place | null {
   return null;
 }
 
-/** `Decided at 5.377 s: catalog got from shop: PUT /soap`; null if no single step decided. */
+/** `Triggered at 5.377 s: catalog got from shop: PUT /soap`; null if no single step is the trigger. */
 export function decidingStep(violation: ExplainedViolation): string | null {
   const step = whatMatters(violation.story ?? []);
-  return step === undefined ? null : `Decided at ${instant(step.at)}: ${storySentence(step, violation)}`;
+  return step === undefined ? null : `Triggered at ${instant(step.at)}: ${storySentence(step, violation)}`;
 }
 
 /** Commands that need no repro file, with their labels. */

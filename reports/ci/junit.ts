@@ -105,7 +105,7 @@ function propertyOutcome(
       const note =
         offIn === 0
           ? ''
-          : `Switched off in ${exact(offIn)} of ${counted(tally.seeds, 'seed')}, whose plans break what it assumes${named(assumes)}; held in the others.`;
+          : `Switched off in ${exact(offIn)} of ${counted(tally.seeds, 'seed')}, whose plans break what it assumes${named(assumes)}; passed in the others.`;
       return { as: 'passed', note };
     }
   }

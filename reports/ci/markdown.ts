@@ -31,7 +31,7 @@ const maxLine = 400;
 const maxNamed = 10;
 
 const titles: { readonly [V in Verdict]: string } = {
-  held: '✓ All held',
+  held: '✓ Passed',
   'coverage-not-met': '? Coverage not met',
   undecided: '? Undecided',
   violated: '✗ Violated',
@@ -64,7 +64,7 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
     ...matrix(scenarios),
     block(formatFigures(campaign)),
     ...(troubles.length === 0 ? [] : [block(troubles)]),
-    ...(suspicions.length === 0 ? [] : ['### ? Suspicions', block(suspicions.slice(0, -1))]),
+    ...(suspicions.length === 0 ? [] : ['### ? Warnings', block(suspicions.slice(0, -1))]),
   ];
   const kinds: Section[] = scenarios
     .flatMap((tally) => tally.kinds.map((kind) => ({ kind, runs: tally.seeds })))
@@ -168,7 +168,7 @@ function matrix(scenarios: readonly ScenarioTally[]): string[] {
   ];
   return [
     table.join('\n'),
-    '✓ held · ✗ violated (seeds) · ? undecided (searches) · – switched off (seeds) · · not judged yet · blank: not checked',
+    '✓ passed · ✗ violated (seeds) · ? undecided (searches) · – switched off (seeds) · · not judged yet · blank: not checked',
     ...(left === 0
       ? []
       : [

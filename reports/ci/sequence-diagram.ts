@@ -84,7 +84,7 @@ function draw(lines: readonly Line[], run: RunHosts, length: number): string {
 function storyLines(story: readonly DiagramStep[], run: RunHosts): Line[] {
   return story.map((step, i) => ({
     ...spokenIn(step, run),
-    head: `${step.number}. ${instant(step.at)} ${i === story.length - 1 ? '✗ ' : step.decides === true ? '(decides) ' : ''}`,
+    head: `${step.number}. ${instant(step.at)} ${i === story.length - 1 ? '✗ ' : step.decides === true ? '(trigger) ' : ''}`,
   }));
 }
 

@@ -78,7 +78,7 @@ export function readPageRepro(bytes: Uint8Array): PageReading {
     const pages = new Set([...text.matchAll(link)].map(([, href]) => href!));
     if (text.includes('<main id="campaign">')) return { pages: [...pages] };
     return {
-      problem: 'carries no repro: its run held, left no plan, or was of a scenario that only a test has',
+      problem: 'carries no repro: its run passed, left no plan, or was of a scenario that only a test has',
     };
   }
   const from = found.index + found[0].length;

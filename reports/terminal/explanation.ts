@@ -16,8 +16,8 @@ export function formatExplanation(explanation: Explanation, run: RunHosts): read
   const { beside, waits, condition, also } = explanation;
   return [
     beside === undefined ? [] : formatBeside(beside, run),
-    waits.flatMap((wait, i) => formatWait(wait, i === 0 ? 'still waits' : '', run)),
-    [condition, ...also].flatMap((sentence, i) => hanging(label(i === 0 ? 'condition' : ''), sentence)),
+    waits.flatMap((wait, i) => formatWait(wait, i === 0 ? 'pending' : '', run)),
+    [condition, ...also].flatMap((sentence, i) => hanging(label(i === 0 ? 'cause' : ''), sentence)),
   ];
 }
 
@@ -36,8 +36,8 @@ function formatBeside({ change, failing, holding, more }: Beside, run: RunHosts)
       `    ${(a[i] ?? '').padEnd(failingWidth)} │ ${b[i] ?? ''}`.trimEnd(),
     );
   return [
-    ...hanging(label('beside'), `The nearest run that holds: ${change}. From where they part:`),
-    ...row(['this run fails'], ['that run holds']),
+    ...hanging(label('closest pass'), `The closest passing run: ${change}. From where they part:`),
+    ...row(['this run fails'], ['that run passes']),
     `    ${'─'.repeat(failingWidth)}─┼─${'─'.repeat(holdingWidth)}`,
     ...Array.from({ length: Math.max(left.length, right.length) }, (_, i) => row(left[i], right[i])).flat(),
   ];

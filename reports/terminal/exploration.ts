@@ -47,8 +47,8 @@ function formatSpace({ servers, operations, crashes, deviations }: ExploredBound
 function formatHeld(level: number): string {
   if (level === 0) return '';
   return level === 1
-    ? ' The calm order holds.'
-    : ` All schedules with up to ${counted(level - 1, 'deviation')} hold.`;
+    ? ' The baseline order passes.'
+    : ` All schedules with up to ${counted(level - 1, 'deviation')} pass.`;
 }
 
 /** The verdict, and exactly what was covered. */
@@ -60,7 +60,7 @@ export function formatExploration(facts: ExplorationFacts, style: Style): string
     ...(same === 0
       ? []
       : [`${exact(same)} more schedules are the same for every host as one that was tried.`]),
-    ...(openEnded.length === 0 ? [] : [`Not judged: what must hold in the end (${openEnded.join(', ')}).`]),
+    ...(openEnded.length === 0 ? [] : [`Not judged: what must be true in the end (${openEnded.join(', ')}).`]),
   ];
   return [
     ...wrap(verdict, columns - 2).map((line, i) => `${i === 0 ? mark : ' '} ${line}`),
@@ -102,7 +102,7 @@ export function formatSearching(at: {
 }
 
 export function formatDeviations(deviations: readonly DeviationData[]): string[] {
-  if (deviations.length === 0) return [`${label('schedule')}the calm order, without any deviation`];
+  if (deviations.length === 0) return [`${label('schedule')}the baseline order, without any deviation`];
   return deviations.flatMap(({ at, seq, text }, i) =>
     hanging(
       `${label(i === 0 ? 'schedule' : '')}${i + 1}  ${instant(at)}  `,

@@ -71,9 +71,9 @@ export function formatReplay(facts: ReplayFacts): string {
     case 'still-violates':
       return `${changed(facts)}, and it still violates: ${at} (${differs(facts)}).`;
     case 'violates-another':
-      return `${changed(facts)}: ${recorded.property} holds now, but it violates ${at} (${differs(facts)}).`;
+      return `${changed(facts)}: ${recorded.property} passes now, but it violates ${at} (${differs(facts)}).`;
     case 'holds-now':
-      return `${changed(facts)}, and it holds now (${differs(facts)}).`;
+      return `${changed(facts)}, and it passes now (${differs(facts)}).`;
     case 'nondeterministic':
       return `Not deterministic: the built files are the recorded ones, but the run is not: hash ${replayed.hash ?? 'none'}, recorded ${recorded.hash ?? 'none'} (${differs(facts)}). Recorded on node ${recorded.node}, replayed on node ${replayed.node}.`;
   }

@@ -44,7 +44,7 @@ function endOf({ ended, runs }: Search): string {
     runs === undefined ? '' : runs === 0 ? ' before the first run' : ` after ${counted(runs, 'run')}`;
   switch (ended) {
     case 'complete':
-      return `${counted(runs ?? 0, 'smaller run')} held`;
+      return `${counted(runs ?? 0, 'smaller run')} passed`;
     case 'work':
       return `ended at its limit of work${tried}`;
     case 'time':

@@ -29,7 +29,7 @@ export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, s
   if (kind.finding.subject !== undefined) return formatSuspicion(kind, run, style);
   return formatSuspicion(kind, run, style, [
     `${label('seen in')}${exact(kind.seeds)} of ${counted(tally.seeds, 'seed')}`,
-    `${label('Story:')}${replayCommand(run)}`,
+    `${label('Timeline:')}${replayCommand(run)}`,
   ]);
 }
 
@@ -40,7 +40,7 @@ export function formatSuspicion(
   style: Style,
   more: readonly string[] = [],
 ): string[] {
-  const head = `${style.warn('?')} ${style.strong(`suspicion: ${finding.property}`)} — ${run.scenario}, seed ${exact(run.seed)}`;
+  const head = `${style.warn('?')} ${style.strong(`warning: ${finding.property}`)} — ${run.scenario}, seed ${exact(run.seed)}`;
   const next = [...more, `${label('As a rule:')}${toRule}`, `${label('Silence:')}${toSilence}`];
   return [head, ...formatBody(run, [], next)];
 }

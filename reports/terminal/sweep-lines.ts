@@ -14,10 +14,10 @@ export function pairLines(counts: Counts): readonly Line[] {
   const all = Object.keys(counts);
   const left = all.filter((pair) => counts[pair] === 0);
   const tried = `${exact(all.length - left.length)} of ${counted(all.length, 'pair')} tried`;
-  if (left.length === 0) return [['sweep', `${tried}.`]];
+  if (left.length === 0) return [['fault sweep', `${tried}.`]];
   const more = left.length - LEFT_MAX;
   return [
-    ['sweep', `${tried}. Left:`],
+    ['fault sweep', `${tried}. Left:`],
     ...left.slice(0, LEFT_MAX).map((pair): Line => ['', `· ${shortened(pair)}`]),
     ...(more > 0
       ? [['', `· and ${exact(more)} more, under counters.pairs in the JSON report`] as const]
@@ -30,7 +30,7 @@ export function unsweptLines(counts: Counts, { counters }: Pick<ScenarioTally, '
   const worked = Object.keys(counts).filter((name) => (counters?.['calls']?.[`ok ${name}`] ?? 0) > 0);
   return worked.map((name) => [
     'warning',
-    `the sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC and the built-in databases`,
+    `the fault sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC and the built-in databases`,
   ]);
 }
 

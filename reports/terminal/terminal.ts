@@ -70,7 +70,7 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
       formatSeedsOf({ property, seeds: [...new Set(kinds.flatMap(({ seeds }) => seeds))] }, tally),
     ),
     ...(tally.undecided.length > 0 ? [`${counted(tally.undecided.length, 'verdict')} undecided`] : []),
-    ...(tally.suspicions === undefined ? [] : [counted(tally.suspicions.length, 'suspicion')]),
+    ...(tally.suspicions === undefined ? [] : [counted(tally.suspicions.length, 'warning')]),
     ...(tally.troubled > 0 ? [`${counted(tally.troubled, 'seed')} not to be trusted`] : []),
   ];
   return [head, ...notes.map((note) => `      ${note}`)];
@@ -215,7 +215,7 @@ export function formatSummary(campaign: CampaignTally, style: Style): string[] {
 export function formatFigures(campaign: CampaignTally): string[] {
   return [
     ...hanging(label('properties'), propertiesSentence(campaign)),
-    ...hanging(label('weather'), weatherSentence(campaign)),
+    ...hanging(label('faults'), weatherSentence(campaign)),
     ...counterLines(campaign),
     ...suspectedLines(campaign),
     ...reachedLines(campaign),
@@ -254,14 +254,14 @@ export function verdictSentence(campaign: CampaignTally): string {
       const ignored = sum(campaign, (s) =>
         sumOf(Object.values(s.counters?.['ignored'] ?? {}), (times) => times),
       );
-      const all = ignored > 0 ? 'All but the ignored findings held' : 'All held';
+      const all = ignored > 0 ? 'All but the ignored findings passed' : 'Passed';
       if (uncalled.length === 0) return `${all}: ${did}${cut}${warningsSentence(campaign)}`;
       return `Not all was checked: nothing was violated in ${did}${cut} ${formatUncalled(uncalled)}`;
     }
     case 'violated':
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
     case 'interrupted':
-      return `Interrupted: ${violations === 0 ? 'what was run held' : `${counted(violations, 'kind')} of violation`}; ${did}${cut}`;
+      return `Interrupted: ${violations === 0 ? 'what was run passed' : `${counted(violations, 'kind')} of violation`}; ${did}${cut}`;
     case 'coverage-not-met': {
       const [notBegun] = campaign.scenarios.flatMap((tally) => whyNotBegun(tally) ?? []);
       return `Coverage not met: ${notBegun ?? 'nothing was violated, but something was never tried'}; ${did}${cut}`;
@@ -347,8 +347,8 @@ function reachedLines(campaign: CampaignTally): string[] {
 
 function suspectedLines(campaign: CampaignTally): string[] {
   const kinds = sum(campaign, (s) => s.suspicions?.length ?? 0);
-  const sentence = `${counted(kinds, 'suspicion')}; suspicions can be wrong, and change no verdict`;
-  return kinds === 0 ? [] : hanging(label('suspected'), sentence);
+  const sentence = `${counted(kinds, 'warning')}; warnings can be wrong, and change no verdict`;
+  return kinds === 0 ? [] : hanging(label('warnings'), sentence);
 }
 
 function verifiedLines(campaign: CampaignTally): string[] {
@@ -403,7 +403,7 @@ function openSentences(campaign: CampaignTally): string[] {
 
 function fewSeedsSentence(few: number, scenarios: readonly ScenarioTally[]): string {
   const from = Math.max(...scenarios.map((tally) => tally.about.minSeeds));
-  return `${counted(few, 'fault class or reach', 'fault classes or reaches')} untried so far in ${counted(scenarios.length, 'scenario')}; coverage is judged from ${counted(from, 'seed')} on`;
+  return `${counted(few, 'fault class or coverage goal', 'fault classes or coverage goals')} untried so far in ${counted(scenarios.length, 'scenario')}; coverage is judged from ${counted(from, 'seed')} on`;
 }
 
 function nextSteps(campaign: CampaignTally): string[] {

@@ -131,8 +131,8 @@ const printedAs = { log: 'printed', warn: 'warned', error: 'printed an error' } 
 
 const stubFailures = {
   error: 'answered with an error to',
-  'lost-answer': 'lost its answer to',
-  'late-answer': 'delayed its answer to',
+  'lost-answer': 'lost its response to',
+  'late-answer': 'delayed its response to',
 };
 
 const connectionChanges = {
@@ -181,7 +181,7 @@ const programs = {
   timerSet: () => 'set a timer',
   timerCancelled: (o) => `cancelled the timer that it had set in ${oneLine(o.timer.within || o.timer.place)}`,
   statementWaited: (o) => `let the statement of request ${o.request} wait for a lock`,
-  statementPaused: (o) => `let the statement of request ${o.request} give way to others`,
+  statementPaused: (o) => `let the statement of request ${o.request} yield to others`,
   errorSeen: (o) => `met the error ${shortValue(o.thrown.text)}`,
   requestTaken: (o, name) => `got from ${name(o.from)}: ${shortValue(o.text)}`,
   requestCancelled: () => 'cancelled a request',

@@ -60,7 +60,7 @@ export function bugs(ids: readonly string[], json: boolean, outlet: Outlet): num
   const all = escaped + alarms === 0;
   outlet.say([
     all
-      ? 'Every bug is caught in every range, and the same seeds hold without it.'
+      ? 'Every bug is caught in every range, and the same seeds pass without it.'
       : `${escaped} escaped, ${alarms} reported without a bug.`,
   ]);
   if (json) outlet.document({ hunts });
@@ -78,6 +78,6 @@ function format(bug: PlantedBug, { first, caught, withoutIt }: Hunt): string {
     return row(bug.id, 'NOT CAUGHT', bug.scenarios.join(','), `${first}…`, `${seedsMax}`);
   }
   const { property, scenario, seed, seeds, seconds } = caught;
-  const without = withoutIt.length === 0 ? 'holds' : withoutIt.join('; ');
+  const without = withoutIt.length === 0 ? 'passes' : withoutIt.join('; ');
   return row(bug.id, property, scenario, `${seed}`, `${seeds}`, seconds.toFixed(1), `  ${without}`);
 }

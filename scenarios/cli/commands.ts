@@ -75,7 +75,7 @@ export const commands = {
       what: needed('repro.json, report.html, or the name of a scenario'),
       seed: text('seed to run: of a scenario, or of a repro with the same faults and operations'),
       'other-seeds': text(
-        'if a repro holds now, try its faults and operations with up to this many other seeds (200; 0: none)',
+        'if a repro passes now, try its faults and operations with up to this many other seeds (200; 0: none)',
       ),
       ignore: { ...ignore, describe: 'with the name of a scenario: go on past these findings, as in run' },
       trace: flag('print the events, and what programs printed'),
@@ -123,7 +123,7 @@ export const commands = {
   list: {
     about: 'list your scenarios, then the built-in ones',
     options: {
-      all: flag('also list properties, faults, selectors, reaches and planted bugs'),
+      all: flag('also list properties, faults, selectors, coverage goals and planted bugs'),
       json: flag('print one JSON document'),
       scenario: text('list the scenarios of this file'),
     },
@@ -176,7 +176,7 @@ export const commands = {
       servers: text('number of servers (3, or the nearest that the scenario allows)'),
       operations: text('number of operations of clients (2)'),
       crashes: text('most crashes in a run (1)'),
-      deviations: text('most other deviations from the calm order in a run (1)'),
+      deviations: text('most other deviations from the baseline order in a run (1)'),
       events: text('events after the last deviation of a run (80)'),
       seed: text('seed for the configuration, the operations and the random numbers of processes (1)'),
       time: text('stop after this time: 60s, 5m'),

@@ -36,7 +36,7 @@ function verdictOf(result: SeedResult, properties: readonly string[], paint: Sty
   if (findings.length === 0) {
     return [
       '',
-      paint.good('Held:') + ` ${checked}`,
+      paint.good('Passed:') + ` ${checked}`,
       `${counts.operationsOk} operations are linearizable. Hash ${result.hash}.`,
     ];
   }

@@ -53,7 +53,7 @@ function server({ disk, transport }: Ports): Process {
   };
 }
 
-/** Repeats a request until the answer arrives: a message may be lost, delayed or duplicated. */
+/** Repeats a request until the response arrives: a message may be lost, delayed or duplicated. */
 function client({ clock, timers, transport }: Ports, done: Done): ClientProcess {
   let asking = 0;
   const ask = () => {
@@ -66,11 +66,11 @@ function client({ clock, timers, transport }: Ports, done: Done): ClientProcess 
       ask();
     },
     receive(_from, message) {
-      const answer = message as { ask: number; ticket: number };
-      if (answer.ask !== asking) return;
+      const response = message as { ask: number; ticket: number };
+      if (response.ask !== asking) return;
       asking = 0;
       timers.cancel(RETRY);
-      done(answer.ask, 'ok', answer.ticket);
+      done(response.ask, 'ok', response.ticket);
     },
     wake: ask,
   };
@@ -83,7 +83,7 @@ export const tickets: System = {
 };
 `;
 
-const property = `/** A property: what must always hold. It is a fold over the observations of the processes and the world. */
+const property = `/** A property: what must always be true. It is a fold over the observations of the processes and the world. */
 import { property } from 'stormglass';
 
 export const noTicketTwice = property('no-ticket-twice', {
@@ -101,7 +101,7 @@ export const noTicketTwice = property('no-ticket-twice', {
 });
 `;
 
-const scenario = `/** A scenario: the system, its load, its faults, and the properties that must hold. Each seed draws a different run. */
+const scenario = `/** A scenario: the system, its load, its faults, and the properties that must pass. Each seed draws a different run. */
 import { crashes, lossyLinks, pauses, scenario } from 'stormglass';
 import { noTicketTwice } from './no-ticket-twice.js';
 import { tickets } from './tickets.js';
@@ -137,7 +137,7 @@ test('no ticket is issued twice under faults', async () => {
 export const protocol: Example = {
   files: [
     { path: 'tickets.ts', about: 'the system: replace it with your own', text: system },
-    { path: 'no-ticket-twice.ts', about: 'a property that must hold', text: property },
+    { path: 'no-ticket-twice.ts', about: 'a property that must pass', text: property },
     { path: 'tickets.scenario.ts', about: 'the scenario: load, faults, properties', text: scenario },
     { path: 'tickets.test.ts', about: 'the test: runs a hundred seeds', text: test },
   ],

@@ -139,7 +139,7 @@ function stopHere(outlet: Outlet): void {
     outlet.say([
       `The run stopped right before that event. Attach a debugger (chrome://inspect, or your editor) to`,
       `  ${inspector.url() ?? ''}`,
-      'Continue it there. Events have no time limit now.',
+      'Continue it there. Events have no timeout now.',
     ]);
     inspector.waitForDebugger();
   }

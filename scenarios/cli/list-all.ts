@@ -56,7 +56,7 @@ export function formatTables({
 }: NameTables): string[] {
   const constructors = [...new Set(faults.map((fault) => fault.constructor))];
   return [
-    ...table('Properties: what must hold', properties),
+    ...table('Properties: what must be true', properties),
     ...constructors.flatMap((constructor) =>
       table(
         constructor === null ? 'Faults that every plan draws' : `Faults of ${constructor}()`,
@@ -64,7 +64,7 @@ export function formatTables({
       ),
     ),
     ...table('Selectors: what a fault may aim at', selectors),
-    ...table('Reaches: what a campaign must have seen', reaches),
+    ...table('Coverage goals: what a campaign must have seen', reaches),
     ...table(
       'Planted bugs, with the properties that report them',
       planted.map(({ name, sentence, breaks }) => ({ name, sentence: `${sentence} (${breaks.join(', ')})` })),

@@ -121,7 +121,7 @@ async function main(words: readonly string[]): Promise<number> {
   }
   await parser
     .epilogue(
-      'Exit codes: 0 everything held · 1 a violation · 2 bad usage, or an input or a machine that is not supported · 3 nondeterminism or an internal error · 4 undecided, or coverage not met · 130 interrupted.',
+      'Exit codes: 0 passed · 1 a violation · 2 bad usage, or an input or a machine that is not supported · 3 nondeterminism or an internal error · 4 undecided, or coverage not met · 130 interrupted.',
     )
     .version(packageVersion())
     .help()

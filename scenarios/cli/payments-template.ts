@@ -44,7 +44,7 @@ createServer(async (request, response) => {
 }).listen(80);
 `;
 
-const customer = `/** What clients do, and what must hold in the end. */
+const customer = `/** What clients do, and what must be true in the end. */
 import assert from 'node:assert/strict';
 
 /** Some people press the button twice. */
@@ -54,8 +54,8 @@ export async function pay({ order }: { order: number }) {
 }
 
 export async function nobodyPaysTwice() {
-  const answer = await fetch('http://bank/charges');
-  const charges = (await answer.json()) as string[];
+  const response = await fetch('http://bank/charges');
+  const charges = (await response.json()) as string[];
   const twice = charges.find((order, i) => charges.indexOf(order) !== i);
   assert(twice === undefined, \`order \${twice} was charged twice\`);
 }
@@ -85,7 +85,7 @@ import { test } from 'vitest';
 import payments from './payments.scenario.js';
 
 // If a seed fails, the rest of these three minutes is there to find out why.
-test('nobody pays twice, whatever the weather', async () => {
+test('nobody pays twice, whatever the faults', async () => {
   await expectHolds(payments, { seeds: 20 });
 }, 180_000);
 `;
@@ -95,8 +95,8 @@ export const payments = (node: number): Example => ({
   files: [
     { path: 'shop.ts', about: 'a service: replace it with your own', text: shop },
     { path: 'bank.ts', about: 'an external service', text: bank },
-    { path: 'customer.ts', about: 'what clients do, and what must hold', text: customer },
-    { path: 'payments.scenario.ts', about: 'a scenario: services, load, weather', text: scenario(node) },
+    { path: 'customer.ts', about: 'what clients do, and what must be true', text: customer },
+    { path: 'payments.scenario.ts', about: 'a scenario: services, load, faults', text: scenario(node) },
     { path: 'payments.test.ts', about: 'the same as a test', text: test },
   ],
   packages: ['express', 'ioredis'],

@@ -156,9 +156,9 @@ function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, o
   const uncalled = replayed.uncalled ?? [];
   outlet.say([
     uncalled.length === 0
-      ? `${outlet.style.good('Held:')} ${summary}`
+      ? `${outlet.style.good('Passed:')} ${summary}`
       : `${outlet.style.warn('Not all was checked:')} nothing was violated in ${summary} ${formatUncalled(uncalled)}`,
-    ...(idle === null ? [] : [`This run does not test the answers of the system: ${idle}.`]),
+    ...(idle === null ? [] : [`This run does not test the responses of the system: ${idle}.`]),
   ]);
   return exitCodes.held;
 }

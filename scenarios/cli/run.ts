@@ -223,7 +223,7 @@ function introduceMainJob({ scenarios }: CampaignOptions): string[] {
     : ['Runs the scenarios of this project in a simulated world. Each scenario below', 'is tried'];
   return [
     ...what.slice(0, -1),
-    `${what.at(-1)} with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties held,`,
+    `${what.at(-1)} with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties passed,`,
     '✗ violated (replay the seed to see why), ? undecided.',
     '',
   ];

@@ -162,7 +162,7 @@ function printNotShrunk(
     case 'not-shown': {
       const [other] = outcome.result.findings;
       if (other === undefined) {
-        say(`Nothing to shrink: ${what} holds now. ${property} is no longer violated.`);
+        say(`Nothing to shrink: ${what} passes now. ${property} is no longer violated.`);
         return exitCodes.held;
       }
       say(

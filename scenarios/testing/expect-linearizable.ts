@@ -198,8 +198,8 @@ function formatTooFew(
     `Too little was judged: ${counted(answered, 'answered operation')} of ${model.name}, at least ${exact(least)} expected`,
     `{ ${summary(judged)} }`,
     '',
-    'Hint: a history without answers is always linearizable. Let the test run longer, find out why ' +
-      'operations get no answer, or set minAnswered to a lower number.',
+    'Hint: a history without responses is always linearizable. Let the test run longer, find out why ' +
+      'operations get no response, or set minAnswered to a lower number.',
   ].join('\n');
 }
 

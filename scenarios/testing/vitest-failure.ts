@@ -75,7 +75,7 @@ function examine(
 function pageOf(...run: Parameters<typeof testPage>): Pick<CallEnd, 'page' | 'pageProblem'> {
   try {
     const page = testPage(...run);
-    return { page, pageProblem: page === null ? 'the run held when it was run again for its page' : null };
+    return { page, pageProblem: page === null ? 'the run passed when it was run again for its page' : null };
   } catch (error) {
     return { page: null, pageProblem: masked(error instanceof Error ? error.message : String(error)) };
   }

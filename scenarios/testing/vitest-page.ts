@@ -77,7 +77,7 @@ const whatIfLeftOut = 'it needs a scenario that is exported by a file which the 
 function testText(name: string, seed: number, { file }: ScenarioTest): string {
   return [
     `// Beside the test in ${file.replace(/[\r\n\u2028\u2029]+/g, ' ')}, which has the scenario.`,
-    `test(${JSON.stringify(`${name} holds with seed ${seed}`)}, async () => {`,
+    `test(${JSON.stringify(`${name} passes with seed ${seed}`)}, async () => {`,
     `  await expectHolds(scenario, { seeds: 1, first: ${seed} });`,
     '});',
     '',

@@ -226,7 +226,7 @@ function summaryOf(tally: CampaignTally, handOvers: readonly HandOver[]): string
     [violated, 'violated'],
     [failed, 'undecided, or with something untried'],
     [cut, 'not done'],
-    [held, 'held'],
+    [held, 'passed'],
   ] as const;
   const lines = parts.filter(([count]) => count > 0).map(([count, word]) => `${exact(count)} ${word}`);
   const seeds = scenarios.reduce((sum, one) => sum + one.seeds, 0);

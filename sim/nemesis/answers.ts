@@ -23,13 +23,13 @@ const release: ToConnection = (control, connection) => void control.holdConnecti
 
 export const lostAnswer = onAnswer(
   'lost-answer',
-  'A server has done the work, and the connection breaks before its answer arrives.',
+  'A server has done the work, and the connection breaks before its response arrives.',
   (control, connection) => void control.resetConnection(connection),
 );
-export const lateAnswer = onAnswer('late-answer', 'One answer arrives late.', hold, release);
+export const lateAnswer = onAnswer('late-answer', 'One response arrives late.', hold, release);
 export const overtakenAnswer = onAnswer(
   'overtaken-answer',
-  'One answer is held back, while the call that it belongs to runs again.',
+  'One response is held back, while the call that it belongs to runs again.',
   (control, connection) => {
     hold(control, connection);
     const { call } = control.request!;
@@ -39,7 +39,7 @@ export const overtakenAnswer = onAnswer(
 );
 export const callerLeaves = onAnswer(
   'caller-leaves',
-  'A client drops its connections while a program waits for an answer for its call.',
+  'A client drops its connections while a program waits for a response for its call.',
   (control, connection) => {
     hold(control, connection);
     const { call } = control.request!;
@@ -50,7 +50,7 @@ export const callerLeaves = onAnswer(
 );
 export const stuckAnswer = onAnswer(
   'stuck-answer',
-  'An answer begins, and then its connection carries nothing for good.',
+  'A response begins, and then its connection carries nothing for good.',
   (control, connection) => void control.silenceConnection(connection, true),
 );
 

@@ -33,7 +33,7 @@ export const dnsFailure = disturbing('dns-failure', 'Lookups of names fail with 
 }));
 export const dnsSlow = disturbing(
   'dns-slow',
-  'Lookups of names get no answer for a while.',
+  'Lookups of names get no response for a while.',
   ({ durationUs }) => ({
     kind: 'lookups-wait',
     durationUs,

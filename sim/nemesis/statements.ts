@@ -11,14 +11,14 @@ const release = (control: FaultControl): void => control.holdStatement?.(false);
 
 export const slowStatement: Fault = {
   id: 'slow-statement',
-  sentence: 'An SQL statement has read its data, and gives way to others before it writes.',
+  sentence: 'An SQL statement has read its data, and yields to others before it writes.',
   start: (control) => control.holdStatement?.(true),
   stop: release,
 };
 
 export const overtakenStatement: Fault = {
   id: 'overtaken-statement',
-  sentence: 'An SQL statement gives way before it writes, while the call that it belongs to runs again.',
+  sentence: 'An SQL statement pauses before it writes, while the call that it belongs to runs again.',
   start(control) {
     control.holdStatement?.(true);
     const call = control.request?.call;

@@ -146,7 +146,7 @@ export function storm(options: {
   const kinds = given.filter((kind) => kind.weight > 0);
   if (kinds.length === 0) {
     throw new BadFaultError(
-      'A storm needs a kind of fault with a weight above 0.',
+      'Random faults need a kind of fault with a weight above 0.',
       'give one kind a weight of 1',
     );
   }

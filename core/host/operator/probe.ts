@@ -107,7 +107,7 @@ export class Probe {
   /** A replica that does not answer this question counts as lost. */
   async #must(key: Key, send: () => void, withinMs = this.#timeoutMs): Promise<unknown> {
     const answer = await this.#questions.ask(key, withinMs, send);
-    if (answer === null) this.#lose(`no answer within ${withinMs} ms`);
+    if (answer === null) this.#lose(`no response within ${withinMs} ms`);
     return answer;
   }
 

@@ -64,5 +64,5 @@ export class StateCheck {
 }
 
 export function splitAlarm(index: number, digests: ReadonlyMap<number, number>): string {
-  return `STATE_DIFFERS: the replicas have different states, and none has a majority: ${showDigests(index, digests)}. Answers depend on the replica that is asked. Start the voters that are down, or choose one replica and make a new group from its backup.`;
+  return `STATE_DIFFERS: the replicas have different states, and none has a majority: ${showDigests(index, digests)}. Responses depend on the replica that is asked. Start the voters that are down, or choose one replica and make a new group from its backup.`;
 }

@@ -104,7 +104,7 @@ function summaryOf(
   const named = (verdict: string): readonly string[] =>
     guarantees.filter((g) => sessions[g].verdict === verdict).map((g) => guaranteeNames[g]);
   if (named('not-applicable').length === guarantees.length) {
-    return `${top}; ${next}. The session guarantees cannot be judged: no answer shows which write it read.`;
+    return `${top}; ${next}. The session guarantees cannot be judged: no response shows which write it read.`;
   }
   const unjudged = Math.max(
     ...guarantees.map((g) => {
@@ -113,9 +113,9 @@ function summaryOf(
     }),
   );
   const asFar =
-    unjudged === 0 ? '' : ` (${unjudged} ${unjudged === 1 ? 'answer was' : 'answers were'} not judged)`;
+    unjudged === 0 ? '' : ` (${unjudged} ${unjudged === 1 ? 'response was' : 'responses were'} not judged)`;
   const parts = [
-    said(named('holds'), `holds${asFar}`, `hold${asFar}`),
+    said(named('holds'), `passes${asFar}`, `pass${asFar}`),
     said(named('violated'), 'is violated', 'are violated'),
     said(named('undecided'), 'is undecided', 'are undecided'),
     said(named('not-applicable'), 'cannot be judged', 'cannot be judged'),

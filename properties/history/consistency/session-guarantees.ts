@@ -108,7 +108,7 @@ function check(model: AnyModel, operations: readonly Operation[]): SessionGuaran
   if (model.hindsight?.overwrites !== true) {
     const reported = operations.flatMap((o) => (model.handles?.(o.op) === false ? [] : (dottedOf(o) ?? [])));
     if (reported.length > 0) return checkDotted(reported);
-    const message = `The model ${model.name} does not say which write an answer shows.`;
+    const message = `The model ${model.name} does not say which write a response shows.`;
     return ofEach(() => ({ verdict: 'not-applicable', operations: [], message }));
   }
   const history = readsFrom(model, model.hindsight, model.prepare?.(operations) ?? operations);
@@ -154,7 +154,7 @@ function judge(history: ReadsFrom, orders: Orders): GuaranteeResult {
   }
   const reads = history.accesses.filter((a) => a.read >= 0).length;
   if (reads === 0 && history.unjudged > 0) {
-    return { verdict: 'not-applicable', operations: [], message: 'No answer says which write it shows.' };
+    return { verdict: 'not-applicable', operations: [], message: 'No response says which write it shows.' };
   }
   return { verdict: 'holds', reads, unjudged: history.unjudged };
 }

@@ -54,10 +54,10 @@ export function missingOfAnswer(model: string, op: unknown, outcome: Outcome, va
     return 'acquire ended ok without a token: its "value" is a number, or false where it was refused';
   }
   if (value === null && model === 'kv' && f === 'get') {
-    return 'get has the "value" null, and answers a text: "" where the key was never written';
+    return 'get has the "value" null, and returns a text: "" where the key was never written';
   }
   if (value === null && answersDone.has(f) && !ownAnswers.has(model)) {
-    return `${f} has the "value" null, and answers true where it was done, false where it was refused`;
+    return `${f} has the "value" null, and returns true where it was done, false where it was refused`;
   }
   return null;
 }

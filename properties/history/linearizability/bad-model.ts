@@ -156,7 +156,7 @@ export function checkReaches(
     throw new BadModel(
       model,
       `reaches says of ${describeOperation(model, op, value)} that ${said}, but step() ${does} ${describeState(model, before, op)}`,
-      'Let it say what step() does in every state, and undefined where there are several answers or it is not known.',
+      'Let it say what step() does in every state, and undefined where there are several responses or it is not known.',
     );
   };
   const isThere = from !== undefined && isSameState(identityOf(model, before), from);

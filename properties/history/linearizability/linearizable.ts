@@ -42,7 +42,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
   checkFunctions(judge);
   return {
     id: `linearizable-${judge.name}`,
-    sentence: `The answers to all clients fit one sequential ${judge.name}, in an order that respects real time.`,
+    sentence: `The responses to all clients fit one sequential ${judge.name}, in an order that respects real time.`,
     family: 'histories',
     assumes: judge.sessionEnds === true ? ['damage<=f', 'drift<=rho'] : ['damage<=f'],
     needs: 'nothing',
@@ -140,10 +140,10 @@ function violationOf(model: AnyModel, result: NotLinearizable): Violation {
       ...(token !== undefined && { token }),
       ...(id !== null && { operation: id }),
     },
-    expected: side(expected, 'No order of the other operations allows another answer.'),
+    expected: side(expected, 'No order of the other operations allows another response.'),
     observed: side(
       observed,
-      `Process ${operation.process} received that answer to ${asked}, which fits no order.`,
+      `Process ${operation.process} received that response to ${asked}, which fits no order.`,
     ),
     ...(id !== null && { wrongAnswer: { operation: id, expected, observed } }),
   };

@@ -75,7 +75,7 @@ class Executions {
 export const exactlyOnce: Property = {
   id: 'exactly-once',
   sentence:
-    'A request of a session is executed at one log index only, and its answer names that index; one that failed is not executed.',
+    'A request of a session is executed at one log index only, and its response names that index; one that failed is not executed.',
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
@@ -137,7 +137,7 @@ export const exactlyOnce: Property = {
         observed: side('not told', `${client} went on in session ${next}.`, next),
         evidence: [
           of(session).evidenceOf(request, name),
-          { ...evidence(o, e, `got an answer in session ${next}`), operation },
+          { ...evidence(o, e, `got a response in session ${next}`), operation },
         ],
       });
     };

@@ -40,19 +40,19 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
             ? { rule: 'never-ends', message: `A call of ${shownCall(name)} never ends. ${waited}` }
             : {
                 rule: 'no-time-limit',
-                message: `A call of ${shownCall(name)} has no time limit. ${waited} A connection from ${nameOf(silent.client)} to ${nameOf(silent.server)} had gone silent.`,
+                message: `A call of ${shownCall(name)} has no timeout. ${waited} A connection from ${nameOf(silent.client)} to ${nameOf(silent.server)} had gone silent.`,
               };
         context.fail({
           ...hang,
           about: { operation: id },
-          expected: side('it ends', `A call gets an answer, or fails by a time limit.`),
+          expected: side('it ends', `A call gets a response, or fails with a timeout.`),
           observed: side('it hangs', `It began at ${seconds(fromUs)}.`),
           evidence: [
             { at: fromUs, node, text: `called ${shownCall(name)}`, operation: id },
             { at, node, text: `still waited for ${shownCall(name)}` },
           ],
           details: [
-            'try: give each wait a time limit, also that for the body of an answer',
+            'try: give each wait a timeout, also the wait for the body of a response',
             ...howToAllow('hangs', name),
           ],
         });

@@ -106,7 +106,7 @@ export function drains(rules: SuspicionRules): Property {
             for (const one of open.values()) if (one.node === node) one.sigtermUs = at;
           },
           exited(_, e) {
-            for (const one of takeAllOf(e.node)) judge(one, e, 'ended without an answer');
+            for (const one of takeAllOf(e.node)) judge(one, e, 'ended without a response');
           },
           crashed: (_, { node }) => takeAllOf(node),
         },

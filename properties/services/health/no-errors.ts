@@ -23,7 +23,7 @@ const SOON_US = 1_000_000;
 const kinds = {
   'server-error': 'an error of the server',
   reset: 'a reset',
-  'time-out': 'a time-out',
+  'time-out': 'a timeout',
   other: 'an error',
 };
 
@@ -33,7 +33,7 @@ export function noErrors(options: Exceptions): Property {
   return {
     ...healthCheck,
     id,
-    sentence: 'No call gets a 5xx, a reset or a time-out while only short delays are in force.',
+    sentence: 'No call gets a 5xx, a reset or a timeout while only short delays are in force.',
     watch(context) {
       const calls = Calls.of(context);
       const weather = Weather.of(context);

@@ -33,7 +33,7 @@ export function stopsInTime(options: Exceptions): Property {
               observed: side('it went on', whatIsOpen(o, context)),
               evidence: [sigterm, evidence(o, e, `still ran after ${grace}, and was killed`)],
               details: [
-                'try: close idle connections, clear intervals, and exit after a time limit',
+                'try: close idle connections, clear intervals, and exit after a timeout',
                 ...howToAllow('shutdown', service),
               ],
             });

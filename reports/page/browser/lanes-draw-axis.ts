@@ -231,7 +231,7 @@ export function drawLabels(pen: Pen, scene: Scene): void {
   const room = labels - 10;
   const fit = (text: string, y: number, style: Parameters<Pen['label']>[4]) =>
     pen.label(text, -labels, -labels + room, y, style) > -labels;
-  fit('story', storyRow.middle, quiet);
+  fit('timeline', storyRow.middle, quiet);
   fit(scale.kind === 'causal' ? (narrow ? 'ms' : 'gap, ms') : 'time', gapRow.middle, quiet);
   for (const lane of layout.lanes) {
     if (lane.label === '') continue;

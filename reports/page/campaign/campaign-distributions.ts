@@ -31,7 +31,7 @@ const about: { readonly [M in Measure]: Pick<Distribution, 'title' | 'of' | 'sen
   operation: {
     title: 'Operation latency',
     of: 'ok',
-    sentence: 'From asking to the answer, of operations that ended ok.',
+    sentence: 'From the request to the response, of operations that ended ok.',
   },
   lease: { title: 'Lease held', of: 'holdings', sentence: 'From the grant of a lock to its end.' },
   barrier: { title: 'Barrier wait', of: 'arrivals', sentence: 'From arriving at a barrier to the outcome.' },

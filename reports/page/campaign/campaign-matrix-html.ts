@@ -55,7 +55,7 @@ function legendHtml({ rows }: CampaignMatrix): Html {
   const there = new Set(rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
   const entry = (state: MatrixCell['state'], item: Html): Html | null => (there.has(state) ? item : null);
   return html`<ul class="matrix-legend" aria-label="Legend">
-    ${entry('held', html`<li><span class="dot" aria-hidden="true"></span> held</li>`)}
+    ${entry('held', html`<li><span class="dot" aria-hidden="true"></span> passed</li>`)}
     ${entry('violated', html`<li><span class="box violated" aria-hidden="true">14</span> violated, runs</li>`)}
     ${entry('undecided', html`<li><span class="box undecided" aria-hidden="true">4?</span> undecided</li>`)}
     ${entry('switched-off', html`<li><span class="box switched-off" aria-hidden="true">41</span> switched off</li>`)}
@@ -92,7 +92,7 @@ function cellHtml(cell: MatrixCell, gap: boolean): Html {
 
 /** A cell as a mark, and in words for screen readers. A violation links to its description. */
 function markHtml({ state, count, kind }: MatrixCell): Html {
-  if (state === 'held') return html`<span class="dot"></span><span class="unseen">held</span>`;
+  if (state === 'held') return html`<span class="dot"></span><span class="unseen">passed</span>`;
   if (state === 'not-run')
     return html`<span class="not-run" aria-hidden="true">–</span><span class="unseen">nothing was run</span>`;
   const words = state === 'violated' ? `violated, in ${counted(count, 'run')}` : state.replace('-', ' ');

@@ -124,11 +124,11 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
       return shown('switched-off', tally.seeds, offTip(`all ${runs}`, cell.assumes));
     case 'held': {
       const { offIn, assumes } = cell;
-      if (offIn === 0) return shown('held', tally.seeds, `held in ${runs}`);
+      if (offIn === 0) return shown('held', tally.seeds, `passed in ${runs}`);
       return shown(
         'switched-off',
         offIn,
-        `${offTip(`${exact(offIn)} of ${runs}`, assumes)}; held in the others`,
+        `${offTip(`${exact(offIn)} of ${runs}`, assumes)}; passed in the others`,
       );
     }
   }

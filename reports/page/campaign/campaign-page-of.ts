@@ -120,7 +120,7 @@ function countsOf(
     ...ifAny(troubled, 'not to be trusted', 'violation'),
     ...ifAny(violating, 'violating', 'violation'),
     ...ifAny(searches, 'undecided', 'undecided'),
-    ...ifAny(unmet, `of ${counted(reaches.length, 'reach', 'reaches')} unmet`, 'undecided'),
+    ...ifAny(unmet, `of ${counted(reaches.length, 'coverage goal')} unmet`, 'undecided'),
     ...ifAny(silent, `of ${counted(faults.length, 'fault class', 'fault classes')} never fired`, 'undecided'),
     ...ifAny(off, `${noun(off, 'check')} switched off by an assumption`, 'plain'),
     ...always(duration(sum(scenarios, (one) => one.virtualUs)), `virtual in ${duration(wallMs * 1000)}`),

@@ -10,7 +10,7 @@ import type { CampaignMatrix, CampaignVerdict, MatrixCell } from './campaign-pag
 import { cellsOf } from '../../result/matrix.ts';
 
 const labels: { readonly [V in Verdict]: string } = {
-  held: 'Held',
+  held: 'Passed',
   'coverage-not-met': 'Coverage not met',
   undecided: 'Undecided',
   violated: 'Violated',
@@ -77,7 +77,7 @@ function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMat
   const are = (count: number): string => (count === 1 ? 'is' : 'are');
   const of = (count: number): string => `${exact(count)} of ${counted(all, 'property', 'properties')}`;
   const rest = [
-    ...(held > 0 && violated + undecided > 0 ? [`${exact(held)} held`] : []),
+    ...(held > 0 && violated + undecided > 0 ? [`${exact(held)} passed`] : []),
     ...(undecided > 0 && violated > 0 ? [`${exact(undecided)} ${are(undecided)} undecided`] : []),
     ...(off > 0 ? [`${exact(off)} ${were(off)} switched off`] : []),
   ].join(', ');
@@ -89,9 +89,9 @@ function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMat
     return `${of(undecided)} ${are(undecided)} undecided after ${counted(runs, 'run')}${more}`;
   if (held === all) {
     const which = all === 1 ? 'The one property' : `All ${exact(all)} properties`;
-    return `${which} held in ${counted(runs, 'run')}`;
+    return `${which} passed in ${counted(runs, 'run')}`;
   }
-  return `${of(held)} held in ${counted(runs, 'run')}${more}`;
+  return `${of(held)} passed in ${counted(runs, 'run')}${more}`;
 }
 
 /** Problems that outweigh the properties come first. */

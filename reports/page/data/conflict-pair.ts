@@ -51,7 +51,7 @@ function ofWrongAnswer(known: PairSources, finding: Finding): ConflictPair | nul
     expected: sideOf(
       known,
       wrongAnswer.expected,
-      sure ?? 'No order of the operations gives another answer.',
+      sure ?? 'No order of the operations gives another response.',
       {
         atUs: before?.toUs ?? operation.fromUs,
         node: before?.host ?? operation.host,
@@ -112,7 +112,7 @@ function ofEvidence(known: PairSources, finding: Finding): ConflictPair | null {
   const whole = (evidence: Evidence): string => `${nameOf(known, evidence.node)} ${evidence.text}.`;
   const expected =
     first === last
-      ? sideOf(known, `${finding.property} holds`, 'That is what the property says.', {
+      ? sideOf(known, `${finding.property} passes`, 'That is what the property says.', {
           ...placeOf(finding, last),
           entry: null,
         })

@@ -104,13 +104,13 @@ function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: Pa
 
 /** A property that was switched off never counts as held. */
 function heldSentence(judged: RunPageInput['judged']): string {
-  if (judged === undefined) return 'All properties held.';
+  if (judged === undefined) return 'All properties passed.';
   const { properties, switchedOff } = judged;
   if (properties === 0) return 'No property was watched.';
   const off = switchedOff.length;
   const all = counted(properties, 'property', 'properties');
-  if (off === 0) return properties === 1 ? 'The one property held.' : `All ${all} held.`;
-  return `${exact(properties - off)} of ${all} held; ${exact(off)} ${off === 1 ? 'was' : 'were'} switched off.`;
+  if (off === 0) return properties === 1 ? 'The one property passed.' : `All ${all} passed.`;
+  return `${exact(properties - off)} of ${all} passed; ${exact(off)} ${off === 1 ? 'was' : 'were'} switched off.`;
 }
 
 function formatOff(properties: readonly string[]): string {

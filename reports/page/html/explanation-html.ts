@@ -15,10 +15,10 @@ const textMax = 2_000;
 const noTokens: TokenColours = new Map();
 
 const titles: { readonly [O in Explanation['outcome']]: string } = {
-  condition: 'Condition',
+  condition: 'Cause',
   'no-race': 'No race needed',
-  none: 'No condition found',
-  open: 'No condition yet',
+  none: 'No cause found',
+  open: 'No cause yet',
 };
 
 export function conditionHtml({ explanation, goOn }: RunPage): Html | null {
@@ -41,19 +41,19 @@ export function besideHtml(page: RunPage): Html | null {
   const { change, failing, holding, more } = beside;
   return html`<section id="beside" aria-labelledby="beside-title">
     <h2 id="beside-title">Both runs, from where they part</h2>
-    <p>The nearest run that holds: <b>${cut(change, textMax)}</b>.</p>
+    <p>The closest passing run: <b>${cut(change, textMax)}</b>.</p>
     <div class="runs">
       <div class="failing">
         <h3>This run fails</h3>
         ${stepsHtml(page, failing, holding, more.failing)}
       </div>
       <div class="holding">
-        <h3>That run holds</h3>
+        <h3>That run passes</h3>
         ${stepsHtml(page, holding, failing, more.holding)}
       </div>
     </div>
     <p class="note">
-      A bar marks a step that the other run lacks, or that the condition names. Other answers are highlighted.
+      A bar marks a step that the other run lacks, or that the cause names. Responses that differ are highlighted.
     </p>
   </section>`;
 }
@@ -71,7 +71,7 @@ function stepHtml(page: RunPage, step: StoryStep, others: Story): Html {
   const link =
     inStory === undefined
       ? html`<span></span>`
-      : html`<a href="${linkOf(page, number)}" data-step="${number}" aria-label="Step ${number} of the story"
+      : html`<a href="${linkOf(page, number)}" data-step="${number}" aria-label="Step ${number} of the timeline"
           >${ring(number, number === page.story.length)}</a
         >`;
   const text = markedHtml(page, step, others);
@@ -96,7 +96,7 @@ export function waitsHtml(page: RunPage): Html | null {
   const { waits = [] } = page.explanation ?? {};
   if (waits.length === 0) return null;
   return html`<section id="waits" aria-labelledby="waits-title">
-    <h2 id="waits-title">What still waits</h2>
+    <h2 id="waits-title">What is pending</h2>
     <ul>
       ${waits.map((wait) => waitHtml(page, wait))}
     </ul>

@@ -32,7 +32,7 @@ export interface RunFile {
 /** The whole file. It opens on the violation. */
 export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFile): string {
   const { verdict, about } = page;
-  const heading = verdict.isAssertion === true ? verdict.sentence : (verdict.property ?? 'held');
+  const heading = verdict.isAssertion === true ? verdict.sentence : (verdict.property ?? 'passed');
   return frameHtml({
     title: `${oneLine(heading, 60)} · ${oneLine(about.scenario, 60)} seed ${about.seed} · Stormglass`,
     body: bodyHtml(page, campaign),

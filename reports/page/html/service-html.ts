@@ -37,7 +37,7 @@ function requestHtml(request: ServiceRequest, { fromUs, toUs }: ServiceCall): Ht
   const left = (100 * (request.fromUs - fromUs)) / wholeUs;
   const width = (100 * (endUs - request.fromUs)) / wholeUs;
   const took =
-    request.toUs === null ? 'no answer' : wasHeard ? duration(endUs - request.fromUs) : 'not received';
+    request.toUs === null ? 'no response' : wasHeard ? duration(endUs - request.fromUs) : 'not received';
   return html`<li class="${wasHeard ? '' : 'unheard'}">
     <details>
       <summary>
@@ -61,7 +61,7 @@ function requestHtml(request: ServiceRequest, { fromUs, toUs }: ServiceCall): Ht
           <dd><code>${text}</code></dd>
         </div>
         <div>
-          <dt>answer</dt>
+          <dt>response</dt>
           <dd>${answer === null ? 'none' : html`<code>${answer}</code>`}</dd>
         </div>
       </dl>

@@ -25,7 +25,7 @@ export function storyHtml(page: RunPage, current: number): Html {
   const links = storyLinks(page);
   const { story } = page;
   return html`<div class="story-head">
-      <h2 id="story-title">Story</h2>
+      <h2 id="story-title">Timeline</h2>
       <span class="note">${story.length} of ${exact(page.about.events)} events</span>
       <span class="keys" hidden data-scripts><kbd>↑</kbd><kbd>↓</kbd></span>
     </div>
@@ -74,7 +74,7 @@ export function stepTextHtml(
       ? null
       : html`<span class="strand strand-${strand.charCodeAt(0) % 3}">${strand}</span> `;
   const lines = places.map((place) => html` <code class="place">${place}</code>`);
-  return html`${letter}${text}${lines}${decides ? html` <b class="deciding">decides</b>` : null}`;
+  return html`${letter}${text}${lines}${decides ? html` <b class="deciding">trigger</b>` : null}`;
 }
 
 /** `caused by 6, 9`, each number a link to its step. */

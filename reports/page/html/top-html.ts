@@ -69,7 +69,7 @@ function kindHtml({ state, property, isAssertion }: RunPage['verdict']): Html {
   const name = property === null ? null : html` <code>${oneLine(property, nameMax)}</code>`;
   if (state === 'violated') return html`${violationMark(16)} <b>Violated</b>${name}`;
   if (state === 'undecided') return html`${undecidedMark(14)} <b>Undecided</b>${name}`;
-  return html`${heldMark(14)} <b>Held</b>${name}`;
+  return html`${heldMark(14)} <b>Passed</b>${name}`;
 }
 
 /** The first sentence, without its full stop: a finding may go on with what it could have been. */

@@ -85,7 +85,7 @@ function withoutHtml(page: RunPage, { without, reseeded }: WhatIf): Html {
       hasChance
         ? html`<p class="note">
             “With it”: these runs keep the fault, and make other random choices from then on. If most of them
-            hold, too, the fault alone is not the cause.
+            pass, too, the fault alone is not the cause.
           </p>`
         : null
     }`;
@@ -103,7 +103,7 @@ function rowHtml(one: WithoutFault, reseeded: Reseeded | null): Html {
 
 function answerOf({ outcome, difference = 'in another way', property, atUs }: WithoutFault): string {
   const name = property === null ? 'another property' : oneLine(property, propertyMax);
-  if (outcome === 'held') return 'it holds';
+  if (outcome === 'held') return 'it passes';
   if (outcome === 'again') return `it breaks ${difference}`;
   if (outcome === 'other') return `${name} breaks instead${atUs === null ? '' : `, at ${instant(atUs)}`}`;
   return outcome === 'still' ? 'it still breaks' : `${name} is undecided`;
@@ -216,7 +216,7 @@ function instantsHtml(instants: readonly Instant[], runs: number): Html {
     <summary>${counted(instants.length, 'instant')}, ${counted(runs, 'run')} each</summary>
     ${tableHtml(
       html`class="instants-table"`,
-      ['other choices after', html`<span class="unseen">story</span>`, 'break'],
+      ['other choices after', html`<span class="unseen">timeline</span>`, 'break'],
       rows,
     )}
   </details>`;

@@ -82,7 +82,7 @@ function momentsIn(record: RunRecord, line: Line): readonly Placed[] {
     done(
       `${name}${request.facts.kind === 'http' ? 'got' : seq > record.steps.seq[request.taken]! ? 'answered' : 'ran'} ${words}`,
     ),
-    ...ofAsker('heard', `${asker} got the answer to ${words}`),
+    ...ofAsker('heard', `${asker} got the response to ${words}`),
   ];
 }
 

@@ -98,7 +98,7 @@ export class RecordedServices {
       ...at,
       observed: [this.#withFacts({ kind: 'requestAnswered', request, ...text })],
     });
-    this.#run.step(asker, { message: this.#run.send(step, asker, 'answer'), text: answer });
+    this.#run.step(asker, { message: this.#run.send(step, asker, 'response'), text: answer });
   }
 
   /** A program reads a file, or writes it if `after` is another content. */

@@ -57,10 +57,10 @@ function visiting({ url, firstPath }: App): string {
 const base = ${quote(url)};
 
 export async function visit() {
-  const answer = await fetch(base + ${quote(firstPath)}, { redirect: 'manual' });
-  await answer.text();
-  if (answer.status >= 500) throw new Error(\`status \${answer.status}\`);
-  return answer.status;
+  const response = await fetch(base + ${quote(firstPath)}, { redirect: 'manual' });
+  await response.text();
+  if (response.status >= 500) throw new Error(\`status \${response.status}\`);
+  return response.status;
 }
 `;
 }
@@ -78,13 +78,13 @@ export async function login({ client, attempt }) {
 }
 
 async function post(path, body) {
-  const answer = await fetch(${quote(url)} + path, {
+  const response = await fetch(${quote(url)} + path, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
   });
-  const text = await answer.text();
-  if (!answer.ok) throw new Error(\`status \${answer.status}: \${text}\`);
+  const text = await response.text();
+  if (!response.ok) throw new Error(\`status \${response.status}: \${text}\`);
   return text === '' ? {} : JSON.parse(text);
 }
 `;

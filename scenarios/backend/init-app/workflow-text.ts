@@ -54,7 +54,7 @@ jobs:
     steps:
 ${prepare}${build}
       ${restore('again')}
-      - name: Replay them, and forget those that hold now
+      - name: Replay them, and forget those that pass now
         run: |
           mkdir -p stormglass-failing
           shopt -s nullglob

@@ -46,7 +46,7 @@ export function offeredAt(address: string, system: System): ApiDocument {
       'Give openApi() another address, or a file. If the service offers its document only in development, set NODE_ENV in its `env`.',
     );
   const why =
-    finding === undefined ? [unserved ?? 'no answer came'] : [finding.message, ...(finding.details ?? [])];
+    finding === undefined ? [unserved ?? 'no response came'] : [finding.message, ...(finding.details ?? [])];
   const what = `the document could not be asked for: ${why.join('\n  ').replace(/\.$/, '')}`;
   return refuse(address, what, 'Correct the program, or its entry in services().');
 }

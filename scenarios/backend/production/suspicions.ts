@@ -84,7 +84,7 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
   },
   amplified: {
     id: 'amplified',
-    sentence: 'No call causes ten times the requests that it causes in a calm run.',
+    sentence: 'No call causes ten times the requests that it causes in a baseline run.',
     settleMs: 0,
     watch(log, { requests }, report) {
       const look = (): void => findAmplified(log, requests).forEach(report);

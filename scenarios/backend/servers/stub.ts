@@ -46,7 +46,7 @@ export function stub(answers: string, options: StubOptions = {}): Service {
   if (typeof answers !== 'string')
     throw new ScenarioError(
       'stub() takes the path of a module.',
-      `Put the answers into a file, as its default export, and write stub('./bank.ts').`,
+      `Put the responses into a file, as its default export, and write stub('./bank.ts').`,
     );
   const file = fileOfCaller(stub, answers);
   const { latencyMs = [5, 100], lateMs = [5_000, 60_000] } = options;

@@ -95,7 +95,7 @@ export class HttpCalls {
     this.#filled.set(key, call);
     const isGuess = call.returnsResponse !== true && hasGuess(planned.path ?? {}, call.path ?? {});
     if (isGuess && (this.#badGuesses.get(route) ?? 0) >= GUESSES_MAX)
-      throw new RouteError(0, 'not sent, because no answer has given an id for its path');
+      throw new RouteError(0, 'not sent, because no response has given an id for its path');
     const { type = 'application/json' } = call;
     const body = call.body === undefined ? null : this.#encoded(call.body, type);
     const headers = {

@@ -74,7 +74,7 @@ export class Narrator {
         order.isFirst((o as unknown as { index: number }).index, e.seq),
       ),
     };
-    return { name: 'told', sentence: 'The story was told.', watch: () => ({ on }) };
+    return { name: 'told', sentence: 'The timeline was printed.', watch: () => ({ on }) };
   }
 
   #handlers(narration: Narration, isNew: (o: KnownObservation, e: Envelope) => boolean) {

@@ -164,7 +164,7 @@ export function demonstration(listeners: readonly Reach[]): Scenario {
   return scenario({
     name: 'demonstration',
     summary:
-      'An election, a failover, a snapshot, a zombie at a lock, barriers and conflicts: the story that `consensus` tells.',
+      'An election, a failover, a snapshot, a zombie at a lock, barriers and conflicts: the timeline that `consensus` prints.',
     nodes: 3,
     clients: 4,
     durationMs: cues.end,

@@ -37,7 +37,7 @@ export const groupCommands = {
   },
   status: {
     about: 'Raft core: show the leader, quorum, lag and digests of a real group',
-    options: { ...groupFlags, timeout: text('how long to wait for each answer of a replica (2s)'), json },
+    options: { ...groupFlags, timeout: text('how long to wait for each response of a replica (2s)'), json },
     example: ['stormglass status --peers 127.0.0.1:7000', 'one address is enough to find all members'],
     exits:
       'Exit codes: 0 healthy · 1 no quorum, or an alarm · 2 bad usage · 4 the group works, and a member does not.',

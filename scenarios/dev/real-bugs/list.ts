@@ -189,7 +189,7 @@ export const realBugs: readonly RealBug[] = [
     bad: '4.7.4',
     mended: '4.7.5',
     report: 'https://github.com/socketio/socket.io-client/issues/1546',
-    summary: '`emitWithAck()` never settles if the connection breaks before the answer.',
+    summary: '`emitWithAck()` never settles if the connection breaks before the response.',
     symptom: /a save has neither succeeded nor failed/,
   },
   {

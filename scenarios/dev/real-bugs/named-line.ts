@@ -17,8 +17,8 @@ const roles: readonly Role[] = ['fixed', 'caller', 'callee'];
 
 /** A line in the steps comes before any other. @param output of `run` for one seed */
 export function namedLine(output: string, fix: Fix): NamedLine | undefined {
-  const inSteps = bestLine(paragraphsIn(output, /^ {2}(story|decides) /m), fix);
-  const line = inSteps ?? bestLine(paragraphsIn(output, /^ {2}(still waits|condition) /m), fix);
+  const inSteps = bestLine(paragraphsIn(output, /^ {2}(timeline|trigger) /m), fix);
+  const line = inSteps ?? bestLine(paragraphsIn(output, /^ {2}(pending|cause) /m), fix);
   return line && { ...line, isInSteps: inSteps !== undefined };
 }
 
@@ -36,7 +36,7 @@ function bestLine(paragraphs: string, fix: Fix): Omit<NamedLine, 'isInSteps'> | 
 /** Reads the last violation, which is the smallest run. Late steps are left out. */
 function paragraphsIn(output: string, label: RegExp): string {
   const violation = output.split(/^✗ /m).at(-1)!;
-  const lateSteps = new RegExp(String.raw`^ {2}(decides)? +${STEPS_MAX + 1} +[\d,]+\.\d{3} s [^]*`, 'm');
+  const lateSteps = new RegExp(String.raw`^ {2}(trigger)? +${STEPS_MAX + 1} +[\d,]+\.\d{3} s [^]*`, 'm');
   return violation
     .split('\n\n')
     .filter((paragraph) => label.test(paragraph))

@@ -16,7 +16,7 @@ export const help = `${command} [NAME...] [--seeds N] [--production] [--only-bad
 
 Runs public bugs of npm packages: the bad version until a seed finds the bug,
 and the mended version with all seeds. That seed is shrunk and explained, and
-its story is searched for a line near the fix. The first run installs the
+its timeline is searched for a line near the fix. The first run installs the
 packages in real-bugs-out/, without their install scripts.
 
 Some bugs have only production() and healthy(). Their search also ends when its

@@ -2,14 +2,14 @@
 import { counted } from '../../../reports/words/figures.ts';
 import { type Row, foundAt } from './outcome.ts';
 
-const columns = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended', 'the story names'];
+const columns = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended', 'the timeline names'];
 
 const roleWords = { fixed: 'the fixed function', caller: 'a caller', callee: 'a callee' };
 
 function cellsOf(row: Row): string[] {
   const { bug, seeds, bad, mended, named } = row;
   const missed = bad.verdict === 'held' ? 'not found' : 'another failure';
-  const holds = mended?.verdict === 'held' ? `holds for ${counted(seeds, 'seed')}` : 'does not hold';
+  const holds = mended?.verdict === 'held' ? `passes for ${counted(seeds, 'seed')}` : 'does not pass';
   return [
     bug.name,
     `${bug.package}@${bug.bad}`,
@@ -41,5 +41,5 @@ export function total(rows: readonly Row[]): string {
   const held = found.filter(({ mended }) => mended?.verdict === 'held');
   const named = found.filter(({ named }) => named !== undefined);
   const inSteps = named.filter((row) => row.named!.isInSteps);
-  return `${rows.length} tried, ${found.length} found. Of these, ${held.length} with a mended version that holds. A line near the fix is named in the steps of ${inSteps.length}, and in the steps, the waits or the condition of ${named.length}.`;
+  return `${rows.length} tried, ${found.length} found. Of these, ${held.length} with a mended version that passes. A line near the fix is named in the steps of ${inSteps.length}, and in the steps, the waits or the cause of ${named.length}.`;
 }

@@ -78,7 +78,7 @@ export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
           if (state === 'called') {
             context.fail({
               rule: 'no-end',
-              message: `${name}() did not end, although all faults were healed. Add a time limit to what it waits for.`,
+              message: `${name}() did not end, although all faults were healed. Add a timeout to what it waits for.`,
             });
           }
           if (state === 'not called')

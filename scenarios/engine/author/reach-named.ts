@@ -18,7 +18,7 @@ export function reachNamed(scenario: string, name: string): Reach {
   if (found === undefined) {
     const near = nearest(name, [...byName.keys()]).map((one) => `'${one}'`);
     throw new ScenarioError(
-      `scenario "${scenario}": there is no reach "${name}".`,
+      `scenario "${scenario}": there is no coverage goal "${name}".`,
       `${near.length === 0 ? '' : `Write ${near.join(' or ')}. `}See all with: npx stormglass list --all`,
     );
   }

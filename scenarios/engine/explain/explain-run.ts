@@ -112,6 +112,6 @@ function explained(lab: Lab, known: Known): Explained {
 function withoutResult({ runs, held }: Lab, { isSearched }: Known): string {
   if (isSearched) return `No small change removed the violation reliably, in ${counted(runs, 'run')}.`;
   if (runs === 0) return 'The experiments ended before their first run.';
-  const soFar = held === 0 ? '' : ` ${exact(held)} of them held, which is no proof yet.`;
-  return `No condition is proved after ${counted(runs, 'run')}.${soFar}`;
+  const soFar = held === 0 ? '' : ` ${exact(held)} of them passed, which is no proof yet.`;
+  return `No cause is proved after ${counted(runs, 'run')}.${soFar}`;
 }

@@ -245,7 +245,7 @@ class FaultWindow {
     if (this.#length?.trial.verdict !== 'held') return [];
     const { inside, outside } = this.#length;
     return [
-      `With the same delays, it failed if the fault lasted ${preciseDuration(inside)}, and held with ${preciseDuration(outside)}.`,
+      `With the same delays, it failed if the fault lasted ${preciseDuration(inside)}, and passed with ${preciseDuration(outside)}.`,
     ];
   }
 }

@@ -89,7 +89,7 @@ function byShift(
   const sentences = (letters: Letters): readonly string[] => [
     formatEvidence(
       evidence,
-      'the timing was about that of the story',
+      'the timing was about that of the timeline',
       `in which ${shift.change(outsideUs, letters)}`,
     ),
     ...(insideUs === 0

@@ -137,7 +137,7 @@ function tooRare(lab: Lab): Result | null {
   );
   const count = countOf(trials);
   if (2 * count.failed > count.runs) return null;
-  const sentence = `It needs exact timing: with nothing changed but the delays, it failed in only ${formatCount(count)} runs. That is too few to prove a condition.`;
+  const sentence = `It needs exact timing: with nothing changed but the delays, it failed in only ${formatCount(count)} runs. That is too few to prove a cause.`;
   return {
     outcome: 'none',
     sentences: () => [sentence],

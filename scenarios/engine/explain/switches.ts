@@ -31,7 +31,7 @@ const furtherRuns = 3;
 
 const stubDid = {
   error: 'failed',
-  'lost-answer': 'lost its answer to',
+  'lost-answer': 'lost its response to',
   'late-answer': 'answered late to',
 } as const;
 

@@ -169,7 +169,7 @@ async function makeAndWrite(
   const { result, ended, drawn } = replayed;
   const finding = result.findings.find((one) => one.property === property);
   if (finding === undefined || drawn === null)
-    throw new Error('the seed held when it ran again for its page');
+    throw new Error('the seed passed when it ran again for its page');
   if (replayed.page === undefined)
     throw new Error(
       ended ? 'its worker had no time to make it' : 'the run left no record: its event never ended',

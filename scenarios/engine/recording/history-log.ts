@@ -103,7 +103,7 @@ export class HistoryLog<Op, Value> {
  * operation, `undefined` means an unknown answer, which is always allowed.
  */
 function answerOf<Value>(value: Value): Value {
-  return value === undefined ? (null as Value) : dataOf(value, 'The answer');
+  return value === undefined ? (null as Value) : dataOf(value, 'The response');
 }
 
 /** Makes a copy, so that later changes by the caller have no effect on the history. */
@@ -115,7 +115,7 @@ function dataOf<T>(value: T, what: string): T {
     throw new RecordingError(
       'NOT_DATA',
       `${what} is not plain data: ${error instanceof Error ? error.message : String(error)}`,
-      'Record only strings, numbers, booleans, null, and arrays and objects of them. Use the third argument of do to convert an answer.',
+      'Record only strings, numbers, booleans, null, and arrays and objects of them. Use the third argument of do to convert a response.',
       error,
     );
   }

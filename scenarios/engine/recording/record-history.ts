@@ -83,7 +83,7 @@ export function recordHistory<Op, Value>(options: RecordOptions<Op, Value> = {})
     throw new RecordingError(
       'BAD_OPTION',
       `timeoutMs is ${timeoutMs}.`,
-      `Pass milliseconds: more than 0, at most ${timerMsMax}; leave it out for no time limit.`,
+      `Pass milliseconds: more than 0, at most ${timerMsMax}; leave it out for no timeout.`,
     );
   }
   if (!Number.isSafeInteger(operationsMax) || operationsMax < 1) {
@@ -235,7 +235,7 @@ export class RecordedClient<Op = unknown, Value = unknown> {
   #timedOut(op: Op, timeoutMs: number): RecordingError {
     return new RecordingError(
       'TIMED_OUT',
-      `Process ${this.#process} got no answer to ${format(op)} within ${timeoutMs} ms.`,
+      `Process ${this.#process} got no response to ${format(op)} within ${timeoutMs} ms.`,
       'The operation is recorded. Catch this error to continue with the client.',
     );
   }

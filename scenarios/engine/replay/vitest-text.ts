@@ -19,7 +19,7 @@ export function vitestText(ref: ScenarioRef, seed: number, drawn: boolean): stri
     ...imports,
     '',
     ...(drawn ? [] : ['// The run was replayed from a repro whose plan this seed no longer draws.']),
-    `test(${literal(`${ref.name} holds with seed ${seed}`)}, async () => {`,
+    `test(${literal(`${ref.name} passes with seed ${seed}`)}, async () => {`,
     `  await expectHolds(${expression}, { seeds: 1, first: ${seed} });`,
     `}, ${testTimeout});`,
     '',

@@ -121,7 +121,7 @@ export interface WhatIfFacts {
 export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEventsMax): WhatIfQuestion {
   const { plan, result, story } = facts;
   const [finding] = result.findings;
-  if (finding === undefined) throw new Error('what if is asked about a violation; this run held');
+  if (finding === undefined) throw new Error('what if is asked about a violation; this run passed');
   const lengthUs = planLengthUs(plan.world);
   const ofHistory = judgesHistories(finding.property);
   // A finding during the run ends it there.

@@ -218,7 +218,7 @@ export const cancelForgotten: PlantedBug = {
 /** The lock was granted just before the cancel came. Nobody uses it until its lease ends. */
 export const abortedLockKept: PlantedBug = {
   id: 'aborted-lock-kept',
-  mistake: 'A client that has stopped waiting for a lock takes any answer as a cancel, and keeps the lock.',
+  mistake: 'A client that has stopped waiting for a lock takes any response as a cancel, and keeps the lock.',
   source: 'etcd#9715',
   breaks: ['no-lock-after-abort'],
   scenarios: ['waits-cancelled'],

@@ -56,7 +56,7 @@ function shortOfOne(voters: readonly number[], answered: ArrayLike<number>): num
 
 export const readQuorumShort: PlantedBug = {
   id: 'read-quorum-short',
-  mistake: 'A read counts as confirmed with one answer fewer than a majority.',
+  mistake: 'A read counts as confirmed with one response fewer than a majority.',
   source: 'openraft d60f1e85',
   breaks: ['linearizable-register'],
   scenarios: ['follower-reads', 'leader-isolated'],

@@ -143,7 +143,7 @@ export const locks: readonly Scenario[] = [
    */
   scenario({
     name: 'lease-drift-beyond',
-    summary: 'Clocks drift far beyond the allowed bound: leases end early, and fencing must still hold.',
+    summary: 'Clocks drift far beyond the allowed bound: leases end early, and fencing must still work.',
     nodes: 3,
     clients: [3, 5],
     durationMs: 60_000,

@@ -31,7 +31,7 @@ export const machineCodec = (protocols: readonly NamedProtocol[] = []): Codec =>
     const { type, data, fin } = message;
     if (type !== 'data') return type;
     if (data === null) return fin ? 'close' : 'ack';
-    return message.isFromClient ? 'request' : 'answer';
+    return message.isFromClient ? 'request' : 'response';
   },
   identity(message) {
     if (!isSegment(message) || message.data === null) return null;

@@ -101,7 +101,7 @@ function tunnel(client: Socket, server: Socket, timeoutMs: number): void {
 
 /** If a part of the answer has left already, only the end of the connection can tell the client. */
 function refuse({ request, response }: Exchange, status: number, why: string): void {
-  const what = response.headersSent ? 'cut off the answer to' : `${status} for`;
+  const what = response.headersSent ? 'cut off the response to' : `${status} for`;
   console.warn(`${what} ${request.method} ${request.url}: ${why}`);
   if (response.headersSent) return void response.destroy();
   const text = STATUS_CODES[status]!;
@@ -116,7 +116,7 @@ function connectionHeader({ shouldKeepAlive }: ServerResponse): string[] {
 
 function problemOf(name: string, { reusedSocket }: ClientRequest, { code }: NodeJS.ErrnoException): string {
   if (code === 'ECONNREFUSED') return `${name} refused the connection`;
-  if (code?.startsWith('HPE_') === true) return `the answer of ${name} is not valid HTTP`;
+  if (code?.startsWith('HPE_') === true) return `the response of ${name} is not valid HTTP`;
   if (code !== 'ECONNRESET' && code !== 'EPIPE') return `the connection to ${name} failed with ${code}`;
-  return `${name} closed ${reusedSocket ? 'a keep-alive' : 'the'} connection without an answer`;
+  return `${name} closed ${reusedSocket ? 'a keep-alive' : 'the'} connection without a response`;
 }

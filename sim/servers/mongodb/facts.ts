@@ -32,9 +32,9 @@ const ENDS = new Map<string, 'commit' | 'rollback'>([
 function pauseWords(paused: string, stopped: string): PauseWords {
   const change = '{writer} wrote to the same collection at {committed}';
   return {
-    paused: `${paused}, and gave way to other commands for a moment`,
-    stoppedFirst: `${stopped}, gave way to other commands`,
-    stoppedLater: `${stopped}, gave way to other commands`,
+    paused: `${paused}, and yielded to other commands for a moment`,
+    stoppedFirst: `${stopped}, yielded to other commands`,
+    stoppedLater: `${stopped}, yielded to other commands`,
     waited: 'had to wait for an open transaction',
     overtaken: `It began at {began}, and ${change}`,
     overtakenUnseen: `Its search at {began} had found no document, and ${change}. An upsert does not search again before it inserts`,

@@ -22,9 +22,9 @@ export interface ParsedStatement {
 
 const OVERTAKEN = 'It began at {began}, and {writer} committed a change to the same table at {committed}';
 const PAUSE_WORDS: PauseWords = {
-  paused: 'took its snapshot, and gave way to other statements for a moment',
-  stoppedFirst: 'took its snapshot, and then, before its first write or lock, gave way to other statements',
-  stoppedLater: 'took its snapshot, and then, between two rows, gave way to other statements',
+  paused: 'took its snapshot, and yielded to other statements for a moment',
+  stoppedFirst: 'took its snapshot, and then, before its first write or lock, yielded to other statements',
+  stoppedLater: 'took its snapshot, and then, between two rows, yielded to other statements',
   waited: 'had to wait for a lock',
   overtaken: OVERTAKEN,
   overtakenUnseen: `${OVERTAKEN}. Its SELECT did not see that change: it read the snapshot from before`,

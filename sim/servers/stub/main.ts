@@ -69,7 +69,7 @@ async function start() {
   // In a CommonJS package, the default export of TypeScript is a field of the exports.
   const answers = exported?.__esModule === true ? exported.default : exported;
   if (typeof answers !== 'object')
-    throw Object.assign(new TypeError(`there are no answers in ${ANSWERS}`), { code: 'BAD_STUB' });
+    throw Object.assign(new TypeError(`there are no responses in ${ANSWERS}`), { code: 'BAD_STUB' });
   // An external service keeps its data when its host crashes.
   await mkdir(FOLDER, { recursive: true });
   const file = `${FOLDER}/requests`;
@@ -102,7 +102,7 @@ async function answer(
   const route = findRoute(answers, method, path);
   const words = `${method} ${path} ${sent}`.trim();
   if (route === null) {
-    console.warn(`there is no answer to ${words}`);
+    console.warn(`there is no response to ${words}`);
     return send(404, { error: `no answer to ${method} ${path}` });
   }
 
@@ -125,12 +125,12 @@ async function answer(
 
   // From here on the request is carried out, whether or not the client gets the answer.
   if (failure === 'lost-answer' && fails(failure)) {
-    console.log(`the answer got lost: ${words}`);
+    console.log(`the response got lost: ${words}`);
     request.socket.destroy();
     return;
   }
   if (failure === 'late-answer' && fails(failure)) {
-    console.log(`the answer takes ${Math.round(lateMs / 1_000)} s: ${words}`);
+    console.log(`the response takes ${Math.round(lateMs / 1_000)} s: ${words}`);
     await sleep(lateMs);
   }
   if (value instanceof Response) send(value.status, parsed(await value.text()));

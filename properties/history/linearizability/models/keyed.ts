@@ -52,7 +52,7 @@ export function demandWritten(op: { readonly f: string }): string | null {
 /** `null` cannot be put in, because it is the answer of an empty object. */
 export function demandValue(value: unknown): string | null {
   return value === null || value === undefined
-    ? 'The `value` must not be null: null is the answer of an empty object.'
+    ? 'The `value` must not be null: null is the response of an empty object.'
     : null;
 }
 

@@ -39,7 +39,7 @@ export function aimedWords(record: RunRecord, fault: RecordedFault): AimedWords 
   if (!Object.hasOwn(onAnswer, id)) return null;
   const [sender, server] = hosts.map((host) => hostName(host, record));
   return onAnswer[id]!(
-    `the answer of ${server!} to ${requestHit(record, fault) ?? 'a request'} of ${sender!}`,
+    `the response of ${server!} to ${requestHit(record, fault) ?? 'a request'} of ${sender!}`,
   );
 }
 
@@ -52,7 +52,7 @@ function statementWords(record: RunRecord, { seq, hosts }: RecordedFault): strin
         asker === hosts[0] && stopped?.by === 'trigger' && steps.seq[stopped.step]! < seq,
     )
     .sort((a, b) => b.stopped!.step - a.stopped!.step);
-  if (hit === undefined) return 'a statement gave way to others';
+  if (hit === undefined) return 'a statement yielded to others';
   const { row } = observations[hit.stopped!.observed]!.observation as ObservationOf<'statementPaused'>;
   const { stoppedFirst, stoppedLater } = pauseWordsOf(hit);
   const [sender, server] = [hit.asker, hit.server].map((host) => hostName(host, record));

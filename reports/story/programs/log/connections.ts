@@ -62,7 +62,7 @@ function failure({ record, stops }: Run, { changes, client, server, port }: Conn
   const to = `${hostName(server, record)}:${port}`;
   const text =
     end === undefined
-      ? `began to connect to ${to}, and never got an answer`
+      ? `began to connect to ${to}, and never got a response`
       : end.change === 'refused' || end.change === 'reset'
         ? `could not connect to ${to}: the connection was refused`
         : end.change === 'timed-out'
@@ -123,7 +123,7 @@ function ending(run: Run, connection: Connection): Entry[] {
   const open = unanswered(run, connection);
   const name = nameOf(record, connection, isClient);
   const remarks = [
-    ...(open.length > 0 ? [`no answer had come for ${listOf(open)}`] : []),
+    ...(open.length > 0 ? [`no response had come for ${listOf(open)}`] : []),
     ...(hasOpenTransaction(run, connection) ? ['its transaction was open'] : []),
     ...(isUnaware ? [`${hostName(peer, record)} never noticed`] : []),
   ];

@@ -51,7 +51,7 @@ function lastingWords(id: string, names: string, bytes: number, count: number): 
     case 'dns-failure':
       return `DNS lookups of ${names} failed (EAI_AGAIN)`;
     case 'dns-slow':
-      return `DNS lookups of ${names} got no answer`;
+      return `DNS lookups of ${names} got no response`;
     default:
       return undefined;
   }

@@ -16,7 +16,7 @@ const finalUs = 500_000;
 
 const stubDid = {
   error: 'The stub failed it on purpose, and did not execute it',
-  'lost-answer': 'The stub executed it, and lost the answer on purpose',
+  'lost-answer': 'The stub executed it, and lost the response on purpose',
   'late-answer': 'The stub executed it, and answered late on purpose',
 } as const;
 
@@ -208,9 +208,9 @@ function fateOf(record: RunRecord, { asker, answered, heard, cancelled }: Reques
   const { at } = record.steps;
   const name = hostName(asker, record);
   if (cancelled !== undefined) return `; ${name} gave up at ${instant(at[cancelled]!)}`;
-  if (heard < 0 && isFinal(record, answered)) return `; ${name} never got this answer`;
+  if (heard < 0 && isFinal(record, answered)) return `; ${name} never got this response`;
   if (heard < 0)
-    return record.untilUs - at[answered]! > slowUs ? `; ${name} had not got this answer yet` : '';
+    return record.untilUs - at[answered]! > slowUs ? `; ${name} had not got this response yet` : '';
   return at[heard]! - at[answered]! > slowUs ? `; ${name} got it at ${instant(at[heard]!)}` : '';
 }
 

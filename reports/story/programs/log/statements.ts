@@ -27,9 +27,9 @@ interface Commit {
 }
 
 const plainWords: PauseWords = {
-  paused: 'gave way to other statements for a moment',
-  stoppedFirst: 'and then gave way to other statements',
-  stoppedLater: 'and then gave way to other statements',
+  paused: 'yielded to other statements for a moment',
+  stoppedFirst: 'and then yielded to other statements',
+  stoppedLater: 'and then yielded to other statements',
   waited: 'had to wait for a lock',
   overtaken: 'It began at {began}, and {writer} changed the same data at {committed}',
   overtakenUnseen: 'It began at {began}, and did not see that {writer} changed the same data at {committed}',

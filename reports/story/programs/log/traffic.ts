@@ -90,7 +90,7 @@ function http(way: Way, message: HttpMessage, index: number): Entry[] {
     ? []
     : delivery(way, head, '').map((one) => ({ ...one, isRoutine: isHandshake && one.isBad !== true }));
   const shown = isStreamed(message) || !isRequest ? pieces.filter(({ text }) => text !== '') : [];
-  const what = flow === connection.ofClient ? `the body of ${asked}` : `the answer to ${asked}`;
+  const what = flow === connection.ofClient ? `the body of ${asked}` : `the response to ${asked}`;
   const ofBody = shown
     .filter(({ step }) => step !== head.step || !isRequest)
     .flatMap((piece) => delivery(way, piece, ` in ${what}`));

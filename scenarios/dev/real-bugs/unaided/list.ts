@@ -62,7 +62,7 @@ export const productionBugs: readonly UnaidedBug[] = [
   {
     name: 'ofetch-body',
     report: 'https://github.com/unjs/ofetch/issues/620',
-    summary: 'The time limit ends with the headers, so a call can wait for the body without one.',
+    summary: 'The timeout ends with the headers, so a call can wait for the body without one.',
     bad: { ofetch: '1.5.1' },
     mended: 'MENDED=1',
     symptom: /A call of list\(\)/,
@@ -96,7 +96,7 @@ export const productionBugs: readonly UnaidedBug[] = [
   },
   {
     name: 'dbos',
-    summary: 'If the answer to the `COMMIT` that takes a workflow from its queue is lost, it never runs.',
+    summary: 'If the response to the `COMMIT` that takes a workflow from its queue is lost, it never runs.',
     bad: { '@dbos-inc/dbos-sdk': '5.3.0' },
     symptom: /No program recorded 'done'/,
     budgetSeconds: 180,

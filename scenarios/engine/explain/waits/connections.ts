@@ -30,7 +30,7 @@ export function openConnections(look: Look, hanging: ReadonlySet<number>): Candi
       rank,
     });
     if (stuck.length > 0) return words(stuck, 'idle in a transaction', 'holdsUp');
-    if (hangs && silent.length > 0) return words(silent, 'without an answer', 'unanswered');
+    if (hangs && silent.length > 0) return words(silent, 'without a response', 'unanswered');
     if (hangs && idle.length > 1) return words(idle, 'idle', 'leak');
     if (idle.length >= MANY) return words(idle, 'idle', 'usual');
     const doubled = streams.find(({ length }) => length > 1);

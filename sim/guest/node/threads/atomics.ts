@@ -62,7 +62,7 @@ function wait(thread: Thread, place: Place, us: number): Outcome {
     // Programs also use it to sleep.
     if (us === Infinity && wasSent(place.buffer)) refuse(thread, 'Atomics.wait', 'nobody');
     if (us === Infinity)
-      throw unsupported('Atomics.wait without a time limit', 'No other thread could end it.');
+      throw unsupported('Atomics.wait without a timeout', 'No other thread could end it.');
     guest.spend(us);
     return 'timed-out';
   }

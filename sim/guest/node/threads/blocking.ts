@@ -35,7 +35,7 @@ const reasons = {
   ],
   outside: ['another thread may need the network or the disk, which stand still during the wait', USE_ASYNC],
   blocked: ['another thread is inside a wait of its own, and cannot go on before this one ends', USE_ASYNC],
-  nobody: ['no thread is left that could end it', `Give it a time limit. ${USE_ASYNC}`],
+  nobody: ['no thread is left that could end it', `Give it a timeout. ${USE_ASYNC}`],
   endless: ['the other threads went on for a long time, and none ended it', USE_ASYNC],
 } as const;
 export type Reason = keyof typeof reasons;
