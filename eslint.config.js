@@ -129,7 +129,7 @@ const layers = {
   scenarios: [['engine'], ['backend', 'raft'], ['testing', 'dev'], ['cli']],
   'scenarios/engine': [
     ['input'],
-    ['secrets'],
+    ['secrets', 'sources'],
     ['runtimes'],
     ['author'],
     ['run', 'recording'],
@@ -138,7 +138,7 @@ const layers = {
     ['shrink'],
     ['explain'],
     ['campaign'],
-    ['page'],
+    ['page', 'findings'],
     ['output'],
   ],
   'scenarios/backend': [

@@ -99,6 +99,17 @@ export interface Violation {
   readonly subject?: string;
   /** The line of the program that a report should point at: `shop.ts:14`. @internal */
   readonly place?: string;
+  /** The line that came before `place`, such as the read before a write. @internal */
+  readonly earlierPlace?: string;
+  /** When it fails, in a sentence. Only for a check that has measured that by runs of its own. @internal */
+  readonly cause?: string;
+  /**
+   * Tells the findings of one rule apart, such as by their function or service. It must be the same in every
+   * seed. @internal
+   */
+  readonly topic?: string;
+  /** The table or the kind of key. One line that writes two of them has two findings. @internal */
+  readonly data?: string;
 }
 
 /** A violation with its property and the time of its detection. */
@@ -113,6 +124,8 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly nodes: readonly number[];
   /** In order of time. */
   readonly evidence: readonly Evidence[];
+  /** Set in campaigns of programs. It stays the same in other seeds, and when lines move. @internal */
+  readonly id?: string;
 }
 
 /** The texts that a finding has in its property, its rule or its message. */
@@ -127,9 +140,11 @@ export function textsIn(
 /** Violations with the same text are of one kind. */
 export function kindOfViolation({
   property,
-  subject,
+  id,
+  subject = id,
 }: {
   readonly property: string;
+  readonly id?: string | undefined;
   readonly subject?: string | undefined;
 }): string {
   return subject === undefined ? property : JSON.stringify([property, subject]);

@@ -36,6 +36,7 @@ export interface ProgramsPlan {
     readonly name: string;
     readonly hosts: readonly number[];
     readonly kind: string;
+    readonly entry?: string;
   }[];
   readonly episodes: readonly {
     readonly id: number;
@@ -167,6 +168,8 @@ export interface Property {
   readonly settleMs?: number;
   /** A scenario leaves it out if it has another property with this id. @internal */
   readonly isDefault?: boolean;
+  /** With this property in a scenario, the runs of a campaign go on past their findings. @internal */
+  readonly goesOn?: boolean;
   watch(context: WatchContext): Watch;
 }
 

@@ -21,6 +21,8 @@ export interface RunFacts extends Omit<
 > {
   /** Findings with one of these texts are only counted. */
   readonly ignore?: readonly string[] | undefined;
+  /** Hears each finding. If it returns true, the property goes on as if it had found nothing. @internal */
+  readonly goesPast?: ((finding: Finding) => boolean) | undefined;
 }
 
 /**
@@ -223,7 +225,7 @@ export class Watchers {
   private report(owner: number, violation: Violation): void {
     if (this.failed[owner] === true) return;
     const finding = this.findingOf(owner, violation);
-    if (this.ignores(finding)) return;
+    if (this.ignores(finding) || this.facts.goesPast?.(finding) === true) return;
     this.failed[owner] = true;
     this.findings.push(finding);
     this.leaveOutFailed();

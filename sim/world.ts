@@ -200,6 +200,8 @@ export class World {
   /** @internal */
   readonly note: ((host: Host, observation: Observation) => void) | undefined;
   readonly isTold: boolean;
+  /** Called before each event, when the last one has wholly ended. @internal */
+  betweenEvents: (() => void) | null = null;
   /** @internal */
   readonly lan: Lan;
   /** @internal */
@@ -384,6 +386,7 @@ export class World {
    */
   step(): boolean {
     const queue = this.scheduler;
+    this.betweenEvents?.();
     while (!this.stopped && queue.hasUntil(this.untilUs)) {
       const entry = queue.pop() as Entry;
       if (entry.at !== this.now) {

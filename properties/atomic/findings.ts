@@ -86,6 +86,8 @@ export function toldRace(
       subject:
         writeAt === '' || (readAt === writeAt && steps![0] !== steps![1]) ? name : `${readAt} ${writeAt}`,
       ...(writeAt !== '' && { place: writeAt }),
+      ...(readAt !== '' && readAt !== writeAt && { earlierPlace: readAt }),
+      cause: `Fails when ${overlapOf(readAt, writeAt)}. Passes when B runs before or after A.`,
       message,
       evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
       details: [
@@ -96,6 +98,11 @@ export function toldRace(
       ],
     },
   };
+}
+
+function overlapOf(readAt: string, writeAt: string): string {
+  if (readAt === '' || writeAt === '') return 'A and B overlap';
+  return readAt === writeAt ? `B runs while A is at ${readAt}` : `B runs while A is between ${readAt} and ${writeAt}`;
 }
 
 /** The step of A whose result B has made stale, and the write of A that followed. */
@@ -143,6 +150,7 @@ export function toldHalfDone(
       rule: 'half-done',
       subject: doneAt === '' || doneAt === missingAt ? name : `${doneAt} without ${missingAt || 'its mail'}`,
       ...(doneAt !== '' && { place: doneAt }),
+      cause: `Fails when ${fault}${doneAt === '' ? '' : ` after ${doneAt}`}${missingAt === '' || missingAt === doneAt ? '' : `, so that ${missingAt} never writes`}. Passes without that fault.`,
       about: { function: request.call },
       message: `If ${fault}, ${request.route} ${what}.${differs === 'unread' ? ' No request reads the missing data.' : ''}`,
       evidence: [evidenceOf(done)],

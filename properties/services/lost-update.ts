@@ -61,8 +61,12 @@ export function reported(lost: LostUpdate): Violation {
   // Until then, others read the old value.
   if (commit !== null && change.at <= read.at) steps.push([commit, 'committed']);
   steps.push([write, `wrote ${written}`]);
+  // The rest of a key or a path is mostly an id.
+  const data = lost.data.split(':', 1)[0]!.replaceAll(/[\da-f-]*\d[\da-f-]*/g, '*');
   return {
     rule: 'lost-update',
+    data,
+    topic: [data, write.task.functionName].filter(Boolean).join(' in '),
     message: `For ${one}, ${where} was read as ${was}, and later overwritten with ${written}. In between, it had become ${changed} for ${other}: that change is lost.`,
     about: {
       key: name,

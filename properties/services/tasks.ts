@@ -15,6 +15,8 @@ export interface Task {
   readonly by: string;
   /** `pay amount 16`. */
   readonly what: string;
+  /** Of a call: `pay`. */
+  readonly functionName?: string | undefined;
   /**
    * Whether a client's call or check caused it. Other work of a program may be a repetition: clients of
    * databases send requests again after a lost connection.
@@ -38,7 +40,7 @@ export class Tasks {
   readonly #index: RequestIndex;
   /** By request. A task is fixed when its first request is taken, because later jobs change the count. */
   readonly #tasks = new Map<string, Task | null>();
-  readonly #calls = new Map<number, { readonly host: number; readonly what: string }>();
+  readonly #calls = new Map<number, { readonly host: number; readonly name: string; readonly what: string }>();
   /** Hosts that take HTTP requests. */
   readonly #servers = new Set<number>();
   /** The number of jobs that a program has taken, by its boot. */
@@ -52,7 +54,8 @@ export class Tasks {
   invoked({ id, op }: ObservationOf<'invoked'>, { node }: Envelope): void {
     const { f, function: called, ...fields } = op as { readonly [name: string]: unknown };
     const values = Object.entries(fields).map(([name, value]) => `${name} ${shown(value)}`);
-    this.#calls.set(id, { host: node, what: `${shown(called ?? f)} ${values.join(', ')}`.trim() });
+    const name = shown(called ?? f);
+    this.#calls.set(id, { host: node, name, what: `${name} ${values.join(', ')}`.trim() });
   }
 
   taken({ request: id, cause }: ObservationOf<'requestTaken'>): void {
@@ -78,7 +81,7 @@ export class Tasks {
     const by = this.#nameOf(host);
     if (cause.kind === 'call') {
       const call = this.#calls.get(cause.id);
-      return { id, by: this.#nameOf(call?.host ?? host), what: call?.what ?? id, isAsked: true };
+      return { id, by: this.#nameOf(call?.host ?? host), what: call?.what ?? id, functionName: call?.name, isAsked: true };
     }
     if (cause.kind === 'check') return { id, by, what: `${cause.name}()`, isAsked: true };
     if (cause.kind === 'timer') return { id, by, what: 'work of a timer', isAsked: false };

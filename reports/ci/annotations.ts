@@ -8,7 +8,7 @@ import { counted, exact } from '../words/figures.ts';
 import { headingOf, isFailedAssertion } from '../words/heading.ts';
 import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository } from './for-checkout.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
-import { ignoredIn } from '../result/counters.ts';
+import { ignoredFor } from '../result/suspicions.ts';
 import { cellsByKind, coverageOf } from '../result/matrix.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';
 import { cut, oneLine, visible } from '../words/visible-text.ts';
@@ -96,19 +96,20 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
           seen,
           ...commandsForCheckout(shown, eventLimitMs).map((named) => named.join(': ')),
         ].join('\n'),
-        placeOfViolation(shown) ?? undefined,
+        placeOfViolation(shown) ?? cell.kind.identity?.places[0],
       );
     } else if (cell.state === 'undecided' && cell.searches.length > 0) {
       const { seed, message } = cell.searches[0]!;
       add('warning', `${name(cell.property)} undecided in ${own}, seed ${exact(seed)}`, message);
     }
   }
-  for (const { finding, seed, seeds, toRule, toSilence } of tally.suspicions ?? []) {
+  for (const kind of tally.suspicions ?? []) {
+    const { finding, seed, seeds, toRule, toSilence } = kind;
     const { name: scenario, file, test } = tally.about;
     const said = [
       cut(finding.message, maxMessage),
       `Seen in ${exact(seeds)} of ${counted(tally.seeds, 'seed')}.`,
-      `Timeline: ${replayCommand({ scenario, file, test, seed, repro: null, ...ignoredIn(tally.counters) })}`,
+      `Timeline: ${replayCommand({ scenario, file, test, seed, repro: null, ignore: ignoredFor(kind, tally.counters) })}`,
       `As a rule: ${toRule}`,
       `Silence: ${toSilence}`,
     ];

@@ -2,7 +2,7 @@
  * Readers of a CI report have a checkout, but not the files of the run. They need the place where the check
  * failed, the step that decided, and a command that finds the violation again.
  */
-import type { Finding } from '../../properties/finding.ts';
+import { stackFrame, thrownAt } from '../result/places.ts';
 import { goOnCommand, rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
 import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
@@ -22,23 +22,12 @@ interface Place {
   readonly line: number;
 }
 
-/** A frame of a stack: `at read (/home/me/shop.ts:3)`, or `at read (C:/me/shop.ts:3)`. */
-const frame = /^(at (?:.*? \()?)((?:[A-Za-z]:)?\/.+?):(\d+)((?::\d+)?\)?)$/;
-
 /** The line of the deciding step, or else of the failed check; null if neither is known. */
 export function placeOfViolation({ story = [], finding }: ExplainedViolation): Place | null {
   // A path with a leading slash is outside the project, and only programs know it.
-  const [, file, line] = /^([^/].*):(\d+)$/.exec(finding.place ?? whatMatters(story)?.place ?? '') ?? [];
-  return file === undefined ? placeOfCheck(finding) : { file, line: Number(line) };
-}
-
-/** Where the failed check stands in the user's own files; null: no code of theirs threw. */
-function placeOfCheck({ details = [] }: Finding): Place | null {
-  for (const line of details) {
-    const [, , file, number] = frame.exec(line) ?? [];
-    if (file !== undefined && !file.includes('/node_modules/')) return { file, line: Number(number) };
-  }
-  return null;
+  const named = [finding.place, whatMatters(story)?.place].find((one) => /^[^/].*:\d+$/.test(one ?? ''));
+  const [, file, line] = /^(.*):(\d+)$/.exec(named ?? thrownAt(finding)[0] ?? '') ?? [];
+  return file === undefined ? null : { file, line: Number(line) };
 }
 
 /** `Triggered at 5.377 s: catalog got from shop: PUT /soap`; null if no single step is the trigger. */
@@ -77,7 +66,7 @@ export function formatForCheckout(
 
 function inCheckout(text: string, inRepository: InRepository): string {
   return text.replace(
-    frame,
+    stackFrame,
     (_, before: string, file: string, line: string, after: string) =>
       `${before}${inRepository(file)}:${line}${after}`,
   );

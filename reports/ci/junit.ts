@@ -56,19 +56,33 @@ function suite(campaign: CampaignTally, tally: ScenarioTally, cases: readonly Ca
 function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: InRepository): Case[] {
   const mine = (troubles: readonly Trouble[]): readonly Trouble[] =>
     troubles.filter((trouble) => trouble.scenario === tally.about.name);
-  const properties = cellsByKind(tally).map((cell) => {
-    const subject = cell.state === 'violated' ? cell.kind.told.finding.subject : undefined;
-    const name = subject === undefined ? cell.property : `${cell.property}: ${subject}`;
-    return { name, outcome: propertyOutcome(cell, tally, campaign, inRepository) };
-  });
+  const properties = cellsByKind(tally).map((cell) => ({
+    name: nameOf(cell),
+    outcome: propertyOutcome(cell, tally, campaign, inRepository),
+  }));
   return [
     ...properties,
+    ...knownCases(tally),
     ...suspicionCases(tally),
     ...coverageCase(tally),
     ...determinismCase(tally, mine(campaign.nondeterminism)),
     ...troubleCase('run', 'internal-error', mine(campaign.failures)),
     ...seedsCase(campaign, tally),
   ];
+}
+
+/** The first kind of a property has the property's name, unless it has a subject. */
+function nameOf(cell: Cell): string {
+  if (cell.state !== 'violated') return cell.property;
+  const { id, subject = cell.kind === cell.kinds[0] ? undefined : id } = cell.kind.told.finding;
+  return subject === undefined ? cell.property : `${cell.property}: ${subject}`;
+}
+
+function knownCases({ known = [] }: ScenarioTally): Case[] {
+  return known.map(({ property, identity, told }) => ({
+    name: `known: ${property}: ${identity?.fingerprints[0] ?? ''}`,
+    outcome: { as: 'skipped', why: `A known finding: ${cut(told.finding.message, maxMessage)}` },
+  }));
 }
 
 function propertyOutcome(
@@ -101,6 +115,8 @@ function propertyOutcome(
       if (cell.why !== undefined) return { as: 'skipped', why: `It judged nothing. ${cell.why}` };
       return { as: 'skipped', why: `Switched off: every plan breaks what it assumes${named(cell.assumes)}.` };
     case 'held': {
+      if (tally.known?.some(({ property }) => property === cell.property) === true)
+        return { as: 'skipped', why: 'It has only known findings.' };
       const { offIn, assumes } = cell;
       const note =
         offIn === 0

@@ -15,8 +15,9 @@ import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../result/tally.ts';
 import { formatSuspicions } from '../terminal/suspicions.ts';
 import { formatFigures, formatHeader, formatTroubles, verdictSentence } from '../terminal/terminal.ts';
-import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
+import { verdictOf, type Verdict } from '../result/verdict.ts';
 import { cut } from '../words/visible-text.ts';
+import { noFailureTitle } from '../terminal/no-failure.ts';
 
 const plain = style(false);
 export const maxBytes = 60_000;
@@ -42,9 +43,9 @@ const titles: { readonly [V in Verdict]: string } = {
 
 function titleOf(campaign: CampaignTally): string {
   const verdict = verdictOf(campaign);
-  return verdict === 'held' && uncalledChecks(campaign).length > 0
-    ? '? Not all was checked'
-    : titles[verdict];
+  if (verdict !== 'held') return titles[verdict];
+  const title = noFailureTitle(campaign);
+  return title === 'Passed' ? titles.held : `? ${title}`;
 }
 
 interface Section {

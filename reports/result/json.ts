@@ -6,8 +6,10 @@ import { measures } from './measures.ts';
 import type { RunDocument, Unwritten } from './result.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
 import type { CampaignTally, ExplainedViolation, ScenarioTally, Trouble, ViolationKind } from './tally.ts';
-import { campaignHash } from './tally.ts';
+import { campaignHash, shownRun } from './tally.ts';
 import { verdictOf } from './verdict.ts';
+import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from './findings.ts';
+import { isCovered } from './left-to-try.ts';
 
 type ScenarioDocument = RunDocument['scenarios'][number];
 type ViolationRunDocument = ScenarioDocument['told'][number];
@@ -26,6 +28,9 @@ export function toRunDocument(campaign: CampaignTally): Unwritten<RunDocument> {
     node,
     workers,
     verdict: verdictOf(campaign),
+    covered: isCovered(campaign),
+    findings: findingsOf(campaign).map(toListed),
+    unseen: campaign.unseen,
     complete,
     interrupted,
     hash: campaignHash(campaign),
@@ -37,6 +42,24 @@ export function toRunDocument(campaign: CampaignTally): Unwritten<RunDocument> {
     nondeterminism: toTroubles(campaign, campaign.nondeterminism),
     failures: toTroubles(campaign, campaign.failures),
     reproLost,
+  };
+}
+
+function toListed(listed: ListedFinding): Unwritten<NonNullable<RunDocument['findings']>[number]> {
+  const { number, status, harm, finding, seed, places } = listed;
+  return {
+    number,
+    status,
+    harm,
+    check: finding.property,
+    scenario: listed.scenario.about.name,
+    seed,
+    // The message must fit the cause and the command, which are those of the smallest run.
+    message: (listed.status === 'warning' ? finding : shownRun(listed.kind).finding).message,
+    places,
+    cause: causeOf(listed),
+    command: commandOf(listed),
+    fingerprints: listed.status === 'warning' ? [] : fingerprintsOf(listed),
   };
 }
 
@@ -75,9 +98,10 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     reachSentences: tally.about.reachSentences ?? [],
     test,
     violations: tally.violations.toSorted(bySeed),
-    told: tally.kinds
-      .map(toKindDocument)
-      .sort((a, b) => bySeed(a, b) || byText(kindOfViolation(a.finding), kindOfViolation(b.finding))),
+    told: tally.kinds.toSorted(inOrder).map(toKindDocument),
+    known: tally.known
+      ?.toSorted(inOrder)
+      .map((kind) => ({ ...toKindDocument(kind), seeds: kind.seeds.toSorted((a, b) => a - b) })),
     undecided: tally.undecided.toSorted(bySeed),
     events,
     virtualMs: tally.virtualUs / 1000,
@@ -96,12 +120,14 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
   };
 }
 
-function toKindDocument({ told, smallest }: ViolationKind): Unwritten<ViolationRunDocument> {
-  if (smallest?.shrunkFrom === undefined) return toViolationRun(told);
-  return {
-    ...toViolationRun(told),
-    smallest: { ...toViolationRun(smallest), shrunkFrom: smallest.shrunkFrom },
-  };
+function inOrder({ told: a }: ViolationKind, { told: b }: ViolationKind): number {
+  return bySeed(a, b) || byText(kindOfViolation(a.finding), kindOfViolation(b.finding));
+}
+
+function toKindDocument({ told, smallest, identity }: ViolationKind): Unwritten<ViolationRunDocument> {
+  const whole = { ...toViolationRun(told), identity };
+  if (smallest?.shrunkFrom === undefined) return whole;
+  return { ...whole, smallest: { ...toViolationRun(smallest), shrunkFrom: smallest.shrunkFrom } };
 }
 
 function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
@@ -150,6 +176,7 @@ export function fromRunDocument(document: RunDocument): CampaignTally {
     failures: document.failures.map(trouble),
     reproLost: document.reproLost,
     wallMs: document.wallMs,
+    ...(document.unseen !== undefined && { unseen: document.unseen }),
   };
 }
 
@@ -204,13 +231,16 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     switchedOff,
     slowest,
     kinds,
+    ...(document.known !== undefined && {
+ known: document.known.map(({ seeds, ...one }) => ({ ...fromKindDocument(one, document), seeds })),
+ }),
     violations,
     undecided,
   };
 }
 
 function fromKindDocument(
-  { smallest, ...told }: ViolationRunDocument,
+  { smallest, identity, ...told }: ViolationRunDocument,
   scenario: ScenarioDocument,
 ): ViolationKind {
   const kind = kindOfViolation(told.finding);
@@ -218,6 +248,7 @@ function fromKindDocument(
     property: told.finding.property,
     seeds: scenario.violations.filter((one) => kindOfViolation(one) === kind).map(({ seed }) => seed),
     told: fromViolationRun(told, scenario),
+    ...(identity !== undefined && { identity }),
     ...(smallest !== undefined && { smallest: fromViolationRun(smallest, scenario) }),
   };
 }

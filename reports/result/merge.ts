@@ -187,6 +187,10 @@ function add(campaigns: readonly CampaignTally[]): CampaignTally {
     failures: campaigns.flatMap((campaign) => campaign.failures),
     reproLost: campaigns.find((campaign) => campaign.reproLost !== null)?.reproLost ?? null,
     wallMs: Math.max(...campaigns.map((campaign) => campaign.wallMs)),
+    // Only the first shard runs their repros.
+    unseen: first.unseen?.filter(({ fingerprint }) =>
+      campaigns.every(({ unseen }) => unseen?.some((one) => one.fingerprint === fingerprint)),
+    ),
   };
 }
 

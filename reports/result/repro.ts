@@ -95,6 +95,7 @@ const violation = z.looseObject({
   property: z.string(),
   rule: z.string().optional(),
   subject: z.string().optional(),
+  id: z.string().optional(),
   message: z.string(),
   /** Virtual microseconds, and the number of the event. */
   at: z.number().nonnegative(),
@@ -148,6 +149,8 @@ export const repro = z.looseObject({
     atEnd: z.array(z.string()).optional(),
     /** Texts of findings that the run went on past. */
     ignore: z.array(z.string()).optional(),
+    /** The run ends only at a finding of this property whose id is not among `past`. */
+    seeks: z.looseObject({ property: z.string(), past: z.array(z.string()) }).optional(),
     /** The walk and the trial of `atomicCalls()`. */
     trials: z
       .looseObject({ type: z.enum(['trial', 'subjects']), walk: z.array(z.looseObject({ client: count })) })

@@ -25,6 +25,7 @@ test('so does a story, with advice and all that its steps can have', () => {
     within: 'ioredis/built/Redis.js:332',
     wrapper: 'p-retry/index.js:57',
     differs: true,
+    isMinor: true,
     strand: 'A',
     skipped: 2,
     message: { from: 0, label: 'request', seq: 8 },

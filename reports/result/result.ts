@@ -11,6 +11,7 @@ import { explanation, story } from './story.ts';
 import { maxSlowest, noCounts, type CountData } from './tally.ts';
 import { exitCodes, type Verdict } from './verdict.ts';
 import { readVersioned, type Reading } from './versioned-json.ts';
+import { harms } from './harm.ts';
 
 const whole = z.int();
 const count = z.int().nonnegative();
@@ -29,6 +30,8 @@ const violation = z.strictObject({
   rule: z.string().optional(),
   /** Tells kinds of one property apart, if it has several. */
   subject: z.string().optional(),
+  /** The same for findings in programs. */
+  id: z.string().optional(),
   message: z.string(),
   repro: z.string().nullable(),
 });
@@ -40,6 +43,7 @@ const finding = z.looseObject({
   property: z.string(),
   rule: z.string().optional(),
   subject: z.string().optional(),
+  id: z.string().optional(),
   message: z.string(),
   at: us,
   seq: count,
@@ -90,8 +94,13 @@ const violationRun = z.strictObject({
   repro: z.string().nullable(),
 });
 
-/** For each violated property, the violation of the lowest seed. */
+/** Lines of the user's code, the main one first. `line` is null for a program as a whole. */
+const places = z.array(z.strictObject({ file: z.string(), line: count.nullable() }));
+const fingerprints = z.array(z.string());
+
+/** For each kind of violation, that of the lowest seed. */
 const reported = violationRun.extend({
+  identity: z.strictObject({ places, fingerprints, matches: fingerprints }).optional(),
   /**
    * The same violation in the smallest run that shows it, if it was shrunk. `seed` feeds its random streams.
    */
@@ -134,6 +143,9 @@ const suspicion = violationRun.pick({ seed: true, servers: true, hostNames: true
   /** Lines for the scenario. */
   toRule: z.string(),
   toSilence: z.string(),
+  places: places.optional(),
+  /** The properties that its run violated. */
+  past: z.array(z.string()).optional(),
 });
 
 /** Lengths of time in fixed bins (`histogram.ts`): those that count any, by number. */
@@ -180,6 +192,8 @@ const scenario = z.strictObject({
   /** The test that ran it, of those that no `run` did. */
   test: z.strictObject({ file: z.string(), name: z.string() }).optional(),
   told: z.array(reported),
+  /** The kinds that the user has accepted. They are not among `violations`. */
+  known: z.array(reported.extend({ seeds: z.array(seed) })).optional(),
   undecided: z.array(z.strictObject({ seed, property: z.string(), message: z.string() })),
   events: count,
   virtualMs: z.number().nonnegative(),
@@ -218,6 +232,30 @@ const trouble = z.strictObject({
   trace: z.string().nullable(),
 });
 
+/** An entry of the list that `run` prints. It follows from the scenarios, so readers do not use it. */
+const listed = z.strictObject({
+  number: z.int().positive(),
+  status: z.enum(['new', 'known', 'warning']),
+  harm: z.enum(harms),
+  check: z.string(),
+  scenario: z.string(),
+  seed,
+  message: z.string(),
+  places,
+  /** Null: no experiment has measured it. */
+  cause: z.string().nullable(),
+  command: z.string(),
+  fingerprints,
+});
+
+const unseen = z.strictObject({
+  fingerprint: z.string(),
+  check: z.string(),
+  message: z.string(),
+  place: z.string(),
+  state: z.enum(['gone', 'still-fails', 'not-seen']),
+});
+
 export const runDocument = z.strictObject({
   schema: z.literal([4, 5, resultSchemaVersion]),
   version: z.string(),
@@ -225,6 +263,12 @@ export const runDocument = z.strictObject({
   node: z.string(),
   workers: count,
   verdict: z.enum(Object.keys(exitCodes) as [Verdict, ...Verdict[]]),
+  /** Whether all pairs were tried, and each function has succeeded. */
+  covered: z.boolean().optional(),
+  /** The worst first. */
+  findings: z.array(listed).optional(),
+  /** The known findings that no run has shown. */
+  unseen: z.array(unseen).optional(),
   /** False where fewer seeds were done than asked for. */
   complete: z.boolean(),
   interrupted: z.boolean(),

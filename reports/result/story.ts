@@ -20,6 +20,7 @@ const step = z.strictObject({
   within: z.string().exactOptional(),
   wrapper: z.string().exactOptional(),
   strand: z.string().exactOptional(),
+  isMinor: z.literal(true).exactOptional(),
   differs: z.literal(true).exactOptional(),
   skipped: count.exactOptional(),
   message: z.strictObject({ from: count, label: z.string(), seq: count }).exactOptional(),
@@ -43,6 +44,7 @@ const wait = z.strictObject({
 export const explanation = z.strictObject({
   outcome: z.enum(['condition', 'no-race', 'none', 'open']),
   condition: z.string(),
+  cause: z.string().optional(),
   also: z.array(z.string()),
   beside: z
     .strictObject({

@@ -16,6 +16,7 @@ import { whyCallsFailed } from './call-errors.ts';
 import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
+import type { CodePlace } from './places.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {
@@ -108,11 +109,23 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly explanation?: Explanation | undefined;
   /** Set if this run was shrunk: the run in which the violation was found. */
   readonly shrunkFrom?: ShrunkFrom;
+  /** Set if the run went on past other findings: that part of the plan which ends it at this one. */
+  readonly seeks?: { readonly property: string; readonly past: readonly string[] } | undefined;
+}
+
+/** Where a kind of violation is in the user's code, and how it is recognised. */
+export interface Identity {
+  /** The main one first. */
+  readonly places: readonly CodePlace[];
+  /** They stay the same in other seeds, and when lines move. The first one does not depend on the timeline. */
+  readonly fingerprints: readonly string[];
+  /** A finding that has one of these fingerprints is the same finding. */
+  readonly matches: readonly string[];
 }
 
 /**
- * A property that was violated in a scenario, with every seed that shows it. Each subject is a kind of its
- * own.
+ * A property that was violated in a scenario, with every seed that shows it. Each subject and each id is
+ * a kind of its own.
  */
 export interface ViolationKind {
   readonly property: string;
@@ -120,6 +133,8 @@ export interface ViolationKind {
   told: ExplainedViolation;
   /** The same violation in the smallest run that shows it. */
   smallest?: ExplainedViolation;
+  /** Of `told`. Documents of earlier versions have none. */
+  identity?: Identity | undefined;
 }
 
 /** The run that reports show: the smallest one, if the violation was shrunk. */
@@ -127,14 +142,30 @@ export function shownRun({ smallest, told }: ViolationKind): ExplainedViolation 
   return smallest ?? told;
 }
 
-/** The smallest run with the violation of this seed, if it was shrunk. */
+/** The smallest run with this violation, if it was shrunk. */
 export function smallestOf(
   { kinds }: Pick<ScenarioTally, 'kinds'>,
-  seed: number,
-  property: string,
+  violation: ListedViolation,
 ): ExplainedViolation | undefined {
-  const smallest = kinds.find((kind) => kind.property === property)?.smallest;
-  return smallest?.shrunkFrom?.seed === seed ? smallest : undefined;
+  const kind = kinds.find(({ told }) => kindOfViolation(told.finding) === kindOfViolation(violation));
+  return kind?.smallest?.shrunkFrom?.seed === violation.seed ? kind.smallest : undefined;
+}
+
+/** Tells the page of a violation from others of its seed and property. The first one needs nothing. */
+export function subjectOf({ violations }: ScenarioTally, violation: ListedViolation): string | undefined {
+  const { seed, property, subject, id } = violation;
+  const first = violations.find((one) => one.seed === seed && one.property === property);
+  return subject ?? (first?.id === id ? undefined : id);
+}
+
+/** The inverse of `subjectOf`. */
+export function violationAt(
+  tally: ScenarioTally,
+  { seed, property, subject }: Pick<ListedViolation, 'seed' | 'property' | 'subject'>,
+): ListedViolation | undefined {
+  return tally.violations.find(
+    (one) => one.seed === seed && one.property === property && subjectOf(tally, one) === subject,
+  );
 }
 
 export interface ScenarioAbout {
@@ -187,6 +218,7 @@ export interface ListedViolation {
   /** Which rule of the property was broken. Unknown in documents of schema 5 and before. */
   readonly rule?: string | undefined;
   readonly subject?: string | undefined;
+  readonly id?: string | undefined;
   readonly message: string;
   /** Path of its file; null past the files that a run keeps. */
   readonly repro: string | null;
@@ -225,6 +257,8 @@ export interface ScenarioTally {
   /** Slowest first, `maxSlowest` at most. */
   slowest: readonly SlowSeed[];
   kinds: ViolationKind[];
+  /** Kinds that the user has accepted. They are not among `kinds` and `violations`, and fail nothing. */
+  known?: ViolationKind[] | undefined;
   violations: ListedViolation[];
   undecided: { seed: number; property: string; message: string }[];
 }
@@ -260,6 +294,19 @@ export interface CampaignTally {
   /** Why a repro could not be written, of the first that could not; null where none failed. */
   reproLost: string | null;
   wallMs: number;
+  /** The known findings that no run has shown. */
+  unseen?: readonly UnseenFinding[] | undefined;
+}
+
+export interface UnseenFinding {
+  /** The first one that the file of known findings has for it. */
+  readonly fingerprint: string;
+  readonly check: string;
+  readonly message: string;
+  /** As it was when the finding was accepted; empty: none. */
+  readonly place: string;
+  /** `gone`: its repro passes now. `still-fails`: it does not. `not-seen`: its repro could not be run. */
+  readonly state: 'gone' | 'still-fails' | 'not-seen';
 }
 
 /** The tally of a scenario of which nothing was run yet; faults and reaches stand there with 0. */
@@ -319,6 +366,7 @@ export function addSeed(
       isolation: outcome.isolation,
     }),
   });
+  const past = [...new Set(findings.flatMap(({ property, subject }) => (subject === undefined ? [property] : [])))];
   addTally(tally, {
     ...outcome,
     seeds: 1,
@@ -326,7 +374,7 @@ export function addSeed(
     troubled: 0,
     hash: outcome.hash ?? emptyHash,
     switchedOff: outcome.switchedOff.map((property) => ({ property, seeds: 1 })),
-    suspicions: outcome.suspicions?.map((one) => ({ ...one, ...hostsOf(run), seed, seeds: 1 })),
+    suspicions: outcome.suspicions?.map((one) => ({ ...one, ...hostsOf(run), seed, seeds: 1, ...(past.length > 0 && { past }) })),
     unserved: why === undefined ? undefined : { seed, why },
     // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes
     // to.
@@ -337,12 +385,13 @@ export function addSeed(
       told: reported(finding),
     })),
     violations: findings.map((finding) => {
-      const { property, rule, subject, message } = finding;
+      const { property, rule, subject, id, message } = finding;
       return {
         seed,
         property,
         rule,
         ...(subject !== undefined && { subject }),
+        ...(id !== undefined && { id }),
         message,
         repro: reproOf(finding),
       };
@@ -351,19 +400,15 @@ export function addSeed(
   });
 }
 
-/**
- * Adds what led to the first finding of a seed, if a violation of this seed is told.
- * @param property that of the finding
- */
+/** Adds what led to a violation. Findings that ended the same run share its last events. */
 export function addLedTo(
   { kinds }: ScenarioTally,
-  { seed, property }: { readonly seed: number; readonly property: string },
+  kind: ViolationKind,
   { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | 'story' | 'calls' | 'isolation'>,
 ): void {
-  for (const kind of kinds) {
-    if (kind.told.seed !== seed) continue;
-    kind.told = { ...kind.told, lastEvents, ...(kind.property === property && led) };
-  }
+  const { seed, seeks } = kind.told;
+  const sharing = seeks === undefined ? kinds.filter(({ told }) => told.seed === seed) : [kind];
+  for (const one of sharing) one.told = { ...one.told, lastEvents, ...(one === kind && led) };
 }
 
 /** Adds what came of other seeds of the same scenario. */
@@ -388,7 +433,8 @@ export function addTally(
     if (known === undefined) into.switchedOff.push({ property, seeds });
     else known.seeds += seeds;
   }
-  for (const kind of from.kinds) addKind(into, kind);
+  for (const kind of from.kinds) addKind(into.kinds, kind);
+  for (const kind of from.known ?? []) addKind((into.known ??= []), kind);
   into.suspicions = withoutViolated(into.suspicions, into.kinds);
 }
 
@@ -407,7 +453,7 @@ function withoutViolated(
   return left?.length === 0 ? undefined : left;
 }
 
-function addKind({ kinds }: ScenarioTally, kind: ViolationKind): void {
+function addKind(kinds: ViolationKind[], kind: ViolationKind): void {
   const known = kinds.find(
     ({ told }) => kindOfViolation(told.finding) === kindOfViolation(kind.told.finding),
   );
@@ -418,6 +464,7 @@ function addKind({ kinds }: ScenarioTally, kind: ViolationKind): void {
   known.seeds.push(...kind.seeds);
   if (kind.told.seed >= known.told.seed) return;
   known.told = kind.told;
+  if (kind.identity !== undefined) known.identity = kind.identity;
   delete known.smallest;
   if (kind.smallest !== undefined) known.smallest = kind.smallest;
 }

@@ -36,6 +36,8 @@ export interface Explanation {
   readonly outcome: 'condition' | 'no-race' | 'none' | 'open';
   /** The condition with its evidence, or what is known in its place. */
   readonly condition: string;
+  /** The same in short: when it fails, and when it passes. Only if that is proved. */
+  readonly cause?: string | undefined;
   /** Further results, a sentence each. */
   readonly also: readonly string[];
   readonly beside?: Beside | undefined;

@@ -6,6 +6,8 @@ export const storyStepsMin = 5;
 export const storyStepsMax = 12;
 /** The same for a small run of programs, which is shown whole. */
 export const programStepsMax = 25;
+/** The same for the short form of a failure. */
+export const keyStepsMax = 10;
 /** A sentence with its host's name is cut at this length, so that it fits on a line. */
 export const sentenceMax = 90;
 /** The same for programs, whose requests are longer. */
@@ -37,6 +39,8 @@ export interface StoryStep {
   readonly wrapper?: string;
   /** A letter for the call or request that it belongs to, if the story has several. */
   readonly strand?: string;
+  /** The short form of a failure leaves it out. */
+  readonly isMinor?: true;
   /** Beside another run: that run lacks this step, or the condition names it. */
   readonly differs?: true;
   /** The number of steps right before this one that the story leaves out. */

@@ -5,7 +5,7 @@ import { hanging, label } from '../words/figures.ts';
 import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
-import { callLines, crashLines, excusedLines, ignoredLines } from './service-lines.ts';
+import { callLines, crashLines, excusedLines, ignoredLines, uncheckedLines } from './service-lines.ts';
 import { pairLines, unsweptLines } from './sweep-lines.ts';
 import { trialLines, unfinishedLines, untriedLines } from './trial-lines.ts';
 
@@ -29,6 +29,7 @@ const formats: { readonly [section: string]: Format } = {
   sometimes: sometimesLines,
   judged: unjudgedLines,
   excused: excusedLines,
+  unchecked: uncheckedLines,
   ignored: ignoredLines,
   computed: computedLines,
   addons: addonLines,

@@ -69,6 +69,15 @@ export function excusedLines(counts: Counts): Lines {
   ]);
 }
 
+/** @param counts by the name of a final check */
+export function uncheckedLines(counts: Counts): Lines {
+  return warnings(
+    Object.entries(counts).map(
+      ([name, runs]) => `${oneLine(name, nameMax)}() could not finish in ${counted(runs, 'run')}, after another finding`,
+    ),
+  );
+}
+
 export function ignoredLines(counts: Counts): Lines {
   return Object.entries(counts).map(([text, times]) =>
     times === 0

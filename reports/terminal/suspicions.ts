@@ -1,7 +1,6 @@
 /** Suspicions as text. They stand apart from violations, and say how to make them a rule or silence them. */
 import type { Suspicion } from '../../properties/finding.ts';
-import { ignoredIn } from '../result/counters.ts';
-import type { SuspicionKind } from '../result/suspicions.ts';
+import { ignoredFor, type SuspicionKind } from '../result/suspicions.ts';
 import type { ExplainedViolation, ScenarioTally } from '../result/tally.ts';
 import { replayCommand } from '../words/commands.ts';
 import { counted, exact, label } from '../words/figures.ts';
@@ -17,7 +16,7 @@ export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, s
   const { name: scenario, file, test } = tally.about;
   const run = {
     ...kind,
-    ...ignoredIn(tally.counters),
+    ignore: ignoredFor(kind, tally.counters),
     scenario,
     file,
     test,

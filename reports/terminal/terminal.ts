@@ -19,12 +19,15 @@ import {
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
 import { unjudgedIn } from '../result/unjudged.ts';
-import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
+import { uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { counterLines, warningsOf } from './counter-lines.ts';
 import { formatSuspicions } from './suspicions.ts';
 import { hasTrials } from './trial-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
+import { injectedFaults } from './injected-faults.ts';
+import { noFailureTitle, whatIsLeft } from './no-failure.ts';
+import { isCovered } from '../result/left-to-try.ts';
 
 const maxReachesNamed = 8;
 const troublesListedMax = 3;
@@ -192,7 +195,7 @@ function whereItBroke({ scenario, file, seed, trace }: Trouble, traces: boolean)
   return [`  See where:  ${seedCommand('run', scenario, file)} --seed ${seed} --debug`, ''];
 }
 
-function formatLostRepros({ reproLost }: CampaignTally): string[] {
+export function formatLostRepros({ reproLost }: CampaignTally): string[] {
   if (reproLost === null) return [];
   return [...wrap(`Repro files are missing: ${reproLost} Replay these seeds by number.`, columns), ''];
 }
@@ -204,7 +207,7 @@ function formatLostRepros({ reproLost }: CampaignTally): string[] {
 export function formatSummary(campaign: CampaignTally, style: Style): string[] {
   return [
     ...wrap(verdictSentence(campaign), columns).map((line, i) =>
-      i === 0 ? paint(line, verdictOf(campaign), style) : line,
+      i === 0 ? paint(line, campaign, style) : line,
     ),
     ...formatFigures(campaign),
     '',
@@ -215,19 +218,22 @@ export function formatSummary(campaign: CampaignTally, style: Style): string[] {
 export function formatFigures(campaign: CampaignTally): string[] {
   return [
     ...hanging(label('properties'), propertiesSentence(campaign)),
-    ...hanging(label('faults'), weatherSentence(campaign)),
+    ...hanging(label('faults'), faultsSentence(campaign)),
     ...counterLines(campaign),
     ...suspectedLines(campaign),
     ...reachedLines(campaign),
-    ...openSentences(campaign),
+    ...formatOpen(campaign, true),
     ...verifiedLines(campaign),
     `${label('hash')}${campaignHash(campaign)}`,
   ];
 }
 
-function paint(line: string, verdict: Verdict, style: Style): string {
+/** Colours the first words of a verdict. */
+export function paint(line: string, campaign: CampaignTally, style: Style): string {
+  const verdict = verdictOf(campaign);
   const colon = line.indexOf(':') + 1;
-  const brush = verdict === 'held' ? style.good : verdict === 'violated' ? style.bad : style.warn;
+  const isPassed = verdict === 'held' && isCovered(campaign);
+  const brush = isPassed ? style.good : verdict === 'violated' ? style.bad : style.warn;
   return brush(line.slice(0, colon)) + line.slice(colon);
 }
 
@@ -244,20 +250,8 @@ export function verdictSentence(campaign: CampaignTally): string {
   const open = sum(campaign, (s) => s.undecided.length);
   const idle = sum(campaign, (s) => (s.seeds === 0 ? 1 : 0));
   switch (verdictOf(campaign)) {
-    case 'held': {
-      const uncalled = uncalledChecks(campaign);
-      const unjudged = [...new Set(campaign.scenarios.flatMap(unjudgedIn).map(({ property }) => property))];
-      if (unjudged.length > 0)
-        return `Not all was checked: nothing was violated in ${did}${cut} But ${unjudged.join(', ')} judged nothing.`;
-      if (campaign.scenarios.some((s) => idleIn(s) !== null))
-        return `Not all was checked: nothing was violated in ${did}${cut} See "not judged" below.`;
-      const ignored = sum(campaign, (s) =>
-        sumOf(Object.values(s.counters?.['ignored'] ?? {}), (times) => times),
-      );
-      const all = ignored > 0 ? 'All but the ignored findings passed' : 'Passed';
-      if (uncalled.length === 0) return `${all}: ${did}${cut}${warningsSentence(campaign)}`;
-      return `Not all was checked: nothing was violated in ${did}${cut} ${formatUncalled(uncalled)}`;
-    }
+    case 'held':
+      return `${noFailureTitle(campaign)}: ${did}${cut}${whatIsLeft(campaign)}${whatIsUnchecked(campaign)}`;
     case 'violated':
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
     case 'interrupted':
@@ -278,11 +272,15 @@ export function verdictSentence(campaign: CampaignTally): string {
   }
 }
 
-function warningsSentence(campaign: CampaignTally): string {
+/** Sentences, each after a space. */
+function whatIsUnchecked(campaign: CampaignTally): string {
+  const unjudged = [...new Set(campaign.scenarios.flatMap(unjudgedIn).map(({ property }) => property))];
+  if (unjudged.length > 0) return ` ${unjudged.join(', ')} judged nothing.`;
+  if (campaign.scenarios.some((s) => idleIn(s) !== null)) return ' See "not judged".';
+  const uncalled = uncalledChecks(campaign);
+  if (uncalled.length > 0) return ` ${formatUncalled(uncalled)}`;
   const warnings = sum(campaign, (tally) => warningsOf(tally).length);
-  return warnings === 0
-    ? ''
-    : ` See the ${warnings === 1 ? 'warning' : `${exact(warnings)} warnings`} below.`;
+  return warnings === 0 ? '' : ` See the ${warnings === 1 ? 'warning' : `${exact(warnings)} warnings`}.`;
 }
 
 function failingSeeds(campaign: CampaignTally): number {
@@ -310,7 +308,7 @@ function propertiesSentence(campaign: CampaignTally): string {
   return `${exact(watched.size)} watched, ${short(sum(campaign, (s) => s.counts.observations))} observations; ${operations}${off}`;
 }
 
-function weatherSentence(campaign: CampaignTally): string {
+function faultsSentence(campaign: CampaignTally): string {
   const classes = totals(campaign, (s) => s.faults);
   const touched = totals(campaign, (s) => s.touched);
   const silent = [...classes.keys()].filter((name) => classes.get(name) === 0 || touched.get(name) === 0);
@@ -324,6 +322,8 @@ function weatherSentence(campaign: CampaignTally): string {
           ? 'the one fault class fired'
           : `all ${exact(classes.size)} fault classes fired`
         : `${exact(classes.size - silent.length)} of ${counted(classes.size, 'fault class', 'fault classes')} ${did}, never ${silent.slice(0, maxSilentNamed).join(', ')}${silent.length > maxSilentNamed ? ', …' : ''}`;
+  if (campaign.scenarios.every(({ about }) => about.ofPrograms === true))
+    return `${injectedFaults(campaign, Infinity)}${silent.length === 0 ? '' : `; ${fired}`}`;
   const crashes = sum(campaign, (s) => s.counts.crashes);
   const inFsync = sum(campaign, (s) => s.counts.crashesInFsync);
   const partitions = sum(campaign, (s) => s.counts.partitions);
@@ -373,7 +373,7 @@ function totals(
  * Faults and reaches that were never tried: by name if coverage is judged, otherwise as a count. Then the
  * undecided searches.
  */
-function openSentences(campaign: CampaignTally): string[] {
+export function formatOpen(campaign: CampaignTally, countsUntried: boolean): string[] {
   const missed = campaign.scenarios.filter(coverageMissed);
   const unjudged = campaign.scenarios.filter(
     (tally) => !coverageJudged(tally) && untriedIn(tally).length > 0,
@@ -383,7 +383,7 @@ function openSentences(campaign: CampaignTally): string[] {
     ...missed.flatMap((tally) =>
       hanging(label('untried'), `${tally.about.name}: ${missedIn(tally).join(', ')}`),
     ),
-    ...(few === 0 ? [] : hanging(label('not judged'), fewSeedsSentence(few, unjudged))),
+    ...(few === 0 || !countsUntried ? [] : hanging(label('not judged'), fewSeedsSentence(few, unjudged))),
     ...campaign.scenarios.flatMap((tally) => {
       const idle = idlenessJudged(tally) ? null : idleIn(tally);
       return idle === null ? [] : hanging(label('not judged'), `${tally.about.name}: ${idle}`);
@@ -406,7 +406,7 @@ function fewSeedsSentence(few: number, scenarios: readonly ScenarioTally[]): str
   return `${counted(few, 'fault class or coverage goal', 'fault classes or coverage goals')} untried so far in ${counted(scenarios.length, 'scenario')}; coverage is judged from ${counted(from, 'seed')} on`;
 }
 
-function nextSteps(campaign: CampaignTally): string[] {
+export function nextSteps(campaign: CampaignTally): string[] {
   if (campaign.nondeterminism.length > 0) {
     return hanging(
       '  Look for:  ',

@@ -59,7 +59,7 @@ function format(
   next: NextSteps,
 ): string[] {
   const { finding, shrunkFrom: from } = violation;
-  const where = finding.place ?? `${instant(finding.at)} (event ${exact(finding.seq)})`;
+  const where = (finding.subject === undefined ? undefined : finding.place) ?? `${instant(finding.at)} (event ${exact(finding.seq)})`;
   const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${where}`;
   return [head, ...formatBody(violation, more, next(violation))];
 }

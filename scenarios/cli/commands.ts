@@ -9,7 +9,9 @@ const json = flag('print one JSON document to standard output');
 const scenario = text('file that defines the scenario');
 const workers = text('number of worker threads (one for each core, if the memory allows)');
 const eventLimit = text('stop a run if one event takes more processor time than this (10s)');
-const reporter = text('report formats, separated by commas: terminal, junit, markdown, html, github');
+const reporter = text('report formats, separated by commas: terminal, junit, markdown, html, github, sarif');
+const verbose = flag('for services: print each finding with its whole timeline, and the long summary');
+const lastOut = folder('folder that the last run wrote to (stormglass-out)');
 const experiments = text(
   'limit of runs that look for the cause of a failure of services (up to 72; 0: none)',
 );
@@ -43,6 +45,8 @@ export const commands = {
       seeds: text(`number of seeds for each scenario (${standardSeeds})`),
       seed: text('run only this seed'),
       first: text('first seed, or "random" (1)'),
+      'until-covered': flag('run seeds until each pair of production() and atomicCalls() has had its seed'),
+      verbose,
       workers,
       shard: text(
         'i/n: run part i of n, to split the seeds over machines; auto or auto/n: from GitLab or Kubernetes',
@@ -61,12 +65,26 @@ export const commands = {
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
       json,
       ignore,
-      'fail-fast': flag('stop at the first seed that violates a property'),
+      'fail-fast': flag('end each run at its first finding, and stop at the first seed with a new one'),
     },
     example: [
       '$0 run --scenario shop.scenario.ts --seeds 10',
       'try the scenario of this file with ten seeds',
     ],
+  },
+  show: {
+    words: '[number]',
+    about: 'print a finding of the last run in full, or open its page',
+    options: {
+      number: text('its number in the list (none: print the list)'),
+      open: flag('write its page, and open that in a browser'),
+      out: lastOut,
+    },
+  },
+  accept: {
+    words: '[numbers..]',
+    about: 'accept the findings of the last run as known, so that run fails only for new ones',
+    options: { numbers: several('their numbers in the list (all)'), out: lastOut },
   },
   replay: {
     words: '<what>',
@@ -134,6 +152,7 @@ export const commands = {
     options: {
       from: { ...several('folders with results, or result files'), demandOption: true },
       reporter,
+      verbose,
       out: folder('folder for reports and the merged result (stormglass-out)'),
       json,
     },

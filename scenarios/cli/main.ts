@@ -41,6 +41,8 @@ const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }
 const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<number> } = {
   list: async (args) => (await import('./list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
+  show: async (args) => (await import('./findings/show.ts')).show(args),
+  accept: async (args) => (await import('./findings/accept.ts')).accept(args),
   explore: async (args) => (await import('./explore.ts')).explore(args),
   report: async (args) => (await import('./report.ts')).report(args),
   replay: async (args) => (await import('./replay.ts')).replay(args),

@@ -106,6 +106,27 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs }, outlet);
 }
 
+/** Writes the page of a repro, and prints only its name. Returns the exit code. */
+export async function writePageOfRepro(path: string, file: string, outlet: Outlet): Promise<number> {
+  const { openRepro } = await import('../engine/replay/open-repro.ts');
+  const { writePage } = await import('./page-file.ts');
+  const repro = openRepro(path);
+  const { config } = await loadConfig(process.cwd());
+  const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
+  const ref = await checkedRef(repro, { what: path }, watchdogMs);
+  const run = { scenario: ref.name, seed: repro.seed, repro: path, file: null };
+  const page = {
+    property: repro.violation.property,
+    finding: null,
+    failingSeeds: null,
+    command: replayCommand(run),
+    goOn: goOnCommand(run, repro.explained?.explanation),
+    whatIf: false,
+  };
+  const what = { ref, seed: repro.seed, repro, watchdogMs, page };
+  return writePage(file, await replayRun(what, acquireWorker), what, exitCodes.held, outlet);
+}
+
 /** @returns undefined for the standard number */
 function otherSeedsCount(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;

@@ -53,7 +53,7 @@ function outcome(text: string): object {
 
 /** The error with which `report` refuses a path. */
 async function refusal(path: string): Promise<string> {
-  const rest = { out: undefined, json: false, color: false, debug: false };
+  const rest = { out: undefined, verbose: false, json: false, color: false, debug: false };
   try {
     await report({ from: [path], reporter: 'junit', ...rest });
   } catch (error) {

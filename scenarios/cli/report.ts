@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { mergeShards, ShardError, type NamedResult } from '../../reports/result/merge.ts';
 import { readResult } from '../../reports/result/result.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
-import { formatCampaign, formatHeader, formatScenario } from '../../reports/terminal/terminal.ts';
+import { formatHeader } from '../../reports/terminal/terminal.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { existingPages } from '../engine/page/existing-pages.ts';
@@ -17,6 +17,8 @@ import {
 } from '../engine/output/reporters.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { standardOut } from '../engine/output/outlet.ts';
+import { keepLastRun } from '../engine/findings/last-run.ts';
+import { Printer } from './findings/printer.ts';
 
 const resultFile = /^result(-\d+of\d+)?\.json$/;
 
@@ -36,8 +38,11 @@ export async function report(args: ArgumentsOf<'report'>): Promise<number> {
   const plan = { reporters, out, files, json, color, resultName: 'merged.json' };
   const outlet = wordsOutlet(plan);
   outlet.say([formatHeader(tally), '']);
-  for (const scenario of tally.scenarios) outlet.say(formatScenario(scenario, outlet.style));
-  outlet.say(['', ...formatCampaign(tally, outlet.style, args.debug)]);
+  const printer = new Printer(outlet, args, tally.scenarios.map(({ about }) => about));
+  printer.scenarios(tally);
+  printer.found(tally);
+  printer.end(tally);
+  if (files) keepLastRun(tally, out);
   return writeReports(tally, plan, () => Promise.resolve(existingPages(tally, paths.map(dirname), out)));
 }
 

@@ -2,18 +2,13 @@
  * `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios,
  * or over the catalogue.
  */
+import type { Finding } from '../../properties/finding.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
-import { formatSearch } from '../../reports/terminal/smaller-run.ts';
-import {
-  formatEnd,
-  formatHeader,
-  formatScenario,
-  formatViolations,
-} from '../../reports/terminal/terminal.ts';
+import type { Search } from '../../reports/terminal/smaller-run.ts';
+import { formatHeader, formatScenario } from '../../reports/terminal/terminal.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
-import { duration } from '../../reports/words/figures.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import type { CampaignOptions } from '../engine/campaign/campaign.ts';
 import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campaign.ts';
@@ -35,7 +30,7 @@ import type { PagedViolation } from '../engine/page/page-names.ts';
 import type { RunPages } from '../engine/page/run-pages.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import { writeRepro } from '../engine/replay/repro-file.ts';
-import { writeShrunkRepro } from '../engine/replay/shrunk-repro.ts';
+import { writeShrunkRepro, type FoundIn } from '../engine/replay/shrunk-repro.ts';
 import type { SmallerRun } from '../engine/shrink/shrink-repro.ts';
 import {
   experimentRuns,
@@ -50,6 +45,12 @@ import type { ArgumentsOf } from './commands.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
 import { selectScenarios, withIgnored } from './select.ts';
+import type { KnownFinding } from '../engine/findings/known-file.ts';
+import { keepLastRun } from '../engine/findings/last-run.ts';
+import { locate } from '../engine/findings/locate.ts';
+import { applyKnown, readKnown } from './findings/known.ts';
+import { Printer } from './findings/printer.ts';
+import { checkUntilCovered, seedsToCover } from './until-covered.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
 const mainJobSeeds = 10;
@@ -64,8 +65,9 @@ export async function run(
   tuneEngine();
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
-  const { options, plan } = await prepare(args);
+  const { options, plan, known } = await prepare(args);
   const outlet = wordsOutlet(plan);
+  const printer = new Printer(outlet, args, options.scenarios);
   outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
   const stop = stopOnSignal();
   // Loaded while the campaign runs, so that the search can begin with the workers of the campaign.
@@ -73,40 +75,45 @@ export async function run(
   const onViolation = (): void => {
     if (args.shrink) shrinking ??= import('../engine/campaign/shrink-kinds.ts');
   };
-  const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation);
-  outlet.say(['', ...formatViolations(tally, outlet.style, first)]);
-  if (shrinking !== undefined && !tally.interrupted)
-    await shrinkViolations(await shrinking, tally, options, plan.out, limits, outlet, stop);
-  outlet.say(formatEnd(tally, outlet.style, args.debug));
+  // Only the end of the campaign tells whether a violation is a known finding.
+  const isLive = !printer.isShort && known.length === 0;
+  const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation, isLive);
+  locate(tally, options.scenarios);
+  await applyKnown(tally, known, options, outlet, stop);
+  if (!isLive) printer.scenarios(tally);
+  printer.found(tally, first);
+  if (shrinking !== undefined && !tally.interrupted) {
+    const searches = await shrinkViolations(await shrinking, tally, options, plan.out, limits, printer, stop);
+    printer.shrunk(searches);
+  }
+  printer.end(tally);
+  keepLastRun(tally, plan.out);
   return report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
 }
 
-/**
- * Looks for the smallest run of each kind of violation, and writes its repro beside the one of the whole run.
- */
+/** Looks for the smallest run of each finding, and writes its repro beside the one of the whole run. */
 async function shrinkViolations(
-  { canShrink, shrinkKinds }: typeof Shrinking,
+  { tasksOf, shrinkKinds }: typeof Shrinking,
   tally: CampaignTally,
   { scenarios, workers, watchdogMs }: CampaignOptions,
   out: string,
   { cpuMs, experiments }: Pick<Shrinking.ShrinkKindsOptions, 'cpuMs' | 'experiments'>,
-  outlet: Outlet,
+  printer: Printer,
   stop: AbortSignal,
-): Promise<void> {
-  if (!tally.scenarios.some(({ kinds }) => kinds.some(canShrink))) return;
+): Promise<ReadonlyMap<ViolationKind, Search>> {
+  if (tasksOf(tally).length === 0) return new Map();
+  const { outlet } = printer;
   const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  const limit = `${duration(cpuMs * 1_000)} of processor time`;
-  outlet.say([`Looking for the smallest failing run (up to ${limit}; --no-shrink: off)`, '']);
+  printer.shrinks(cpuMs);
   const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);
   const onKnown = ({ told }: ViolationKind, { explanation }: Explained): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: experiment ${explanation.runs + 1}`);
-  const keep = (repro: Repro, seed: number): string =>
-    writeShrunkRepro(out, withEventLimit(repro, watchdogMs), seed);
+  const keep = (repro: Repro, found: FoundIn): string =>
+    writeShrunkRepro(out, withEventLimit(repro, watchdogMs), found);
   try {
     const options = { refs, workers, watchdogMs, cpuMs, onSmaller, experiments, onKnown, keep };
-    const searches = await shrinkKinds(tally, options, acquireWorker, stop);
-    for (const [kind, search] of searches) outlet.say([...formatSearch(kind, search, outlet.style), '']);
+    return await shrinkKinds(tally, options, acquireWorker, stop);
   } finally {
     outlet.redraw('');
   }
@@ -139,13 +146,19 @@ async function makePages(
   }
 }
 
+interface Prepared {
+  readonly options: CampaignOptions;
+  readonly plan: ReportPlan;
+  readonly known: readonly KnownFinding[];
+}
+
 /** Checks all input before anything runs. */
-async function prepare(args: ArgumentsOf<'run'>): Promise<{ options: CampaignOptions; plan: ReportPlan }> {
+async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
+  if (args['until-covered']) checkUntilCovered(args);
   const reporters = reportersOf(args.reporter);
   const { first, seeds } = seedRange(args, standardSeeds, Math.random);
   const asked = {
     first,
-    seeds,
     shard: args.shard === undefined ? { index: 1, of: 1 } : shardOf(args.shard, seeds),
     verifyEvery: args.verify === undefined ? 0 : verifyEvery(args.verify),
     timeLimitMs: wallTime(args['time-limit'], '--time-limit', 'BAD_TIME_LIMIT') ?? Infinity,
@@ -157,6 +170,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<{ options: CampaignOpt
   const watchdogMs = eventLimitOf(args['event-limit'], config.config.eventLimitMs);
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
+  const known = await readKnown();
   const selected = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, watchdogMs);
   const scenarios = selected.map((one) => withIgnored(one, args.ignore, config));
   const runsPrograms = scenarios.some(({ ofPrograms }) => ofPrograms === true);
@@ -166,15 +180,22 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<{ options: CampaignOpt
   const files = asksForFiles(reporters, args.out);
   const { json, color } = args;
   const plan = { reporters, out, files, json, color, resultName };
-  return { options: { ...asked, workers, watchdogMs, scenarios }, plan };
+  const covering = args['until-covered'] ? await seedsToCover(scenarios, watchdogMs) : 0;
+  // Each shard needs a seed.
+  const count = covering === 0 ? seeds : Math.max(covering, of, args.seeds === undefined ? 0 : seeds);
+  const accepted = new Set(known.flatMap(({ fingerprints }) => fingerprints));
+  const isKnown = ({ id = '' }: Finding): boolean => accepted.has(id);
+  return { options: { ...asked, seeds: count, workers, watchdogMs, scenarios, isKnown }, plan, known };
 }
 
+/** @param isLive print each scenario and the first violation at once */
 async function perform(
   options: CampaignOptions,
   out: string,
   outlet: Outlet,
   stop: AbortSignal,
   onViolation: () => void,
+  isLive: boolean,
 ): Promise<{ tally: CampaignTally; first: ViolationKind | undefined }> {
   const names = options.scenarios.map((scenario) => scenario.name);
   const { count } = shardSeeds(options.first, options.seeds, options.shard);
@@ -183,7 +204,7 @@ async function perform(
   let first: ViolationKind | undefined;
   const print = (tally: ScenarioTally): void => {
     reported.add(tally);
-    outlet.say(formatScenario(tally, outlet.style));
+    if (isLive) outlet.say(formatScenario(tally, outlet.style));
   };
   try {
     const tally = await runCampaign(
@@ -195,11 +216,12 @@ async function perform(
           if (violated) onViolation();
         },
         onFirstStory: (kind) => {
+          if (!isLive) return;
           first = kind;
           outlet.say([...formatViolation(kind.told, outlet.style), '']);
         },
         onScenario: print,
-        keep: (repro) => writeRepro(out, withEventLimit(repro, options.watchdogMs)),
+        keep: (repro, subject) => writeRepro(out, withEventLimit(repro, options.watchdogMs), subject),
       },
       stop,
     );
@@ -231,6 +253,6 @@ function introduceMainJob({ scenarios }: CampaignOptions): string[] {
 
 /** Runs `stormglass` without a command. Returns the exit code. */
 export function runMainJob(color: boolean | undefined, debug: boolean): Promise<number> {
-  const usual = { json: false, shrink: true, 'what-if': false, 'fail-fast': false };
+  const usual = { json: false, shrink: true, 'what-if': false, 'fail-fast': false, verbose: false, 'until-covered': false };
   return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, introduceMainJob);
 }

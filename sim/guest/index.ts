@@ -27,6 +27,7 @@ export type { SeenNode } from './program/seen-node.ts';
 
 /* Find and read the code of programs. */
 export { isOwnCode } from './checkout/own-code.ts';
+export { projectOf } from './checkout/project.ts';
 export { takeAsSpelled } from './checkout/spelling.ts';
 export { aliasFileFor } from './load/aliases.ts';
 export { keepVariables, kindOf } from './load/code.ts';

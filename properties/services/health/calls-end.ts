@@ -6,6 +6,7 @@ import { namesOf, seconds } from '../../words.ts';
 import { Calls, type StartedCall } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, wholeSeconds, type Exceptions } from './check.ts';
 import { collectSilences, type Silence } from './silences.ts';
+import { Hangs } from './hangs.ts';
 
 /** @param withinUs counted from the healing, or from the start of a later call */
 export function callsEnd(options: Exceptions, withinUs: number): Property {
@@ -18,6 +19,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
     watch(context) {
       const calls = Calls.of(context);
       const nameOf = namesOf(context);
+      const hangs = new Hangs(context);
       const overdue = new Set<number>();
       let healedUs = Infinity;
       let hasHadFaults = false;
@@ -28,13 +30,14 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
         const at = silenced.findIndex((one) => one.client === client && moved.has(one.server));
         return at >= 0 && silenced.splice(at, 1).length > 0;
       };
-      const report = ({ id, name, client: node, fromUs }: StartedCall, at: number): void => {
+      const report = (call: StartedCall, at: number): void => {
+        const { id, name, client: node, fromUs } = call;
         const since = hasHadFaults
           ? `the faults have been over for ${wholeSeconds(at - healedUs)}`
           : 'there was no fault';
         const waited = `${nameOf(node)} has waited for ${wholeSeconds(at - fromUs)}, and ${since}.`;
         // A missing time limit is common. As a kind of its own, it hides no promise that a package has lost.
-        const [silent] = silenced;
+        const silent = hangs.silenceOf(call, silenced);
         const hang =
           silent === undefined
             ? { rule: 'never-ends', message: `A call of ${shownCall(name)} never ends. ${waited}` }
@@ -44,6 +47,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
               };
         context.fail({
           ...hang,
+          topic: hangs.topicOf(call, silent, [...calls.open.values()]),
           about: { operation: id },
           expected: side('it ends', `A call gets a response, or fails with a timeout.`),
           observed: side('it hangs', `It began at ${seconds(fromUs)}.`),
@@ -64,6 +68,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
           },
           addressChanged: (_, { node }) => void moved.add(node),
           ...collectSilences(silenced),
+          ...hangs.on,
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;
           },

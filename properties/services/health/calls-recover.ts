@@ -6,6 +6,7 @@ import { namesOf, seconds } from '../../words.ts';
 import { Calls, type EndedCall } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, judgedBy, wholeSeconds, type Exceptions } from './check.ts';
 import { Streaks } from './streaks.ts';
+import { topicOfSilence } from './hangs.ts';
 
 const id = 'calls-recover';
 
@@ -24,6 +25,8 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
       const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
       let healedUs = Infinity;
       let hasHadFaults = false;
+      /** Functions that fail after this one are taken for victims of the same mistake. */
+      let firstName: string | undefined;
       /** Null: it may never have worked. */
       const proofOfWork = (name: string): string | null => {
         const workedUs = calls.firstWorkedUs.get(name);
@@ -38,6 +41,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         const lastCall = `The last call ${last.trouble!.text}`.replace(/\.?$/, '.');
         const when = hasHadFaults ? 'After the faults were over' : 'Without any fault';
         const { firstSilence: silence } = streaks;
+        firstName ??= name;
         // Many programs keep a silent connection. As a kind of its own, that hides no other cause.
         const failure =
           silence === undefined
@@ -51,6 +55,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
               };
         context.fail({
           ...failure,
+          topic: silence === undefined ? firstName : topicOfSilence(context, silence, firstName),
           expected: side('it works again', proof),
           observed: side(
             `${streak.length} failures in a row`,

@@ -14,6 +14,7 @@ export const healthCheck = {
   needs: 'virtual-time',
   acrossGroups: true,
   hearsNotes: true,
+  goesOn: true,
 } as const satisfies Partial<Property>;
 
 /** @returns whether one of the names is excepted */
@@ -34,6 +35,12 @@ export function howToAllow(option: string, name: string): readonly string[] {
 /** Replicas have the name of their service, and all clients are `client`. */
 export function serviceOf({ programs }: WatchContext, host: number): string {
   return serviceAt(programs?.services ?? [], host)?.name ?? 'client';
+}
+
+/** The first file of the host's program, for a finding that has no line. */
+export function entryOf({ programs }: WatchContext, host: number): { readonly place?: string } {
+  const place = serviceAt(programs?.services ?? [], host)?.entry;
+  return place === undefined ? {} : { place };
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Property } from '../../property.ts';
 import { reporter, type SuspicionRules } from '../../suspicion-rules.ts';
 import { namesOf } from '../../words.ts';
 import { requestLine } from './calls.ts';
-import { healthCheck, serviceOf } from './check.ts';
+import { entryOf, healthCheck, serviceOf } from './check.ts';
 import { Weather } from './weather.ts';
 
 /** A slower route may be a long poll, which a shutdown is right to end. */
@@ -62,6 +62,7 @@ export function drains(rules: SuspicionRules): Property {
           names: [shape],
           violation: {
             rule: 'dropped',
+            ...entryOf(context, node),
             message: `${namesOf(context)(node)} was working on ${line} when SIGTERM came, and ${did}.`,
             expected: side('it is served', 'Such requests had always been served within a second.'),
             observed: side(

@@ -52,6 +52,7 @@ export function neverUp(
         const host = namesOf(context)(node);
         context.fail({
           rule: 'never-up',
+          topic: service,
           message: `${host} never came up: it ended itself again and again, at last with ${o.message}.`,
           expected: side('it stays up', 'No fault was in force during its last start.'),
           observed: side(`${count} exits`, 'It was started again each time, and took no request.'),

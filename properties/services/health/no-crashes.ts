@@ -27,6 +27,7 @@ export function noCrashes(options: Exceptions): Property {
         const of = isRejection ? 'an unhandled rejection' : 'an uncaught error';
         context.fail({
           rule: o.how ?? 'threw',
+          topic: service,
           message: `${o.kind === 'workerDied' ? `A worker of ${host}` : host} died of ${of}: ${error}`,
           expected: side('no crash', 'A program handles its errors, or exits on purpose.'),
           observed: side('it died', 'Even if it is restarted, all work that it had begun is cut off.'),

@@ -88,6 +88,7 @@ function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble,
   const faults = weather.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
   context.fail({
     rule: kind,
+    topic: name,
     message: `Although ${faults} in force, ${shownCall(name)} of ${namesOf(context)(node)} ${text}`.replace(
       /\.?$/,
       '.',

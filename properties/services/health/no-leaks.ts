@@ -109,6 +109,8 @@ function reported(
   const by = call === undefined ? '' : ` Calls of ${shownCall(call.name)} add to them.`;
   return {
     rule: resource,
+    topic: [serviceOf(context, node), ...lines.slice(0, 1)].join(' '),
+    ...(place !== '' && { place }),
     message: `${namesOf(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}${by}`,
     expected: side('they level off', 'A pool stops at its size, and what is idle ends.'),
     observed: side(

@@ -3,7 +3,7 @@ import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
-import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
+import { entryOf, exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
 import { Weather } from './weather.ts';
 
 /** Exceptions are services. */
@@ -28,6 +28,8 @@ export function stopsInTime(options: Exceptions): Property {
             const grace = wholeSeconds(o.graceUs);
             context.fail({
               rule: 'outlasts-grace',
+              topic: service,
+              ...entryOf(context, e.node),
               message: `${namesOf(context)(e.node)} still ran ${grace} after SIGTERM, and was killed.`,
               expected: side(`it ends within ${grace}`, 'No other fault held it up.'),
               observed: side('it went on', whatIsOpen(o, context)),

@@ -52,6 +52,7 @@ export class Weather implements Watch {
     ...collectSilences(this.#silenced),
     // A program that ends closes its connections, as in a crash. A script that has done its work does not.
     exited: ({ code, restarts }) => (this.#hasBroken ||= code !== 0 || restarts === true),
+    threw: () => (this.#hasBroken = true),
     stubFailed: (_, { at }) => {
       this.#hasStubFailed = true;
       this.upset(at);

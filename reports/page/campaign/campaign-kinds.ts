@@ -7,7 +7,7 @@ import { kindOfViolation } from '../../../properties/finding.ts';
 import { replayCommand, replayCommands, seedCommand, testCommand } from '../../words/commands.ts';
 import { headingOf, isFailedAssertion } from '../../words/heading.ts';
 import { shrunkSentence } from '../../words/shrunk-words.ts';
-import { smallestOf } from '../../result/tally.ts';
+import { smallestOf, subjectOf } from '../../result/tally.ts';
 import type { CampaignTally, ListedViolation, ScenarioTally } from '../../result/tally.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import type { ShownKind } from './campaign-page.ts';
@@ -58,7 +58,7 @@ export function kindsOf({ scenarios }: CampaignTally, pages: RunPages): Campaign
 }
 
 function grouped(all: readonly Seen[]): Seen[][] {
-  const groups = group(all, (one) => JSON.stringify([one.property, one.rule, one.subject])).values();
+  const groups = group(all, (one) => JSON.stringify([one.property, one.rule, one.subject ?? one.id])).values();
   const lowest = [...groups].map((seen) => seen.sort((a, b) => a.seed - b.seed));
   return lowest.sort((a, b) => a[0]!.seed - b[0]!.seed);
 }
@@ -70,9 +70,10 @@ function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => s
     ({ length }) => length,
     ({ tally }) => tally.about.name,
   );
-  const { seed, property, rule, subject } = first;
+  const { seed, property, rule } = first;
+  const subject = subjectOf(first.tally, first);
   const scenario = first.tally.about.name;
-  const smallest = smallestOf(first.tally, seed, property);
+  const smallest = smallestOf(first.tally, first);
   const message = smallest?.finding.message ?? first.message;
   return {
     property,

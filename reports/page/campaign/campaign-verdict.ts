@@ -8,6 +8,7 @@ import { idleIn, type CampaignTally, type ScenarioTally } from '../../result/tal
 import { verdictOf, type Verdict } from '../../result/verdict.ts';
 import type { CampaignMatrix, CampaignVerdict, MatrixCell } from './campaign-page.ts';
 import { cellsOf } from '../../result/matrix.ts';
+import { noFailureTitle, whatIsLeft } from '../../terminal/no-failure.ts';
 
 const labels: { readonly [V in Verdict]: string } = {
   held: 'Passed',
@@ -36,7 +37,9 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
   const { violated, undecided, off, held } = properties(tally);
   const all = violated + undecided + off + held;
   const sentence = propertiesSentence({ violated, undecided, off, held, all }, matrix);
-  return { state, label: labels[state], sentence: leading(state, tally, sentence), notes: notesOf(tally) };
+  if (state !== 'held') return { state, label: labels[state], sentence: leading(state, tally, sentence), notes: notesOf(tally) };
+  const left = whatIsLeft(tally).trim();
+  return { state, label: noFailureTitle(tally), sentence, notes: [...(left === '' ? [] : [left]), ...notesOf(tally)] };
 }
 
 interface Counts {

@@ -3,6 +3,7 @@ import { changesData, sharesData } from './data.ts';
 import type { Focus } from './focus.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { IsPinned, Row } from './rows.ts';
+import { keyStepsMax } from '../step.ts';
 
 /** The points of a row besides the worth of its kind and the bonuses in `scoreOf`. */
 const points = { pinned: 1_000, evidence: 100, onCitedData: 15, early: -15, perLaterAlike: -6 };
@@ -54,6 +55,13 @@ export function mostTelling(rows: readonly Row[], count: number, interest: Inter
       .slice(0, count)
       .map(({ row }) => row),
   );
+}
+
+/** The rows for the short form of a failure. Its message says what a final check has found. */
+export function keySteps(rows: readonly Row[], interest: Interest): ReadonlySet<Row> {
+  if (rows.length <= keyStepsMax) return new Set(rows);
+  const before = rows.filter(({ kind, strand }) => kind !== 'check' && strand?.kind !== 'check');
+  return mostTelling(before, keyStepsMax, interest);
 }
 
 function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {

@@ -6,7 +6,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { programStepsMax, storyStepsMax, type Story } from '../step.ts';
-import { mostTelling, type Interest } from './choose.ts';
+import { keySteps, mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
 import { callsIn, focusOf, isTouched, someRequests, type Focus } from './focus.ts';
 import { foldAlike, foldCalls, foldCheck, foldRepeats } from './fold.ts';
@@ -63,12 +63,10 @@ export function programStory(
     focus,
     (line) => isPinned(line) || line.kind === 'fault' || line.hasRaced === true,
   );
-  const chosen = mostTelling(rows, count, {
-    focus,
-    isPinned,
-    differs: differsFrom(findings?.holding ?? null),
-  });
+  const interest = { focus, isPinned, differs: differsFrom(findings?.holding ?? null) };
+  const chosen = mostTelling(rows, count, interest);
   const shown = rows.filter((row) => chosen.has(row));
+  const key = keySteps(shown, interest);
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
@@ -79,6 +77,7 @@ export function programStory(
     return {
       ...stepOf(withNewLines(row, shown.slice(0, i)), i + 1, letters),
       ...(row.id === findings?.decides && { decides: true as const }),
+      ...(!key.has(row) && { isMinor: true as const }),
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };
   });

@@ -15,7 +15,7 @@ import type { Baseline } from './requests/kinds.ts';
 import type { AtomicCallsOptions, Settings } from './options.ts';
 import { checkOptions, settingsOf } from './options.ts';
 import { hostsOf, labOf } from './scripts.ts';
-import { lastSeedOf, shareOf } from './list/seeds.ts';
+import { lastSeedOf, seedOfTurn, shareOf } from './list/seeds.ts';
 import { partsOf, subjectsOf } from './list/subjects.ts';
 import { quietPlan, taskOf, withTask } from './task.ts';
 import type { Subject } from './trial.ts';
@@ -57,12 +57,15 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     }
     return lists.get(scenario)!;
   };
+  const isAloneIn = ({ faults, properties }: Scenario): boolean =>
+    faults.length === 0 && properties.every((one) => one === property || one === processAlive);
   const property: Property & SeedSharer & Steerer = {
     id: ID,
     sentence: 'Two requests at once do what they do one after the other, and each does all or nothing.',
     assumes: [],
     needs: 'virtual-time',
     acrossGroups: true,
+    goesOn: true,
     watch: () => ({ on: {} }),
     shareSeed(seed, context) {
       const list = listOf(context);
@@ -71,9 +74,7 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
         baseline: { walk, roles, whyNone },
         parts,
       } = list;
-      const { faults, properties } = context.scenario;
-      const isAlone =
-        faults.length === 0 && properties.every((one) => one === property || one === processAlive);
+      const isAlone = isAloneIn(context.scenario);
       const share = shareOf(seed, parts.length, isAlone);
       const counters = countersOf(list, isAlone);
       if ('turn' in share) return { turn: share.turn, counters };
@@ -88,6 +89,10 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
         }),
         counters,
       };
+    },
+    lastSeed(turns, context) {
+      const { length } = listOf(context).parts;
+      return Math.max(lastSeedOf(length, isAloneIn(context.scenario)), seedOfTurn(turns, length));
     },
     steer: (scenario, plan, world) => labOf(scenario, plan, settingsFor(scenario), world),
     judge(scenario, plan, first, run) {

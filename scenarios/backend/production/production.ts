@@ -24,6 +24,8 @@ import { drawRun, type Drawn } from './kinds-of-runs.ts';
 import { isEpisodeOf, nameOf } from './pairs.ts';
 import { storms, type StormName } from './storms.ts';
 import { surveyOf, type Survey } from './survey.ts';
+import { dealt } from './sweep.ts';
+import { lastSeedOfSweep } from './turns.ts';
 
 /** Options of `production()`. */
 export interface ProductionOptions {
@@ -66,17 +68,26 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     : [];
   // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
   const surveys = new WeakMap<Mixed, Survey>();
+  const surveyFor = (amending: AmendContext, hosts: readonly number[]): Survey => {
+    const { mixed } = amending.scenario;
+    if (!surveys.has(mixed!)) surveys.set(mixed!, surveyOf(amending, hosts, isUsed('repeatedCalls')));
+    return surveys.get(mixed!)!;
+  };
   const mix: Mix = {
     faults: [...new Set([slow, ...ofSweep, ...ofStorms])],
     drawEpisodes: () => [],
     amendPlan(plan, amending) {
       const context = drawContextOf(plan, amending);
       const hosts = serversNamed(context, only);
-      const survey =
-        surveys.get(amending.scenario.mixed!) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
-      surveys.set(amending.scenario.mixed!, survey);
+      const survey = surveyFor(amending, hosts);
       const drawn = drawRun(amending.turn ?? plan.world.seed, { context, survey, hosts, isUsed });
       return { ...withDrawn(plan, drawn), configuration: { restartMs } };
+    },
+    lastTurn(amending) {
+      if (!isUsed('sweep')) return 0;
+      const context = drawContextOf(amending.drawn(1), amending);
+      const { pairs } = surveyFor(amending, serversNamed(context, only));
+      return lastSeedOfSweep(dealt(pairs, context.weatherUs).length);
     },
     counter: (scenario, plan, count) =>
       pairCounter(isUsed('sweep') ? surveys.get(scenario.mixed!) : undefined, plan, count),

@@ -24,3 +24,11 @@ export function turnOf(seed: number, sweepRuns: number): Turn {
   const before = early * countIn(whilePairsAreLeft) + (round - early) * countIn(later);
   return { kind, turn: before + countIn(kinds.slice(0, place)) };
 }
+
+/** The seed that makes the last of so many runs of the sweep. 0: there are none. */
+export function lastSeedOfSweep(sweepRuns: number): number {
+  if (sweepRuns === 0) return 0;
+  const places = whilePairsAreLeft.flatMap((kind, place) => (kind === 'sweep' ? [place] : []));
+  const last = sweepRuns - 1;
+  return ROUND * Math.floor(last / places.length) + places[last % places.length]! + 1;
+}

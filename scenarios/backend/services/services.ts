@@ -2,11 +2,11 @@
  * Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on
  * one or several simulated hosts. Programs connect to services by name.
  */
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Program } from '../../../sim/guest/index.ts';
-import { Kernel, machineCodec } from '../../../sim/guest/index.ts';
+import { Kernel, machineCodec, projectOf } from '../../../sim/guest/index.ts';
 import { hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
@@ -20,6 +20,7 @@ import { nodeOption } from './node-option.ts';
 import type { Service, SetupJob } from './service.ts';
 import { checkService, refuse } from './service.ts';
 import { setUpOf } from './set-up-order.ts';
+import { slashed } from '../../../sim/platform/real-paths.ts';
 
 export type { Environment, Service, SetupJob } from './service.ts';
 
@@ -98,8 +99,10 @@ export function services(
       const own = names.get(name)!;
       const kind = kinds[own[0]!]!;
       const fixed = hasFixedAddress(kind, kinds) && { hasFixedAddress: true };
-      return { name, hosts: own, kind, versions: [run, ...versions], ...fixed };
+      const entry = kind === 'program' && { entry: inItsProject(programs[own[0]!]!.entry) };
+      return { name, hosts: own, kind, versions: [run, ...versions], ...fixed, ...entry };
     }),
+    folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],
     codec: machineCodec(protocols),
     process(ports, configuration) {
       const program = configured(programs[ports.node]!, configuration);
@@ -117,6 +120,10 @@ function configured(program: Program, configuration: unknown): Program {
   const { restartMs } = (configuration ?? {}) as { readonly restartMs?: number };
   if (restartMs === undefined || program.restartMs !== null || kindOf(program) !== 'program') return program;
   return { ...program, restartMs, restartsOnlyOnFailure: true };
+}
+
+function inItsProject(entry: string): string {
+  return slashed(relative(projectOf(entry).real, entry));
 }
 
 function folderAt(from: string): string {

@@ -16,23 +16,37 @@ export interface SeedSharer {
     seed: number,
     context: AmendContext,
   ): ({ readonly plan: ScenarioPlan } | { readonly turn: number }) & { readonly counters: Counters };
+  /** The seed by which it has tried all its own pairs, and has left so many turns to others. */
+  lastSeed(turns: number, context: AmendContext): number;
 }
 
 export interface PlanAmender {
   /** The result may depend only on the arguments, and must be plain data. */
   amendPlan(plan: ScenarioPlan, context: AmendContext): ScenarioPlan;
+  /** The turn that tries its last pair; 0: it has none. */
+  lastTurn?(context: AmendContext): number;
 }
 
 /** @param items the faults of a scenario, then its properties. They amend the plan in this order */
 export function amendedPlan(seed: number, items: readonly object[], context: AmendContext): ScenarioPlan {
   const amended = (own: AmendContext): ScenarioPlan =>
     items.filter(isAmender).reduce((plan, item) => item.amendPlan(plan, own), context.drawn(seed));
-  const share = items.find((item): item is SeedSharer => 'shareSeed' in item)?.shareSeed(seed, context);
+  const share = items.find(isSharer)?.shareSeed(seed, context);
   if (share === undefined) return amended(context);
   return {
     ...('plan' in share ? share.plan : amended({ ...context, turn: share.turn })),
     counters: share.counters,
   };
+}
+
+/** The seed by which all pairs of these items have had their run. 0: they have none. */
+export function lastSeedOf(items: readonly object[], context: AmendContext): number {
+  const turns = Math.max(0, ...items.filter(isAmender).map((item) => item.lastTurn?.(context) ?? 0));
+  return items.find(isSharer)?.lastSeed(turns, context) ?? turns;
+}
+
+function isSharer(item: object): item is SeedSharer {
+  return 'shareSeed' in item;
 }
 
 function isAmender(item: object): item is PlanAmender {

@@ -7,7 +7,7 @@ import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { amendedPlan } from './amend-plan.ts';
+import { amendedPlan, lastSeedOf } from './amend-plan.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
 import { drawPlan } from './draw-plan.ts';
@@ -307,6 +307,7 @@ export function scenario(written: WrittenSpec): Scenario {
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
     workload: spec.workload,
+    lastSeed: () => lastSeedOf([...nemeses, ...properties], { scenario: defined, drawn }),
     plan: (seed) => amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn }),
   };
   return defined;

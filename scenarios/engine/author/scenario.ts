@@ -72,6 +72,8 @@ export interface System<C = unknown> {
   readonly runsPrograms?: boolean;
   /** The packages whose native addons its programs may load. With any, a seed may have several hashes. */
   readonly addons?: readonly string[];
+  /** The real folders from which the places of its programs are named. @internal */
+  readonly folders?: readonly string[];
   /** Number of servers, if the system needs an exact one. */
   readonly servers?: number;
   /** Names of the functions that its clients have, if known before a run. */
@@ -247,6 +249,8 @@ export interface Scenario {
   readonly rhoPpm: number;
   /** @internal */
   readonly workload?: Workload | undefined;
+  /** Seeds 1 to this one give each pair its run. 0: the scenario has no pairs. @internal */
+  lastSeed?(): number;
   /** Returns the whole plan of a seed: always the same for the same seed. */
   plan(seed: number): ScenarioPlan;
 }
@@ -262,6 +266,11 @@ export interface ScenarioPlan {
   readonly atEnd?: readonly string[];
   /** Findings with one of these texts do not end the run. */
   readonly ignore?: readonly string[];
+  /**
+   * The run ends only at a finding of this property whose id is not among `past`. A repro has it if its
+   * campaign went on past findings. @internal
+   */
+  readonly seeks?: { readonly property: string; readonly past: readonly string[] };
   /** The suspicions have learnt these habits from the calm run. @internal */
   readonly habits?: Habits;
   /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */

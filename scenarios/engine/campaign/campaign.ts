@@ -8,14 +8,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hadAddons } from '../../../reports/result/counters.ts';
 import { addLedTo, addSeed, emptyTally, noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
-import type { Finding } from '../../../properties/finding.ts';
+import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { emptyMeasures } from '../../../reports/result/measures.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { definitionLine } from '../project/definition-line.ts';
-import type { ScenarioPlan } from '../author/scenario.ts';
 import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.ts';
 import { InputError, inputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
@@ -45,7 +44,10 @@ export interface CampaignOptions {
   readonly workers: number;
   /** Every nth seed of this shard, from its first on, is run twice more in lockstep; 0 none. */
   readonly verifyEvery: number;
+  /** Each run ends at its first finding, and the campaign at the first run with a new one. */
   readonly failFast: boolean;
+  /** Whether the user has accepted this finding. */
+  readonly isKnown?: (finding: Finding) => boolean;
   /** Wall time; Infinity without a limit. */
   readonly timeLimitMs: number;
   readonly watchdogMs: number;
@@ -63,8 +65,11 @@ export interface CampaignWatch {
    * earlier violation.
    */
   onScenario?(tally: ScenarioTally): void;
-  /** Keeps the repro of a violation; returns its path, null where it is not kept. */
-  keep?(repro: Repro): string | null;
+  /**
+   * Keeps the repro of a violation; returns its path, null where it is not kept.
+   * @param subject tells it from other repros of its seed
+   */
+  keep?(repro: Repro, subject?: string): string | null;
 }
 
 export function shardSeeds(
@@ -149,9 +154,7 @@ function failureIn(reply: Reply): Failure {
 interface PendingStory {
   readonly tally: ScenarioTally;
   readonly ref: ScenarioRef;
-  readonly seed: number;
-  /** The first finding of the seed. */
-  readonly finding: Finding;
+  readonly kind: ViolationKind;
 }
 
 /**
@@ -281,23 +284,22 @@ class Campaign {
   async #addStory(worker: RunWorker, pending: PendingStory): Promise<boolean> {
     const hasStory = await this.#askForStory(worker, pending);
     if (pending === this.#first) {
-      const { tally, finding } = pending;
-      const kind = tally.kinds.find(({ property }) => property === finding.property);
-      if (hasStory && kind !== undefined) this.#watch.onFirstStory?.(kind);
+      if (hasStory) this.#watch.onFirstStory?.(pending.kind);
       this.#first = null;
       for (const ended of this.#ended.splice(0)) this.#watch.onScenario?.(ended);
     }
     return hasStory;
   }
 
-  async #askForStory(worker: RunWorker, { tally, ref, seed, finding }: PendingStory): Promise<boolean> {
+  async #askForStory(worker: RunWorker, { tally, ref, kind }: PendingStory): Promise<boolean> {
+    const { seed, finding, seeks } = kind.told;
     const { watchdogMs, willShrink } = this.#options;
     // The test of isolation takes less time in the smallest run.
     const findIsolation = willShrink !== true;
-    const request = { type: 'tell-seed', ref, seed, finding, findIsolation } as const;
+    const request = { type: 'tell-seed', ref, seed, finding, findIsolation, seeks } as const;
     const reply = await orLost(worker.ask(request, watchdogMs));
     if (reply instanceof WorkerLost) return false;
-    if (reply.type === 'seed-told') addLedTo(tally, { seed, property: finding.property }, reply.ledTo);
+    if (reply.type === 'seed-told') addLedTo(tally, kind, reply.ledTo);
     else this.#fail(tally, seed, failureIn(reply));
     return true;
   }
@@ -327,11 +329,12 @@ class Campaign {
 
   /** @param locate report each event, to find the one that does not end; the run is otherwise the same */
   async #runTask(worker: RunWorker, task: number, locate = false): Promise<Arrival> {
-    const { watchdogMs, verifyEvery } = this.#options;
+    const { watchdogMs, verifyEvery, failFast } = this.#options;
     const seed = this.#seed(task);
     const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
     const { ref } = this.#description(task);
-    const reply = await worker.ask({ type: 'run', ref, seed, verify, ...(locate && { locate }) }, watchdogMs);
+    const request = { type: 'run', ref, seed, verify, mayGoOn: !failFast, ...(locate && { locate }) } as const;
+    const reply = await worker.ask(request, watchdogMs);
     if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
     return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
   }
@@ -375,7 +378,8 @@ class Campaign {
   }
 
   #arrive(task: number, arrival: Arrival): void {
-    const violated = arrival.type === 'ran' && arrival.reply.result.findings.length > 0;
+    const findings = arrival.type === 'ran' ? arrival.reply.result.findings : [];
+    const violated = findings.some((finding) => this.#options.isKnown?.(finding) !== true);
     this.#arrived.set(task, arrival);
     this.#watch.onSeed?.(this.#scenario(task), violated);
     if (violated && this.#options.failFast) this.#end = Math.min(this.#end, task + 1);
@@ -407,23 +411,31 @@ class Campaign {
         this.#tally.nondeterminism.push({ ...trouble, message: difference, trace: null });
       }
       const hasRepro = plan !== null && result.findings.length > 0;
-      const keep = (run: OwnRun): string | null =>
-        this.#keep(tally, ref, run.result, run.plan, seedEpoch, arrival.ended);
-      const path = result.runs?.map(keep) ?? (hasRepro ? keep({ plan, result }) : null);
+      const keep = (run: OwnRun, i: number): string | null => {
+        const repro = (): Repro => makeRepro(ref, run.result, run.plan, seedEpoch, arrival.ended);
+        const { id, subject = i === 0 ? undefined : id } = result.findings[i]!;
+        return needsRepro(tally, result.findings[i]!) ? this.#keep(repro, subject) : null;
+      };
+      const path = result.runs?.map(keep) ?? (hasRepro ? keep({ plan, result }, 0) : null);
       addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
-      const [finding] = result.findings;
-      const hasStory = tally.kinds.some(({ told }) => told.seed === seed);
       // Seeds are added up in order, so no later one takes the place of this one.
-      // A finding with a run of its own tells all in its details.
-      if (finding !== undefined && hasStory && arrival.ended && result.runs === undefined) {
-        const pending = { tally, ref, seed, finding };
-        this.#withoutStory.push(pending);
-        if (this.#first === undefined) this.#first = pending;
-      }
+      for (const kind of tally.kinds.filter(({ told }) => told.seed === seed && arrival.ended))
+        this.#awaitStory({ tally, ref, kind }, result);
     }
     if (this.#ordinal(task) !== this.#seeds.count - 1) return;
     if (this.#first == null) this.#watch.onScenario?.(tally);
     else this.#ended.push(tally);
+  }
+
+  #awaitStory(pending: PendingStory, { findings, runs }: SeedResult): void {
+    const { kind } = pending;
+    const at = findings.indexOf(kind.told.finding);
+    const own = runs?.[at];
+    // A trial tells all in its details, and a run that has ended tells only its first finding.
+    if (own === undefined ? at !== 0 : own.plan.trials !== undefined) return;
+    if (own !== undefined) kind.told = { ...kind.told, seeks: own.plan.seeks, inForce: own.result.inForce };
+    this.#withoutStory.push(pending);
+    if (this.#first === undefined) this.#first = pending;
   }
 
   #fail(tally: ScenarioTally, seed: number, { message, trace }: Failure): void {
@@ -432,18 +444,9 @@ class Campaign {
     this.#tally.failures.push({ scenario, file, seed, message, trace });
   }
 
-  #keep(
-    tally: ScenarioTally,
-    ref: ScenarioRef,
-    result: SeedResult,
-    plan: ScenarioPlan,
-    seedEpoch: number,
-    ended: boolean,
-  ): string | null {
-    const kept = new Set(tally.violations.map((violation) => violation.seed)).size;
-    if (kept >= maxReprosPerScenario) return null;
+  #keep(repro: () => Repro, subject: string | undefined): string | null {
     try {
-      return this.#watch.keep?.(makeRepro(ref, result, plan, seedEpoch, ended)) ?? null;
+      return this.#watch.keep?.(repro(), subject) ?? null;
     } catch (error) {
       // Without the file the verdict still stands.
       if (!(error instanceof InputError)) throw error;
@@ -451,6 +454,12 @@ class Campaign {
       return null;
     }
   }
+}
+
+/** The first finding of a kind always gets one. */
+function needsRepro({ violations, kinds }: ScenarioTally, finding: Finding): boolean {
+  const isNew = !kinds.some(({ told }) => kindOfViolation(told.finding) === kindOfViolation(finding));
+  return isNew || new Set(violations.map(({ seed }) => seed)).size < maxReprosPerScenario;
 }
 
 export function emptyCampaign(options: CampaignOptions): CampaignTally {

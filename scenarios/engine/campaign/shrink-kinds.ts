@@ -1,5 +1,5 @@
 /**
- * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit
+ * Shrinks the findings of a campaign, the worst first, each in the run of its lowest seed. They share a limit
  * of processor time. A violation for which no smaller run is found in its share is told as it was found.
  * Experiments on runs of programs follow when all are shrunk, with a budget of their own.
  */
@@ -10,7 +10,7 @@ import type { Search } from '../../../reports/terminal/smaller-run.ts';
 import { isWhole } from '../../../reports/words/shrunk-words.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import type { ShrunkRun } from '../replay/shrunk-repro.ts';
+import type { FoundIn, ShrunkRun } from '../replay/shrunk-repro.ts';
 import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
@@ -18,6 +18,7 @@ import { loadingFactor, orLost, unexpected } from './campaign.ts';
 import { explainShrunk } from './explain-violation.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
+import { newFindingsOf } from '../../../reports/result/findings.ts';
 
 export interface ShrinkKindsOptions {
   /** The scenarios of the campaign by name. */
@@ -34,11 +35,12 @@ export interface ShrinkKindsOptions {
   readonly experiments?: number | undefined;
   /** Called before each of these runs. */
   readonly onKnown?: (kind: ViolationKind, known: Explained) => void;
-  /**
-   * Writes the repro of a shrunk run; `seed` is the one in which the violation was found. Returns its path.
-   */
-  readonly keep: (repro: Repro, seed: number) => string;
+  /** Writes the repro of a shrunk run, and returns its path. */
+  readonly keep: (repro: Repro, found: FoundIn) => string;
 }
+
+/** Many findings would each get too little time. So a search may take this share of what is left. */
+const SHARES_MAX = 3;
 
 interface Task {
   readonly scenario: ScenarioTally;
@@ -49,8 +51,13 @@ interface Task {
  * A finding without a rule is an event that never ended: each smaller run might lose another worker. One with
  * a subject is a trial of one or two requests already.
  */
-export function canShrink({ told }: ViolationKind): boolean {
+function canShrink({ told }: ViolationKind): boolean {
   return told.finding.rule !== undefined && told.finding.subject === undefined;
+}
+
+/** One for each finding that can be shrunk, the worst first. */
+export function tasksOf(tally: CampaignTally): readonly Task[] {
+  return newFindingsOf(tally).filter(({ kind }) => canShrink(kind));
 }
 
 /**
@@ -63,27 +70,24 @@ export async function shrinkKinds(
   acquire: AcquireWorker,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<ViolationKind, Search>> {
-  const tasks = tally.scenarios.flatMap((scenario) =>
-    scenario.kinds.filter(canShrink).map((kind) => ({ scenario, kind })),
-  );
+  const tasks = tasksOf(tally);
   const searches = new Map<ViolationKind, Search>();
   const lanes = Math.min(options.workers, tasks.length);
-  const began = process.cpuUsage();
-  const cpuLeftMs = (): number => {
-    const { user, system } = process.cpuUsage(began);
-    return options.cpuMs - (user + system) / 1_000;
-  };
+  const cpuLeftMs = budget(options.cpuMs);
   const smallest = new Map<Task, ShrunkRun>();
   let ended = 0;
   await inLanes(tasks, lanes, async (task) => {
     if (signal.aborted || cpuLeftMs() <= 0) return;
-    const cpuMs = cpuLeftMs() / (tasks.length - ended);
+    const cpuMs = cpuLeftMs() / Math.min(SHARES_MAX, tasks.length - ended);
     const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal);
     searches.set(task.kind, search);
     if (shrunk !== undefined) smallest.set(task, shrunk);
     ended += 1;
   });
-  await inLanes([...smallest], lanes, async ([task, shrunk]) => {
+  const experimentsLeftMs = budget(options.cpuMs);
+  await inLanes(tasks, lanes, async (task) => {
+    const shrunk = smallest.get(task);
+    if (shrunk === undefined || (tasks.indexOf(task) >= SHARES_MAX && experimentsLeftMs() <= 0)) return;
     const { refs, experiments: runsMax, watchdogMs, onKnown } = options;
     const ref = refs.get(task.scenario.about.name)!;
     const asked = { ref, runsMax, watchdogMs, onKnown: (known: Explained) => onKnown?.(task.kind, known) };
@@ -92,6 +96,15 @@ export async function shrinkKinds(
   });
   const untried: Search = { ended: signal.aborted ? 'interrupted' : 'time', runs: 0 };
   return new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
+}
+
+/** @returns how much of this processor time is left */
+function budget(cpuMs: number): () => number {
+  const began = process.cpuUsage();
+  return () => {
+    const { user, system } = process.cpuUsage(began);
+    return cpuMs - (user + system) / 1_000;
+  };
 }
 
 async function inLanes<T>(
@@ -127,7 +140,7 @@ async function shrinkKind(
   const outcome = await shrinkViolation(
     {
       ref,
-      pinned: { plan: planned.plan, decisions: [], resolutions: [] },
+      pinned: { plan: { ...planned.plan, ...(told.seeks && { seeks: told.seeks }) }, decisions: [], resolutions: [] },
       found: told.finding,
       eventsMax: standardEventsMax,
       cpuMs,
@@ -153,7 +166,7 @@ async function shrinkKind(
 function addSmallest({ scenario, kind }: Task, shrunk: ShrunkRun, { refs, keep }: ShrinkKindsOptions): void {
   const { told } = kind;
   const found = { seed: told.seed, repro: told.repro };
-  const path = keptAt(() => keep(shrunkRepro(refs.get(scenario.about.name)!, shrunk, found), told.seed));
+  const path = keptAt(() => keep(shrunkRepro(refs.get(scenario.about.name)!, shrunk, found), found));
   kind.smallest = shrunkViolation(told, shrunk, found, path);
 }
 

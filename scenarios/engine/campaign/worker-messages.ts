@@ -60,15 +60,19 @@ export type Request =
       readonly ref: ScenarioRef;
       readonly seed: number;
       readonly verify: boolean;
+      /** Lets the run go on past its findings, if the scenario's properties ask for that. */
+      readonly mayGoOn?: boolean;
       readonly locate?: boolean;
     }
-  /** Run a seed again, and tell what led to its first finding. */
+  | { readonly type: 'last-seed'; readonly ref: ScenarioRef }
+  /** Run a seed again, and tell what led to a finding. */
   | {
       readonly type: 'tell-seed';
       readonly ref: ScenarioRef;
       readonly seed: number;
       readonly finding: Finding;
       readonly findIsolation: boolean;
+      readonly seeks?: ScenarioPlan['seeks'];
     }
   | {
       readonly type: 'plan';
@@ -163,6 +167,7 @@ export type Reply =
       /** The `atEnd()` functions that the plan does not call. */
       readonly uncalled?: readonly string[] | undefined;
     }
+  | { readonly type: 'last-seed'; readonly seed: number }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
   | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }

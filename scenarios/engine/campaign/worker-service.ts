@@ -34,6 +34,7 @@ import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
+import { runOfCampaign } from './run-of-campaign.ts';
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;
@@ -115,12 +116,15 @@ export class WorkerService {
         };
       case 'run':
         return () => this.#run(scenario, request);
+      case 'last-seed':
+        return () => ({ type: 'last-seed', seed: scenario.lastSeed?.() ?? 0 });
       case 'tell-seed':
         return () => {
           // The run has ended before. Telling it may take longer.
           Atomics.store(this.#life, heartbeats.reporting, 1);
-          const { seed, finding, findIsolation } = request;
-          const ledTo = explainSeed(scenario, seed, finding, { findIsolation, onProgress });
+          const { seed, finding, findIsolation, seeks } = request;
+          const plan = { ...scenario.plan(seed), ...(seeks && { seeks }) };
+          const ledTo = explainSeed(scenario, seed, finding, { plan, findIsolation, onProgress });
           return { type: 'seed-told', ledTo };
         };
       case 'replay': {
@@ -193,13 +197,14 @@ export class WorkerService {
     return explorer;
   }
 
-  #run(scenario: Scenario, { seed, verify, locate }: Request & { type: 'run' }): Reply {
+  #run(scenario: Scenario, { seed, verify, locate, mayGoOn = false }: Request & { type: 'run' }): Reply {
     const onProgress = (us: number): void => this.#beat(us);
     const options = { tellStory: false, onProgress, ...(locate === true && this.#locating()) };
-    const result = runSeed(scenario, seed, options);
+    const result = runOfCampaign(scenario, seed, options, mayGoOn);
     this.#beat(result.virtualUs);
     // After a violation the judged run stopped early, so its hash cannot be compared.
-    const judged = result.findings.length === 0 || result.runs !== undefined ? result.hash : null;
+    const hasTrials = result.findings.every(({ subject }) => subject !== undefined);
+    const judged = hasTrials ? result.hash : null;
     const verified = verify
       ? verifySeed(scenario, seed, judged, onProgress, result.events)
       : ({ same: true } as const);

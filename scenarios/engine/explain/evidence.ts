@@ -29,6 +29,8 @@ export interface Evidence {
 export interface Result {
   readonly outcome: 'condition' | 'no-race' | 'none';
   readonly sentences: (letters: Letters) => readonly string[];
+  /** The same in short, without the counts of runs. Missing: nothing is proved. */
+  readonly cause?: (letters: Letters) => string;
   /** Ids of lines: those that the sentences name, and the one that the experiment moved or removed. */
   readonly named: readonly string[];
   readonly decides: string | null;
@@ -58,6 +60,10 @@ export function isRefuted({ inside, outside }: Evidence): boolean {
 
 export function formatEvidence({ inside, outside }: Evidence, when: string, otherwise: string): string {
   return `It failed in ${formatCount(inside)} runs in which ${when}, and in ${formatCount(outside)} ${otherwise}.`;
+}
+
+export function formatCause(when: string, otherwise: string): string {
+  return `Failed when ${when}. Passed when ${otherwise}.`;
 }
 
 export function formatCount({ failed, runs }: Count): string {

@@ -93,6 +93,7 @@ function explained(lab: Lab, known: Known): Explained {
   const explanation: Explanation = {
     outcome: result?.outcome ?? (known.isSearched ? 'none' : 'open'),
     condition,
+    ...(result?.cause !== undefined && { cause: result.cause(told.letters) }),
     also: [...also, ...known.also],
     ...(nearest !== null && {
       beside: besideOf(

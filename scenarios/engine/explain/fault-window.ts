@@ -10,6 +10,7 @@ import type { Evidence, Result } from './evidence.ts';
 import { comesBefore, countOf, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
 import { withFaultAt, withOtherDelays, type Setup } from './setup.ts';
+import { windowCause } from './window-words.ts';
 
 /** Moments on each side of the fault that the search looks at. */
 const momentsMax = 40;
@@ -83,6 +84,7 @@ class FaultWindow {
           formatEvidence(evidence, this.#when(letters), escape.otherwise),
           ...this.#aboutLength(),
         ],
+        cause: (letters) => this.#cause(letters, escape),
         named: [this.#line.id, ...bounds],
         decides: this.#line.id,
         nearest: { change: () => nearest!.change, trial: nearest!.trial },
@@ -239,6 +241,12 @@ class FaultWindow {
     ];
     const beginning = length === '' ? ' ' : ', beginning ';
     return `${this.#line.fault!.clause}${length}${bounds.length === 0 ? ` at ${instant(this.#line.at)}` : beginning}${bounds.join(' and ')}`;
+  }
+
+  #cause(letters: Letters, { otherwise }: Escape): string {
+    const [from, until] = [this.#from?.moment, this.#until?.moment];
+    const length = this.#length?.trial.verdict === 'held' ? this.#length : null;
+    return windowCause({ fault: this.#line.fault!.clause, from, until, length, otherwise }, letters);
   }
 
   #aboutLength(): readonly string[] {

@@ -28,6 +28,7 @@ export function noRace(lab: Lab, serial: Setup): Result | null {
     sentences: () => [
       `It needs no race between calls, and no fault: it failed in ${count} runs ${how}, each under other delays.`,
     ],
+    cause: () => `It needs no race between calls, and no fault: it fails ${how}.`,
     named: [],
     decides: null,
     nearest: withOneCallLess(lab),

@@ -1,7 +1,6 @@
 /** The condition of a race as a sentence. */
 import { formatMoment, type Moment } from '../../../reports/story/programs/moments.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
-import { formatEvidence, type Evidence } from './evidence.ts';
 import type { Order } from './order.ts';
 
 /** The ids of the lines that the sentence names, the deciding one first. */
@@ -11,30 +10,24 @@ export function namedIn(order: Order, after: Order | null): readonly string[] {
 }
 
 /** @param after the other edge of the window */
-export function raceSentence(
-  evidence: Evidence,
+export function raceWords(
   { first, second }: Order,
   after: Order | null,
   letters: Letters,
-): string {
+): readonly [fails: string, passes: string] {
   const say = (moment: Moment): string => formatMoment(moment, letters);
   const plain = `${say(first)} before ${say(second)}`;
-  const later = 'in which that happened later';
-  if (after === null) return formatEvidence(evidence, plain, later);
+  const later = 'that happened later';
+  if (after === null) return [plain, later];
   if (after.second.id === first.id)
-    return formatEvidence(
-      evidence,
-      `${say(first)} after ${say(after.first)} and before ${say(second)}`,
-      later,
-    );
-  if (after.first.id === second.id) {
-    const when = `${say(second)} after ${say(first)} and before ${say(after.second)}`;
-    return formatEvidence(evidence, when, 'in which that happened earlier');
-  }
-  if (isMirror({ first, second }, after))
-    return formatEvidence(evidence, `the two overlapped so that ${plain}`, later);
-  const both = `${plain}, and ${say(after.first)} before ${say(after.second)}`;
-  return formatEvidence(evidence, both, 'in which the first of these happened later');
+    return [`${say(first)} after ${say(after.first)} and before ${say(second)}`, later];
+  if (after.first.id === second.id)
+    return [`${say(second)} after ${say(first)} and before ${say(after.second)}`, 'that happened earlier'];
+  if (isMirror({ first, second }, after)) return [`the two overlapped so that ${plain}`, later];
+  return [
+    `${plain}, and ${say(after.first)} before ${say(after.second)}`,
+    'the first of these happened later',
+  ];
 }
 
 /** Two calls of one kind race in both directions. */

@@ -5,10 +5,10 @@ import { callsIn } from '../../../reports/story/programs/focus.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
 import { narrowed, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
-import { comesBefore, countOf, formatEvidence, isProved, runsMin, variants } from './evidence.ts';
+import { comesBefore, countOf, formatCause, formatEvidence, isProved, runsMin, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
 import { decidingOrder, type Order } from './order.ts';
-import { namedIn, raceSentence } from './race-words.ts';
+import { namedIn, raceWords } from './race-words.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
 import { earlierCall, laterCall, laterRequest, type Shift } from './shifts.ts';
 
@@ -34,7 +34,7 @@ interface Repeated {
   readonly failing: readonly Setup[];
 }
 
-type Proof = Pick<Result, 'named' | 'sentences'>;
+type Proof = Pick<Result, 'named' | 'sentences' | 'cause'>;
 
 /** The other call failed as well when it ran far behind: the calls need an order, but no overlap. */
 export interface OnlyOrder {
@@ -73,7 +73,11 @@ function byOrder(upper: Found, lower: Found | null, { unmoved, moved }: Repeated
   if (!isProved(evidence)) return null;
   return {
     named: namedIn(order, after),
-    sentences: (letters) => [raceSentence(evidence, order, after, letters)],
+    sentences(letters) {
+      const [when, otherwise] = raceWords(order, after, letters);
+      return [formatEvidence(evidence, when, `in which ${otherwise}`)];
+    },
+    cause: (letters) => formatCause(...raceWords(order, after, letters)),
   };
 }
 
@@ -96,7 +100,9 @@ function byShift(
       ? []
       : [`With the same delays, it still failed if ${shift.change(insideUs, letters)}.`]),
   ];
-  return { named: [shift.line.id], sentences };
+  const cause = (letters: Letters): string =>
+    formatCause('the timing was about that of the timeline', shift.change(outsideUs, letters));
+  return { named: [shift.line.id], sentences, cause };
 }
 
 /** Windows range from microseconds to seconds, so the bisection halves the ratio of its ends. */

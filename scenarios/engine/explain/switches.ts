@@ -10,7 +10,7 @@ import { instant, preciseDuration } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../author/plan-parts.ts';
 import { withoutFaults } from '../replay/rerun.ts';
 import type { Evidence, Result } from './evidence.ts';
-import { countOf, formatCount, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
+import { countOf, formatCause, formatCount, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
 
@@ -125,6 +125,7 @@ export function switchedOff(lab: Lab, { line, clause, otherwise, off }: Switch):
   return {
     outcome: 'condition',
     sentences: () => [formatEvidence(evidence(), clause, `in which ${otherwise}`)],
+    cause: () => formatCause(clause, otherwise),
     named: line === null ? [] : [line.id],
     decides: line?.id ?? null,
     nearest: { change: () => otherwise, trial },

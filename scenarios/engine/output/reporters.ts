@@ -8,6 +8,7 @@
  * | `markdown` | job summaries, merge requests          | `summary.md` in `--out`        |
  * | `html`     | people: what failed, and why           | `report.html` in `--out`, and a page for each violation in `runs` |
  * | `github`   | annotations in the code                | standard output, as commands   |
+ * | `sarif`    | code scanning in pull requests         | `findings.sarif` in `--out`    |
  *
  * The result document is written to the same folder: `result.json` (`result-1of4.json` for a shard,
  * `merged.json` for merged shards), also if only `--out` is given.
@@ -29,9 +30,10 @@ import { campaignPageText } from '../page/campaign-page.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { writeWhole } from '../input/whole-file.ts';
 import { Outlet, sayProblem } from './outlet.ts';
+import { formatSarif } from '../../../reports/ci/sarif.ts';
 
 /** All reporters, by the names for `--reporter`. */
-export const reporterNames = ['terminal', 'junit', 'markdown', 'html', 'github'] as const;
+export const reporterNames = ['terminal', 'junit', 'markdown', 'html', 'github', 'sarif'] as const;
 
 export type Reporter = (typeof reporterNames)[number];
 
@@ -66,7 +68,7 @@ export function reportersOf(text: string | undefined): ReadonlySet<Reporter> {
 
 /** Whether the reporters or an explicit `--out` need files. */
 export function asksForFiles(reporters: ReadonlySet<Reporter>, out: string | undefined): boolean {
-  return out !== undefined || (['junit', 'markdown', 'html'] as const).some((name) => reporters.has(name));
+  return out !== undefined || (['junit', 'markdown', 'html', 'sarif'] as const).some((name) => reporters.has(name));
 }
 
 /** The outlet for text; silent if the terminal reporter is not requested. */
@@ -95,6 +97,7 @@ export async function report(
     if (plan.reporters.has('junit')) written.push(write(plan, 'junit.xml', formatJunit(tally, inRepository)));
     if (plan.reporters.has('markdown'))
       written.push(write(plan, 'summary.md', formatMarkdown(tally, inRepository)));
+    if (plan.reporters.has('sarif')) written.push(write(plan, 'findings.sarif', formatSarif(tally, inRepository)));
   }
   const made = plan.reporters.has('html') ? makePages() : null;
   // Await only a promise: while the process exits, asynchronous code no longer runs.

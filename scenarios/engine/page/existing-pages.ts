@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { kindsOf } from '../../../reports/page/campaign/campaign-kinds.ts';
 import { readPageRepro } from '../../../reports/page/embedded-repro.ts';
-import { smallestOf, type CampaignTally } from '../../../reports/result/tally.ts';
+import { smallestOf, violationAt, type CampaignTally } from '../../../reports/result/tally.ts';
 import { pagedOf, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import type { LinkedPage, RunPages } from './run-pages.ts';
 
@@ -27,7 +27,7 @@ export function existingPages(tally: CampaignTally, folders: readonly string[], 
 /** Whether the file exists and its repro, if it has one, belongs to this violation. */
 function isPageOf(
   path: string,
-  { scenario, seed, property, subject }: PagedViolation,
+  paged: PagedViolation,
   tally: CampaignTally,
 ): boolean {
   let bytes: Uint8Array;
@@ -39,12 +39,10 @@ function isPageOf(
   const reading = readPageRepro(bytes);
   if (!('repro' in reading)) return true;
   const { commit, violation } = reading.repro;
-  const known = tally.scenarios.find(({ about }) => about.name === scenario);
+  const known = tally.scenarios.find(({ about }) => about.name === paged.scenario);
   if (known === undefined) return false;
-  const own = known.violations.find(
-    (one) => one.seed === seed && one.property === property && one.subject === subject,
-  );
-  const smallest = smallestOf(known, seed, property)?.finding;
+  const own = violationAt(known, paged);
+  const smallest = own && smallestOf(known, own)?.finding;
   return commit === tally.commit && [own?.message, smallest?.message].includes(violation.message);
 }
 

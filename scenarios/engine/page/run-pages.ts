@@ -10,7 +10,7 @@ import { kindsOf } from '../../../reports/page/campaign/campaign-kinds.ts';
 import type { ShownKind } from '../../../reports/page/campaign/campaign-page.ts';
 import { embeddedRepro } from '../../../reports/page/embedded-repro.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
-import { smallestOf, type CampaignTally } from '../../../reports/result/tally.ts';
+import { smallestOf, violationAt, type CampaignTally } from '../../../reports/result/tally.ts';
 import type { RunWorker, AcquireWorker } from '../campaign/worker-thread.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import { openRepro } from '../replay/open-repro.ts';
@@ -107,12 +107,10 @@ interface Found {
   readonly repro: string | null;
 }
 
-function foundIn({ scenarios }: CampaignTally, { scenario, seed, property, subject }: ShownKind): Found {
-  const tally = scenarios.find(({ about }) => about.name === scenario);
-  const smallest = tally === undefined ? undefined : smallestOf(tally, seed, property);
-  const found = tally?.violations.find(
-    (one) => one.seed === seed && one.property === property && one.subject === subject,
-  );
+function foundIn({ scenarios }: CampaignTally, kind: ShownKind): Found {
+  const tally = scenarios.find(({ about }) => about.name === kind.scenario);
+  const found = tally && violationAt(tally, kind);
+  const smallest = found && smallestOf(tally, found);
   return {
     file: tally?.about.file ?? null,
     smallest: smallest?.repro ?? null,
@@ -148,10 +146,11 @@ async function makeAndWrite(
   const ref = refs.get(scenario);
   if (ref === undefined) throw new Error(`no scenario "${scenario}" is known`);
   const shrunk = smallest === null ? null : openRepro(smallest);
-  // A violation with a subject has a run of its own, which only its repro knows.
-  const own = kind.subject === undefined ? smallest : path;
+  const whole = shrunk !== null || path === null ? null : openRepro(path);
+  // Only its repro knows a run that is not the plain run of a seed.
+  const own = smallest ?? (kind.subject !== undefined || whole?.plan.seeks !== undefined ? path : null);
   if (kind.subject !== undefined && own === null) throw new Error('its repro was not kept');
-  const known = shrunk ?? (own === null ? endlessRun(path) : openRepro(own));
+  const known = shrunk ?? (own !== null || isEndlessRun(whole) ? whole : null);
   const page = {
     property,
     whatIf,
@@ -184,11 +183,7 @@ async function makeAndWrite(
   return `${runPagesFolder}/${name}`;
 }
 
-/**
- * The repro if its run reached an event that never ends. Then the campaign knows that event, and need not
- * wait for it again.
- */
-function endlessRun(path: string | null): Repro | null {
-  const repro = path === null ? null : openRepro(path);
-  return repro?.hash === null && repro.event > 0 ? repro : null;
+/** The campaign knows the event that never ends, and need not wait for it again. */
+function isEndlessRun(repro: Repro | null): boolean {
+  return repro?.hash === null && repro.event > 0;
 }

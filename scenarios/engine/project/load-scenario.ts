@@ -66,6 +66,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
     reach: reach.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
     ...(scenario.system.hostNames !== undefined && { ofPrograms: true }),
+    ...(scenario.system.folders !== undefined && { folders: scenario.system.folders }),
   };
 }
 

@@ -25,6 +25,8 @@ export interface ScenarioDescription {
   readonly families?: readonly { readonly property: string; readonly family: string }[];
   /** Set if its hosts run programs. */
   readonly ofPrograms?: true;
+  /** The real folders from which the places of its programs are named. */
+  readonly folders?: readonly string[];
   readonly faults: readonly string[];
   readonly reach: readonly { readonly name: string; readonly sentence: string }[];
   /** Bound of the `progress` property; null if the scenario does not use it. */

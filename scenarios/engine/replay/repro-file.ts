@@ -38,10 +38,10 @@ export function makeRepro(
 ): Repro {
   const [violation] = result.findings;
   if (violation === undefined) throw new Error(`seed ${result.seed} of ${ref.name} violated nothing`);
-  const { world, clients, groups, habits, atEnd, ignore, trials, configuration = null } = plan;
+  const { world, clients, groups, habits, atEnd, ignore, seeks, trials, configuration = null } = plan;
   const { data, masks } = maskForStoring({
     configuration,
-    plan: { world, clients, groups, habits, atEnd, ignore, trials },
+    plan: { world, clients, groups, habits, atEnd, ignore, seeks, trials },
   });
   const repro = {
     schema: reproSchemaVersion,
@@ -98,7 +98,7 @@ export function reproName(scenario: string, seed: number, subject?: string): str
  * Writes a repro completely or not at all. Returns the path relative to the current folder.
  * @throws InputError OUT_NOT_WRITABLE
  */
-export function writeRepro(folder: string, repro: Repro): string {
-  const name = reproName(repro.scenario.name, repro.seed, repro.violation.subject);
+export function writeRepro(folder: string, repro: Repro, subject = repro.violation.subject): string {
+  const name = reproName(repro.scenario.name, repro.seed, subject);
   return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
 }

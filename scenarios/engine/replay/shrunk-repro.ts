@@ -1,4 +1,5 @@
 /** The repro of a shrunk run, and what reports tell of it. */
+import { basename } from 'node:path';
 import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ExplainedViolation } from '../../../reports/result/tally.ts';
@@ -44,11 +45,11 @@ export function shrunkRepro(ref: ScenarioRef, shrunk: ShrunkRun, found: FoundIn)
 
 /**
  * Writes it beside the repro of the whole run: `crash-during-fsync-2.shrunk.json`.
- * @param seed the one in which the violation was found
  * @throws InputError OUT_NOT_WRITABLE
  */
-export function writeShrunkRepro(folder: string, repro: Repro, seed: number): string {
-  const name = reproName(repro.scenario.name, seed).replace(/\.json$/, '.shrunk.json');
+export function writeShrunkRepro(folder: string, repro: Repro, found: FoundIn): string {
+  const whole = found.repro === null ? reproName(repro.scenario.name, found.seed) : basename(found.repro);
+  const name = whole.replace(/\.json$/, '.shrunk.json');
   return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
 }
 

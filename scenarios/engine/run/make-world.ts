@@ -40,7 +40,8 @@ export function makeWorldAndLoad(
   if (steered !== null) options.onSteered?.(steered);
   const clients = new Clients(system, plan, () => world, steered);
   const { afterwards } = clients;
-  const revival = plan.ignore === undefined ? null : new Revival();
+  const mayGoOn = plan.ignore !== undefined || plan.seeks !== undefined || options.goesOn === true;
+  const revival = mayGoOn ? new Revival() : null;
   const factory = (ports: Ports): Process => {
     clients.meet(ports);
     return ports.node < plan.world.servers

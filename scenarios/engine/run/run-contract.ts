@@ -68,6 +68,8 @@ export interface RunOptions {
   readonly dumpData?: readonly DataPattern[] | undefined;
   /** With `until`: called right before that event is handled. */
   readonly onBeforeLast?: () => void;
+  /** Go on past findings, and return the first of each kind, each with a plan that ends at it. @internal */
+  readonly goesOn?: boolean;
   /** Judge the history after the run (linearizability); default true. */
   readonly judgeHistory?: boolean;
 }

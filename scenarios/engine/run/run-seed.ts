@@ -31,6 +31,8 @@ import { Settling } from './settling.ts';
 import { steererOf, type SteeredRun, type SteeredWorld } from './steerer.ts';
 import { describeThrown } from './thrown.ts';
 import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
+import { AllFindings, endingOf, seeking, withId } from './going-on.ts';
+import type { FaultData } from '../../../reports/result/tally.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
@@ -140,6 +142,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   let running: World | null = null;
   const { reach, handlers } = countReaches(scenario, plan, () => (running as World).stats);
   listeners.push(...handlers);
+  const inForceAt = (finding: Finding): FaultData[] => faultsAround(tally.inForce, happenedAtUs(finding));
+  const all = options.goesOn === true ? new AllFindings(scenario, (one) => endingOf(world, inForceAt(one))) : null;
   const watchers = new Watchers(
     plan.groups === undefined ? on : on.map(perGroup),
     {
@@ -156,6 +160,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
       thrown: () => describeThrown(running?.thrown),
       programs: programsPlanOf(scenario.system, plan, scenario.faults),
       ignore: plan.ignore,
+      goesPast: all?.add ?? (plan.seeks && seeking(scenario, plan.seeks)),
     },
     () => running?.stop(),
   );
@@ -174,6 +179,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   );
   const { world } = made;
   running = world;
+  world.betweenEvents = all?.look ?? null;
   if (watchers.findings.length > 0) world.stop();
   const stopTiming = countLongComputations(worldPlan, watchers.counters.count);
   const runner = settlesFromUs(plan) === null ? world : new Settling(made, plan, watchers, on);
@@ -185,12 +191,16 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     watchers.end({ at: world.nowUs, node: 0, group: 0, boot: 0, seq: world.events });
   }
   const judgeMs = performance.now() - judgedFrom;
-  for (const one of counting) one.end?.(world.nowUs, watchers.findings.length > 0);
+  all?.look();
+  for (const property of all?.unchecked ?? []) count('unchecked', property);
+  const found =
+    all?.findings ?? watchers.findings.map((one) => (plan.seeks === undefined ? one : withId(scenario, one)));
+  for (const one of counting) one.end?.(world.nowUs, found.length > 0);
   const succeeded = tally.counts.ok;
   const { findings, undecided, unserved } = review.end({
     world,
     plan,
-    findings: watchers.findings,
+    findings: found,
     succeeded,
     count,
   });
@@ -205,7 +215,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     faults[id] = world.fired[id] ?? 0;
     touched[id] = world.touched[id] ?? 0;
   }
-  return {
+  const result: SeedResult = {
     scenario: scenario.name,
     seed,
     hash: world.hash,
@@ -226,13 +236,14 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     measures: measured.taken(),
     resolutions: world.resolutions,
     ...(unserved !== null && { unserved }),
-    inForce: first === undefined ? [] : faultsAround(tally.inForce, happenedAtUs(first)),
+    inForce: first === undefined ? [] : inForceAt(first),
     lastEvents: led?.lastEvents ?? [],
     ...(led !== null && { story: led.story, calls: led.calls }),
     ...(led?.isolation !== undefined && { isolation: led.isolation }),
     ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
     ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
   };
+  return all === null || first === undefined ? result : { ...result, runs: all.runsOf(plan, result) };
 }
 
 /** @returns how often each reach has happened so far, and the handlers that count it */

@@ -7,6 +7,8 @@ export interface Sought {
   readonly rule: string | undefined;
   /** The innermost frame of a thrown error: one process may throw in several places. Undefined: any. */
   readonly frame: string | undefined;
+  /** Only the findings of a run that goes past others have one. Undefined: any. */
+  readonly id?: string | undefined;
 }
 
 /** A finding of a run, or of a repro file. */
@@ -14,10 +16,11 @@ export interface FoundViolation {
   readonly property: string;
   readonly rule?: string | undefined;
   readonly details?: readonly string[] | undefined;
+  readonly id?: string | undefined;
 }
 
-export function soughtOf({ property, rule, details }: FoundViolation): Sought {
-  return { property, rule, frame: details?.find((line) => line.startsWith('at ')) };
+export function soughtOf({ property, rule, details, id }: FoundViolation): Sought {
+  return { property, rule, id, frame: details?.find((line) => line.startsWith('at ')) };
 }
 
 /**
@@ -25,7 +28,7 @@ export function soughtOf({ property, rule, details }: FoundViolation): Sought {
  */
 export function recordedSought(found: FoundViolation): Sought {
   const sought = soughtOf(found);
-  return { ...sought, frame: sought.frame && withoutPlace(sought.frame) };
+  return { ...sought, id: undefined, frame: sought.frame && withoutPlace(sought.frame) };
 }
 
 /** `at step (/home/me/kv.ts:4:9)` becomes `at step (kv.ts)`. */
@@ -33,9 +36,10 @@ function withoutPlace(frame: string): string {
   return frame.replaceAll(/(?<=\(|at )(?:[A-Z]:)?[\\/].*[\\/]|(?::\d+)+(?=\)?$)/g, '');
 }
 
-export function isSameViolation({ property, rule, frame = '' }: Sought, sought: Sought): boolean {
+export function isSameViolation({ property, rule, frame = '', id }: Sought, sought: Sought): boolean {
   return (
     property === sought.property &&
+    (sought.id === undefined || id === sought.id) &&
     (sought.rule === undefined || rule === sought.rule) &&
     (sought.frame === undefined || [frame, withoutPlace(frame)].includes(sought.frame))
   );

@@ -9,7 +9,7 @@ import { serviceWords } from './parts.ts';
 /** Code compares the values of these fields, and a weak password may equal one. */
 const ownFields = new Set(
   `type kind property rule scenario hostNames hash checkpoints digest commit outcome level fault on wire mode
-   switchedOff`.split(/\s+/),
+   switchedOff id past`.split(/\s+/),
 );
 
 let known: { readonly texts: readonly string[]; readonly finder: SecretFinder } | null = null;

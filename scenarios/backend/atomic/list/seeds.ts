@@ -19,3 +19,9 @@ export function shareOf(seed: number, parts: number, isAlone: boolean): Share {
 export function lastSeedOf(parts: number, isAlone: boolean): number {
   return isAlone ? parts : ROUND * Math.floor((parts - 1) / 2) + 2 + ((parts - 1) % 2);
 }
+
+/** The seed of an ordinary run. @param turn from 1; 0 gives 0 */
+export function seedOfTurn(turn: number, parts: number): number {
+  // Two parts stand between the first and the second turn of each round.
+  return turn + Math.min(parts, 2 * Math.floor(turn / 2));
+}

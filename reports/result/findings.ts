@@ -1,0 +1,112 @@
+/** The list of a campaign's findings: each mistake once, the worst first. */
+import { ascending } from 'd3-array';
+import type { Finding } from '../../properties/finding.ts';
+import { replayCommand, replayCommands } from '../words/commands.ts';
+import { harmOf, harms, type Harm } from './harm.ts';
+import type { CodePlace } from './places.ts';
+import { ignoredFor, type SuspicionKind } from './suspicions.ts';
+import { shownRun, type CampaignTally, type ScenarioTally, type ViolationKind } from './tally.ts';
+
+interface Listed {
+  /** From 1. */
+  readonly number: number;
+  readonly harm: Harm;
+  readonly scenario: ScenarioTally;
+  /** As its lowest seed shows it. */
+  readonly finding: Finding;
+  readonly seed: number;
+  readonly places: readonly CodePlace[];
+}
+
+export interface ListedFailure extends Listed {
+  readonly status: 'new' | 'known';
+  /** The kind that stands for the finding, and all kinds that show it. */
+  readonly kind: ViolationKind;
+  readonly kinds: readonly ViolationKind[];
+}
+
+export interface ListedWarning extends Listed {
+  readonly status: 'warning';
+  readonly suspicion: SuspicionKind;
+}
+
+export type ListedFinding = ListedFailure | ListedWarning;
+
+type Unnumbered<T> = Omit<T, 'number'>;
+
+/** New findings, then warnings, then known findings. Shrinking does not change the numbers. */
+export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): readonly ListedFinding[] {
+  const warnings = scenarios.flatMap((scenario) =>
+    (scenario.suspicions ?? []).map((suspicion): Unnumbered<ListedWarning> => {
+      const { finding, seed, places = [] } = suspicion;
+      return { status: 'warning', harm: harmOf(finding), scenario, finding, seed, places, suspicion };
+    }),
+  );
+  return [...failures(scenarios, 'new'), ...warnings.sort(worstFirst), ...failures(scenarios, 'known')].map(
+    (one, i) => ({ ...one, number: i + 1 }),
+  );
+}
+
+export function newFindingsOf(campaign: Pick<CampaignTally, 'scenarios'>): readonly ListedFailure[] {
+  return findingsOf(campaign).filter((one): one is ListedFailure => one.status === 'new');
+}
+
+/** The cause in a sentence. Null: no experiment has measured it. */
+export function causeOf(listed: ListedFinding): string | null {
+  if (listed.status === 'warning') return listed.finding.cause ?? null;
+  const { finding, explanation } = shownRun(listed.kind);
+  return finding.cause ?? explanation?.cause ?? null;
+}
+
+/** Replays the smallest run that is known of it. */
+export function commandOf(listed: ListedFinding): string {
+  if (listed.status !== 'warning') return replayCommands(shownRun(listed.kind))[0]![1];
+  const { suspicion, scenario, seed } = listed;
+  const { name, file, test } = scenario.about;
+  const ignore = ignoredFor(suspicion, scenario.counters);
+  return replayCommand({ scenario: name, file, test, seed, repro: null, ignore });
+}
+
+export function fingerprintsOf({ kinds }: Pick<ListedFailure, 'kinds'>): readonly string[] {
+  return [...new Set(kinds.flatMap(({ identity }) => identity?.fingerprints ?? []))];
+}
+
+/** Whether one of these fingerprints names the finding. */
+export function isAmong({ kinds }: Pick<ListedFailure, 'kinds'>, fingerprints: readonly string[]): boolean {
+  return kinds.some(({ identity }) => identity?.matches.some((one) => fingerprints.includes(one)));
+}
+
+function failures(
+  scenarios: readonly ScenarioTally[],
+  status: ListedFailure['status'],
+): readonly Unnumbered<ListedFailure>[] {
+  const single = scenarios.flatMap((scenario) =>
+    (status === 'new' ? scenario.kinds : (scenario.known ?? [])).map((kind) => {
+      const { finding, seed } = kind.told;
+      const places = kind.identity?.places ?? [];
+      return { status, harm: harmOf(finding), scenario, finding, seed, places, kind, kinds: [kind] };
+    }),
+  );
+  const joined: typeof single = [];
+  for (const one of single.sort(worstFirst)) {
+    const same = joined.find((earlier) => isAmong(one, fingerprintsOf(earlier)));
+    if (same === undefined) joined.push(one);
+    else same.kinds.push(one.kind);
+  }
+  return joined;
+}
+
+function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
+  return (
+    harms.indexOf(a.harm) - harms.indexOf(b.harm) ||
+    Number(tellsLess(a.finding)) - Number(tellsLess(b.finding)) ||
+    a.seed - b.seed ||
+    a.finding.seq - b.finding.seq ||
+    ascending(a.finding.message, b.finding.message)
+  );
+}
+
+/** A trial of `atomicCalls()` knows the cause of a race at once, but has no timeline for a crash. */
+function tellsLess({ property, subject }: Finding): boolean {
+  return property === 'lost-updates' || (property !== 'atomic-calls' && subject !== undefined);
+}

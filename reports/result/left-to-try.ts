@@ -1,0 +1,65 @@
+/** Decides whether a campaign has tried all that its scenarios offer, and what is left. */
+import { sum } from 'd3-array';
+import type { CampaignTally, ScenarioTally } from './tally.ts';
+
+export interface LeftToTry {
+  /** Of the fault sweep and of `atomicCalls()`, with its single requests. */
+  readonly pairs: number;
+  /** Their seeds have not run. */
+  readonly pairsLeft: readonly string[];
+  /** Their seeds have run, and could not try them. */
+  readonly pairsNotTried: readonly string[];
+  readonly functions: number;
+  readonly neverSucceeded: readonly string[];
+  /** The runs that would give each pair its seed. */
+  readonly runsLeft: number;
+  /** Their wall time, at the pace of this campaign. */
+  readonly msLeft: number;
+}
+
+const PAIR_SECTIONS = ['pairs', 'atomic-pairs', 'atomic-singles'];
+
+export function leftToTry(campaign: CampaignTally): LeftToTry {
+  const each = campaign.scenarios.map((tally) => leftIn(tally, campaign));
+  const runsLeft = sum(each, (one) => one.runsLeft);
+  const runs = sum(campaign.scenarios, ({ seeds }) => seeds);
+  return {
+    pairs: sum(each, (one) => one.pairs),
+    pairsLeft: each.flatMap((one) => one.pairsLeft),
+    pairsNotTried: each.flatMap((one) => one.pairsNotTried),
+    functions: sum(each, (one) => one.functions),
+    neverSucceeded: each.flatMap((one) => one.neverSucceeded),
+    runsLeft,
+    msLeft: Math.round((runsLeft * campaign.wallMs) / Math.max(1, runs)),
+  };
+}
+
+/** Whether all pairs were tried, and each function has succeeded. */
+export function isCovered(campaign: CampaignTally): boolean {
+  const { pairsLeft, pairsNotTried, neverSucceeded } = leftToTry(campaign);
+  return pairsLeft.length + pairsNotTried.length + neverSucceeded.length === 0;
+}
+
+function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 'msLeft'> {
+  const { counters = {} } = tally;
+  const pairs = PAIR_SECTIONS.flatMap((section) => Object.entries(counters[section] ?? {}));
+  const untried = pairs.filter(([, times]) => times === 0).map(([name]) => name);
+  const calls = counters['calls'] ?? {};
+  const functions = [...new Set(Object.keys(calls).map((key) => key.slice(key.indexOf(' ') + 1)))];
+  const runsLeft = untried.length === 0 ? 0 : seedsLeftIn(tally, campaign);
+  return {
+    pairs: pairs.length,
+    pairsLeft: runsLeft === 0 ? [] : untried,
+    pairsNotTried: runsLeft === 0 ? untried : [],
+    functions: functions.length,
+    neverSucceeded: functions.filter((name) => (calls[`ok ${name}`] ?? 0) === 0),
+    runsLeft,
+  };
+}
+
+function seedsLeftIn({ counters, firstSeed, seeds }: ScenarioTally, { shard }: CampaignTally): number {
+  // Documents of earlier versions do not know it.
+  const last = Number(Object.keys(counters?.['last-seed'] ?? {})[0] ?? 0);
+  const upToLast = Math.max(0, Math.floor((last - firstSeed) / shard.of) + 1);
+  return last - Math.min(seeds, upToLast);
+}

@@ -1,0 +1,57 @@
+/** Decides which lines of the user's code a finding points at. */
+import type { Finding } from '../../properties/finding.ts';
+import type { StoryStep } from '../story/step.ts';
+
+/** A line in a file of the user. */
+export interface CodePlace {
+  /** From the folder in which the command ran. */
+  readonly file: string;
+  /** From 1. Null: the finding is about the program as a whole. */
+  readonly line: number | null;
+}
+
+interface Told {
+  readonly finding: Finding;
+  /** Hosts from this one on are clients. */
+  readonly servers: number;
+  readonly story?: readonly StoryStep[] | undefined;
+}
+
+/** A frame of a stack: `at read (/home/me/shop.ts:3)`, or `at read (C:/me/shop.ts:3)`. */
+export const stackFrame = /^(at (?:.*? \()?|at (?:async )?)((?:[A-Za-z]:)?\/.+?):(\d+)((?::\d+)?\)?)$/;
+
+/** `src/shop.ts:14` */
+export function formatPlace({ file, line }: CodePlace): string {
+  return line === null ? file : `${file}:${line}`;
+}
+
+/** The lines in the stack of the finding's error, the innermost first, without those of packages. */
+export function thrownAt({ details = [] }: Finding): readonly string[] {
+  return details.flatMap((text) => {
+    const [, , file, line] = stackFrame.exec(text) ?? [];
+    return file === undefined || file.includes('/node_modules/') ? [] : [`${file}:${line!}`];
+  });
+}
+
+/** The places of a finding, the main one first. They may be in packages. */
+export function placesOf(run: Told): readonly string[] {
+  const { place, earlierPlace } = run.finding;
+  const named = [place, earlierPlace, thrownAt(run.finding)[0]].filter((one) => one !== undefined);
+  return [...new Set(named.length > 0 ? named : placesInTimeline(run))];
+}
+
+/** Whether the check has seen that other findings may have the same line. */
+export function isInSharedHelper({ subject, place }: Finding): boolean {
+  return subject !== undefined && place !== undefined && !subject.includes(place);
+}
+
+/** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
+function placesInTimeline({ story = [], servers }: Told): readonly string[] {
+  const isOfService = ({ place, node, message }: StoryStep): boolean =>
+    place !== undefined && (message?.from ?? node ?? servers) < servers;
+  const proof = story.filter(({ rule }) => rule === 'conflict');
+  const strand = proof.findLast((step) => step.strand !== undefined)?.strand;
+  const ofCall = story.filter((step) => isOfService(step) && (strand === undefined || step.strand === strand));
+  const steps = proof.some(isOfService) ? proof.filter(isOfService).reverse() : ofCall.slice(-1);
+  return steps.map(({ place }) => place!);
+}

@@ -1,0 +1,37 @@
+/** The verdict of a campaign without a new failure. It says "Passed" only of what was tried. */
+import { sum } from 'd3-array';
+import { shownCall } from '../../core/text/call-names.ts';
+import { findingsOf } from '../result/findings.ts';
+import { isCovered, leftToTry } from '../result/left-to-try.ts';
+import { idleIn, type CampaignTally } from '../result/tally.ts';
+import { unjudgedIn } from '../result/unjudged.ts';
+import { uncalledChecks } from '../result/verdict.ts';
+import { counted, duration, exact } from '../words/figures.ts';
+import { oneLine } from '../words/visible-text.ts';
+
+export function noFailureTitle(campaign: CampaignTally): string {
+  const { scenarios } = campaign;
+  const hasKnown = findingsOf(campaign).some(({ status }) => status === 'known');
+  const isUnjudged = scenarios.some((one) => unjudgedIn(one).length > 0 || idleIn(one) !== null);
+  if (!isCovered(campaign)) return hasKnown ? 'No new failure so far' : 'No failure so far';
+  if (isUnjudged || uncalledChecks(campaign).length > 0) return 'Not all was checked';
+  if (hasKnown) return 'No new failure';
+  const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
+  return ignored > 0 ? 'All but the ignored findings passed' : 'Passed';
+}
+
+/** Sentences, each after a space. Empty: nothing is left. */
+export function whatIsLeft(campaign: CampaignTally): string {
+  const { pairs, pairsLeft, pairsNotTried, neverSucceeded, runsLeft, msLeft } = leftToTry(campaign);
+  const time = duration(Math.max(1, Math.round(msLeft / 1_000)) * 1_000_000);
+  const [first = '', ...others] = neverSucceeded;
+  const functions = others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, 'function');
+  return [
+    pairsLeft.length > 0 &&
+      ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left. That takes ${counted(runsLeft, 'more run')}, about ${time}: npx stormglass run --until-covered.`,
+    pairsNotTried.length > 0 && ` ${counted(pairsNotTried.length, 'pair')} could not be tried.`,
+    neverSucceeded.length > 0 && ` ${functions} never succeeded.`,
+  ]
+    .filter((sentence) => sentence !== false)
+    .join('');
+}

@@ -1,0 +1,63 @@
+/** The findings of a campaign, one line each. */
+import { findingsOf, type ListedFinding } from '../../result/findings.ts';
+import { formatPlace } from '../../result/places.ts';
+import type { CampaignTally, UnseenFinding } from '../../result/tally.ts';
+import { counted, exact } from '../../words/figures.ts';
+import type { Style } from '../../words/style.ts';
+import { oneLine } from '../../words/visible-text.ts';
+
+const lineMax = 120;
+const placeMax = 44;
+
+const unseenWords: { readonly [S in UnseenFinding['state']]: string } = {
+  gone: 'Gone: the repro passes now. `npx stormglass accept` removes these from the known findings.',
+  'still-fails': 'Not seen in this run, but the repro still fails:',
+  'not-seen': 'Not seen in this run:',
+};
+
+/** With an empty line at its end. */
+export function formatFindingList(campaign: CampaignTally, style: Style): string[] {
+  const all = findingsOf(campaign);
+  if (all.length === 0) return [];
+  const places = all.map(placeOf);
+  const widths = [String(all.length).length, Math.max(...places.map(({ length }) => length))] as const;
+  const lines = all.map((one, i) => {
+    const head = `${String(one.number).padStart(widths[0])}  ${wordOf(one).padEnd(7)}  ${places[i]!.padEnd(widths[1])}  `;
+    const line = head + oneLine(one.finding.message, lineMax - head.length - 2);
+    if (one.status === 'known') return style.faint(`· ${line}`);
+    return `${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`;
+  });
+  return [`${style.strong(countsOf(all))}, the worst first. One in full: npx stormglass show N`, ...lines, ''];
+}
+
+/** The known findings that no run has shown, with an empty line at the end. */
+export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): string[] {
+  return Object.entries(unseenWords).flatMap(([state, heading]) => {
+    const mark = state === 'gone' ? style.good('✓') : '·';
+    const lines = unseen
+      .filter((one) => one.state === state)
+      .map(({ place, check, message }) => `${mark} ${oneLine(`${place || check}: ${message}`, lineMax - 2)}`);
+    return lines.length === 0 ? [] : [heading, ...lines, ''];
+  });
+}
+
+function countsOf(all: readonly ListedFinding[]): string {
+  const [fresh, warnings, known] = ['new', 'warning', 'known'].map(
+    (status) => all.filter((one) => one.status === status).length,
+  ) as [number, number, number];
+  return [
+    ...(fresh > 0 ? [counted(fresh, known > 0 ? 'new finding' : 'finding')] : []),
+    ...(warnings > 0 ? [counted(warnings, 'warning')] : []),
+    ...(known > 0 ? [`${exact(known)} known`] : []),
+  ].join(', ');
+}
+
+function wordOf({ status, harm }: ListedFinding): string {
+  return status === 'new' ? harm : status;
+}
+
+/** An application that is a package has no line of the user. A long path keeps its end. */
+function placeOf({ places: [first], finding }: ListedFinding): string {
+  const place = oneLine(first === undefined ? (finding.place ?? finding.property) : formatPlace(first), 1_000);
+  return place.length <= placeMax ? place : `…${place.slice(1 - placeMax)}`;
+}

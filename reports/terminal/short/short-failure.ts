@@ -1,0 +1,88 @@
+/** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
+import { placesOf } from '../../result/places.ts';
+import type { ExplainedViolation } from '../../result/tally.ts';
+import { hostName } from '../../../properties/run/hosts.ts';
+import { fileAndLine, keyStepsMax, storySentence, type StoryStep } from '../../story/step.ts';
+import { replayCommands } from '../../words/commands.ts';
+import { exact, instant } from '../../words/figures.ts';
+import { headingOf } from '../../words/heading.ts';
+import type { Style } from '../../words/style.ts';
+import { oneLine } from '../../words/visible-text.ts';
+import { formatCodeFrame, type Sources } from './code-frame.ts';
+import { paragraph, width } from './width.ts';
+
+const linesMax = 30;
+const frameLinesMax = 4;
+const markedMax = 2;
+const waitsMax = 2;
+const stepLinesMax = 3;
+const detailsMax = 12;
+
+export function formatShortFailure(run: ExplainedViolation, sources: Sources, style: Style): string[] {
+  const { finding, scenario, shrunkFrom } = run;
+  const top = [
+    `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${exact((shrunkFrom ?? run).seed)}`,
+    ...paragraph('  ', finding.message, 3),
+    ...causeLines(run),
+  ];
+  const frame = formatCodeFrame(markedPlaces(run, sources), sources, frameLinesMax, style);
+  const before = [...top, ...apart(frame), ''];
+  const after = ['', `  Replay: ${replayCommands(run)[0]![1]}`];
+  const pending = pendingLines(run);
+  const middle = [...whatHappened(run, linesMax - before.length - pending.length - after.length), ...pending];
+  return [...before, ...middle, ...after.slice(middle.length === 0 ? 1 : 0)];
+}
+
+function apart(lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : ['', ...lines];
+}
+
+/** If the experiments have proved no cause, their result stands in its place. */
+function causeLines({ finding, explanation }: ExplainedViolation): readonly string[] {
+  const cause = finding.cause ?? explanation?.cause ?? explanation?.condition;
+  return cause === undefined ? [] : paragraph('  Cause: ', cause, 3);
+}
+
+/** The lines that the cause names say more than that of an assertion, which only sees the damage. */
+function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
+  const { story = [], explanation, finding } = run;
+  const named = new Set(explanation?.cause?.match(/[^\s(/]+:\d+/g));
+  const ofCause = story.flatMap(({ place }) => (place !== undefined && named.has(fileAndLine(place)) ? [place] : []));
+  const isAssertion = finding.rule === 'assertion-failed';
+  const all = isAssertion ? [...ofCause, ...placesOf(run)] : [...placesOf(run), ...ofCause];
+  const found = all.map((place) => sources.find(place)).filter((one) => one?.line != null);
+  return [...new Set(found.map((one) => `${one!.file}:${one!.line!}`))].slice(0, markedMax);
+}
+
+function pendingLines(run: ExplainedViolation): readonly string[] {
+  const waits = run.explanation?.waits.slice(0, waitsMax) ?? [];
+  return waits.flatMap(({ node, text }) => paragraph('  Pending: ', `${hostName(node, run)} ${text}.`, 2));
+}
+
+/** A finding without a timeline, such as a trial of `atomicCalls()`, tells all in its details. */
+function whatHappened(run: ExplainedViolation, room: number): readonly string[] {
+  const { story = [], finding } = run;
+  if (story.length === 0)
+    return (finding.details ?? []).slice(0, Math.min(room, detailsMax)).map((line) => `  ${line}`);
+  const steps = story.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(keyStepsMax, room));
+  const widest = Math.max(...steps.map(({ at }) => instant(at).length));
+  const headOf = ({ at, decides }: StoryStep): string =>
+    `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
+  const linesOf = (step: StoryStep, most: number): readonly string[] => stepLines(headOf(step), step, run, most);
+  // The longest steps are cut first, and among those the earliest.
+  const allowed = steps.map((step) => linesOf(step, stepLinesMax).length);
+  while (allowed.reduce((sum, count) => sum + count, 0) > room)
+    allowed[allowed.indexOf(Math.max(...allowed))]! -= 1;
+  return steps.flatMap((step, i) => linesOf(step, allowed[i]!));
+}
+
+/** A step that is cut keeps its place. */
+function stepLines(head: string, step: StoryStep, run: ExplainedViolation, most: number): readonly string[] {
+  const place = step.place === undefined ? step.within : fileAndLine(step.place);
+  const where = place === undefined ? '' : ` (${place})`;
+  const sentence = storySentence(step, run);
+  for (let max = (width - head.length) * most - where.length; ; max -= 4) {
+    const lines = paragraph(head, oneLine(sentence, Math.max(1, max)) + where, most + 1);
+    if (lines.length <= most || max <= 1) return lines.slice(0, most);
+  }
+}

@@ -1,0 +1,82 @@
+/** The end of a campaign in five lines: the verdict, and what was really tried. */
+import { sum } from 'd3-array';
+import { newFindingsOf } from '../../result/findings.ts';
+import { leftToTry } from '../../result/left-to-try.ts';
+import { campaignHash, missedIn, type CampaignTally } from '../../result/tally.ts';
+import { verdictOf } from '../../result/verdict.ts';
+import { counted, duration, exact } from '../../words/figures.ts';
+import type { Style } from '../../words/style.ts';
+import { warningsOf } from '../counter-lines.ts';
+import { injectedFaults } from '../injected-faults.ts';
+import { formatLostRepros, formatOpen, formatTroubles, nextSteps, paint, verdictSentence } from '../terminal.ts';
+import { paragraph, width } from './width.ts';
+
+const notesMax = 5;
+
+/** @param listsUntried also list each pair that could not be tried */
+export function formatShortEnd(
+  campaign: CampaignTally,
+  style: Style,
+  { traces, listsUntried }: { readonly traces: boolean; readonly listsUntried: boolean },
+): string[] {
+  const isOpen = campaign.scenarios.some((one) => one.undecided.length + missedIn(one).length > 0);
+  const notes = [
+    ...formatNotes(campaign),
+    ...(isOpen || verdictOf(campaign) === 'held' ? formatOpen(campaign, false) : []),
+    ...(campaign.nondeterminism.length > 0 ? nextSteps(campaign) : []),
+  ];
+  return [
+    ...formatTroubles(campaign, style, traces),
+    ...formatLostRepros(campaign),
+    ...(listsUntried ? formatUntried(campaign) : []),
+    ...(notes.length === 0 ? [] : [...notes, '']),
+    ...formatShortSummary(campaign, style),
+  ];
+}
+
+/** With an empty line at its end. */
+export function formatUntried(campaign: CampaignTally): string[] {
+  const { pairsNotTried: pairs } = leftToTry(campaign);
+  const heading = `${counted(pairs.length, 'pair')} could not be tried:`;
+  return pairs.length === 0 ? [] : [heading, ...pairs.flatMap((pair) => paragraph('  · ', pair, 2)), ''];
+}
+
+/** What weakens the verdict, such as a function that never succeeded. */
+function formatNotes({ scenarios }: CampaignTally): string[] {
+  const notes = scenarios.flatMap((tally) =>
+    warningsOf(tally)
+      // Such a heading has a list, and the summary counts what it lists.
+      .filter((text) => !text.endsWith(':'))
+      .map((text) => (scenarios.length === 1 ? text : `${tally.about.name}: ${text}`)),
+  );
+  const more = notes.length - notesMax;
+  return [
+    ...notes.slice(0, notesMax).flatMap((text) => paragraph('  warning  ', text, 3)),
+    ...(more > 0 ? [`  warning  and ${exact(more)} more, which --verbose prints`] : []),
+  ];
+}
+
+function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
+  const [first = '', ...rest] = paragraph('', shortVerdict(campaign), 3);
+  const { pairs, pairsLeft, pairsNotTried, functions, neverSucceeded } = leftToTry(campaign);
+  const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
+  const tried = [
+    ...(pairs === 0 ? [] : [`${exact(pairs - pairsLeft.length - pairsNotTried.length)} of ${counted(pairs, 'pair')}`]),
+    `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
+  ];
+  return [
+    paint(first, campaign, style),
+    ...rest,
+    `  faults  ${injectedFaults(campaign, width - 10)}`,
+    `  tried   ${tried.join('; ')}; hash ${campaignHash(campaign)}`,
+  ];
+}
+
+function shortVerdict(campaign: CampaignTally): string {
+  if (verdictOf(campaign) !== 'violated') return verdictSentence(campaign);
+  const { scenarios, wallMs, complete } = campaign;
+  const failing = sum(scenarios, ({ violations }) => new Set(violations.map(({ seed }) => seed)).size);
+  const runs = counted(sum(scenarios, ({ seeds }) => seeds), 'run');
+  const found = counted(newFindingsOf(campaign).length, 'finding');
+  return `Failed: ${found} in ${exact(failing)} of ${runs}, in ${duration(wallMs * 1_000)}.${complete ? '' : ' Cut short.'}`;
+}

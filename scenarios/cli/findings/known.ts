@@ -1,0 +1,38 @@
+/** The part of `run` that deals with known findings. */
+import { existsSync } from 'node:fs';
+import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
+import type { CampaignOptions } from '../../engine/campaign/campaign.ts';
+import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import type { KnownFinding } from '../../engine/findings/known-file.ts';
+import { knownFile } from '../../engine/findings/known-names.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
+
+/** @throws InputError BAD_KNOWN_FINDINGS */
+export async function readKnown(): Promise<readonly KnownFinding[]> {
+  if (!existsSync(knownFile)) return [];
+  const { KnownFile } = await import('../../engine/findings/known-file.ts');
+  return new KnownFile().findings;
+}
+
+/** Sets the known findings aside, and runs the repros of those that no run has shown. */
+export async function applyKnown(
+  campaign: CampaignTally,
+  known: readonly KnownFinding[],
+  { scenarios, shard, watchdogMs }: CampaignOptions,
+  outlet: Outlet,
+  stop: AbortSignal,
+): Promise<void> {
+  if (known.length === 0) return;
+  const { setKnownAside, stateOfRepro, unseenOf } = await import('../../engine/findings/apply-known.ts');
+  const left = setKnownAside(campaign, known);
+  const unseen: UnseenFinding[] = [];
+  for (const one of left) {
+    const ref = scenarios.find(({ name }) => name === one.scenario)?.ref;
+    // Each shard would come to the same.
+    const isTried = ref !== undefined && shard.index === 1 && !stop.aborted;
+    outlet.redraw(`  ▸ repro of known finding ${unseen.length + 1} of ${left.length}`);
+    unseen.push(unseenOf(one, isTried ? await stateOfRepro(one, ref, watchdogMs, acquireWorker) : 'not-seen'));
+  }
+  outlet.redraw('');
+  campaign.unseen = unseen;
+}

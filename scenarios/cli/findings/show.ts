@@ -1,0 +1,66 @@
+/** `stormglass show`: prints a finding of the last run in full, or opens its page. */
+import { spawn } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { causeOf, type ListedFailure, type ListedFinding } from '../../../reports/result/findings.ts';
+import { shownRun } from '../../../reports/result/tally.ts';
+import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
+import { formatSuspicionKind } from '../../../reports/terminal/suspicions.ts';
+import { formatKind } from '../../../reports/terminal/why.ts';
+import { shellWord } from '../../../reports/words/commands.ts';
+import { hanging, label } from '../../../reports/words/figures.ts';
+import type { Style } from '../../../reports/words/style.ts';
+import { openLastRun } from '../../engine/findings/last-run.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { Outlet, standardOut } from '../../engine/output/outlet.ts';
+import { loadConfig } from '../../engine/project/config.ts';
+import type { ArgumentsOf } from '../commands.ts';
+import { findingNumbered } from './numbers.ts';
+
+const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };
+
+export async function show(args: ArgumentsOf<'show'>): Promise<number> {
+  const { config } = await loadConfig(process.cwd());
+  const out = args.out ?? config.out ?? standardOut;
+  const campaign = await openLastRun(out);
+  const outlet = new Outlet(args.color, false);
+  if (args.number === undefined && !args.open) {
+    outlet.say([...formatFindingList(campaign, outlet.style), ...formatUnseen(campaign, outlet.style)]);
+    return 0;
+  }
+  const listed = findingNumbered(campaign, args.number ?? '1');
+  if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
+  outlet.say(
+    listed.status === 'warning'
+      ? formatSuspicionKind(listed.suspicion, listed.scenario, outlet.style)
+      : formatInFull(listed, outlet.style),
+  );
+  return 0;
+}
+
+function formatInFull(listed: ListedFailure, style: Style): string[] {
+  const { kind, kinds, scenario } = listed;
+  const { repro, finding } = shownRun(kind);
+  const mayShrink = causeOf(listed) === null && kind.smallest?.explanation === undefined && finding.subject === undefined;
+  return [
+    ...formatKind(kind, scenario.seeds, style),
+    ...(mayShrink && repro !== null ? [`${label('Find cause:')}npx stormglass shrink ${shellWord(repro)}`] : []),
+    ...kinds
+      .slice(1)
+      .flatMap(({ property, told }) => ['', ...hanging(label('same place'), `${property}: ${told.finding.message}`)]),
+  ];
+}
+
+async function openPage(listed: ListedFinding, page: string, { color }: ArgumentsOf<'show'>): Promise<number> {
+  const what = listed.status === 'warning' ? null : (shownRun(listed.kind).repro ?? listed.kind.told.repro);
+  if (what === null)
+    throw new InputError('PAGE_NOT_MADE', `finding ${listed.number} has no repro, from which a page is made.`, [
+      `try: npx stormglass show ${listed.number}`,
+    ]);
+  const { writePageOfRepro } = await import('../replay.ts');
+  const code = await writePageOfRepro(what, page, new Outlet(color, false));
+  if (code !== 0) return code;
+  const opener = spawn(openers[process.platform] ?? 'xdg-open', [resolve(page)], { stdio: 'ignore', detached: true });
+  // A machine without a desktop has no such program. The path of the page was printed.
+  opener.on('error', () => {}).unref();
+  return 0;
+}

@@ -1,0 +1,46 @@
+/** The window of a fault as a short cause. */
+import { formatMoment, type Moment } from '../../../reports/story/programs/moments.ts';
+import type { Letters } from '../../../reports/story/programs/steps.ts';
+import { fileAndLine } from '../../../reports/story/step.ts';
+import { preciseDuration } from '../../../reports/words/figures.ts';
+import type { Edge } from './bisect.ts';
+
+export interface Window {
+  /** `redis paused` */
+  readonly fault: string;
+  /** The fault must begin after the one, and before the other. */
+  readonly from: Moment | undefined;
+  readonly until: Moment | undefined;
+  /** The shortest length that failed, and the longest that passed. Null: the length does not matter. */
+  readonly length: Pick<Edge, 'inside' | 'outside'> | null;
+  /** The runs that passed: `in which that happened later`, `without that fault`. */
+  readonly otherwise: string;
+}
+
+/** What a fault does to a process. The words of other faults may quote a user's statement, and stay. */
+const inPresent = new Map([
+  ['paused', 'pauses'],
+  ['crashed', 'crashes'],
+  ['lost power', 'loses power'],
+]);
+
+export function windowCause({ fault, from, until, length, otherwise }: Window, letters: Letters): string {
+  const [, host, did = ''] = /^(\S+) (.*)$/.exec(fault) ?? [];
+  const does = inPresent.get(did);
+  const [fails, passes] = does === undefined ? [`Failed when ${fault}`, 'Passed'] : [`Fails when ${host!} ${does}`, 'Passes'];
+  const when = whenOf(from, until, letters);
+  if (length === null) return `${fails}${when}. ${passes} ${otherwise.replace(/^in which/, 'when')}.`;
+  const [least, most] = [length.inside, length.outside].map(preciseDuration);
+  return `${fails} for ${least!} or more${when}. ${passes} at ${most!}.`;
+}
+
+function whenOf(from: Moment | undefined, until: Moment | undefined, letters: Letters): string {
+  const [first, second] = [from?.line.place, until?.line.place];
+  if (first !== undefined && second !== undefined && first !== second)
+    return ` between ${fileAndLine(first)} and ${fileAndLine(second)}`;
+  const bounds = [
+    ...(from === undefined ? [] : [` after ${formatMoment(from, letters)}`]),
+    ...(until === undefined ? [] : [` before ${formatMoment(until, letters)}`]),
+  ];
+  return bounds.join(' and');
+}

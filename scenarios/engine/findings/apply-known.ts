@@ -1,0 +1,55 @@
+/** Sets the known findings of a campaign aside, and says what has become of those that no run has shown. */
+import { join } from 'node:path';
+import { kindOfViolation } from '../../../properties/finding.ts';
+import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
+import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
+import { replayRun } from '../campaign/replay-run.ts';
+import type { AcquireWorker } from '../campaign/worker-thread.ts';
+import { InputError } from '../input/input-error.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { openRepro } from '../replay/open-repro.ts';
+import type { KnownFinding } from './known-file.ts';
+import { knownFolder, knownReproName } from './known-names.ts';
+
+/** @returns the known findings that no run has shown */
+export function setKnownAside(campaign: CampaignTally, known: readonly KnownFinding[]): readonly KnownFinding[] {
+  const accepted = known.flatMap(({ fingerprints }) => fingerprints);
+  const seen = newFindingsOf(campaign).filter((finding) => isAmong(finding, accepted));
+  const kinds = new Set(seen.flatMap((finding) => finding.kinds));
+  for (const tally of campaign.scenarios) {
+    const own = tally.kinds.filter((kind) => kinds.has(kind));
+    if (own.length === 0) continue;
+    const names = new Set(own.map(({ told }) => kindOfViolation(told.finding)));
+    tally.known = own;
+    tally.kinds = tally.kinds.filter((kind) => !kinds.has(kind));
+    tally.violations = tally.violations.filter((one) => !names.has(kindOfViolation(one)));
+  }
+  return known.filter(({ fingerprints }) => !seen.some((finding) => isAmong(finding, fingerprints)));
+}
+
+export function unseenOf(known: KnownFinding, state: UnseenFinding['state']): UnseenFinding {
+  const { check, message, place, fingerprints } = known;
+  return { fingerprint: fingerprints[0], check, message, place, state };
+}
+
+/** Runs the repro of a known finding. Only a run that passes to its end says that the finding is gone. */
+export async function stateOfRepro(
+  known: KnownFinding,
+  ref: ScenarioRef,
+  watchdogMs: number,
+  acquire: AcquireWorker,
+): Promise<UnseenFinding['state']> {
+  try {
+    const repro = openRepro(join(knownFolder, knownReproName(known)));
+    // The repro says what it ignores.
+    const { result } = await replayRun({ ref: { ...ref, ignore: [] }, seed: repro.seed, repro, watchdogMs }, acquire);
+    const { property } = repro.violation;
+    if (result.findings.some((finding) => finding.property === property)) return 'still-fails';
+    const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);
+    return result.findings.length === 0 && wasJudged ? 'gone' : 'not-seen';
+  } catch (error) {
+    // The repro is missing, or no longer fits its scenario.
+    if (error instanceof InputError) return 'not-seen';
+    throw error;
+  }
+}

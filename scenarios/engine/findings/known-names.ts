@@ -1,0 +1,9 @@
+/** Where known findings are kept: in the folder in which commands run. Teams commit both. */
+
+export const knownFile = 'stormglass-known.yaml';
+export const knownFolder = 'stormglass-known';
+
+/** The name of a known finding's repro in that folder. */
+export function knownReproName({ fingerprints }: { readonly fingerprints: readonly [string, ...string[]] }): string {
+  return `${fingerprints[0]}.json`;
+}

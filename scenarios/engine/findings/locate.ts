@@ -1,0 +1,18 @@
+/** Gives the violations and warnings of a campaign their places in the user's code. */
+import { placesOf } from '../../../reports/result/places.ts';
+import type { CampaignTally } from '../../../reports/result/tally.ts';
+import type { ScenarioDescription } from '../project/scenario-ref.ts';
+import { identityOf } from '../sources/identity.ts';
+import { SourceFiles } from '../sources/source-files.ts';
+
+/** @param scenarios in the order of the campaign */
+export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDescription[]): void {
+  for (const [i, tally] of campaign.scenarios.entries()) {
+    const sources = new SourceFiles(scenarios[i]!.folders);
+    for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
+    tally.suspicions = tally.suspicions?.map((one) => ({
+      ...one,
+      places: placesOf(one).flatMap((place) => sources.find(place) ?? []),
+    }));
+  }
+}

@@ -1,0 +1,81 @@
+/** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
+import type { Finding } from '../../../properties/finding.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { idOf } from '../sources/identity.ts';
+import { SourceFiles } from '../sources/source-files.ts';
+import type { OwnRun, SeedResult } from './run-contract.ts';
+
+/** The result of a run that ends at a finding differs from that of the whole run in these fields. */
+export type Ending = Pick<
+  SeedResult,
+  'hash' | 'checkpoints' | 'events' | 'virtualUs' | 'resolutions' | 'inForce'
+>;
+
+/** A final check that gets no response after a crash or a hang says nothing new. */
+const CONSEQUENCES = ['could-not-run', 'no-end'];
+
+/** Whether the runs of this scenario's campaigns go on past their findings. */
+export function goesOn({ properties }: Scenario): boolean {
+  return properties.some((property) => property.goesOn === true);
+}
+
+export function withId({ name, system }: Scenario, finding: Finding): Finding {
+  return { ...finding, id: finding.id ?? idOf(name, finding, new SourceFiles(system.folders)) };
+}
+
+/** @returns whether a run with this plan goes past a finding */
+export function seeking(scenario: Scenario, { property, past }: Seeks): (finding: Finding) => boolean {
+  return (finding) => finding.property !== property || past.includes(withId(scenario, finding).id!);
+}
+
+export type Seeks = NonNullable<ScenarioPlan['seeks']>;
+
+/** Keeps the first finding of each kind, and what a run that ended there would have come to. */
+export class AllFindings {
+  readonly findings: Finding[] = [];
+  /** The final checks that could not run after another finding. */
+  readonly unchecked: string[] = [];
+  /** One for each finding whose event has ended. */
+  readonly #endings: Ending[] = [];
+  readonly #scenario: Scenario;
+  readonly #endingAt: (finding: Finding) => Ending;
+
+  /** @param endingAt called when the event of the finding has ended */
+  constructor(scenario: Scenario, endingAt: (finding: Finding) => Ending) {
+    this.#scenario = scenario;
+    this.#endingAt = endingAt;
+  }
+
+  readonly add = (found: Finding): true => {
+    const finding = withId(this.#scenario, found);
+    if (this.findings.length > 0 && CONSEQUENCES.includes(found.rule ?? '')) this.unchecked.push(found.property);
+    else if (!this.findings.some(({ id }) => id === finding.id)) this.findings.push(finding);
+    return true;
+  };
+
+  /** Call it between events, and at the end. */
+  readonly look = (): void => {
+    while (this.#endings.length < this.findings.length)
+      this.#endings.push(this.#endingAt(this.findings[this.#endings.length]!));
+  };
+
+  /** For each finding of the result, the plan that ends at it. */
+  runsOf(plan: ScenarioPlan, result: SeedResult): readonly OwnRun[] {
+    return result.findings.map((finding, i) => {
+      const { property } = finding;
+      const others = result.findings.filter((one) => one !== finding && one.property === property);
+      return {
+        plan: { ...plan, seeks: { property, past: others.map(({ id }) => id!) } },
+        result: { ...result, ...this.#endings[i]!, findings: [finding] },
+      };
+    });
+  }
+}
+
+export function endingOf(world: World, inForce: Ending['inForce']): Ending {
+  const { hash, events, nowUs: virtualUs } = world;
+  // The world goes on, and adds to its lists.
+  const lists = structuredClone({ checkpoints: world.checkpoints, resolutions: world.resolutions, inForce });
+  return { hash, events, virtualUs, ...lists };
+}

@@ -1,0 +1,64 @@
+/** Finds the files and lines that findings name. */
+import { readFileSync } from 'node:fs';
+import { isAbsolute, relative, resolve } from 'node:path';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+import type { CodePlace } from '../../../reports/result/places.ts';
+import { shownPath } from '../input/shown-path.ts';
+
+/** The lines of each file that was asked for. Null: it cannot be read. */
+const files = new Map<string, readonly string[] | null>();
+
+export class SourceFiles {
+  readonly #folders: readonly string[];
+
+  /** @param folders of the programs' projects, from which places are named */
+  constructor(folders: readonly string[] = []) {
+    this.#folders = [...folders, process.cwd()];
+  }
+
+  /** Null unless it is in a file of the user. @param place `src/shop.ts:14`, or a file alone */
+  find(place: string): CodePlace | null {
+    const found = this.#read(place);
+    return found === null ? null : { file: shownPath(found.path), line: found.line };
+  }
+
+  /** The text of the line, without its line break. Null: it is not known. */
+  textAt(place: string): string | null {
+    const found = this.#read(place);
+    return found?.line == null ? null : (found.lines[found.line - 1] ?? null);
+  }
+
+  /**
+   * Names a line by its file and its text, and by its position among the lines with the same text. Null
+   * unless it is a line in a file of the user.
+   */
+  stableName(place: string): string | null {
+    const found = this.#read(place);
+    if (found?.line == null) return null;
+    const texts = found.lines.slice(0, found.line).map((text) => text.replaceAll(/\s+/g, ''));
+    const nth = texts.filter((text) => text === texts.at(-1)).length;
+    return JSON.stringify([slashed(relative(this.#folders[0]!, found.path)), texts.at(-1), nth]);
+  }
+
+  #read(place: string): { path: string; line: number | null; lines: readonly string[] } | null {
+    const [, file = place, line] = /^(.+):(\d+)$/.exec(place) ?? [];
+    if (/(^|\/)node_modules\//.test(file)) return null;
+    for (const path of isAbsolute(file) ? [file] : this.#folders.map((folder) => resolve(folder, file))) {
+      const lines = linesOf(path);
+      if (lines !== null) return { path, line: line === undefined ? null : Number(line), lines };
+    }
+    return null;
+  }
+}
+
+function linesOf(path: string): readonly string[] | null {
+  if (!files.has(path)) {
+    try {
+      files.set(path, readFileSync(path, 'utf8').split(/\r\n|[\n\r\u2028\u2029]/));
+    } catch {
+      // The places of packages begin with their names, and so lead nowhere.
+      files.set(path, null);
+    }
+  }
+  return files.get(path) ?? null;
+}
