@@ -8,6 +8,7 @@ import { evidence, side } from './finding.ts';
 import { namesOf } from './words.ts';
 import { journalFolder, topOf } from './per-group.ts';
 import type { Property } from './property.ts';
+import { entryOf } from './services/service-at.ts';
 
 type Threw = ObservationOf<'threw'>;
 
@@ -70,6 +71,7 @@ export const processAlive: Property = {
           const name = nameOf(e.node);
           context.fail({
             rule: how,
+            ...entryOf(context, e.node),
             message: `${name} ${what}`,
             ...(about !== undefined && { about }),
             ...(details.length > 0 && { details }),

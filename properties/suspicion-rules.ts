@@ -31,7 +31,8 @@ export function reporter(
   return (found) => {
     const { subject, violation } = found;
     if (isAmong(found, except)) return;
-    if (rule === true || (rule !== false && isAmong(found, rule))) return context.fail({ ...violation, topic: subject });
+    if (rule === true || (rule !== false && isAmong(found, rule)))
+      return context.fail({ ...violation, topic: subject });
     const line = (name: string): string =>
       `healthy({ ${option}: { ${name}: ['${subject.replaceAll(/['\\]/g, '\\$&')}'] } })`;
     context.suspect(violation, { subject, toRule: line('rule'), toSilence: line('except') });

@@ -102,7 +102,9 @@ export function toldRace(
 
 function overlapOf(readAt: string, writeAt: string): string {
   if (readAt === '' || writeAt === '') return 'A and B overlap';
-  return readAt === writeAt ? `B runs while A is at ${readAt}` : `B runs while A is between ${readAt} and ${writeAt}`;
+  return readAt === writeAt
+    ? `B runs while A is at ${readAt}`
+    : `B runs while A is between ${readAt} and ${writeAt}`;
 }
 
 /** The step of A whose result B has made stale, and the write of A that followed. */

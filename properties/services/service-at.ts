@@ -5,3 +5,9 @@ export function serviceAt<Service extends { readonly hosts: readonly number[] }>
 ): Service | undefined {
   return services.find(({ hosts }) => hosts.includes(host));
 }
+
+/** The first file of the host's program, as the place of a finding that knows no line. */
+export function entryOf({ programs }: WatchContext, host: number): { readonly place?: string } {
+  const place = serviceAt(programs?.services ?? [], host)?.entry;
+  return place === undefined ? {} : { place };
+}

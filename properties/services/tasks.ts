@@ -40,7 +40,10 @@ export class Tasks {
   readonly #index: RequestIndex;
   /** By request. A task is fixed when its first request is taken, because later jobs change the count. */
   readonly #tasks = new Map<string, Task | null>();
-  readonly #calls = new Map<number, { readonly host: number; readonly name: string; readonly what: string }>();
+  readonly #calls = new Map<
+    number,
+    { readonly host: number; readonly name: string; readonly what: string }
+  >();
   /** Hosts that take HTTP requests. */
   readonly #servers = new Set<number>();
   /** The number of jobs that a program has taken, by its boot. */
@@ -81,7 +84,13 @@ export class Tasks {
     const by = this.#nameOf(host);
     if (cause.kind === 'call') {
       const call = this.#calls.get(cause.id);
-      return { id, by: this.#nameOf(call?.host ?? host), what: call?.what ?? id, functionName: call?.name, isAsked: true };
+      return {
+        id,
+        by: this.#nameOf(call?.host ?? host),
+        what: call?.what ?? id,
+        functionName: call?.name,
+        isAsked: true,
+      };
     }
     if (cause.kind === 'check') return { id, by, what: `${cause.name}()`, isAsked: true };
     if (cause.kind === 'timer') return { id, by, what: 'work of a timer', isAsked: false };

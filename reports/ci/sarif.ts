@@ -13,7 +13,10 @@ const levels = { new: 'error', warning: 'warning', known: 'note' } as const;
 export function formatSarif(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
   const findings = findingsOf(campaign);
   const checks = [...new Set(findings.map(({ finding }) => finding.property))];
-  const rules = checks.map((id) => ({ id, shortDescription: { text: literal(`The check ${id} of Stormglass`) } }));
+  const rules = checks.map((id) => ({
+    id,
+    shortDescription: { text: literal(`The check ${id} of Stormglass`) },
+  }));
   const run = {
     tool: { driver: { name: 'Stormglass', version: campaign.version, rules } },
     invocations: [{ executionSuccessful: campaign.failures.length === 0 && !campaign.interrupted }],
@@ -47,7 +50,11 @@ function messageOf(listed: ListedFinding, { eventLimitMs }: CampaignTally): stri
   const run = listed.status === 'warning' ? null : shownRun(listed.kind);
   const command = run === null ? commandOf(listed) : rerunCommand(run, eventLimitMs);
   const cause = causeOf(listed);
-  const parts = [(run ?? listed).finding.message, ...(cause === null ? [] : [cause]), `Run again: ${command}`];
+  const parts = [
+    (run ?? listed).finding.message,
+    ...(cause === null ? [] : [cause]),
+    `Run again: ${command}`,
+  ];
   return parts.map(literal).join('\n');
 }
 
@@ -61,7 +68,13 @@ function literal(text: string): string {
 function locationOf({ file, line }: CodePlace, inRepository: InRepository): object {
   const path = inRepository(file);
   // encodeURIComponent throws on half of a surrogate pair.
-  const encoded = path.replaceAll(/\p{Surrogate}/gu, '\ufffd').split('/').map(encodeURIComponent).join('/');
-  const uri = /^(\/|[A-Za-z]:\/)/.test(path) ? `file:///${encoded.replace(/^\//, '').replace('%3A', ':')}` : encoded;
+  const encoded = path
+    .replaceAll(/\p{Surrogate}/gu, '\ufffd')
+    .split('/')
+    .map(encodeURIComponent)
+    .join('/');
+  const uri = /^(\/|[A-Za-z]:\/)/.test(path)
+    ? `file:///${encoded.replace(/^\//, '').replace('%3A', ':')}`
+    : encoded;
   return { physicalLocation: { artifactLocation: { uri }, region: { startLine: line ?? 1 } } };
 }

@@ -232,8 +232,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     slowest,
     kinds,
     ...(document.known !== undefined && {
- known: document.known.map(({ seeds, ...one }) => ({ ...fromKindDocument(one, document), seeds })),
- }),
+      known: document.known.map(({ seeds, ...one }) => ({ ...fromKindDocument(one, document), seeds })),
+    }),
     violations,
     undecided,
   };

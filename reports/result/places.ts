@@ -35,23 +35,31 @@ export function thrownAt({ details = [] }: Finding): readonly string[] {
 
 /** The places of a finding, the main one first. They may be in packages. */
 export function placesOf(run: Told): readonly string[] {
-  const { place, earlierPlace } = run.finding;
-  const named = [place, earlierPlace, thrownAt(run.finding)[0]].filter((one) => one !== undefined);
-  return [...new Set(named.length > 0 ? named : placesInTimeline(run))];
+  const { place = '', earlierPlace = '' } = run.finding;
+  const lines = [place, earlierPlace, thrownAt(run.finding)[0] ?? ''].filter((one) => /:\d+$/.test(one));
+  if (lines.length > 0) return [...new Set(lines)];
+  return place === '' ? [...new Set(placesInTimeline(run))] : [place];
 }
 
 /** Whether the check has seen that other findings may have the same line. */
-export function isInSharedHelper({ subject, place }: Finding): boolean {
-  return subject !== undefined && place !== undefined && !subject.includes(place);
+export function isInSharedHelper({ property, subject, place }: Finding): boolean {
+  return (
+    property === 'atomic-calls' && subject !== undefined && place !== undefined && !subject.includes(place)
+  );
 }
 
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
-function placesInTimeline({ story = [], servers }: Told): readonly string[] {
+function placesInTimeline({ story = [], servers, finding }: Told): readonly string[] {
   const isOfService = ({ place, node, message }: StoryStep): boolean =>
     place !== undefined && (message?.from ?? node ?? servers) < servers;
   const proof = story.filter(({ rule }) => rule === 'conflict');
+  if (proof.some(isOfService))
+    return proof
+      .filter(isOfService)
+      .map(({ place }) => place!)
+      .reverse();
+  if (!finding.evidence.some(({ operation }) => operation !== undefined)) return [];
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;
-  const ofCall = story.filter((step) => isOfService(step) && (strand === undefined || step.strand === strand));
-  const steps = proof.some(isOfService) ? proof.filter(isOfService).reverse() : ofCall.slice(-1);
-  return steps.map(({ place }) => place!);
+  const last = story.findLast((step) => isOfService(step) && step.strand === strand);
+  return last === undefined ? [] : [last.place!];
 }

@@ -366,7 +366,9 @@ export function addSeed(
       isolation: outcome.isolation,
     }),
   });
-  const past = [...new Set(findings.flatMap(({ property, subject }) => (subject === undefined ? [property] : [])))];
+  const past = [
+    ...new Set(findings.flatMap(({ property, subject }) => (subject === undefined ? [property] : []))),
+  ];
   addTally(tally, {
     ...outcome,
     seeds: 1,
@@ -374,7 +376,13 @@ export function addSeed(
     troubled: 0,
     hash: outcome.hash ?? emptyHash,
     switchedOff: outcome.switchedOff.map((property) => ({ property, seeds: 1 })),
-    suspicions: outcome.suspicions?.map((one) => ({ ...one, ...hostsOf(run), seed, seeds: 1, ...(past.length > 0 && { past }) })),
+    suspicions: outcome.suspicions?.map((one) => ({
+      ...one,
+      ...hostsOf(run),
+      seed,
+      seeds: 1,
+      ...(past.length > 0 && { past }),
+    })),
     unserved: why === undefined ? undefined : { seed, why },
     // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes
     // to.

@@ -18,7 +18,11 @@ export function injectedFaults({ scenarios }: CampaignTally, max: number): strin
   const trials = sum(scenarios, ({ counters }) => counters?.['judged']?.['atomic-calls trials'] ?? 0);
   const first = trials === 0 ? '' : `${exact(trials)} trials of atomicCalls()`;
   const textOf = (count: number): string =>
-    [first, ...named.slice(0, count), count < named.length ? `and ${exact(named.length - count)} more kinds` : '']
+    [
+      first,
+      ...named.slice(0, count),
+      count < named.length ? `and ${exact(named.length - count)} more kinds` : '',
+    ]
       .filter((part) => part !== '')
       .join(', ');
   let count = named.length;

@@ -25,7 +25,8 @@ export function whatIsLeft(campaign: CampaignTally): string {
   const { pairs, pairsLeft, pairsNotTried, neverSucceeded, runsLeft, msLeft } = leftToTry(campaign);
   const time = duration(Math.max(1, Math.round(msLeft / 1_000)) * 1_000_000);
   const [first = '', ...others] = neverSucceeded;
-  const functions = others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, 'function');
+  const functions =
+    others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, 'function');
   return [
     pairsLeft.length > 0 &&
       ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left. That takes ${counted(runsLeft, 'more run')}, about ${time}: npx stormglass run --until-covered.`,

@@ -73,7 +73,8 @@ export function excusedLines(counts: Counts): Lines {
 export function uncheckedLines(counts: Counts): Lines {
   return warnings(
     Object.entries(counts).map(
-      ([name, runs]) => `${oneLine(name, nameMax)}() could not finish in ${counted(runs, 'run')}, after another finding`,
+      ([name, runs]) =>
+        `${oneLine(name, nameMax)}() could not finish in ${counted(runs, 'run')}, after another finding`,
     ),
   );
 }

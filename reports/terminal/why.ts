@@ -59,7 +59,9 @@ function format(
   next: NextSteps,
 ): string[] {
   const { finding, shrunkFrom: from } = violation;
-  const where = (finding.subject === undefined ? undefined : finding.place) ?? `${instant(finding.at)} (event ${exact(finding.seq)})`;
+  const where =
+    (finding.subject === undefined ? undefined : finding.place) ??
+    `${instant(finding.at)} (event ${exact(finding.seq)})`;
   const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${where}`;
   return [head, ...formatBody(violation, more, next(violation))];
 }
@@ -178,7 +180,9 @@ function whatLed(violation: ExplainedViolation): string[] {
     const gap =
       skipped === undefined
         ? []
-        : [`${label(i === 0 ? 'timeline' : '')}${'⋮'.padStart(digits)}  ${counted(skipped, 'step')} not shown`];
+        : [
+            `${label(i === 0 ? 'timeline' : '')}${'⋮'.padStart(digits)}  ${counted(skipped, 'step')} not shown`,
+          ];
     const word = decides === true ? 'trigger' : i === 0 && gap.length === 0 ? 'timeline' : '';
     const head = `${label(word)}${String(number).padStart(digits)}  ${instant(at).padStart(widest)}  `;
     const where = [...placesOf(step), `event ${exact(seq)}`].join(', ');

@@ -38,7 +38,11 @@ export async function report(args: ArgumentsOf<'report'>): Promise<number> {
   const plan = { reporters, out, files, json, color, resultName: 'merged.json' };
   const outlet = wordsOutlet(plan);
   outlet.say([formatHeader(tally), '']);
-  const printer = new Printer(outlet, args, tally.scenarios.map(({ about }) => about));
+  const printer = new Printer(
+    outlet,
+    args,
+    tally.scenarios.map(({ about }) => about),
+  );
   printer.scenarios(tally);
   printer.found(tally);
   printer.end(tally);

@@ -253,6 +253,13 @@ function introduceMainJob({ scenarios }: CampaignOptions): string[] {
 
 /** Runs `stormglass` without a command. Returns the exit code. */
 export function runMainJob(color: boolean | undefined, debug: boolean): Promise<number> {
-  const usual = { json: false, shrink: true, 'what-if': false, 'fail-fast': false, verbose: false, 'until-covered': false };
+  const usual = {
+    json: false,
+    shrink: true,
+    'what-if': false,
+    'fail-fast': false,
+    verbose: false,
+    'until-covered': false,
+  };
   return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, introduceMainJob);
 }

@@ -37,12 +37,6 @@ export function serviceOf({ programs }: WatchContext, host: number): string {
   return serviceAt(programs?.services ?? [], host)?.name ?? 'client';
 }
 
-/** The first file of the host's program, for a finding that has no line. */
-export function entryOf({ programs }: WatchContext, host: number): { readonly place?: string } {
-  const place = serviceAt(programs?.services ?? [], host)?.entry;
-  return place === undefined ? {} : { place };
-}
-
 /**
  * Counts what a check has judged, so that reports never say "held" of one that had nothing to judge.
  * @param things in the plural. @returns add 0 at the end of a run that no violation has cut short

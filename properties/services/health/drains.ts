@@ -6,8 +6,9 @@ import type { Property } from '../../property.ts';
 import { reporter, type SuspicionRules } from '../../suspicion-rules.ts';
 import { namesOf } from '../../words.ts';
 import { requestLine } from './calls.ts';
-import { entryOf, healthCheck, serviceOf } from './check.ts';
+import { healthCheck, serviceOf } from './check.ts';
 import { Weather } from './weather.ts';
+import { entryOf } from '../service-at.ts';
 
 /** A slower route may be a long poll, which a shutdown is right to end. */
 const QUICK_US = 1_000_000;

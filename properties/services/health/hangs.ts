@@ -3,7 +3,7 @@ import type { Handlers, WatchContext } from '../../property.ts';
 import { madeAt } from '../../map-entries.ts';
 import { RequestIndex, type IndexedRequest } from '../request-index.ts';
 import { serviceAt } from '../service-at.ts';
-import type { StartedCall } from './calls.ts';
+import { Calls, type StartedCall } from './calls.ts';
 import { serviceOf } from './check.ts';
 import type { Silence } from './silences.ts';
 
@@ -13,32 +13,48 @@ const TAKES_HTTP = ['program', 'stub', 'balancer'];
 export class Hangs {
   readonly #context: WatchContext;
   readonly #index: RequestIndex;
+  readonly #calls: Calls;
   /** The requests that each open call has led to. */
   readonly #requests = new Map<number, IndexedRequest[]>();
+  /** By function: the links of its last call that ended, in the order of its requests. */
+  readonly #usualLinks = new Map<string, readonly string[]>();
 
   constructor(context: WatchContext) {
     this.#context = context;
     this.#index = RequestIndex.of(context);
+    this.#calls = Calls.of(context);
   }
 
   readonly on: Handlers = {
     requestTaken: ({ request: id }) => {
       const request = this.#index.get(id)!;
-      if (request.root.kind === 'call') madeAt(this.#requests, request.root.id, () => []).push(request);
+      const { root, facts } = request;
+      if (root.kind === 'call' && facts.routine === undefined)
+        madeAt(this.#requests, root.id, () => []).push(request);
     },
-    completed: ({ id }) => this.#requests.delete(id),
+    completed: ({ id }) => {
+      const call = this.#calls.ended;
+      const links = this.#requests.get(id)?.map(({ taken, server }) => this.#linkOf(taken.from, server));
+      if (call?.result === 'worked' && links !== undefined) this.#usualLinks.set(call.name, links);
+      this.#requests.delete(id);
+    },
   };
 
-  /** The silent connection that the call has used, or else one of a host that works on it, or else any. */
-  silenceOf({ id, client }: StartedCall, silences: readonly Silence[]): Silence | undefined {
+  /**
+   * The silent connection on which the call most likely waits. No server sees a request that is sent on it,
+   * so the other calls of the function tell where it went.
+   */
+  silenceOf({ id, name }: StartedCall, silences: readonly Silence[]): Silence | undefined {
     const requests = this.#requests.get(id) ?? [];
-    const hosts = [client, ...requests.map(({ server }) => server)];
-    const of = (host: number): Silence | undefined => silences.findLast((one) => one.client === host);
-    return (
-      silences.findLast(({ connection }) => requests.some(({ taken }) => taken.via === connection)) ??
-      hosts.map(of).findLast((one) => one !== undefined) ??
-      silences[0]
-    );
+    const usual = this.#usualLinks.get(name) ?? [];
+    const last = requests.at(-1);
+    const hints: readonly ((silence: Silence) => boolean)[] = [
+      ({ connection }) => connection === last?.taken.via,
+      ({ client, server }) => this.#linkOf(client, server) === usual[requests.length],
+      ({ client, server }) => usual.includes(this.#linkOf(client, server)),
+      ({ client }) => client === last?.server,
+    ];
+    return hints.map((hint) => silences.findLast(hint)).find((one) => one !== undefined) ?? silences[0];
   }
 
   /** @param open all calls that hang */
@@ -48,6 +64,10 @@ export class Hangs {
     // They wait for something that they share, such as a pool.
     const isShared = open.some((other) => other.name !== call.name && this.#stuckIn(other) === service);
     return service !== null && isShared ? service : call.name;
+  }
+
+  #linkOf(client: number, server: number): string {
+    return linkOf(this.#context, client, server);
   }
 
   /** The service that took the call's last request, if that is a program. It has asked nobody since. */
@@ -60,7 +80,12 @@ export class Hangs {
 
 /** @param name of the function that has failed */
 export function topicOfSilence(context: WatchContext, { client, server }: Silence, name: string): string {
-  const connection = `${serviceOf(context, client)} to ${serviceOf(context, server)}`;
+  const connection = linkOf(context, client, server);
   const { kind = 'program' } = serviceAt(context.programs?.services ?? [], server) ?? {};
   return TAKES_HTTP.includes(kind) ? `${name}, ${connection}` : connection;
+}
+
+/** `shop to redis` */
+function linkOf(context: WatchContext, client: number, server: number): string {
+  return `${serviceOf(context, client)} to ${serviceOf(context, server)}`;
 }

@@ -4,6 +4,7 @@ import { evidence, side } from '../../finding.ts';
 import type { Watch, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { howToAllow, serviceOf } from './check.ts';
+import { entryOf } from '../service-at.ts';
 
 interface Exits {
   readonly count: number;
@@ -53,6 +54,7 @@ export function neverUp(
         context.fail({
           rule: 'never-up',
           topic: service,
+          ...entryOf(context, node),
           message: `${host} never came up: it ended itself again and again, at last with ${o.message}.`,
           expected: side('it stays up', 'No fault was in force during its last start.'),
           observed: side(`${count} exits`, 'It was started again each time, and took no request.'),

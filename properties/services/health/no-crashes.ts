@@ -5,6 +5,7 @@ import type { Property } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
 import { neverUp } from './never-up.ts';
+import { entryOf } from '../service-at.ts';
 
 type Death = ObservationOf<'exited'> | ObservationOf<'workerDied'>;
 
@@ -28,6 +29,7 @@ export function noCrashes(options: Exceptions): Property {
         context.fail({
           rule: o.how ?? 'threw',
           topic: service,
+          ...entryOf(context, e.node),
           message: `${o.kind === 'workerDied' ? `A worker of ${host}` : host} died of ${of}: ${error}`,
           expected: side('no crash', 'A program handles its errors, or exits on purpose.'),
           observed: side('it died', 'Even if it is restarted, all work that it had begun is cut off.'),

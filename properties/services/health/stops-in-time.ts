@@ -3,8 +3,17 @@ import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
-import { entryOf, exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
+import {
+  entryOf,
+  exceptedBy,
+  healthCheck,
+  howToAllow,
+  serviceOf,
+  wholeSeconds,
+  type Exceptions,
+} from './check.ts';
 import { Weather } from './weather.ts';
+import { entryOf } from '../service-at.ts';
 
 /** Exceptions are services. */
 export function stopsInTime(options: Exceptions): Property {

@@ -58,7 +58,9 @@ export function kindsOf({ scenarios }: CampaignTally, pages: RunPages): Campaign
 }
 
 function grouped(all: readonly Seen[]): Seen[][] {
-  const groups = group(all, (one) => JSON.stringify([one.property, one.rule, one.subject ?? one.id])).values();
+  const groups = group(all, (one) =>
+    JSON.stringify([one.property, one.rule, one.subject ?? one.id]),
+  ).values();
   const lowest = [...groups].map((seen) => seen.sort((a, b) => a.seed - b.seed));
   return lowest.sort((a, b) => a[0]!.seed - b[0]!.seed);
 }

@@ -37,9 +37,15 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
   const { violated, undecided, off, held } = properties(tally);
   const all = violated + undecided + off + held;
   const sentence = propertiesSentence({ violated, undecided, off, held, all }, matrix);
-  if (state !== 'held') return { state, label: labels[state], sentence: leading(state, tally, sentence), notes: notesOf(tally) };
+  if (state !== 'held')
+    return { state, label: labels[state], sentence: leading(state, tally, sentence), notes: notesOf(tally) };
   const left = whatIsLeft(tally).trim();
-  return { state, label: noFailureTitle(tally), sentence, notes: [...(left === '' ? [] : [left]), ...notesOf(tally)] };
+  return {
+    state,
+    label: noFailureTitle(tally),
+    sentence,
+    notes: [...(left === '' ? [] : [left]), ...notesOf(tally)],
+  };
 }
 
 interface Counts {

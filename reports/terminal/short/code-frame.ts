@@ -23,7 +23,8 @@ export function formatCodeFrame(
   const share = Math.floor(linesMax / byFile.length) - 1;
   return byFile.flatMap(([file, own]) => {
     const marked = [...new Set(own.map(({ line }) => line!))];
-    const around = [1, -1].flatMap((step) => marked.map((line) => line + step));
+    const first = Math.min(...marked);
+    const around = [first + 1, first - 1, ...marked.map((line) => line + 1)];
     const shown = [...new Set([...marked, ...around])]
       .map((line) => ({ line, text: sources.textAt(`${file}:${line}`)?.replaceAll('\t', '  ') ?? '' }))
       .filter(({ text }) => text.trim() !== '')
@@ -32,7 +33,9 @@ export function formatCodeFrame(
     const indent = Math.min(...shown.map(({ text }) => text.search(/\S/)));
     const digits = String(shown.at(-1)?.line).length;
     const lines = shown.map(({ line, text }) => {
-      const code = clipped(`${String(line).padStart(digits)} | ${visible(text.slice(indent, indent + width))}`);
+      const code = clipped(
+        `${String(line).padStart(digits)} | ${visible(text.slice(indent, indent + width))}`,
+      );
       return marked.includes(line) ? `  ${style.bad('>')} ${code}` : `    ${style.faint(code)}`;
     });
     return lines.length === 0 ? [] : [`  ${file}:${marked[0]!}`, ...lines];

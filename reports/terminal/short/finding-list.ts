@@ -27,7 +27,11 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
     if (one.status === 'known') return style.faint(`· ${line}`);
     return `${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`;
   });
-  return [`${style.strong(countsOf(all))}, the worst first. One in full: npx stormglass show N`, ...lines, ''];
+  return [
+    `${style.strong(countsOf(all))}, the worst first. One in full: npx stormglass show N`,
+    ...lines,
+    '',
+  ];
 }
 
 /** The known findings that no run has shown, with an empty line at the end. */
@@ -58,6 +62,9 @@ function wordOf({ status, harm }: ListedFinding): string {
 
 /** An application that is a package has no line of the user. A long path keeps its end. */
 function placeOf({ places: [first], finding }: ListedFinding): string {
-  const place = oneLine(first === undefined ? (finding.place ?? finding.property) : formatPlace(first), 1_000);
+  const place = oneLine(
+    first === undefined ? (finding.place ?? finding.property) : formatPlace(first),
+    1_000,
+  );
   return place.length <= placeMax ? place : `…${place.slice(1 - placeMax)}`;
 }

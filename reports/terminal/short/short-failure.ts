@@ -47,7 +47,9 @@ function causeLines({ finding, explanation }: ExplainedViolation): readonly stri
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
   const { story = [], explanation, finding } = run;
   const named = new Set(explanation?.cause?.match(/[^\s(/]+:\d+/g));
-  const ofCause = story.flatMap(({ place }) => (place !== undefined && named.has(fileAndLine(place)) ? [place] : []));
+  const ofCause = story.flatMap(({ place }) =>
+    place !== undefined && named.has(fileAndLine(place)) ? [place] : [],
+  );
   const isAssertion = finding.rule === 'assertion-failed';
   const all = isAssertion ? [...ofCause, ...placesOf(run)] : [...placesOf(run), ...ofCause];
   const found = all.map((place) => sources.find(place)).filter((one) => one?.line != null);
@@ -68,7 +70,8 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
   const headOf = ({ at, decides }: StoryStep): string =>
     `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
-  const linesOf = (step: StoryStep, most: number): readonly string[] => stepLines(headOf(step), step, run, most);
+  const linesOf = (step: StoryStep, most: number): readonly string[] =>
+    stepLines(headOf(step), step, run, most);
   // The longest steps are cut first, and among those the earliest.
   const allowed = steps.map((step) => linesOf(step, stepLinesMax).length);
   while (allowed.reduce((sum, count) => sum + count, 0) > room)

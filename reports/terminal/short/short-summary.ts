@@ -8,7 +8,14 @@ import { counted, duration, exact } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';
 import { warningsOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
-import { formatLostRepros, formatOpen, formatTroubles, nextSteps, paint, verdictSentence } from '../terminal.ts';
+import {
+  formatLostRepros,
+  formatOpen,
+  formatTroubles,
+  nextSteps,
+  paint,
+  verdictSentence,
+} from '../terminal.ts';
 import { paragraph, width } from './width.ts';
 
 const notesMax = 5;
@@ -61,7 +68,9 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   const { pairs, pairsLeft, pairsNotTried, functions, neverSucceeded } = leftToTry(campaign);
   const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
   const tried = [
-    ...(pairs === 0 ? [] : [`${exact(pairs - pairsLeft.length - pairsNotTried.length)} of ${counted(pairs, 'pair')}`]),
+    ...(pairs === 0
+      ? []
+      : [`${exact(pairs - pairsLeft.length - pairsNotTried.length)} of ${counted(pairs, 'pair')}`]),
     `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
   ];
   return [
@@ -76,7 +85,10 @@ function shortVerdict(campaign: CampaignTally): string {
   if (verdictOf(campaign) !== 'violated') return verdictSentence(campaign);
   const { scenarios, wallMs, complete } = campaign;
   const failing = sum(scenarios, ({ violations }) => new Set(violations.map(({ seed }) => seed)).size);
-  const runs = counted(sum(scenarios, ({ seeds }) => seeds), 'run');
+  const runs = counted(
+    sum(scenarios, ({ seeds }) => seeds),
+    'run',
+  );
   const found = counted(newFindingsOf(campaign).length, 'finding');
   return `Failed: ${found} in ${exact(failing)} of ${runs}, in ${duration(wallMs * 1_000)}.${complete ? '' : ' Cut short.'}`;
 }

@@ -1,7 +1,12 @@
 /** `stormglass accept`: adds findings of the last run to the known ones, and removes those that are gone. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fingerprintsOf, isAmong, newFindingsOf, type ListedFailure } from '../../../reports/result/findings.ts';
+import {
+  fingerprintsOf,
+  isAmong,
+  newFindingsOf,
+  type ListedFailure,
+} from '../../../reports/result/findings.ts';
 import { formatPlace } from '../../../reports/result/places.ts';
 import { shownRun, type CampaignTally } from '../../../reports/result/tally.ts';
 import { counted } from '../../../reports/words/figures.ts';
@@ -38,7 +43,9 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
   outlet.say([
     ...(findings.length > 0 ? [`Added ${counted(findings.length, 'finding')} to ${knownFile}.`] : []),
     ...(gone.length > 0 ? [`Removed ${counted(gone.length, 'mended finding')} from ${knownFile}.`] : []),
-    ...withoutRepro.map(({ number }) => `The repro of finding ${number} is missing, so no run can call it gone.`),
+    ...withoutRepro.map(
+      ({ number }) => `The repro of finding ${number} is missing, so no run can call it gone.`,
+    ),
     `Commit that file and the repros in ${knownFolder}/. From now on, run fails only for new findings.`,
   ]);
   return 0;
@@ -46,7 +53,10 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
 
 /** @throws InputError UNKNOWN_FINDING */
 function chosen(campaign: CampaignTally, numbers: readonly string[]): readonly ListedFailure[] {
-  const all = numbers.length === 0 ? newFindingsOf(campaign) : [...new Set(numbers)].map((one) => findingNumbered(campaign, one));
+  const all =
+    numbers.length === 0
+      ? newFindingsOf(campaign)
+      : [...new Set(numbers)].map((one) => findingNumbered(campaign, one));
   return all.map((one) => {
     if (one.status === 'warning')
       throw new InputError('UNKNOWN_FINDING', `finding ${one.number} is a warning, which fails no run.`, [

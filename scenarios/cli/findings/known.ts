@@ -31,7 +31,9 @@ export async function applyKnown(
     // Each shard would come to the same.
     const isTried = ref !== undefined && shard.index === 1 && !stop.aborted;
     outlet.redraw(`  ▸ repro of known finding ${unseen.length + 1} of ${left.length}`);
-    unseen.push(unseenOf(one, isTried ? await stateOfRepro(one, ref, watchdogMs, acquireWorker) : 'not-seen'));
+    unseen.push(
+      unseenOf(one, isTried ? await stateOfRepro(one, ref, watchdogMs, acquireWorker) : 'not-seen'),
+    );
   }
   outlet.redraw('');
   campaign.unseen = unseen;

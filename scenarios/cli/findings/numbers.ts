@@ -8,7 +8,12 @@ export function findingNumbered(campaign: CampaignTally, text: string): ListedFi
   const all = findingsOf(campaign);
   const found = all.find(({ number }) => String(number) === text);
   if (found !== undefined) return found;
-  const has = all.length === 0 ? 'has none' : all.length === 1 ? 'has only finding 1' : `has findings 1 to ${exact(all.length)}`;
+  const has =
+    all.length === 0
+      ? 'has none'
+      : all.length === 1
+        ? 'has only finding 1'
+        : `has findings 1 to ${exact(all.length)}`;
   throw new InputError('UNKNOWN_FINDING', `there is no finding "${text}". The last run ${has}.`, [
     'try: npx stormglass show, which lists them',
   ]);

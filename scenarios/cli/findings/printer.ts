@@ -62,7 +62,8 @@ export class Printer {
 
   shrunk(searches: ReadonlyMap<ViolationKind, Search>): void {
     if (this.isShort) return;
-    for (const [kind, search] of searches) this.outlet.say([...formatSearch(kind, search, this.outlet.style), '']);
+    for (const [kind, search] of searches)
+      this.outlet.say([...formatSearch(kind, search, this.outlet.style), '']);
   }
 
   end(campaign: CampaignTally): void {
@@ -72,7 +73,11 @@ export class Printer {
     this.outlet.say(
       this.isShort
         ? [...this.#worst(campaign), ...unseen, ...formatShortEnd(campaign, style, { traces, listsUntried })]
-        : [...unseen, ...(listsUntried ? formatUntried(campaign) : []), ...formatEnd(campaign, style, traces)],
+        : [
+            ...unseen,
+            ...(listsUntried ? formatUntried(campaign) : []),
+            ...formatEnd(campaign, style, traces),
+          ],
     );
   }
 

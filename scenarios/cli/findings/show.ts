@@ -40,26 +40,41 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
 function formatInFull(listed: ListedFailure, style: Style): string[] {
   const { kind, kinds, scenario } = listed;
   const { repro, finding } = shownRun(kind);
-  const mayShrink = causeOf(listed) === null && kind.smallest?.explanation === undefined && finding.subject === undefined;
+  const mayShrink =
+    causeOf(listed) === null && kind.smallest?.explanation === undefined && finding.subject === undefined;
   return [
     ...formatKind(kind, scenario.seeds, style),
-    ...(mayShrink && repro !== null ? [`${label('Find cause:')}npx stormglass shrink ${shellWord(repro)}`] : []),
+    ...(mayShrink && repro !== null
+      ? [`${label('Find cause:')}npx stormglass shrink ${shellWord(repro)}`]
+      : []),
     ...kinds
       .slice(1)
-      .flatMap(({ property, told }) => ['', ...hanging(label('same place'), `${property}: ${told.finding.message}`)]),
+      .flatMap(({ property, told }) => [
+        '',
+        ...hanging(label('same place'), `${property}: ${told.finding.message}`),
+      ]),
   ];
 }
 
-async function openPage(listed: ListedFinding, page: string, { color }: ArgumentsOf<'show'>): Promise<number> {
+async function openPage(
+  listed: ListedFinding,
+  page: string,
+  { color }: ArgumentsOf<'show'>,
+): Promise<number> {
   const what = listed.status === 'warning' ? null : (shownRun(listed.kind).repro ?? listed.kind.told.repro);
   if (what === null)
-    throw new InputError('PAGE_NOT_MADE', `finding ${listed.number} has no repro, from which a page is made.`, [
-      `try: npx stormglass show ${listed.number}`,
-    ]);
+    throw new InputError(
+      'PAGE_NOT_MADE',
+      `finding ${listed.number} has no repro, from which a page is made.`,
+      [`try: npx stormglass show ${listed.number}`],
+    );
   const { writePageOfRepro } = await import('../replay.ts');
   const code = await writePageOfRepro(what, page, new Outlet(color, false));
   if (code !== 0) return code;
-  const opener = spawn(openers[process.platform] ?? 'xdg-open', [resolve(page)], { stdio: 'ignore', detached: true });
+  const opener = spawn(openers[process.platform] ?? 'xdg-open', [resolve(page)], {
+    stdio: 'ignore',
+    detached: true,
+  });
   // A machine without a desktop has no such program. The path of the page was printed.
   opener.on('error', () => {}).unref();
   return 0;

@@ -333,7 +333,14 @@ class Campaign {
     const seed = this.#seed(task);
     const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
     const { ref } = this.#description(task);
-    const request = { type: 'run', ref, seed, verify, mayGoOn: !failFast, ...(locate && { locate }) } as const;
+    const request = {
+      type: 'run',
+      ref,
+      seed,
+      verify,
+      mayGoOn: !failFast,
+      ...(locate && { locate }),
+    } as const;
     const reply = await worker.ask(request, watchdogMs);
     if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
     return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };

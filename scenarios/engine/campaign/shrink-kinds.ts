@@ -140,7 +140,11 @@ async function shrinkKind(
   const outcome = await shrinkViolation(
     {
       ref,
-      pinned: { plan: { ...planned.plan, ...(told.seeks && { seeks: told.seeks }) }, decisions: [], resolutions: [] },
+      pinned: {
+        plan: { ...planned.plan, ...(told.seeks && { seeks: told.seeks }) },
+        decisions: [],
+        resolutions: [],
+      },
       found: told.finding,
       eventsMax: standardEventsMax,
       cpuMs,

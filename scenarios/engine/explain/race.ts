@@ -5,7 +5,15 @@ import { callsIn } from '../../../reports/story/programs/focus.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
 import { narrowed, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
-import { comesBefore, countOf, formatCause, formatEvidence, isProved, runsMin, variants } from './evidence.ts';
+import {
+  comesBefore,
+  countOf,
+  formatCause,
+  formatEvidence,
+  isProved,
+  runsMin,
+  variants,
+} from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
 import { decidingOrder, type Order } from './order.ts';
 import { namedIn, raceWords } from './race-words.ts';

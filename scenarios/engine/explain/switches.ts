@@ -10,7 +10,15 @@ import { instant, preciseDuration } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../author/plan-parts.ts';
 import { withoutFaults } from '../replay/rerun.ts';
 import type { Evidence, Result } from './evidence.ts';
-import { countOf, formatCause, formatCount, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
+import {
+  countOf,
+  formatCause,
+  formatCount,
+  formatEvidence,
+  isProved,
+  isRefuted,
+  variants,
+} from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
 

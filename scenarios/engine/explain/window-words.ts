@@ -27,7 +27,8 @@ const inPresent = new Map([
 export function windowCause({ fault, from, until, length, otherwise }: Window, letters: Letters): string {
   const [, host, did = ''] = /^(\S+) (.*)$/.exec(fault) ?? [];
   const does = inPresent.get(did);
-  const [fails, passes] = does === undefined ? [`Failed when ${fault}`, 'Passed'] : [`Fails when ${host!} ${does}`, 'Passes'];
+  const [fails, passes] =
+    does === undefined ? [`Failed when ${fault}`, 'Passed'] : [`Fails when ${host!} ${does}`, 'Passes'];
   const when = whenOf(from, until, letters);
   if (length === null) return `${fails}${when}. ${passes} ${otherwise.replace(/^in which/, 'when')}.`;
   const [least, most] = [length.inside, length.outside].map(preciseDuration);

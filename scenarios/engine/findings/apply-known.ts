@@ -12,7 +12,10 @@ import type { KnownFinding } from './known-file.ts';
 import { knownFolder, knownReproName } from './known-names.ts';
 
 /** @returns the known findings that no run has shown */
-export function setKnownAside(campaign: CampaignTally, known: readonly KnownFinding[]): readonly KnownFinding[] {
+export function setKnownAside(
+  campaign: CampaignTally,
+  known: readonly KnownFinding[],
+): readonly KnownFinding[] {
   const accepted = known.flatMap(({ fingerprints }) => fingerprints);
   const seen = newFindingsOf(campaign).filter((finding) => isAmong(finding, accepted));
   const kinds = new Set(seen.flatMap((finding) => finding.kinds));
@@ -42,7 +45,10 @@ export async function stateOfRepro(
   try {
     const repro = openRepro(join(knownFolder, knownReproName(known)));
     // The repro says what it ignores.
-    const { result } = await replayRun({ ref: { ...ref, ignore: [] }, seed: repro.seed, repro, watchdogMs }, acquire);
+    const { result } = await replayRun(
+      { ref: { ...ref, ignore: [] }, seed: repro.seed, repro, watchdogMs },
+      acquire,
+    );
     const { property } = repro.violation;
     if (result.findings.some((finding) => finding.property === property)) return 'still-fails';
     const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);

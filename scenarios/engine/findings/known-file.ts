@@ -1,6 +1,16 @@
 /** Reads and changes the file of known findings. People edit it, so their comments and fields stay. */
 import { existsSync, readFileSync } from 'node:fs';
-import { isMap, isNode, isSeq, LineCounter, parseDocument, visit, YAMLSeq, type Alias, type Document } from 'yaml';
+import {
+  isMap,
+  isNode,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  visit,
+  YAMLSeq,
+  type Alias,
+  type Document,
+} from 'yaml';
 import { z } from 'zod';
 import { decodeText } from '../input/decode-text.ts';
 import { InputError } from '../input/input-error.ts';
@@ -41,18 +51,26 @@ export class KnownFile {
     const lineCounter = new LineCounter();
     const lineAt = (offset = 0): number => Math.max(1, lineCounter.linePos(offset).line);
     // With this schema every value is a text, also a fingerprint that has only digits.
-    const document = parseDocument(decodeText(bytes), { lineCounter, schema: 'failsafe', prettyErrors: false });
+    const document = parseDocument(decodeText(bytes), {
+      lineCounter,
+      schema: 'failsafe',
+      prettyErrors: false,
+    });
     const [error] = document.errors;
     if (error !== undefined) throw damaged(lineAt(error.pos[0]), error.message);
     const alias = firstAlias(document);
-    if (alias !== undefined) throw damaged(lineAt(alias.range?.[0]), 'a text that begins with * needs quotes');
+    if (alias !== undefined)
+      throw damaged(lineAt(alias.range?.[0]), 'a text that begins with * needs quotes');
     const read = contents.safeParse(document.toJS() || {});
     if (!read.success) {
       const issue = read.error.issues[0]!;
       const path = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : issue.path;
       const field = path.findLast((step) => typeof step === 'string') ?? 'the file';
       const isMissing = path.length > 0 && !document.hasIn(path);
-      throw damaged(lineAt(offsetOf(document, path)), isMissing ? `${field} is missing` : `${field}: ${issue.message}`);
+      throw damaged(
+        lineAt(offsetOf(document, path)),
+        isMissing ? `${field} is missing` : `${field}: ${issue.message}`,
+      );
     }
     this.findings = read.data.findings;
     this.#document = document;
@@ -67,7 +85,10 @@ export class KnownFile {
     list.flow = false;
     list.items = list.items.filter((_, i) => !removed.includes(this.findings[i]!));
     for (const one of added) {
-      const node = document.createNode({ ...one, fingerprints: document.createNode(one.fingerprints, { flow: true }) });
+      const node = document.createNode({
+        ...one,
+        fingerprints: document.createNode(one.fingerprints, { flow: true }),
+      });
       list.add(Object.assign(node, { spaceBefore: list.items.length > 0 }));
     }
     document.set('findings', list);

@@ -4,6 +4,10 @@ export const knownFile = 'stormglass-known.yaml';
 export const knownFolder = 'stormglass-known';
 
 /** The name of a known finding's repro in that folder. */
-export function knownReproName({ fingerprints }: { readonly fingerprints: readonly [string, ...string[]] }): string {
+export function knownReproName({
+  fingerprints,
+}: {
+  readonly fingerprints: readonly [string, ...string[]];
+}): string {
   return `${fingerprints[0]}.json`;
 }

@@ -27,9 +27,11 @@ export function keepLastRun(campaign: CampaignTally, out: string): void {
 export async function openLastRun(out: string): Promise<CampaignTally> {
   const path = join(out, name);
   if (!existsSync(path))
-    throw new InputError('NO_FINDINGS', `there is no ${shownPath(path)}: no run was made, or the last one found nothing.`, [
-      'try: npx stormglass run; if it had --out, give the same folder here',
-    ]);
+    throw new InputError(
+      'NO_FINDINGS',
+      `there is no ${shownPath(path)}: no run was made, or the last one found nothing.`,
+      ['try: npx stormglass run; if it had --out, give the same folder here'],
+    );
   const { readResult } = await import('../../../reports/result/result.ts');
   const reading = readResult(readFileSync(path));
   if ('document' in reading) return fromRunDocument(reading.document);

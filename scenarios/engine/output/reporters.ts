@@ -68,7 +68,9 @@ export function reportersOf(text: string | undefined): ReadonlySet<Reporter> {
 
 /** Whether the reporters or an explicit `--out` need files. */
 export function asksForFiles(reporters: ReadonlySet<Reporter>, out: string | undefined): boolean {
-  return out !== undefined || (['junit', 'markdown', 'html', 'sarif'] as const).some((name) => reporters.has(name));
+  return (
+    out !== undefined || (['junit', 'markdown', 'html', 'sarif'] as const).some((name) => reporters.has(name))
+  );
 }
 
 /** The outlet for text; silent if the terminal reporter is not requested. */
@@ -97,7 +99,8 @@ export async function report(
     if (plan.reporters.has('junit')) written.push(write(plan, 'junit.xml', formatJunit(tally, inRepository)));
     if (plan.reporters.has('markdown'))
       written.push(write(plan, 'summary.md', formatMarkdown(tally, inRepository)));
-    if (plan.reporters.has('sarif')) written.push(write(plan, 'findings.sarif', formatSarif(tally, inRepository)));
+    if (plan.reporters.has('sarif'))
+      written.push(write(plan, 'findings.sarif', formatSarif(tally, inRepository)));
   }
   const made = plan.reporters.has('html') ? makePages() : null;
   // Await only a promise: while the process exits, asynchronous code no longer runs.

@@ -25,11 +25,7 @@ export function existingPages(tally: CampaignTally, folders: readonly string[], 
 }
 
 /** Whether the file exists and its repro, if it has one, belongs to this violation. */
-function isPageOf(
-  path: string,
-  paged: PagedViolation,
-  tally: CampaignTally,
-): boolean {
+function isPageOf(path: string, paged: PagedViolation, tally: CampaignTally): boolean {
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(path);

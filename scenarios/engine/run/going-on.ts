@@ -49,7 +49,8 @@ export class AllFindings {
 
   readonly add = (found: Finding): true => {
     const finding = withId(this.#scenario, found);
-    if (this.findings.length > 0 && CONSEQUENCES.includes(found.rule ?? '')) this.unchecked.push(found.property);
+    if (this.findings.length > 0 && CONSEQUENCES.includes(found.rule ?? ''))
+      this.unchecked.push(found.property);
     else if (!this.findings.some(({ id }) => id === finding.id)) this.findings.push(finding);
     return true;
   };

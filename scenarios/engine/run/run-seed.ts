@@ -143,7 +143,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   const { reach, handlers } = countReaches(scenario, plan, () => (running as World).stats);
   listeners.push(...handlers);
   const inForceAt = (finding: Finding): FaultData[] => faultsAround(tally.inForce, happenedAtUs(finding));
-  const all = options.goesOn === true ? new AllFindings(scenario, (one) => endingOf(world, inForceAt(one))) : null;
+  const all =
+    options.goesOn === true ? new AllFindings(scenario, (one) => endingOf(world, inForceAt(one))) : null;
   const watchers = new Watchers(
     plan.groups === undefined ? on : on.map(perGroup),
     {

@@ -30,14 +30,16 @@ export class SourceFiles {
 
   /**
    * Names a line by its file and its text, and by its position among the lines with the same text. Null
-   * unless it is a line in a file of the user.
+   * unless it is in a file of the user.
    */
   stableName(place: string): string | null {
     const found = this.#read(place);
-    if (found?.line == null) return null;
+    if (found === null) return null;
+    const file = slashed(relative(this.#folders[0]!, found.path));
+    if (found.line === null) return file;
     const texts = found.lines.slice(0, found.line).map((text) => text.replaceAll(/\s+/g, ''));
     const nth = texts.filter((text) => text === texts.at(-1)).length;
-    return JSON.stringify([slashed(relative(this.#folders[0]!, found.path)), texts.at(-1), nth]);
+    return JSON.stringify([file, texts.at(-1), nth]);
   }
 
   #read(place: string): { path: string; line: number | null; lines: readonly string[] } | null {

@@ -6,8 +6,17 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 
 // Mistake: the pool has no listener for 'error', so the first reset of an idle connection is a crash.
-const pool = new pg.Pool({ host: 'db', user: 'postgres', connectionTimeoutMillis: 3_000, query_timeout: 5_000 });
-const redis = new Redis('redis://redis', { connectTimeout: 2_000, commandTimeout: 3_000, socketTimeout: 3_000 });
+const pool = new pg.Pool({
+  host: 'db',
+  user: 'postgres',
+  connectionTimeoutMillis: 3_000,
+  query_timeout: 5_000,
+});
+const redis = new Redis('redis://redis', {
+  connectTimeout: 2_000,
+  commandTimeout: 3_000,
+  socketTimeout: 3_000,
+});
 redis.on('error', () => {});
 const news = new EventEmitter().setMaxListeners(0);
 const club = express();
@@ -31,7 +40,9 @@ club.post('/members/:name', async (request, response) => {
 
 club.get('/forecast', async (request, response) => {
   // Mistake: no timeout.
-  const forecast = await new Promise((resolve, reject) => get('http://sky/today', resolve).on('error', reject));
+  const forecast = await new Promise((resolve, reject) =>
+    get('http://sky/today', resolve).on('error', reject),
+  );
   response.end(await text(forecast));
 });
 
