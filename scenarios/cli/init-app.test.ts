@@ -16,6 +16,8 @@ test('writes a scenario, a client and a valid workflow, and overwrites nothing',
   expect(code).toBe(0);
   expect(out).toContain('Note:       Kafka is not simulated');
   expect(out).toContain('First:      yarn add --dev @electric-sql/pglite@0.6');
+  expect(out).toContain('Agents:     npx stormglass init app --agents adds a section to AGENTS.md');
+  expect(existsSync(join(folder, 'AGENTS.md'))).toBe(false);
   expect(readdirSync(join(folder, 'stormglass'))).toEqual(['app.scenario.mjs', 'client.mjs', 'nightly.yml']);
   expect(validateWorkflow(readFileSync(join(folder, 'stormglass/nightly.yml'), 'utf8')).errors).toEqual([]);
   expect(await runCommand(folder, ['init', 'app'])).toMatchObject({

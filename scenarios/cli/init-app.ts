@@ -1,4 +1,5 @@
 /** `stormglass init app`: reads the project in the current folder, and writes its scenario. */
+import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { visibleInLine } from '../../core/text/visible.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
@@ -10,13 +11,34 @@ import { addCommand } from '../backend/init-app/manifest.ts';
 import { Project } from '../backend/init-app/project.ts';
 import { readApp, type Choices } from '../backend/init-app/read-app.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
+import { addAgentsSection, agentsFile, hasAgentsSection } from './init-agents.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
 
 const column = 12;
 
-/** Writes all files or none. @throws InputError those of `readApp`, `checkedFolder` and `writeNew` */
-export function initApp(given: string, { compose, entry }: Choices, outlet: Outlet): number {
+interface Options extends Choices {
+  /** Adds the section for coding agents to AGENTS.md. If the scenario exists, nothing else is written. */
+  readonly agents?: boolean;
+}
+
+/** @throws InputError those of `checkedFolder`, `writeScenario` and `addAgentsSection` */
+export function initApp(given: string, { agents = false, ...choices }: Options, outlet: Outlet): number {
   const folder = checkedFolder(given);
+  const scenario = `${folder}/${scenarioFile}`;
+  if (agents && existsSync(scenario)) outlet.say([`Yours:      ${scenario} stays as it is`]);
+  else writeScenario(folder, choices, outlet);
+  if (agents) {
+    const has = addAgentsSection(agentsFile) ? 'now has a' : 'already has its';
+    outlet.say([`Agents:     ${agentsFile} ${has} section on Stormglass`]);
+  } else if (!hasAgentsSection(agentsFile)) {
+    const dir = folder === 'stormglass' ? '' : ` --dir ${folder}`;
+    outlet.say([`Agents:     npx stormglass init app${dir} --agents adds a section to ${agentsFile}`]);
+  }
+  return exitCodes.held;
+}
+
+/** Writes all files or none. @throws InputError those of `readApp` and `writeNew` */
+function writeScenario(folder: string, { compose, entry }: Choices, outlet: Outlet): void {
   const project = new Project(process.cwd());
   const local = (path: string): string => slashed(relative('.', path));
   const app = readApp(project, folder, { compose: compose?.map(local), entry: entry && local(entry) });
@@ -41,7 +63,6 @@ export function initApp(given: string, { compose, entry }: Choices, outlet: Outl
     `Then:       npx stormglass run${configured === undefined ? '' : ` --scenario ${scenario}`} --seeds 5`,
     `At night:   move ${folder}/${workflowFile} to .github/workflows/`,
   ]);
-  return exitCodes.held;
 }
 
 function paragraphs(head: string, texts: readonly string[]): string[] {
