@@ -1,4 +1,4 @@
-/** The story of docs/protocols/read-a-story.md is that of the run that it names. */
+/** The story of docs/protocols/read-a-timeline.md is that of the run that it names. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { hostsOf } from '../../../properties/run/hosts.ts';
@@ -12,7 +12,7 @@ import { runSeed } from '../../engine/run/run-seed.ts';
 import { shrinkRepro } from '../../engine/shrink/shrink-repro.ts';
 import { standardEventsMax } from '../../engine/shrink/limits.ts';
 
-const page = readFileSync(new URL('../../../docs/protocols/read-a-story.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/protocols/read-a-timeline.md', import.meta.url), 'utf8');
 const stories = [...page.matchAll(/^<!-- (whole run|shrunk run): (\S+) -->\n\n```text\n([\s\S]*?)^```$/gm)];
 const storyOf = (kind: string, id: string): string | undefined =>
   stories.find((story) => story[1] === kind && story[2] === id)?.[3];
@@ -23,7 +23,7 @@ function format(violation: ExplainedViolation): string {
   return `${lines.slice(0, lines.findIndex((line) => line.startsWith('  Replay:')) - 1).join('\n')}\n`;
 }
 
-describe('docs/protocols/read-a-story.md', () => {
+describe('docs/protocols/read-a-timeline.md', () => {
   const ids = [...new Set(stories.map(([, , id]) => id!))];
 
   test('tells a story', () => expect(ids).toHaveLength(1));

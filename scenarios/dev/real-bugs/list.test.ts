@@ -72,13 +72,13 @@ test('the page has the results that the list expects', () => {
       bug.report,
       bug.isOutOfReach ? 'not found' : expect.stringMatching(/^(\d\d?|100)$/),
       expect.stringMatching(/^\d+\.\d$/),
-      bug.mended === undefined ? 'no release' : `${bug.mended} holds for ${usualSeeds} seeds`,
+      bug.mended === undefined ? 'no release' : `${bug.mended} passes ${usualSeeds} seeds`,
       expect.stringMatching(/^(no|(the fixed function|a caller|a callee), .+:\d+\))$/),
       isFoundUnaided(bug.name) ? expect.stringMatching(/^seed \d+, /) : 'not found',
     ]),
   );
   expect(page).toContain(
-    `For ${rows.filter((cells) => cells.at(-2) !== 'no').length}, a step of the story names`,
+    `For ${rows.filter((cells) => cells.at(-2) !== 'no').length}, a step of the timeline names`,
   );
   const found = realBugs.filter(({ isOutOfReach }) => !isOutOfReach);
   const mended = found.filter((bug) => bug.mended !== undefined);
