@@ -75,8 +75,13 @@ describe('the fields of', () => {
 
 describe('faults', () => {
   const makers = stormglass as unknown as Record<string, (options: object) => stormglass.Nemesis>;
+  // The options that only protocols can use stand in a table of their own.
+  const ofProtocols = new Map(
+    rowsOf(pageOf('faults'), 'fault of a protocol').map(([name, options]) => [name, quoted(options!)[0]!]),
+  );
   const rows = rowsOf(pageOf('faults'), 'fault').map(
-    ([name, , options]) => [quoted(name!)[0]!, quoted(options!)[0]!] as const,
+    ([name, , options]) =>
+      [quoted(name!)[0]!, `${quoted(options!)[0]!}, ${ofProtocols.get(name) ?? ''}`] as const,
   );
   // The page of network faults has the defaults in a table of their own, and describes `only` in words.
   const ofNetwork = rowsOf(pageOf('network-faults'), 'fault')
