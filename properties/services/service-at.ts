@@ -1,3 +1,5 @@
+import type { WatchContext } from '../property.ts';
+
 /** Finds the service that runs on a host. A client has none. */
 export function serviceAt<Service extends { readonly hosts: readonly number[] }>(
   services: readonly Service[],

@@ -4,7 +4,6 @@ import { evidence, side, type Evidence } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import {
-  entryOf,
   exceptedBy,
   healthCheck,
   howToAllow,
