@@ -1,7 +1,7 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
 import type { Finding } from '../../../properties/finding.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { OwnRun, SeedResult } from './run-contract.ts';
@@ -20,8 +20,11 @@ export function goesOn({ properties }: Scenario): boolean {
   return properties.some((property) => property.goesOn === true);
 }
 
+const sources = new WeakMap<System, SourceFiles>();
+
 export function withId({ name, system }: Scenario, finding: Finding): Finding {
-  return { ...finding, id: finding.id ?? idOf(name, finding, new SourceFiles(system.folders)) };
+  if (!sources.has(system)) sources.set(system, new SourceFiles(system.folders));
+  return { ...finding, id: finding.id ?? idOf(name, finding, sources.get(system)!) };
 }
 
 /** @returns whether a run with this plan goes past a finding */

@@ -5,11 +5,10 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { CodePlace } from '../../../reports/result/places.ts';
 import { shownPath } from '../input/shown-path.ts';
 
-/** The lines of each file that was asked for. Null: it cannot be read. */
-const files = new Map<string, readonly string[] | null>();
-
 export class SourceFiles {
   readonly #folders: readonly string[];
+  /** The lines of each file that was asked for. Null: it cannot be read. */
+  readonly #files = new Map<string, readonly string[] | null>();
 
   /** @param folders of the programs' projects, from which places are named */
   constructor(folders: readonly string[] = []) {
@@ -46,7 +45,8 @@ export class SourceFiles {
     const [, file = place, line] = /^(.+):(\d+)$/.exec(place) ?? [];
     if (/(^|\/)node_modules\//.test(file)) return null;
     for (const path of isAbsolute(file) ? [file] : this.#folders.map((folder) => resolve(folder, file))) {
-      const lines = linesOf(path);
+      if (!this.#files.has(path)) this.#files.set(path, linesOf(path));
+      const lines = this.#files.get(path) ?? null;
       if (lines !== null) return { path, line: line === undefined ? null : Number(line), lines };
     }
     return null;
@@ -54,13 +54,10 @@ export class SourceFiles {
 }
 
 function linesOf(path: string): readonly string[] | null {
-  if (!files.has(path)) {
-    try {
-      files.set(path, readFileSync(path, 'utf8').split(/\r\n|[\n\r\u2028\u2029]/));
-    } catch {
-      // The places of packages begin with their names, and so lead nowhere.
-      files.set(path, null);
-    }
+  try {
+    return readFileSync(path, 'utf8').split(/\r\n|[\n\r\u2028\u2029]/);
+  } catch {
+    // The places of packages begin with their names, and so lead nowhere.
+    return null;
   }
-  return files.get(path) ?? null;
 }
