@@ -72,7 +72,7 @@ test('the page has the results that the list expects', () => {
       bug.report,
       bug.isOutOfReach ? 'not found' : expect.stringMatching(/^(\d\d?|100)$/),
       expect.stringMatching(/^\d+\.\d$/),
-      bug.mended === undefined ? 'no release' : `${bug.mended} passes ${usualSeeds} seeds`,
+      bug.mended === undefined ? 'no release' : `${bug.mended} passes for ${usualSeeds} seeds`,
       expect.stringMatching(/^(no|(the fixed function|a caller|a callee), .+:\d+\))$/),
       isFoundUnaided(bug.name) ? expect.stringMatching(/^seed \d+, /) : 'not found',
     ]),
