@@ -34,6 +34,13 @@ test('neither runs nor changes a configuration that is there', async () => {
   expect(readFileSync(join(folder, 'test/sim/app.scenario.mjs'), 'utf8')).toContain("'../../src/server.js'");
 });
 
+test('--agents adds the section once, also if the scenario exists', async () => {
+  const folder = folderWith({});
+  await runCommand(folder, ['init', 'app']);
+  expect((await runCommand(folder, ['init', 'app', '--agents'])).out).toContain('AGENTS.md now has');
+  expect((await runCommand(folder, ['init', 'app', '--agents'])).out).toContain('AGENTS.md already has');
+});
+
 test('writes nothing if a file is bad', async () => {
   const folder = folderWith({ 'compose.yml': 'services: [' });
   const { code, err } = await runCommand(folder, ['init', 'app']);

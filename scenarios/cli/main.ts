@@ -61,12 +61,13 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     const { coreSections } = await import('../dev/bench/core-sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
-  async init({ example, dir, color, compose, entry }) {
+  async init({ example, dir, color, compose, entry, agents }) {
     const outlet = new Outlet(color, false);
-    if (example === 'app') return (await import('./init-app.ts')).initApp(dir, { compose, entry }, outlet);
-    if (compose === undefined && entry === undefined)
+    if (example === 'app')
+      return (await import('./init-app.ts')).initApp(dir, { compose, entry, agents }, outlet);
+    if (compose === undefined && entry === undefined && !agents)
       return (await import('./init.ts')).init(example, dir, outlet);
-    throw new InputError('BAD_OPTION', '--compose and --entry go with init app only.', [
+    throw new InputError('BAD_OPTION', '--compose, --entry and --agents go with init app only.', [
       'try: npx stormglass init app --entry src/server.ts',
     ]);
   },
