@@ -53,6 +53,7 @@ export { framesIn, realStack } from './errors/stack.ts';
 /* Follow requests in a recorded run. */
 export { Census } from './trace/census.ts';
 export { countingListeners } from './trace/counted-listeners.ts';
+export { placingEmitters } from './trace/emitters.ts';
 export { errorText } from './trace/errors.ts';
 export type { Tracer } from './trace/tracer.ts';
 export { makeTracer } from './trace/tracer.ts';

@@ -12,6 +12,8 @@ import { formatCodeFrame, type Sources } from './code-frame.ts';
 import { paragraph, width } from './width.ts';
 
 const linesMax = 30;
+/** With the heading, the cause ends within the first ten lines. */
+const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
 const markedMax = 2;
 const waitsMax = 2;
@@ -22,7 +24,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const { finding, scenario, shrunkFrom } = run;
   const top = [
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${exact((shrunkFrom ?? run).seed)}`,
-    ...paragraph('  ', finding.message, 3),
+    ...paragraph('  ', finding.message, messageLinesMax),
     ...causeLines(run),
   ];
   const frame = formatCodeFrame(markedPlaces(run, sources), sources, frameLinesMax, style);
@@ -40,18 +42,21 @@ function apart(lines: readonly string[]): readonly string[] {
 /** If the experiments have proved no cause, their result stands in its place. */
 function causeLines({ finding, explanation }: ExplainedViolation): readonly string[] {
   const cause = finding.cause ?? explanation?.cause ?? explanation?.condition;
-  return cause === undefined ? [] : paragraph('  Cause: ', cause, 3);
+  return cause === undefined ? [] : paragraph('  Cause: ', cause, causeLinesMax);
 }
 
 /** The lines that the cause names say more than that of an assertion, which only sees the damage. */
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
   const { story = [], explanation, finding } = run;
-  const named = new Set(explanation?.cause?.match(/[^\s(/]+:\d+/g));
-  const ofCause = story.flatMap(({ place }) =>
-    place !== undefined && named.has(fileAndLine(place)) ? [place] : [],
+  const namedIn = (text = ''): readonly string[] => {
+    const named = (text.match(/[^\s(]+:\d+/g) ?? []).map(fileAndLine);
+    return named.flatMap((one) => story.find(({ place = '' }) => fileAndLine(place) === one)?.place ?? []);
+  };
+  const measured = [explanation?.cause, ...(explanation?.waits ?? []).map(({ text }) => text)].flatMap(
+    namedIn,
   );
   const isAssertion = finding.rule === 'assertion-failed';
-  const all = isAssertion ? [...ofCause, ...placesOf(run)] : [...placesOf(run), ...ofCause];
+  const all = isAssertion ? [...measured, ...placesOf(run)] : [...placesOf(run), ...measured];
   const found = all.map((place) => sources.find(place)).filter((one) => one?.line != null);
   return [...new Set(found.map((one) => `${one!.file}:${one!.line!}`))].slice(0, markedMax);
 }

@@ -5,6 +5,7 @@ import {
   caughtRefusals,
   inUtc,
   outside,
+  placingEmitters,
   takeSimulatorError,
   undoLatePatches,
   withPrograms,
@@ -40,7 +41,7 @@ export const programRuntime: SystemRuntime = {
     inUtc(() => {
       checkNode();
       collectEndedWorlds();
-      return withServers(() => withPrograms(work, protocols));
+      return withServers(() => placingEmitters(() => withPrograms(work, protocols)));
     }),
   observer: outside,
   beginWorld,

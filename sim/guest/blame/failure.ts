@@ -6,13 +6,14 @@ import type { NamedValues } from '../program/program-failure.ts';
 import { ProgramFailure } from '../program/program-failure.ts';
 import type { Ending, Situation } from './advice.ts';
 import { adviceFor, isAssertion, withCauses } from './advice.ts';
+import { emitterFrames } from '../trace/emitters.ts';
 
 /** Call this during the program's event, because a stack is computed when it is first read. */
 export function failureOf(error: unknown, ending: Ending, situation: Situation): ProgramFailure {
   const stack = isError(error) ? realStack(String(error.stack)) : '';
   const { name, message: shown } = formatError(error);
   const message = realStack(shown);
-  const advice = adviceFor(error, ending, situation);
+  const advice = [...emitterFrames(error), ...adviceFor(error, ending, situation)];
   const about = valuesOf(error);
   const how = howEnded(error, ending);
   return how === 'unhandled-rejection'
