@@ -48,18 +48,22 @@ export function isInSharedHelper({ property, subject, place }: Finding): boolean
   );
 }
 
+/** Whether the step has a line of a service, and not of a client. The line of a request is its sender's. */
+export function isOfService({ place, node, message }: StoryStep, servers: number): boolean {
+  return place !== undefined && (message?.from ?? node ?? servers) < servers;
+}
+
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
 function placesInTimeline({ story = [], servers, finding }: Told): readonly string[] {
-  const isOfService = ({ place, node, message }: StoryStep): boolean =>
-    place !== undefined && (message?.from ?? node ?? servers) < servers;
+  const isOwn = (step: StoryStep): boolean => isOfService(step, servers);
   const proof = story.filter(({ rule }) => rule === 'conflict');
-  if (proof.some(isOfService))
+  if (proof.some(isOwn))
     return proof
-      .filter(isOfService)
+      .filter(isOwn)
       .map(({ place }) => place!)
       .reverse();
   if (!finding.evidence.some(({ operation }) => operation !== undefined)) return [];
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;
-  const last = story.findLast((step) => isOfService(step) && step.strand === strand);
+  const last = story.findLast((step) => isOwn(step) && step.strand === strand);
   return last === undefined ? [] : [last.place!];
 }

@@ -6,7 +6,17 @@ import type { IsPinned, Row } from './rows.ts';
 import { keyStepsMax } from '../step.ts';
 
 /** The points of a row besides the worth of its kind and the bonuses in `scoreOf`. */
-const points = { pinned: 1_000, evidence: 100, onCitedData: 15, early: -15, perLaterAlike: -6 };
+const points = {
+  pinned: 1_000,
+  evidence: 100,
+  onCitedData: 15,
+  early: -15,
+  perLaterAlike: -6,
+  saidTwice: -50,
+  ofPackage: -40,
+  expiry: 60,
+  ofServer: 10,
+};
 
 /** How much a row of each kind usually tells. */
 const worth: { readonly [K in EntryKind]: number } = {
@@ -35,7 +45,12 @@ export interface Interest {
 }
 
 /** The `count` rows that tell most. Of equal ones, the latest. */
-export function mostTelling(rows: readonly Row[], count: number, interest: Interest): ReadonlySet<Row> {
+export function mostTelling(
+  rows: readonly Row[],
+  count: number,
+  interest: Interest,
+  morePoints: (row: Row) => number = () => 0,
+): ReadonlySet<Row> {
   const beginUs = rows.find(({ kind }) => kind === 'call' || kind === 'fault')?.at ?? 0;
   const cited = rows.filter(interest.isPinned).flatMap(({ request }) => request ?? []);
   const isOnCitedData = ({ request }: Row): boolean =>
@@ -44,7 +59,7 @@ export function mostTelling(rows: readonly Row[], count: number, interest: Inter
   const scored = rows.toReversed().map((row) => {
     const alike = seen.get(row.shape) ?? 0;
     seen.set(row.shape, alike + 1);
-    let score = scoreOf(row, interest) + points.perLaterAlike * alike;
+    let score = scoreOf(row, interest) + morePoints(row) + points.perLaterAlike * alike;
     if (row.at < beginUs) score += points.early;
     if (isOnCitedData(row)) score += points.onCitedData;
     return { row, score };
@@ -61,7 +76,16 @@ export function mostTelling(rows: readonly Row[], count: number, interest: Inter
 export function keySteps(rows: readonly Row[], interest: Interest): ReadonlySet<Row> {
   if (rows.length <= keyStepsMax) return new Set(rows);
   const before = rows.filter(({ kind, strand }) => kind !== 'check' && strand?.kind !== 'check');
-  return mostTelling(before, keyStepsMax, interest);
+  return mostTelling(before, keyStepsMax, interest, (row) => pointsInShort(row, before));
+}
+
+/** Ten steps have no room for what another step says, too. What servers did with data tells most. */
+function pointsInShort({ kind, strand, request, place }: Row, rows: readonly Row[]): number {
+  const hasRequest = (one: Row): boolean => one.request !== undefined && one.strand?.call === strand?.call;
+  if (kind === 'call' || kind === 'result') return rows.some(hasRequest) ? points.saidTwice : 0;
+  if (kind === 'error' && place === undefined) return points.ofPackage;
+  if (kind === 'expiry') return points.expiry;
+  return request !== undefined && request.facts.kind !== 'http' ? points.ofServer : 0;
 }
 
 function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {

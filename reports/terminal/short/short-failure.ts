@@ -1,5 +1,5 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
-import { placesOf } from '../../result/places.ts';
+import { isOfService, placesOf } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { fileAndLine, keyStepsMax, storySentence, type StoryStep } from '../../story/step.ts';
@@ -48,10 +48,11 @@ function causeLines({ finding, explanation }: ExplainedViolation): readonly stri
 /** The lines that the cause names say more than that of an assertion, which only sees the damage. */
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
   const { story = [], explanation, finding } = run;
-  const namedIn = (text = ''): readonly string[] => {
-    const named = (text.match(/[^\s(]+:\d+/g) ?? []).map(fileAndLine);
-    return named.flatMap((one) => story.find(({ place = '' }) => fileAndLine(place) === one)?.place ?? []);
-  };
+  const namedIn = (text = ''): readonly string[] =>
+    (text.match(/[^\s(]+:\d+/g) ?? []).flatMap((named) => {
+      const step = story.find(({ place = '' }) => fileAndLine(place) === fileAndLine(named));
+      return step === undefined ? [named] : isOfService(step, run.servers) ? [step.place!] : [];
+    });
   const measured = [explanation?.cause, ...(explanation?.waits ?? []).map(({ text }) => text)].flatMap(
     namedIn,
   );

@@ -49,9 +49,12 @@ export function formatUntried(campaign: CampaignTally): string[] {
 }
 
 /** What weakens the verdict, such as a function that never succeeded. */
-function formatNotes({ scenarios }: CampaignTally): string[] {
+function formatNotes(campaign: CampaignTally): string[] {
+  const { scenarios } = campaign;
+  // Beside a failure, it does not matter which checks had nothing to judge.
+  const hidden = verdictOf(campaign) === 'violated' ? { judged: {} } : {};
   const notes = scenarios.flatMap((tally) =>
-    warningsOf(tally)
+    warningsOf({ ...tally, counters: { ...tally.counters, ...hidden } })
       // Such a heading has a list, and the summary counts what it lists.
       .filter((text) => !text.endsWith(':'))
       .map((text) => (scenarios.length === 1 ? text : `${tally.about.name}: ${text}`)),

@@ -30,7 +30,10 @@ export function windowCause({ fault, from, until, length, otherwise }: Window, l
   const [fails, passes] =
     does === undefined ? [`Failed when ${fault}`, 'Passed'] : [`Fails when ${host!} ${does}`, 'Passes'];
   const when = whenOf(from, until, letters);
-  if (length === null) return `${fails}${when}. ${passes} ${otherwise.replace(/^in which/, 'when')}.`;
+  const other = otherwise
+    .replace(/^in which/, 'when')
+    .replace('happened', does === undefined ? '$&' : 'happens');
+  if (length === null) return `${fails}${when}. ${passes} ${other}.`;
   const [least, most] = [length.inside, length.outside].map(preciseDuration);
   return `${fails} for ${least!} or more${when}. ${passes} at ${most!}.`;
 }

@@ -7,6 +7,8 @@ import { inMacrotask, runSeed } from '../../../index.ts';
 import { shrunkViolation } from '../../../engine/replay/shrunk-repro.ts';
 import { standardEventsMax } from '../../../engine/shrink/limits.ts';
 import { shrinkRepro } from '../../../engine/shrink/shrink-repro.ts';
+import { formatShortFailure } from '../../../../reports/terminal/short/short-failure.ts';
+import { SourceFiles } from '../../../engine/sources/source-files.ts';
 
 export async function scenarioOf(service: string): Promise<Scenario> {
   return ((await import(`./${service}/${service}.scenario.mjs`)) as { default: Scenario }).default;
@@ -34,15 +36,14 @@ export async function explainedSeed(scenario: Scenario, seed: number) {
   const about = { scenario: scenario.name, file: null };
   const violation = shrunkViolation(about, { ...shrunk, explained }, { seed, repro: null }, null);
   const deciding = explained.story.find(({ decides }) => decides === true);
+  const shortLines = formatShortFailure(violation, new SourceFiles(scenario.system.folders), style(false));
   return {
     ...explained,
     firstStory: first.story!,
     decides: deciding === undefined ? null : storySentence(deciding, violation),
-    /** In one line, without the folder of the service. */
-    terminal: formatViolation(violation, style(false))
-      .join(' ')
-      .replaceAll(/\s+/g, ' ')
-      .replaceAll(/\S*programs\/found\/\w+\//g, ''),
+    terminal: inOneLine(formatViolation(violation, style(false))),
+    short: inOneLine(shortLines),
+    shortLines,
   };
 }
 
@@ -52,4 +53,12 @@ export async function firstExplained(scenario: Scenario, from = 1) {
     if (explained !== null) return explained;
   }
   throw new Error('every seed holds');
+}
+
+/** Without the folder of the service. */
+function inOneLine(lines: readonly string[]): string {
+  return lines
+    .join(' ')
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/\S*programs\/found\/\w+\//g, '');
 }
