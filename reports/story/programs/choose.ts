@@ -84,6 +84,7 @@ function pointsInShort({ kind, strand, request, place }: Row, rows: readonly Row
   const hasRequest = (one: Row): boolean => one.request !== undefined && one.strand?.call === strand?.call;
   if (kind === 'call' || kind === 'result') return rows.some(hasRequest) ? points.saidTwice : 0;
   if (kind === 'error' && place === undefined) return points.ofPackage;
+  if (request?.facts.transaction === 'begin') return points.saidTwice;
   if (kind === 'expiry') return points.expiry;
   return request !== undefined && request.facts.kind !== 'http' ? points.ofServer : 0;
 }

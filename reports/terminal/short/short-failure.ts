@@ -78,7 +78,7 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
     `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
   const linesOf = (step: StoryStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
-  // The longest steps are cut first, and among those the earliest.
+  // The longest steps are cut first, and among those the earliest: the last ones are nearest to the failure.
   const allowed = steps.map((step) => linesOf(step, stepLinesMax).length);
   while (allowed.reduce((sum, count) => sum + count, 0) > room)
     allowed[allowed.indexOf(Math.max(...allowed))]! -= 1;
@@ -89,9 +89,17 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
 function stepLines(head: string, step: StoryStep, run: ExplainedViolation, most: number): readonly string[] {
   const place = step.place === undefined ? step.within : fileAndLine(step.place);
   const where = place === undefined ? '' : ` (${place})`;
-  const sentence = storySentence(step, run);
+  const whole = storySentence(step, run);
+  const sentence = whole.length + where.length > (width - head.length) * most ? tighter(whole) : whole;
   for (let max = (width - head.length) * most - where.length; ; max -= 4) {
     const lines = paragraph(head, oneLine(sentence, Math.max(1, max)) + where, most + 1);
     if (lines.length <= most || max <= 1) return lines.slice(0, most);
   }
+}
+
+/** Of a sentence that must be cut, the response tells more than the connection and the rest of the request. */
+function tighter(sentence: string): string {
+  return sentence
+    .replace(/ \(connection \d+[^)]*\)/, '')
+    .replace(/^(.*?: .{16}).{4,}?( → error )/, '$1…$2');
 }

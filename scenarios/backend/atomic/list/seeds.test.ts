@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastSeedOf, shareOf } from './seeds.ts';
+import { lastSeedOf, seedOfTurn, shareOf } from './seeds.ts';
 
 const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
 
@@ -18,3 +18,8 @@ test.each([1, 2, 3, 4, 7])(
 
 test('alone, the first seeds have the parts', () =>
   expect([shareOf(1, 3, true), shareOf(lastSeedOf(3, true), 3, true)]).toEqual([{ part: 0 }, { part: 2 }]));
+
+test('seedOfTurn is the inverse of shareOf', () => {
+  for (let parts = 0; parts < 8; parts += 1)
+    for (let turn = 1; turn < 20; turn += 1) expect(shareOf(seedOfTurn(turn, parts), parts, false)).toEqual({ turn });
+});

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { campaign, outcome } from '../result/campaign.test-support.ts';
+import type { Counters } from '../result/counters.ts';
+import { verdictOf } from '../result/verdict.ts';
+import { verdictSentence } from './terminal.ts';
+
+function verdictWith(counters: Counters): string {
+  const tally = campaign([1, 2].map((seed) => ({ ...outcome(seed), counters })));
+  expect(verdictOf(tally)).toBe('held');
+  return verdictSentence(tally);
+}
+
+test('"Passed" needs all pairs, and a success of each function', () =>
+  expect(verdictWith({ pairs: { a: 1 }, calls: { 'ok pay': 1 }, 'last-seed': { 9: 0 } })).toMatch(/^Passed: /));
+
+test('pairs that are left come with the time that they take', () =>
+  expect(verdictWith({ pairs: { a: 1, b: 0 }, 'atomic-pairs': { c: 0 }, 'last-seed': { 6: 0 } })).toMatch(
+    /^No failure so far: .* 2 of 3 pairs are left\. That takes 4 more runs, about 1 min 22 s: .*--until-covered/,
+  ));
+
+test('a pair whose seed has run could not be tried', () =>
+  expect(verdictWith({ pairs: { a: 0 }, 'last-seed': { 2: 0 } })).toMatch(
+    /^No failure so far: .* 1 pair could not be tried/,
+  ));
+
+test('a function that no run has called never succeeded', () =>
+  expect(verdictWith({ calls: { 'ok pay': 3, 'ok refund': 0 } })).toMatch(
+    /^No failure so far: .* refund\(\) never succeeded/,
+  ));

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { lostEntry } from '../../result/campaign.test-support.ts';
+import type { ExplainedViolation } from '../../result/tally.ts';
+import { style } from '../../words/style.ts';
+import { formatShortFailure } from './short-failure.ts';
+
+const sources = {
+  find: (place: string) => ({ file: 'src/shop.ts', line: Number(place.split(':')[1]) }),
+  textAt: (place: string) => `    code of ${place}`,
+};
+
+function shortOf(text: string, steps: number): string[] {
+  const run: ExplainedViolation = {
+    scenario: 'shop',
+    seed: 1,
+    servers: 1,
+    file: null,
+    repro: 'shop-1.json',
+    inForce: [],
+    lastEvents: [],
+    finding: { ...lostEntry, message: text, rule: 'assertion-failed' },
+    story: Array.from({ length: steps }, (_, i) => ({
+      number: i + 1,
+      seq: i,
+      at: i * 1_000,
+      node: 0,
+      text,
+      rule: 'object',
+      place: `src/shop.ts:${i + 12}`,
+    })),
+    explanation: {
+      outcome: 'condition',
+      condition: 'long',
+      cause: `Fails between shop.ts:12 and shop.ts:13. ${text}`,
+      also: [],
+      waits: Array.from({ length: steps }, () => ({ kind: 'call', node: 0, seq: 1, at: 1, text })),
+      runs: 1,
+      isComplete: true,
+    },
+  };
+  return formatShortFailure(run, sources, style(false));
+}
+
+test('the cause comes first, then the lines that it names, the steps, and one command', () =>
+  expect(shortOf('paid', 2).join('\n')).toBe(`✗ committed-durable — shop, seed 1
+  paid
+  Cause: Fails between shop.ts:12 and shop.ts:13. paid
+
+  src/shop.ts:12
+    11 | code of src/shop.ts:11
+  > 12 | code of src/shop.ts:12
+  > 13 | code of src/shop.ts:13
+
+    0.000 s  n0 paid (shop.ts:12)
+    0.001 s  n0 paid (shop.ts:13)
+  Pending: n0 paid.
+  Pending: n0 paid.
+
+  Replay: npx stormglass replay shop-1.json`));
+
+test.each(['word '.repeat(400), 'x'.repeat(5_000), 'a\nb\n'.repeat(99)])('long texts fit into 30 lines: %#', (text) => {
+  const lines = shortOf(text, 25);
+  expect(lines.length).toBeLessThanOrEqual(30);
+  expect(lines.filter((line) => line.length > 100 || line.includes('\n'))).toEqual([]);
+  expect(lines.findIndex((line) => line.includes('Cause:'))).toBeLessThan(10);
+  expect(lines.filter((line) => /^ +0\.\d+ s /.test(line)).length).toBeLessThanOrEqual(10);
+});
