@@ -115,13 +115,31 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly evidence: readonly Evidence[];
 }
 
-/** The texts that a finding has in its property, its rule or its message. */
+/**
+ * Phrases of messages, and how earlier versions worded them. Users' lists of texts to ignore may still have
+ * those words. Whole phrases keep such a text from matching findings that it did not match before.
+ */
+const earlierWords = [
+  ['has no timeout.', 'has no time limit.'],
+  ['Add a timeout to what', 'Add a time limit to what'],
+  ['Atomics.wait without a timeout', 'Atomics.wait without a time limit'],
+  ['Give it a timeout.', 'Give it a time limit.'],
+  ['ended without a response', 'ended without an answer'],
+  ['waits for its first response', 'waits for its first answer'],
+  ['the response names no committed', 'the answer names no committed'],
+  ['there are no responses in', 'there are no answers in'],
+  ['no response has given an id', 'no answer has given an id'],
+  ['In a baseline run,', 'In a calm run,'],
+] as const;
+
+/** The texts that a finding has in its property, its rule or its message, also in its earlier wording. */
 export function textsIn(
   { property, rule = '', message }: Finding,
   texts: readonly string[],
 ): readonly string[] {
   const words = `${property}: ${rule}: ${message}`;
-  return texts.filter((text) => words.includes(text));
+  const earlier = earlierWords.reduce((all, [now, before]) => all.replaceAll(now, before), words);
+  return texts.filter((text) => words.includes(text) || earlier.includes(text));
 }
 
 /** Violations with the same text are of one kind. */

@@ -153,7 +153,7 @@ describe('progress', () => {
       .wait(11 * second)
       .end();
     expect(message(stuck)).toContain('operation 1 of c0, invoked before that, has not ended');
-    expect(message(stuck)).toMatch(/every client waits for its first answer\.$/);
+    expect(message(stuck)).toMatch(/every client waits for its first response\.$/);
     expect(stuck.watchers.undecided).toEqual([]);
   });
 

@@ -86,7 +86,7 @@ test('a thousand idle connections lock nobody out, are closed, and cost a few li
 test('half-sent frames of clients take 64 MiB at most', async () => {
   const nearlyAll = Buffer.concat([header(limits.messageBytes)], limits.messageBytes - 1);
   for (let i = 0; i < 20; i += 1) greeted().write(nearlyAll);
-  await group.noticed(/a client was dropped: unfinished frames and unread answers take over 64 MiB/);
+  await group.noticed(/a client was dropped: unfinished frames and unread responses take over 64 MiB/);
   await expect.poll(() => open.size).toBeLessThanOrEqual(16);
   await expectGroupToWork();
 });

@@ -1,4 +1,5 @@
 /** The connections of a recorded run of programs: what became of each, and what its ends wrote and read. */
+import { withBody } from '../../core/text/status-line.ts';
 import type { KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { countWhile, type RunRecord } from './run-record.ts';
 
@@ -124,6 +125,6 @@ export function textOfMessage(message: HttpMessage): string {
   const { head, pieces } = message;
   const isCut = isStreamed(message);
   const body = pieces.flatMap(({ step, text }) => (isCut && step !== head.step ? [] : text)).join('');
-  const text = `${head.text} ${body}`.replaceAll(/[\u0000-\u001f\u007f-\u009f]+/g, ' ').trim();
+  const text = withBody(head.text, body).replaceAll(/[\u0000-\u001f\u007f-\u009f]+/g, ' ').trim();
   return isCut || text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)} …` : text;
 }

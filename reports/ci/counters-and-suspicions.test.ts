@@ -88,7 +88,7 @@ const seeds: readonly Seed[] = [
 ];
 
 test.each([
-  'All but the ignored findings held: 3 runs',
+  'All but the ignored findings passed: 3 runs',
   'See the 4 warnings below.',
   'calls order() 0 done, 3 failed, 1 unknown pay() 2 done, 0 failed, 0 unknown',
   'warning order() never succeeded',
@@ -96,8 +96,8 @@ test.each([
   'warning shop died of Error (1 time), and a restart hid it',
   'ignored "gone" 2 times',
   'warning no finding had the text "is late"',
-  '? suspicion: done-twice — shop, seed 2 Order 2 has two rows. seen in 2 of 3 seeds',
-  "Story: npx stormglass replay shop --scenario shop.ts --seed 2 --ignore gone --ignore 'is late'",
+  '? warning: done-twice — shop, seed 2 Order 2 has two rows. seen in 2 of 3 seeds',
+  "Timeline: npx stormglass replay shop --scenario shop.ts --seed 2 --ignore gone --ignore 'is late'",
   'As a rule: healthy({ twice: { rule: true } }) Silence: healthy({ twice: false })',
 ])('the terminal says: %s', (words) => {
   expect(textOf(campaignOf(seeds))).toContain(words);
@@ -115,7 +115,7 @@ test('suspicions are in all reports, and fail none', () => {
   const campaign = campaignOf(seeds);
   expect(verdictOf(campaign)).toBe('held');
   expect(formatMarkdown(campaign)).toMatch(
-    /### \? Suspicions[^]*Order 2 has two rows[^]*Mail 3 has two rows/,
+    /### \? Warnings[^]*Order 2 has two rows[^]*Mail 3 has two rows/,
   );
   expect(formatJunit(campaign)).toMatch(/failures="0" errors="0"[^]*<system-out>[^<]*Order 2 has two rows/);
   expect(formatAnnotations(campaign, (file) => file)).toEqual([

@@ -34,7 +34,7 @@ const ofCi = [formatJunit, formatMarkdown, annotations];
 test.each([terminal, ...ofCi])('%o has the condition, also from a result document', (format) => {
   const text = format(explained());
   expect(inOneLine(text)).toContain(explanation.condition);
-  expect(text).not.toMatch(/the assertion holds|went no further/);
+  expect(text).not.toMatch(/the assertion passes|went no further/);
   const stored = runDocument.parse(JSON.parse(JSON.stringify(toRunDocument(explained()))));
   expect(format(fromRunDocument(stored))).toBe(text);
 });
@@ -85,5 +85,5 @@ test.each([formatJunit, formatMarkdown])('%o cuts the longest story, and keeps w
 
 test('a sequence diagram keeps an early deciding step', () => {
   const later = Array.from({ length: 20 }, (_, i) => ({ ...story[0]!, number: i + 3 }));
-  expect(formatMarkdown(explained({ story: [story[1]!, ...later] }))).toContain('2. 0.002 s (decides)');
+  expect(formatMarkdown(explained({ story: [story[1]!, ...later] }))).toContain('2. 0.002 s (trigger)');
 });

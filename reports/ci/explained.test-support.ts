@@ -14,7 +14,7 @@ export const soldTwice: Finding = {
   nodes: [2],
   evidence: [{ at: 3_000, node: 2, text: 'failed an assertion (client.ts:6): seat 3 was sold twice' }],
   details: ['at buy (/repo/client.ts:6)'],
-  expected: { answer: 'the assertion holds', reason: 'The program of client-1 checks this.' },
+  expected: { answer: 'the assertion passes', reason: 'The program of client-1 checks this.' },
   observed: { answer: 'seat 3 was sold twice', reason: 'The program of client-1 went no further.' },
 };
 

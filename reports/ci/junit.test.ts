@@ -86,7 +86,7 @@ describe('a case', () => {
       '<skipped>Switched off: every plan breaks what it assumes (drift&lt;=rho).</skipped>',
     );
     expect(caseOf(campaignOf([states.partlyOff]), 'lease-not-early')).toContain(
-      '<system-out>Switched off in 1 of 3 seeds, whose plans break what it assumes (drift&lt;=rho); held in the others.',
+      '<system-out>Switched off in 1 of 3 seeds, whose plans break what it assumes (drift&lt;=rho); passed in the others.',
     );
   });
 

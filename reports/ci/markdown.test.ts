@@ -35,7 +35,7 @@ describe('a page', () => {
     const page = formatMarkdown(campaignOf([states.held, states.violated]));
     expect(page).toMatch(/^## ✗ Violated\n\nViolated: 1 kind of violation in 2 of 6 runs, /);
     expect(page).toContain('commit `1a2b3c4`');
-    expect(formatMarkdown(campaignOf([states.held]))).toMatch(/^## ✓ All held\n/);
+    expect(formatMarkdown(campaignOf([states.held]))).toMatch(/^## ✓ Passed\n/);
   });
 
   test('has a matrix: one column for each property that did not simply hold, and one for the others', () => {

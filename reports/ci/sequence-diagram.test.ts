@@ -104,7 +104,7 @@ describe('a sequence diagram', () => {
       '  participant h2 as client-1',
       '  Note over h2: 1. 0.000 s asked: pay order 7',
       '  h2->>h1: 2. 0.000 s POST /pay',
-      '  h0-->>h1: 3. 0.000 s (decides) GET paid:7 → nil',
+      '  h0-->>h1: 3. 0.000 s (trigger) GET paid:7 → nil',
       '  h1->>h0: 4. 0.000 s ran for client-1: UPDATE orders',
       '  h1-->>h2: 5. 0.000 s paid, for pay order 7',
       '  Note over h2: 6. 0.000 s ✗ found: order 7 was charged twice',

@@ -28,5 +28,5 @@ test('both runs stand side by side within 80 columns, and a long request keeps i
   expect(column(1)).toMatch(
     /0.003 s db answered shop.* → taken \(shop.ts:3\) .*0.004 s db printed: sold out/,
   );
-  expect(lines.slice(-2)).toEqual(['  condition    It failed.', '               It also needs more.']);
+  expect(lines.slice(-2)).toEqual(['  cause        It failed.', '               It also needs more.']);
 });

@@ -23,10 +23,10 @@ test('the last sentence says exactly what was covered', () => {
   const events = 'A run goes on for 80 events after its last deviation.';
   expect(format({})).toBe(`✓ Covered ${space}: 1.9 M runs, none violated. ${events}`);
   expect(format({ complete: false, level: 1, runs: 40 })).toBe(
-    `? Not complete: 40 runs of ${space}, none violated. The calm order holds. ${events}`,
+    `? Not complete: 40 runs of ${space}, none violated. The baseline order passes. ${events}`,
   );
   expect(format({ violated: true, level: 2, runs: 400 })).toBe(
-    `✗ Found a violation after 400 runs, in a search of ${space}. All schedules with up to 1 deviation hold. ${events}`,
+    `✗ Found a violation after 400 runs, in a search of ${space}. All schedules with up to 1 deviation pass. ${events}`,
   );
-  expect(format({ openEnded: ['progress'] })).toContain('Not judged: what must hold in the end (progress).');
+  expect(format({ openEnded: ['progress'] })).toContain('Not judged: what must be true in the end (progress).');
 });

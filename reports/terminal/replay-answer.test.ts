@@ -31,7 +31,7 @@ test('the code changed, and it still violates', () => {
 test('the code changed, and the run holds now', () => {
   expect(
     formatReplay({ ...same, replayed: { ...same.replayed, ...other, digest: 'bb', violation: null } }),
-  ).toBe('Code changed since 1a2b3c4, and it holds now (hash differs after event 2,000).');
+  ).toBe('Code changed since 1a2b3c4, and it passes now (hash differs after event 2,000).');
 });
 
 test('a different run from the same files is nondeterminism, and both Node versions are named', () => {

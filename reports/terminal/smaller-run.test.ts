@@ -9,7 +9,7 @@ const format = (one: ViolationKind, search: Search): string =>
   formatSearch(one, search, style(false)).join('\n');
 
 test.each<[Search, string]>([
-  [{ ended: 'complete', runs: 40 }, '40 smaller runs held.'],
+  [{ ended: 'complete', runs: 40 }, '40 smaller runs passed.'],
   [{ ended: 'work', runs: 40 }, 'ended at its limit of work after 40 runs. Longer: npx stormglass shrink'],
   [{ ended: 'time', runs: 0 }, 'ended at its limit of time before the first run. Longer:'],
   [{ ended: 'time' }, 'ended at its limit of time. Longer:'],

@@ -9,6 +9,14 @@ type Line = readonly [label: string, text: string];
 
 const LEFT_MAX = 5;
 const TEXT_MAX = 125;
+/** A pair's name is a key of stored counters, and begins with its fault. These faults are shown reworded. */
+const faultWords = new Map([
+  ['lose the answer', 'lose the response'],
+  ['hold the answer', 'hold back the response'],
+  ['delay the answer', 'delay the response'],
+  ['give way before the write', 'pause before the write'],
+  ['give way between rows', 'pause between rows'],
+]);
 
 export function pairLines(counts: Counts): readonly Line[] {
   const all = Object.keys(counts);
@@ -18,7 +26,7 @@ export function pairLines(counts: Counts): readonly Line[] {
   const more = left.length - LEFT_MAX;
   return [
     ['fault sweep', `${tried}. Left:`],
-    ...left.slice(0, LEFT_MAX).map((pair): Line => ['', `· ${shortened(pair)}`]),
+    ...left.slice(0, LEFT_MAX).map((pair): Line => ['', `· ${shortened(shownPair(pair))}`]),
     ...(more > 0
       ? [['', `· and ${exact(more)} more, under counters.pairs in the JSON report`] as const]
       : []),
@@ -32,6 +40,10 @@ export function unsweptLines(counts: Counts, { counters }: Pick<ScenarioTally, '
     'warning',
     `the fault sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC and the built-in databases`,
   ]);
+}
+
+function shownPair(pair: string): string {
+  return pair.replace(/^[^:]+/, (fault) => faultWords.get(fault) ?? fault);
 }
 
 /** Cuts out the middle, because the end of a pair names the line that sent it. */

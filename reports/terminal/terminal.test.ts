@@ -15,9 +15,9 @@ describe('a campaign', () => {
 
   test('that held says so first, then lists what was watched, tried and reached', () => {
     expect(formatCampaign(held, plain).join('\n')).toBe(
-      `All held: 2 runs, 1 min of virtual time in 41 s wall.
+      `Passed: 2 runs, 1 min of virtual time in 41 s wall.
   properties   2 watched, 1.0 M observations; 3,002 operations linearizable
-  weather      6 crashes (2 in mid-fsync), 4 partitions, 600 messages lost; the
+  faults       6 crashes (2 in mid-fsync), 4 partitions, 600 messages lost; the
                one fault class fired
   reached      1 of 1   re-elected ×6
   hash         183e14a5d3a8
@@ -48,8 +48,8 @@ describe('a campaign', () => {
     const untried = { ...outcome(1), reach: {} };
     expect(formatCampaign(campaign([untried], 1), plain)[0]).toMatch(/^Coverage not met/);
     const few = formatCampaign(campaign([untried], 50), plain).join('\n');
-    expect(few).toMatch(/^All held/);
-    expect(few).toContain('not judged   1 fault class or reach untried so far');
+    expect(few).toMatch(/^Passed/);
+    expect(few).toContain('not judged   1 fault class or coverage goal untried so far');
   });
 
   test("with a user's scenario prints the command with its file", () => {
@@ -123,12 +123,12 @@ describe('a campaign', () => {
     expect(silent).toContain('Coverage not met: nothing was violated');
     expect(silent).toContain('  untried      crash-during-fsync: none of 1,206 operations succeeded\n');
     // Faults that never fired are judged only after more seeds.
-    expect(silent).toContain('  not judged   1 fault class or reach untried so far');
+    expect(silent).toContain('  not judged   1 fault class or coverage goal untried so far');
     const nothing = format({ operationsOk: 0, operationsFail: 0, operationsInfo: 0, activeRuns: 0 });
     expect(nothing).toContain('crash-during-fsync: no process did anything');
     expect(format({ operationsJudged: 0 })).toContain('crash-during-fsync: no model knows what was asked\n');
     // Seeds whose plans switch the models off show them no operations.
-    expect(format({ operationsShown: 0, operationsJudged: 0 })).toContain('All held');
+    expect(format({ operationsShown: 0, operationsJudged: 0 })).toContain('Passed');
     expect(format({ operationsOk: 0 }, [lostEntry])).not.toContain('succeeded');
     const alone = format({ operationsOk: 0 }, [], 1);
     expect(alone).toContain('Not all was checked: nothing was violated');

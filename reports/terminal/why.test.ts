@@ -40,9 +40,9 @@ test('its causes are a numbered story with advice if the run was recorded', () =
   const isolation = 'Two transactions overlap.';
   const [tally] = campaign([{ ...outcome(31, [lostEntry]), story, isolation }]).scenarios;
   const lines = formatKind(tally!.kinds[0]!, tally!.seeds, style(false));
-  const from = lines.findIndex((line) => line.startsWith('  story'));
+  const from = lines.findIndex((line) => line.startsWith('  timeline'));
   expect(lines.slice(from, from + 5).join('\n')).toBe(
-    `  story        1   4.012 s  n2 appended entry 118 (term 3) (event 3,701)
+    `  timeline     1   4.012 s  n2 appended entry 118 (term 3) (event 3,701)
                2   4.031 s  A fault began: power-cut (n2) (event 3,800)
                3  14.182 s  n2 recovered up to 117 (event 3,911)
   isolation    Two transactions overlap.

@@ -82,12 +82,12 @@ describe('the script of the action', () => {
       arguments: '--scenario own/holds.mjs\n--seeds 2\n\n  --shard 1/2\n',
       out: 'shards',
     });
-    expect(first.out).toContain('All held: 1 run,');
+    expect(first.out).toContain('Passed: 1 run,');
     expect(runStep({ command: 'report', arguments: 'shards', out: 'shards' })).toMatchObject({ code: 2 });
     expect(existsSync(join(folder, 'shards/summary.md'))).toBe(false);
     runStep({ arguments: '--scenario own/holds.mjs --seeds 2 --shard 2/2', out: 'shards' });
     const { code, out } = runStep({ command: 'report', arguments: 'shards', out: 'shards' });
-    expect(out).toContain('All held: 2 runs');
+    expect(out).toContain('Passed: 2 runs');
     expect(code).toBe(0);
   });
 

@@ -26,7 +26,7 @@ const built = (...words: readonly string[]): Promise<Ran> => runCommand(folder, 
 describe('the built package', () => {
   test('judges the history of a simulated run as the run did', async () => {
     const { code, out } = await built('replay', 'leader-crash', '--seed', '3', '--history', 'run.jsonl');
-    expect(out).toMatch(/^Held: [^]*Written: run\.jsonl, [\d,]+ operations as JSON Lines/);
+    expect(out).toMatch(/^Passed: [^]*Written: run\.jsonl, [\d,]+ operations as JSON Lines/);
     expect(out).toContain('npx stormglass check run.jsonl');
     expect(code).toBe(0);
     const judged = await built('check', 'run.jsonl');

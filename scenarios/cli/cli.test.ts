@@ -61,7 +61,7 @@ describe('run', () => {
   test('a scenario file that holds gives exit code 0 and leaves no files', async () => {
     const { code, out } = await stormglass('run', '--scenario', 'own/holds.mjs', '--seeds', '3');
     expect(out).toContain('✓ own/holds');
-    expect(out).toContain('All held: 3 runs');
+    expect(out).toContain('Passed: 3 runs');
     expect(code).toBe(0);
     expect(existsSync(join(folder, 'stormglass-out'))).toBe(false);
   });
@@ -145,7 +145,7 @@ describe('run', () => {
         child.kill(signal);
       });
       const code = await new Promise((resolve) => child.on('close', resolve));
-      expect(out).toContain('Interrupted: what was run held');
+      expect(out).toContain('Interrupted: what was run passed');
       expect(code).toBe(130);
     },
   );
@@ -180,7 +180,7 @@ describe('a repro whose scenario no longer exists', () => {
 describe('bugs', () => {
   test('tells after how many seeds a planted bug is caught, as text and as one document', async () => {
     const { code, out, err } = started('bugs', 'truncate-on-match', '--json');
-    expect(err).toContain('Every bug is caught in every range, and the same seeds hold without it.');
+    expect(err).toContain('Every bug is caught in every range, and the same seeds pass without it.');
     const { hunts } = JSON.parse(out) as { hunts: { bug: string; caught: { property: string } | null }[] };
     expect(hunts).toHaveLength(3);
     expect(hunts[0]).toMatchObject({ bug: 'truncate-on-match', withoutIt: [] });

@@ -18,7 +18,7 @@ const whatIf = usual(
   'show on report pages what happens without each fault; needs some hundred extra runs a page (--no-what-if: off)',
 );
 
-/** `--help` keeps this order: what users of services need comes first, and the Raft core last. */
+/** `--help` lists each command under the heading of its `group`, in this order. */
 export const commands = {
   init: {
     words: '[example]',
@@ -148,6 +148,7 @@ export const commands = {
   },
   check: {
     words: '<files..>',
+    group: 'protocols',
     about: 'check whether recorded histories are linearizable, also those of other tools',
     options: {
       files: {
@@ -170,7 +171,8 @@ export const commands = {
   },
   explore: {
     words: '<scenario-name>',
-    about: 'for protocols: try every order of messages, timeouts and crashes in a small world',
+    group: 'protocols',
+    about: 'try every order of messages, timeouts and crashes in a small world',
     options: {
       'scenario-name': needed('scenario whose processes and properties to use'),
       servers: text('number of servers (3, or the nearest that the scenario allows)'),
@@ -188,12 +190,14 @@ export const commands = {
   },
   consensus: {
     aliases: ['consensus-demo', 'raft'],
-    about: 'Raft core: show one simulated minute, with a failover, locks and barriers',
+    group: 'core',
+    about: 'show one simulated minute, with a failover, locks and barriers',
     options: { seed: text('seed of the run (1)'), plant: text('add this planted bug: no-fence'), json },
   },
   'consensus-bench': {
     aliases: ['raft-bench'],
-    about: 'Raft core: run its benchmarks',
+    group: 'core',
+    about: 'run its benchmarks',
     options: {
       only: text(
         'sections, separated by commas: elections, replication, locks, barriers, conflicts, world-speed, checkers',
@@ -209,7 +213,8 @@ export const commands = {
   },
   bugs: {
     words: '[ids..]',
-    about: 'Raft core: measure how many seeds it takes to catch each planted bug',
+    group: 'core',
+    about: 'measure how many seeds it takes to catch each planted bug',
     options: { ids: several('bugs to catch (all)'), json },
   },
   ...groupCommands,

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { commands } from './commands.ts';
 import { installPackage, root, runCommand } from './installed-package.test-support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-help-'));
@@ -11,10 +12,25 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 test('--help begins with services, and ends with the Raft core', async () => {
   const { out } = await runCommand(folder, ['--help']);
   expect(out.split('\n\n')[1]).toContain('Node services');
-  const commands = [...out.matchAll(/^ {2}stormglass (\S+).*$/gm)];
-  expect(commands.slice(0, 3).map(([, name]) => name)).toEqual(['init', 'run', 'replay']);
-  const isOfCore = commands.map(([line]) => line.includes('Raft core:'));
-  expect(isOfCore).toEqual([...Array(9).fill(false), ...Array(15).fill(true)]);
+  const groups = out.split('\n\n').filter((paragraph) => paragraph.startsWith('Commands'));
+  expect(groups.map((group) => group.split('\n')[0])).toEqual([
+    'Commands for your services:',
+    'Commands for protocols and histories:',
+    'Commands for the built-in Raft core:',
+  ]);
+  const names = groups.map((group) => [...group.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name));
+  expect(names[0]!.slice(0, 2)).toEqual(['init', 'run']);
+  expect(names[1]).toEqual(['check', 'explore']);
+  expect(names[2]).toHaveLength(15);
+  expect(names.flat().sort()).toEqual(Object.keys(commands).sort());
+  expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
+});
+
+test('the help of a command says what it does, and lists no other command', async () => {
+  const { out } = await runCommand(folder, ['run', '--help']);
+  expect(out.split('\n\n').slice(0, 2)).toEqual(['stormglass run [names..]', commands.run.about]);
+  expect(out).toContain('--seeds');
+  expect(out).not.toContain('Commands');
 });
 
 test('the changelog begins with the version that --version prints', async () => {

@@ -46,7 +46,7 @@ describe('init in an empty project', () => {
       'stormglass/tickets.ts',
     ]);
     expect(vitest()).toMatchObject({ code: 0 });
-    expect((await stormglass('run', '--seeds', '50', '--workers', '1')).out).toContain('All held: 50 runs');
+    expect((await stormglass('run', '--seeds', '50', '--workers', '1')).out).toContain('Passed: 50 runs');
   });
 
   test('writes the services of README.md', async () => {

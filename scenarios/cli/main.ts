@@ -7,7 +7,7 @@ import { hideBin } from 'yargs/helpers';
 import yargs from 'yargs';
 import type { PositionalOptions } from 'yargs';
 import { printed, style, wantsColour } from '../../reports/words/style.ts';
-import { hanging, label } from '../../reports/words/figures.ts';
+import { columns, hanging, label, wrap } from '../../reports/words/figures.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { CannotRun } from '../../sim/cannot-run.ts';
 import { checkRuntime } from '../../sim/platform/supported-nodes.ts';
@@ -16,6 +16,7 @@ import { InputError, type InputProblem } from '../engine/input/input-error.ts';
 import { takeEnvWarning } from '../engine/secrets/mask.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { oneSeed } from './arguments.ts';
+import { formatCommands, usageOf } from './command-list.ts';
 import { commands, commonOptions, type ArgumentsOf, type CommandName } from './commands.ts';
 import type { Command } from './option-kinds.ts';
 import { standardInput } from './check/history-input.ts';
@@ -32,6 +33,8 @@ const usage = `$0 [command]
 Runs your Node services on simulated hosts that crash, pause and lose messages. A seed that fails replays exactly. To begin, in the folder of your backend: npx stormglass init app
 
 Without a command, it runs the scenarios of your project. If there are none, it runs those of the built-in Raft core.`;
+const exitCodes =
+  'Exit codes: 0 passed · 1 a violation · 2 bad usage, or an input or a machine that is not supported · 3 nondeterminism or an internal error · 4 undecided, or coverage not met · 130 interrupted.';
 const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }]) => [name, ...aliases]);
 
 /**
@@ -90,7 +93,7 @@ async function main(words: readonly string[]): Promise<number> {
   let exitCode = 0;
   const parser = yargs([...words])
     .scriptName('stormglass')
-    .usage(usage)
+    .usage([...wrap(usage, columns), '', formatCommands()].join('\n'))
     .options(commonOptions)
     .command(
       '$0',
@@ -104,9 +107,11 @@ async function main(words: readonly string[]): Promise<number> {
     const { words: positional = '', aliases = [], about, options, example, exits } = command;
     const own: readonly string[] = positional.match(/[\w-]+/g) ?? [];
     parser.command(
-      [`${name} ${positional}`.trim(), ...aliases],
-      about,
+      [usageOf(name, command), ...aliases],
+      // Keeps it out of yargs' own list of commands.
+      false,
       (y) => {
+        y.usage(`$0 ${usageOf(name, command)}\n\n${about}`).wrap(columns);
         for (const [option, settings] of Object.entries(options)) {
           if (own.includes(option)) y.positional(option, settings as PositionalOptions);
           else y.option(option, settings);
@@ -120,13 +125,12 @@ async function main(words: readonly string[]): Promise<number> {
     );
   }
   await parser
-    .epilogue(
-      'Exit codes: 0 passed · 1 a violation · 2 bad usage, or an input or a machine that is not supported · 3 nondeterminism or an internal error · 4 undecided, or coverage not met · 130 interrupted.',
-    )
+    .epilogue(wrap(exitCodes, columns).join('\n'))
     .version(packageVersion())
     .help()
     .locale('en')
-    .wrap(80)
+    // Wrapping would remove the indentation from the list of commands.
+    .wrap(null)
     .strict()
     .parserConfiguration({ 'camel-case-expansion': false })
     .exitProcess(false)

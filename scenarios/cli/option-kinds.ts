@@ -6,6 +6,8 @@ export interface Command {
   /** The options that are words of their own. All others begin with `--`. */
   readonly words?: string;
   readonly about: string;
+  /** Its heading in `--help`. Default: `services`. */
+  readonly group?: 'services' | 'protocols' | 'core';
   readonly options: { readonly [name: string]: Options };
   readonly example?: readonly [command: string, about: string];
   /** The command's exit codes, if they are not the usual ones. */

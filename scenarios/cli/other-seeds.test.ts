@@ -42,7 +42,7 @@ test('a mended bug shows in none of the runs with other seeds', async () => {
   expect(otherSeeds.violated).toBeGreaterThan(20);
   const { code, out } = await replay(shrunk, 'mended.mjs');
   expect(flat(out)).toContain(
-    `it holds now (hash differs within the first 1,000 events). None of 200 runs with other random choices violates sold-once; before, ${otherSeeds.violated} of 200 did.`,
+    `it passes now (hash differs within the first 1,000 events). None of 200 runs with other random choices violates sold-once; before, ${otherSeeds.violated} of 200 did.`,
   );
   expect(code).toBe(0);
 });

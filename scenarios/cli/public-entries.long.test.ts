@@ -63,5 +63,5 @@ test('a service in CommonJS can require the core', async () => {
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const { out } = await runCommand(folder, ['run', '--scenario', 'core-scenario.cjs', '--seed', '1']);
-  expect(out).toContain('All held');
+  expect(out).toContain('Passed');
 });

@@ -230,7 +230,7 @@ describe('a disk that is full while a report is written', () => {
     expect((await stormglass(...words)).code).toBe(0);
     const before = read('held/result.json');
     const { code, out, err } = full(...words);
-    expect(out).toContain('All held: 2 runs');
+    expect(out).toContain('Passed: 2 runs');
     expect(err).toContain('error OUT_NOT_WRITABLE  result.json was not written');
     expect(code).toBe(2);
     expect(read('held/result.json')).toBe(before);

@@ -103,7 +103,7 @@ describe('limits of time', () => {
     ['run', '--seed', String(failingSeed)],
   ])('--shrink-time of %s counts processor time', async (...command) => {
     const { out } = await stormglass(...command, ...busy, '--shrink-time', '2s');
-    expect(flat(out)).toMatch(/This is the smallest run|Nothing can be left out|smaller runs? held/);
+    expect(flat(out)).toMatch(/This is the smallest run|Nothing can be left out|smaller runs? passed/);
     expect(flat(out)).not.toContain('limit');
   });
 
@@ -123,7 +123,7 @@ describe('limits of time', () => {
 
 describe('nothing to shrink', () => {
   test.each([
-    ['mended.mjs', 0, /holds now\. sold-once is no longer violated\./],
+    ['mended.mjs', 0, /passes now\. sold-once is no longer violated\./],
     ['other.mjs', 1, /now violates never-sold, not sold-once as recorded/],
     ['random.mjs', 3, /^Not deterministic: event \d+: .*\. Shrinking needs a run that repeats exactly\./],
   ])('%s: exit code %i', async (version, expected, reason) => {

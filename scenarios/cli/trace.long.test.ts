@@ -21,6 +21,6 @@ test('a run whose final check was not called does not say that it held', async (
   for (const { code, text } of [await replay(), await stormglass('run', '--workers', '1')]) {
     expect(code).toBe(0);
     expect(text.replaceAll('\n', ' ')).toMatch(/Not all was checked: .* check\(\) was not called/);
-    expect(text).not.toMatch(/held/i);
+    expect(text).not.toMatch(/passed/i);
   }
 });

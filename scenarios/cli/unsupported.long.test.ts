@@ -115,7 +115,7 @@ test('what Node has added, and nobody has judged, is absent', () => {
     assert.equal((await import('node:util')).debuglog('app').enabled, false);
     Blob.prototype.realClock = 7;
     assert.equal(new Blob([]).realClock, 7);`;
-  expect(run(app, added)).toMatchObject({ code: 0, said: expect.stringContaining('All held') });
+  expect(run(app, added)).toMatchObject({ code: 0, said: expect.stringContaining('Passed') });
   expect(run(`import util from 'node:util'; util.realClock();`, added)).toMatchObject({
     code: 2,
     said: expect.stringContaining('Stormglass does not know node:util.realClock'),

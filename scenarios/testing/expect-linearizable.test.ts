@@ -161,8 +161,8 @@ describe('expectLinearizable', () => {
     expect(message).toBe(
       'Too little was judged: 0 answered operations of cell, at least 1 expected\n' +
         '{ operations: 5, ok: 0, failed: 0, unknown: 5 }\n\n' +
-        'Hint: a history without answers is always linearizable. Let the test run longer, ' +
-        'find out why operations get no answer, or set minAnswered to a lower number.',
+        'Hint: a history without responses is always linearizable. Let the test run longer, ' +
+        'find out why operations get no response, or set minAnswered to a lower number.',
     );
     expect(code).toBe('TOO_FEW_ANSWERS');
     expectLinearizable([], cell, { minAnswered: 0 });

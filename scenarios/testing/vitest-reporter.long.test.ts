@@ -108,7 +108,7 @@ describe('with another reporter', () => {
     expect(names).toHaveLength(6);
     expect(names[4]).toEqual(pageFile);
     expect(names[5]).toBe('summary.md');
-    expect(ran.out).toContain('Stormglass  3 expectHolds calls: 1 violated, 2 held; 9 seeds');
+    expect(ran.out).toContain('Stormglass  3 expectHolds calls: 1 violated, 2 passed; 9 seeds');
     expect(ran.out).toContain(
       'Written: both/result.json, both/junit.xml, both/summary.md, both/report.html, both/runs/',
     );
@@ -160,7 +160,7 @@ describe('with another reporter', () => {
     const text = `${ran.out}${ran.err}`;
     expect(text.match(/Property failed after 1 seed: seen in own\/violates/g)).toHaveLength(1);
     expect(text).toMatch(/\{ seed: 1, first: 1, hash: "[0-9a-f]{12}" \}/);
-    expect(text).toMatch(/\n\s+story +1 {2}\d+\.\d{3} s {2}n\d /);
+    expect(text).toMatch(/\n\s+timeline +1 {2}\d+\.\d{3} s {2}n\d /);
     expect(text).toContain(`Whole run:   STORMGLASS_SEED=1 npx vitest run fail.test.mjs -t`);
   });
 

@@ -23,7 +23,7 @@ describe('expectHolds', () => {
       /\n {2}This is the smallest run found with this violation: \d+ of \d+ faults?, /,
     );
     vi.stubEnv('STORMGLASS_SHRINK', '0');
-    expect(await failure()).toMatch(/\n {2}story +1 [^]*\n {2}Replay: {6}STORMGLASS_SEED/);
+    expect(await failure()).toMatch(/\n {2}timeline +1 [^]*\n {2}Replay: {6}STORMGLASS_SEED/);
     vi.unstubAllEnvs();
   });
 

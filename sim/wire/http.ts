@@ -1,3 +1,5 @@
+import { withBody } from '../../core/text/status-line.ts';
+
 const REQUEST = /^([A-Z]{3,10}) (\S+) HTTP\/1\.[01]\r\n/;
 const RESPONSE = /^HTTP\/1\.[01] (\d{3}[^\r]*)\r\n/;
 
@@ -11,5 +13,5 @@ export function formatHttp(text: string): string | null {
   const isChunked = /\r\ntransfer-encoding: *chunked/i.test(text.slice(0, bodyAt));
   const body = text.slice(bodyAt + 4);
   // Removes the line with the length before each chunk.
-  return `${head} ${isChunked ? body.replace(/(^|\r\n)[0-9a-f]+\r\n/gi, '') : body}`.trim();
+  return withBody(head, isChunked ? body.replace(/(^|\r\n)[0-9a-f]+\r\n/gi, '') : body);
 }

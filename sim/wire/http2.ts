@@ -1,5 +1,6 @@
 /** Frames of HTTP/2 in readable form. */
 import { STATUS_CODES } from 'node:http';
+import { withBody } from '../../core/text/status-line.ts';
 import { formatGrpc } from './grpc.ts';
 import type { Frame } from './http2-frames.ts';
 import {
@@ -56,7 +57,7 @@ export function formatHttp2(data: Uint8Array, only?: number): string | null {
       words.push(formatPart(frame));
     }
   }
-  const texts = [...messages.values()].map((words) => words.join(' ').trim()).filter((text) => text !== '');
+  const texts = [...messages.values()].map(([head = '', ...rest]) => withBody(head, rest.join(' '))).filter((text) => text !== '');
   if (texts.length > 0) return texts.join('; ');
   if (messages.size > 0) return 'END_STREAM';
   return others.length > 0 ? [...new Set(others)].join(', ') : null;

@@ -51,7 +51,7 @@ describe('the consistency of a history', () => {
         2: r x null`),
     );
     expect(result.summary).toBe(
-      'Not linearizable; not sequentially consistent. Of the session guarantees, read your writes, monotonic reads, monotonic writes and writes follow reads hold.',
+      'Not linearizable; not sequentially consistent. Of the session guarantees, read your writes, monotonic reads, monotonic writes and writes follow reads pass.',
     );
   });
 
@@ -63,7 +63,7 @@ describe('the consistency of a history', () => {
         1: r x null`),
     );
     expect(result.summary).toBe(
-      'Not linearizable; not sequentially consistent. Of the session guarantees, monotonic reads, monotonic writes and writes follow reads hold; read your writes is violated.',
+      'Not linearizable; not sequentially consistent. Of the session guarantees, monotonic reads, monotonic writes and writes follow reads pass; read your writes is violated.',
     );
   });
 
@@ -74,7 +74,7 @@ describe('the consistency of a history', () => {
         3: r x 1
         3: r x null`);
     expect(howFar(plainRegister, history).summary).toBe(
-      'Not linearizable; not sequentially consistent. The session guarantees cannot be judged: no answer shows which write it read.',
+      'Not linearizable; not sequentially consistent. The session guarantees cannot be judged: no response shows which write it read.',
     );
     const counter: Model<number, 'add' | 'read', number> = {
       name: 'counter',
@@ -87,7 +87,7 @@ describe('the consistency of a history', () => {
       { ...at, id: 2, process: 2, invokedAt: 2, op: 'read', value: 1 },
     ] as const;
     expect(howFar(counter, counted, { maxStates: 1, maxSequentialStates: 1 }).summary).toBe(
-      'Linearizability undecided; sequential consistency undecided. The session guarantees cannot be judged: no answer shows which write it read.',
+      'Linearizability undecided; sequential consistency undecided. The session guarantees cannot be judged: no response shows which write it read.',
     );
     expect(howFar(counter, counted, { maxStates: 1 }).summary).toBe(
       'Linearizability undecided; sequentially consistent.',

@@ -306,7 +306,7 @@ describe('when session guarantees do not apply', () => {
       const result = checkSessionGuarantees(kept, [...added, at(3, { f }, value)]);
       expect(verdicts(result)).toEqual(all('not-applicable'));
       expect(result.readYourWrites).toMatchObject({
-        message: 'The model kept does not say which write an answer shows.',
+        message: 'The model kept does not say which write a response shows.',
       });
     }
   });
@@ -327,7 +327,7 @@ describe('when session guarantees do not apply', () => {
       get(2, { f: 'delete', key: 'k' }, { existed: true }),
       get(3, { f: 'get', key: 'k' }, { value: null, version: 0 }),
     ]);
-    expect(result.readYourWrites).toMatchObject({ message: 'No answer says which write it shows.' });
+    expect(result.readYourWrites).toMatchObject({ message: 'No response says which write it shows.' });
   });
 
   test('the result names a model whose answers show no writes', () => {
@@ -335,7 +335,7 @@ describe('when session guarantees do not apply', () => {
     expect(checkSessionGuarantees(counter, []).monotonicWrites).toEqual({
       verdict: 'not-applicable',
       operations: [],
-      message: 'The model counter does not say which write an answer shows.',
+      message: 'The model counter does not say which write a response shows.',
     });
   });
 });

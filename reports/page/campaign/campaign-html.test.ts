@@ -23,10 +23,10 @@ const text = (page: string): string =>
 test('works without scripts: verdict, command, counts, matrix, violations, distributions, faults, reach, slowest seeds', () => {
   const page = text(file(pictureCampaign()));
   for (const part of [
-    '3 of 26 properties were violated, in 20 of 12,000 runs; 22 held, 1 is undecided',
+    '3 of 26 properties were violated, in 20 of 12,000 runs; 22 passed, 1 is undecided',
     'npx stormglass run calm',
     '817 checks switched off by an assumption',
-    '1 of 9 reaches unmet',
+    '1 of 9 coverage goals unmet',
     '14 violated, in 14 runs',
     'npx stormglass replay zombie-holder --seed 184467',
     'zombie-holder 14, lease-storm 3',

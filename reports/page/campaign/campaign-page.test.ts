@@ -21,37 +21,37 @@ describe('the verdict', () => {
   test('counts each property once as violated, held or undecided', () => {
     expect(format(pictureCampaign())).toEqual([
       'violated',
-      '3 of 26 properties were violated, in 20 of 12,000 runs; 22 held, 1 is undecided',
+      '3 of 26 properties were violated, in 20 of 12,000 runs; 22 passed, 1 is undecided',
     ]);
   });
 
   test.each<readonly [string, CampaignTally, string, string]>([
-    ['all held', campaignOf([states.held]), 'held', 'All 2 properties held in 3 runs'],
+    ['all held', campaignOf([states.held]), 'held', 'All 2 properties passed in 3 runs'],
     [
       'one violated',
       campaignOf([states.held, states.violated]),
       'violated',
-      '1 of 2 properties was violated, in 2 of 6 runs; 1 held',
+      '1 of 2 properties was violated, in 2 of 6 runs; 1 passed',
     ],
     [
       'undecided',
       campaignOf([states.held, states.undecided]),
       'undecided',
-      '1 of 2 properties is undecided after 6 runs; 1 held',
+      '1 of 2 properties is undecided after 6 runs; 1 passed',
     ],
     [
       'switched off everywhere never counts as held',
       campaignOf([states.off]),
       'held',
-      '1 of 2 properties held in 3 runs; 1 was switched off',
+      '1 of 2 properties passed in 3 runs; 1 was switched off',
     ],
     [
-      'switched off in some runs and held in the others',
+      'switched off in some runs and passed in the others',
       campaignOf([states.partlyOff]),
       'held',
-      'The one property held in 3 runs',
+      'The one property passed in 3 runs',
     ],
-    ['coverage unmet', campaignOf([states.missed]), 'coverage-not-met', 'All 2 properties held in 3 runs'],
+    ['coverage unmet', campaignOf([states.missed]), 'coverage-not-met', 'All 2 properties passed in 3 runs'],
     ['nothing run', campaignOf([states.notRun]), 'empty', 'None of 3 runs was done'],
     ['no scenario', campaignOf([]), 'empty', 'No scenario was run'],
     [
@@ -148,7 +148,7 @@ describe('the matrix', () => {
       ),
     });
     expect(cell('partly-off', 'lease-not-early').tip).toBe(
-      'lease-not-early in partly-off: switched off in 1 of 3 runs, whose plans break drift<=rho; held in the others',
+      'lease-not-early in partly-off: switched off in 1 of 3 runs, whose plans break drift<=rho; passed in the others',
     );
   });
 

@@ -84,7 +84,7 @@ describe('a custom property', () => {
 
   test('with one piece of evidence shows its name against it', () => {
     const { pair } = pageOf({ evidence: [{ at: 2_000, node: 1, text: 'got 7' }] });
-    expect([pair!.expected.answer, pair!.observed.answer]).toEqual(['no-change holds', 'got 7']);
+    expect([pair!.expected.answer, pair!.observed.answer]).toEqual(['no-change passes', 'got 7']);
   });
 
   test('without evidence has a verdict but no pair', () => {
@@ -139,18 +139,18 @@ test('a run that holds or is undecided says so, and has no pair and no slice', (
   expect(held.verdict).toMatchObject({ state: 'held', property: null });
   expect([held.pair, held.timeline.slice]).toEqual([null, []]);
   expect(runPageOf({ ...input, judged: { properties: 7, switchedOff: [] } }).verdict).toMatchObject({
-    sentence: 'All 7 properties held.',
+    sentence: 'All 7 properties passed.',
     details: [],
   });
   // A property that was switched off never counts as held.
   const partly = { properties: 7, switchedOff: ['lease-not-early', 'lease-not-late'] };
   expect(runPageOf({ ...input, judged: partly }).verdict).toMatchObject({
-    sentence: '5 of 7 properties held; 2 were switched off.',
+    sentence: '5 of 7 properties passed; 2 were switched off.',
     details: ['Switched off, since the plan breaks what they assume: lease-not-early, lease-not-late.'],
   });
   const none = { properties: 1, switchedOff: ['lease-not-late'] };
   expect(runPageOf({ ...input, judged: none }).verdict.sentence).toBe(
-    '0 of 1 property held; 1 was switched off.',
+    '0 of 1 property passed; 1 was switched off.',
   );
   const open = runPageOf({
     ...input,

@@ -66,14 +66,14 @@ test('a run that held has no story and no pair, and says so in grey', () => {
       state: 'held',
       property: null,
       rule: null,
-      sentence: 'All 7 properties held.',
+      sentence: 'All 7 properties passed.',
     },
     pair: null,
     story: [],
     storyEvents: [],
   });
   expect(file).toContain('held-mark');
-  expect(file).toContain('All 7 properties held.');
+  expect(file).toContain('All 7 properties passed.');
   expect(file).not.toContain('violation-mark');
   expect(file).not.toContain('id="story"');
 });

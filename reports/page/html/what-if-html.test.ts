@@ -60,7 +60,7 @@ describe('what if', () => {
     });
     const text = textOf(whatIfHtml(page));
     expect(text).toContain('without partition of n0, n1 at 3.741 s it still breaks');
-    expect(text).toContain('without pause of c1 at 3.702 s it holds');
+    expect(text).toContain('without pause of c1 at 3.702 s it passes');
     expect(text).toContain('without crash of n2 at 1.000 s vote-once breaks instead, at 2.000 s');
     expect(text).toContain('without pause of n1 at 2.000 s it breaks elsewhere, 1.027 s later');
     expect(text).toContain('2 faults before without crash of n2');
@@ -70,11 +70,11 @@ describe('what if', () => {
   test('adds how many runs hold with the fault and other random choices, unless all break', () => {
     const fault = without('pause of c1 at 3.702 s', { fromUs: at(3).at });
     expect(textOf(whatIfHtml(asked([2, 20], { without: [fault] })))).toMatch(
-      /it holds so do 18 of 20 with it “With it”: these runs keep the fault, and make other random choices/,
+      /it passes so do 18 of 20 with it “With it”: these runs keep the fault, and make other random choices/,
     );
-    expect(textOf(whatIfHtml(asked([20, 20], { without: [fault] })))).toMatch(/it holds$/);
+    expect(textOf(whatIfHtml(asked([20, 20], { without: [fault] })))).toMatch(/it passes$/);
     const earlier = { ...fault, fromUs: 0 };
-    expect(textOf(whatIfHtml(asked([2, 20], { without: [earlier] })))).toMatch(/it holds$/);
+    expect(textOf(whatIfHtml(asked([2, 20], { without: [earlier] })))).toMatch(/it passes$/);
   });
 
   test('says why nothing was tried', () => {
@@ -139,9 +139,9 @@ describe('inevitable', () => {
     expect(textOf(inevitableHtml(some))).toContain('from the instant before, 2 of 20 (3 undecided).');
     expect(textOf(inevitableHtml(some))).toContain('step 3 2 of 20 (3 undecided) 3.741 s step 4 20 of 20');
     expect(inevitableHtml(some)!.text.match(/<rect\s+class="open"/g)).toHaveLength(1);
-    expect(textOf(whatIfHtml(some))).toMatch(/it holds so do 15 of 20 with it/);
+    expect(textOf(whatIfHtml(some))).toMatch(/it passes so do 15 of 20 with it/);
     const none = asked([17], { without: [fault] }, [3]);
-    expect(textOf(whatIfHtml(none))).toMatch(/it holds$/);
+    expect(textOf(whatIfHtml(none))).toMatch(/it passes$/);
     expect(textOf(inevitableHtml(none))).toContain(
       'Whether inevitable is undecided With other random choices from 3.702 s on, the last instant tried, 17 of 20 runs break (3 undecided).',
     );

@@ -107,7 +107,7 @@ describe('a retry without an id makes an order twice, and one with an id holds',
     await expectCaught(
       way,
       lostAnswers({ to, everyMs: 300 }),
-      /^the answer of api to .* of client-1 was lost/,
+      /^the response of api to .* of client-1 was lost/,
     );
   });
 

@@ -4,7 +4,7 @@ import { deployments } from '../../index.ts';
 import { run } from './in-flight.test-support.ts';
 
 test.each([
-  [{ STOPS: 'exits' }, ['shop was working on POST /orders when SIGTERM came, and ended without an answer.']],
+  [{ STOPS: 'exits' }, ['shop was working on POST /orders when SIGTERM came, and ended without a response.']],
   [
     { STOPS: 'closes-early' },
     ['shop was working on POST /orders when SIGTERM came, and answered it with 500.'],

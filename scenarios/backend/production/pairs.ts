@@ -120,7 +120,7 @@ export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Dra
   return id === fault.id && 'match' in when && when.match.step === step.step && when.match.row === row;
 }
 
-/** Names a pair for the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
+/** The key of a pair in `counters`: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
 export function nameOf({ step: { step, place }, how, fault, row }: Pair): string {
   const what = {
     lose: 'lose the answer',

@@ -124,7 +124,7 @@ test.each([0, 1, 4, 7])('with %i runs of the sweep, the seeds take each turn of 
 
 test('the summary counts the pairs, and names those that are left', () => {
   expect(pairLines({ 'crash just after: a': 0, 'lose the answer: a': 3 })).toEqual([
-    ['sweep', '1 of 2 pairs tried. Left:'],
+    ['fault sweep', '1 of 2 pairs tried. Left:'],
     ['', '· crash just after: a'],
   ]);
 });

@@ -7,7 +7,7 @@ test('the first run of the sweep finds a race inside one statement, and its stor
   expect(findings.map(({ property }) => property)).toEqual(['nothingIsWrong']);
   const text = story.map((step) => step.text).join('\n');
   expect(text).toMatch(
-    /sent again, and db began INSERT .* before its first write or lock, gave way .* 600 ms/,
+    /sent again, and db began INSERT .* before its first write or lock, yielded .* 600 ms/,
   );
 });
 

@@ -27,7 +27,7 @@ test('an atEnd function checks the outcome of a run after all faults are healed'
 test('an atEnd function that hangs is a violation', async () => {
   const { findings } = await run(shop({ properties: [atEnd('hangs')], durationMs: 1_000 }));
   expect(findings.map(({ message }) => message)).toEqual([
-    'hangs() did not end, although all faults were healed. Add a time limit to what it waits for.',
+    'hangs() did not end, although all faults were healed. Add a timeout to what it waits for.',
   ]);
 });
 

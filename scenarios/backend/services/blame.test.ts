@@ -106,7 +106,7 @@ test('a package that finds no native addon for the simulated machine is no viola
 test('a stub without answers is a mistake in the input, and an error in its answers a violation', async () => {
   const hosts = (from: string) => ({ bank: stub(join(from, 'bank.mjs')) });
   expect(await outcomeOf(serving(''), { hosts, files: { 'bank.mjs': '' } })).toMatch(
-    /^BAD_STUB bank: there are no answers in bank\.mjs\. Write/,
+    /^BAD_STUB bank: there are no responses in bank\.mjs\. Write/,
   );
   expect(await outcomeOf(serving(''), { hosts, files: { 'bank.mjs': bug } })).toBe('process-alive');
 });

@@ -62,15 +62,15 @@ test('HTTP is whole, streams are traffic, and connections say why they ended', a
     answerHeaders: 'location: /7',
   });
   expect(shown(trafficEntries(record))).toEqual([
-    'got from api in the answer to GET /feed: two (api.mjs:6)',
-    'got only a part of the answer to GET /feed: the connection ended (undefined)',
+    'got from api in the response to GET /feed: two (api.mjs:6)',
+    'got only a part of the response to GET /feed: the connection ended (undefined)',
   ]);
   expect(shown(connectionEntries(record))).toEqual([
     expect.stringMatching(
       /^closed connection \d from user in a timer of 40 ms with Error: enough \(api.mjs:7\)$/,
     ),
     expect.stringMatching(
-      /^closed its connection \d to api with TimeoutError.*no answer had come for GET \/never/,
+      /^closed its connection \d to api with TimeoutError.*no response had come for GET \/never/,
     ),
     'could not connect to api:81: the connection was refused (user.mjs:7)',
   ]);

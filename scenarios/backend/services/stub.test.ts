@@ -6,7 +6,7 @@ import { shop, violated } from './stub.test-support.ts';
 test('a retry after a lost answer of a payment provider charges twice', async () => {
   const lines = await violated('careless');
   expect(lines).toContainEqual(expect.stringMatching(/^order \d+ was charged twice/));
-  expect(lines).toContainEqual(expect.stringMatching(/the answer (got lost|takes \d+ s): POST \/charges/));
+  expect(lines).toContainEqual(expect.stringMatching(/the response (got lost|takes \d+ s): POST \/charges/));
 });
 
 test('a stub keeps its requests when its power is cut', async () => {

@@ -14,7 +14,8 @@ const clientExits = 'Exit codes: 0 done · 1 refused · 2 bad usage · 4 the gro
 
 export const groupCommands = {
   serve: {
-    about: 'Raft core: run one real replica, with files and TCP',
+    group: 'core',
+    about: 'run one real replica, with files and TCP',
     options: {
       id: text('position of this replica in --peers, from 0'),
       peers: text(
@@ -36,7 +37,8 @@ export const groupCommands = {
       'Exit codes: 0 after SIGTERM, or the group has removed this replica · 1 it stopped after an error · 2 it could not start · 3 an internal error · 130 Ctrl-C.',
   },
   status: {
-    about: 'Raft core: show the leader, quorum, lag and digests of a real group',
+    group: 'core',
+    about: 'show the leader, quorum, lag and digests of a real group',
     options: { ...groupFlags, timeout: text('how long to wait for each response of a replica (2s)'), json },
     example: ['stormglass status --peers 127.0.0.1:7000', 'one address is enough to find all members'],
     exits:
@@ -44,7 +46,8 @@ export const groupCommands = {
   },
   get: {
     words: '<name>',
-    about: 'Raft core: print the value of a key',
+    group: 'core',
+    about: 'print the value of a key',
     options: {
       name: needed('the key'),
       prefix: flag('list all keys that begin with the name, and their values'),
@@ -55,7 +58,8 @@ export const groupCommands = {
   },
   put: {
     words: '<name> [value]',
-    about: 'Raft core: write a key',
+    group: 'core',
+    about: 'write a key',
     options: {
       name: needed('the key'),
       value: { type: 'string', describe: 'a text; if it is missing, standard input is read' },
@@ -69,13 +73,15 @@ export const groupCommands = {
   },
   delete: {
     words: '<name>',
-    about: 'Raft core: delete a key',
+    group: 'core',
+    about: 'delete a key',
     options: { name: needed('the key'), guard, ...groupFlags, json },
     exits: clientExits,
   },
   watch: {
     words: '<name>',
-    about: 'Raft core: print each change of a key, a prefix or a lock',
+    group: 'core',
+    about: 'print each change of a key, a prefix or a lock',
     options: {
       name: needed('the key'),
       prefix: flag('watch all keys that begin with the name'),
@@ -89,7 +95,8 @@ export const groupCommands = {
   },
   lock: {
     words: '<name>',
-    about: 'Raft core: run the command after -- under a lock',
+    group: 'core',
+    about: 'run the command after -- under a lock',
     options: {
       name: needed('the lock'),
       wait: text('how long to wait for the lock; 0: not at all (until it is free)'),
@@ -105,7 +112,8 @@ export const groupCommands = {
       "Exit codes: the command's own · 2 bad usage · 124 the lock was not acquired · 125 the lease was lost · 126 or 127 the command cannot be run.",
   },
   limits: {
-    about: 'Raft core: show or set the limits of a real group',
+    group: 'core',
+    about: 'show or set the limits of a real group',
     options: {
       keys: text('number of keys'),
       'value-bytes': text('size of one value'),
@@ -119,7 +127,8 @@ export const groupCommands = {
     exits: clientExits,
   },
   members: {
-    about: 'Raft core: show or change the members of a real group',
+    group: 'core',
+    about: 'show or change the members of a real group',
     options: {
       ...groupFlags,
       add: text('addresses of new replicas, which vote; start them with serve --join'),
@@ -134,7 +143,8 @@ export const groupCommands = {
     ],
   },
   backup: {
-    about: 'Raft core: write the state of a working group into a file',
+    group: 'core',
+    about: 'write the state of a working group into a file',
     options: {
       to: { ...text('the new file'), demandOption: true },
       replica: text('id of the replica to take it from (any)'),
@@ -143,7 +153,8 @@ export const groupCommands = {
     exits: 'Exit codes: 0 the file is complete · 1 no backup was written · 2 bad usage · 130 interrupted.',
   },
   restore: {
-    about: 'Raft core: make a new group from a backup',
+    group: 'core',
+    about: 'make a new group from a backup',
     options: {
       from: {
         ...text("a file of backup, or a copy of a replica's folder; it is not changed"),

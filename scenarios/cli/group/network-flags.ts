@@ -12,7 +12,8 @@ export const networkFlags = {
 } as const;
 
 export const certsCommand = {
-  about: 'Raft core: make a test authority, and TLS certificates for a real group',
+  group: 'core',
+  about: 'make a test authority, and TLS certificates for a real group',
   options: {
     dir: text('folder for the files; an authority that is there is used again (certs)'),
     cluster: text('name of the cluster (stormglass)'),

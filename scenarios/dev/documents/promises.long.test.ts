@@ -14,7 +14,7 @@ test('a property whose notes never come has not held', async () => {
   const scenario = project.files.get('mailer.scenario.ts')!;
   project.write('typo.scenario.ts', scenario.replace('allDone()', "allDone({ accepted: 'acepted' })"));
   const { out } = await project.run('run --scenario typo.scenario.ts --seed 1');
-  expect(out).not.toContain('All held');
+  expect(out).not.toContain('Passed');
   expect(out.replaceAll(/\s+/g, ' ')).toContain("These did: accepted, done. Did you mean 'accepted'?");
 });
 

@@ -27,6 +27,6 @@ test('the shop charges twice, until it sends an idempotency key', async () => {
   const [, replay] = /Replay: +npx stormglass (.*)/.exec(readme)!;
   // The process of `project.run` has loaded the shop before its fix.
   const runAnew = (command: string) => runNode(project.folder, [program, ...command.split(' ')]);
-  expect(runAnew(replay!)).toMatchObject({ code: 0, out: expect.stringContaining('holds now') });
-  expect(runAnew('run --seeds 10 --workers 1').out).toContain('All held: 10 runs');
+  expect(runAnew(replay!)).toMatchObject({ code: 0, out: expect.stringContaining('passes now') });
+  expect(runAnew('run --seeds 10 --workers 1').out).toContain('Passed: 10 runs');
 });

@@ -17,7 +17,7 @@ test.each(quick)(
   async ({ scenario, failingSeed, file, mistake }) => {
     project.fix(file, mistake);
     const { code, out } = await project.run(`run --scenario ${scenario} --seed ${failingSeed} --no-shrink`);
-    expect(out).toContain('All held: 1 run');
+    expect(out).toContain('Passed: 1 run');
     expect(code).toBe(0);
   },
 );

@@ -50,13 +50,13 @@ test('the table counts only the bug itself as found', () => {
     { ...found, bad: violated('a typo'), mended: found.bad },
   ];
   expect(table(rows)).toEqual([
-    '| name | bad        | report | seed            | CPU s | mended                    | the story names           |',
+    '| name | bad        | report | seed            | CPU s | mended                     | the timeline names        |',
     '| ---- | ---------- | ------ | --------------- | ----- | ------------------------- | ------------------------- |',
-    '| lock | lock@1.0.0 | URL    | 4               | 2.0   | 1.0.1 holds for 100 seeds | a caller, `take` (a.js:7) |',
+    '| lock | lock@1.0.0 | URL    | 4               | 2.0   | 1.0.1 passes for 100 seeds | a caller, `take` (a.js:7) |',
     '| lock | lock@1.0.0 | URL    | not found       | 2.0   | no release                | no                        |',
-    '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not hold       | no                        |',
+    '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not pass        | no                        |',
   ]);
   expect(total(rows)).toBe(
-    '3 tried, 1 found. Of these, 1 with a mended version that holds. A line near the fix is named in the steps of 1, and in the steps, the waits or the condition of 1.',
+    '3 tried, 1 found. Of these, 1 with a mended version that passes. A line near the fix is named in the steps of 1, and in the steps, the waits or the cause of 1.',
   );
 });

@@ -85,7 +85,7 @@ describe('an invalid scenario is refused, with the correction', () => {
     [{ nodes: 0 }, /nodes takes a whole number from 1 to 51/],
     [{ nodes: [5, 3] as const }, /got \[5,3\]/],
     [{ durationMs: -1 }, /durationMs takes a whole number of milliseconds/],
-    [{ reach: ['leader-electd'] }, /there is no reach "leader-electd"/],
+    [{ reach: ['leader-electd'] }, /there is no coverage goal "leader-electd"/],
     [{ properties: [lostUpdates()] }, /lost-updates judges the requests of programs/],
     [
       { process: () => ({ receive() {}, wake() {} }) },
@@ -109,7 +109,7 @@ describe('an invalid scenario is refused, with the correction', () => {
     [{ properties: [raftSafety] }, 'properties[0] is not a property; got an array.', /\.\.\.raftSafety/],
     [
       { reach: ['leader-electd'] },
-      'no reach "leader-electd"',
+      'no coverage goal "leader-electd"',
       /^Write 'leader-elected'.*See all with: npx stormglass list --all/,
     ],
   ])('a scenario file without type check: %o', (change, message, next) => {

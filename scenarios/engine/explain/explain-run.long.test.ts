@@ -20,7 +20,7 @@ test('a crash: both ends of its window', async () => {
   expect(condition).toBe(
     'It failed in 8 of 8 runs in which api crashed after it sent PUT /from/1 (api.mjs:4) and before it sent PUT /to/1 (api.mjs:4), and in 0 of 8 in which that happened later.',
   );
-  expect(decides).toEqual([expect.stringMatching(/^api crashed, and stayed down for 200 ms/)]);
+  expect(trigger).toEqual([expect.stringMatching(/^api crashed, and stayed down for 200 ms/)]);
 });
 
 test('a pause: how long it must last', async () => {
@@ -30,7 +30,7 @@ test('a pause: how long it must last', async () => {
     /^It failed in 8 of 8 runs in which store paused for 800 ms, .* and in 0 of 8 in which it lasted 2\d\d ms\.$/,
   );
   expect(also).toEqual([
-    expect.stringMatching(/failed if the fault lasted 3\d\d ms, and held with (2\d\d|30\d) ms/),
+    expect.stringMatching(/failed if the fault lasted 3\d\d ms, and passed with (2\d\d|30\d) ms/),
   ]);
 });
 

@@ -59,7 +59,7 @@ describe.skipIf(whySkipped !== '')(`the page of a campaign in Chromium${whySkipp
     await page.keyboard.press('ArrowDown');
     expect(await focused(page)).toBe('A box violated 3 violated, in 3 runs');
     await page.keyboard.press('ArrowLeft');
-    expect(await tip.textContent()).toBe('fencing-monotonic in lease-storm: held in 1,000 runs');
+    expect(await tip.textContent()).toBe('fencing-monotonic in lease-storm: passed in 1,000 runs');
     expect((await page.locator('th.marked').allTextContents()).map((one) => one.trim())).toEqual([
       'fencing-monotonic',
       'lease-storm',
@@ -67,11 +67,11 @@ describe.skipIf(whySkipped !== '')(`the page of a campaign in Chromium${whySkipp
     await page.keyboard.press('Escape');
     expect(await tip.isVisible()).toBe(false);
     await page.keyboard.press('Home');
-    expect(await tip.textContent()).toBe('election-safety in lease-storm: held in 1,000 runs');
+    expect(await tip.textContent()).toBe('election-safety in lease-storm: passed in 1,000 runs');
     for (let i = 0; i < 20; i += 1) await page.keyboard.press('ArrowUp');
-    expect(await tip.textContent()).toBe('election-safety in calm: held in 1,000 runs');
+    expect(await tip.textContent()).toBe('election-safety in calm: passed in 1,000 runs');
     await page.keyboard.press('ArrowLeft');
-    expect(await tip.textContent()).toBe('election-safety in calm: held in 1,000 runs');
+    expect(await tip.textContent()).toBe('election-safety in calm: passed in 1,000 runs');
   });
 
   test('a red cell links to the violation that it counts', async () => {

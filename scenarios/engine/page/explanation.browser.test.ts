@@ -53,7 +53,7 @@ describe.skipIf(whySkipped !== '')(`the page of explained programs in Chromium${
     expect(await textOf('.condition')).toContain(`${explanation.condition} The window is 2 ms long.`);
     expect(await textOf('.condition')).toContain(goOn);
     expect(await textOf('.steps')).toMatch(
-      /A redis answered.*Redis\.js:536 4 steps not shown 2 .*B redis answered.* shop\.ts:12 decides/,
+      /A redis answered.*Redis\.js:536 4 steps not shown 2 .*B redis answered.* shop\.ts:12 trigger/,
     );
     expect(await textOf('.failing .differs')).toContain('GET seat:3 → nil');
     expect(await textOf('.holding')).toContain('GET seat:3 → ann 2 other steps not shown');
@@ -62,7 +62,7 @@ describe.skipIf(whySkipped !== '')(`the page of explained programs in Chromium${
     );
     expect(await page.locator('#lanes').textContent()).toContain('took 250 ms longer');
     expect(`${await page.title()} ${await textOf('body')}`).not.toMatch(
-      /process-alive|No process throws|linearization|heartbeat|assertion holds|leader|term\b/,
+      /process-alive|No process throws|linearization|heartbeat|assertion passes|leader|term\b/,
     );
     expect(complaints).toEqual([]);
   });

@@ -204,7 +204,7 @@ describe('a call that takes longer than timeoutMs', () => {
     await expect(client.do(write(1), slow.call)).rejects.toMatchObject({
       code: 'TIMED_OUT',
       message:
-        'Process 0 got no answer to {"f":"write","key":"x","value":1} within 10 ms. ' +
+        'Process 0 got no response to {"f":"write","key":"x","value":1} within 10 ms. ' +
         'The operation is recorded. Catch this error to continue with the client.',
     });
     await client.do(read, () => 1);

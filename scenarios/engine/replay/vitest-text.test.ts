@@ -77,11 +77,11 @@ describe('the text of a Vitest test', () => {
     );
     expect(reported.get('package.test.ts')).toMatchObject({
       status: 'passed',
-      title: 'steady-state holds with seed 1',
+      title: 'steady-state passes with seed 1',
     });
     expect(reported.get('odd.test.ts')).toMatchObject({
       status: 'passed',
-      title: `${hostileName} holds with seed 1`,
+      title: `${hostileName} passes with seed 1`,
     });
     const violating = reported.get('own.test.ts');
     expect(violating?.status).toBe('failed');

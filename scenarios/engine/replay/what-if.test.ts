@@ -172,7 +172,7 @@ describe('bounds', () => {
     const result = runSeed(held, 1, { judgeHistory: false });
     expect(() =>
       askWhatIf({ plan, result, story: [], steps: { seq: [], at: [] }, progressBoundUs: 0 }),
-    ).toThrow('this run held');
+    ).toThrow('this run passed');
   });
 });
 

@@ -139,10 +139,10 @@ test('a failure of a replica is a 502 or a 504, and the request is not sent agai
   expect(lines['client']).toEqual(['502 Bad Gateway', '502 Bad Gateway', '504 Gateway Timeout', 'cut off']);
   expect([lines['shop-1'], lines['shop-2']]).toEqual([['taken', 'aborted'], []]);
   expect(lines['front']).toEqual([
-    '502 for GET /break: shop-1 closed the connection without an answer',
-    '502 for GET /nonsense: the answer of shop-2 is not valid HTTP',
+    '502 for GET /break: shop-1 closed the connection without a response',
+    '502 for GET /nonsense: the response of shop-2 is not valid HTTP',
     '504 for GET /hang: shop-1 was silent for 2000 ms',
-    'cut off the answer to GET /half: shop-2 closed the connection',
+    'cut off the response to GET /half: shop-2 closed the connection',
   ]);
 });
 

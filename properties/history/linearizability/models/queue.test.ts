@@ -51,7 +51,7 @@ describe('a queue', () => {
 
   test('refuses null as an element, because that means "empty"', () => {
     expect(() => verdict(queue, [enqueue(null), null])).toThrow(
-      'operation 0 of the queue asks {"f":"enqueue","value":null}. The `value` must not be null: null is the answer of an empty object.',
+      'operation 0 of the queue asks {"f":"enqueue","value":null}. The `value` must not be null: null is the response of an empty object.',
     );
   });
 

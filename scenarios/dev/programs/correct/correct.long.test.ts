@@ -16,7 +16,7 @@ async function expectJudgedRightly(name: string): Promise<void> {
   const run = (...words: readonly string[]) =>
     runCommand(folder, ['run', '--no-shrink', '--workers', '1', ...words]);
   const correct = await run(name, '--scenario', 'correct.mjs', '--seeds', '2');
-  expect(correct.out).toContain('All held: 2 runs');
+  expect(correct.out).toContain('Passed: 2 runs');
   const mistaken = await run(
     `${name}-mistaken`,
     '--scenario',

@@ -55,7 +55,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     [
       /lamps ran a timer of 500 ms \(server.js:19/,
       /It needs no race between calls, and no fault: .* with no call at all/,
-      /^(?!.*(decides|UPDATE lamps))/,
+      /^(?!.*(trigger|UPDATE lamps))/,
     ],
   ],
   [
@@ -77,7 +77,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
   [
     'orders',
     [
-      /POST \/parcels .*The stub executed it, and (answered late|lost the answer)/,
+      /POST \/parcels .*The stub executed it, and (answered late|lost the response)/,
       /POST \/parcels .*This was the second time/,
       /in 0 of 8 in which warehouse answered well/,
     ],
@@ -94,8 +94,8 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     'stale',
     [
       /shop met TimeoutError/,
-      /catalog got from shop, sent at [\d.]+ s: PUT \/\w+ .* shop never got this answer/,
-      /that run holds .* DEL/,
+      /catalog got from shop, sent at [\d.]+ s: PUT \/\w+ .* shop never got this response/,
+      /that run passes .* DEL/,
     ],
     34,
   ],

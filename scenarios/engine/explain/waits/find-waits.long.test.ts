@@ -135,7 +135,7 @@ test('folds promises that something still holds, and finds leaks of intervals, l
     "api has N listeners for 'change' on one emitter, added at api.js:4",
     'api has N timers of 300 ms set at api.js:2, the oldest from T',
     'api has waited since T for N promises made at api.js:6',
-    'api has N connections to api open, made at api.js:5; all have been without an answer since T',
+    'api has N connections to api open, made at api.js:5; all have been without a response since T',
   ]);
   expect(runs).toBe(1);
 });
