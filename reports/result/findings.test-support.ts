@@ -8,7 +8,11 @@ export function campaignWith(...all: readonly Partial<Finding>[]): CampaignTally
   for (const kind of tally.scenarios[0]!.kinds) {
     const { id, property, topic = '1' } = kind.told.finding;
     const fingerprints = [id!, `${property} ${topic}`];
-    kind.identity = { places: [{ file: 'shop.ts', line: Number(topic) }], fingerprints, matches: fingerprints };
+    kind.identity = {
+      places: [{ file: 'shop.ts', line: Number(topic) }],
+      fingerprints,
+      matches: fingerprints,
+    };
   }
   return tally;
 }

@@ -33,7 +33,12 @@ test('a known finding comes last, fails nothing, and survives in the document', 
   const reading = readResult(new TextEncoder().encode(JSON.stringify(toRunDocument(tally))));
   if (!('document' in reading)) throw new Error(reading.problem);
   expect(reading.document.findings).toMatchObject([
-    { status: 'known', places: [{ file: 'shop.ts', line: 1 }], cause: null, command: expect.stringContaining('replay') },
+    {
+      status: 'known',
+      places: [{ file: 'shop.ts', line: 1 }],
+      cause: null,
+      command: expect.stringContaining('replay'),
+    },
   ]);
   const read = fromRunDocument(reading.document);
   expect([verdictOf(read), findingsOf(read)[0]!.status]).toEqual(['held', 'known']);

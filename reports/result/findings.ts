@@ -1,6 +1,6 @@
 /** The list of a campaign's findings: each mistake once, the worst first. */
 import { ascending } from 'd3-array';
-import type { Finding } from '../../properties/finding.ts';
+import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { replayCommand, replayCommands } from '../words/commands.ts';
 import { harmOf, harms, type Harm } from './harm.ts';
 import type { CodePlace } from './places.ts';
@@ -102,7 +102,7 @@ function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
     Number(tellsLess(a.finding)) - Number(tellsLess(b.finding)) ||
     a.seed - b.seed ||
     a.finding.seq - b.finding.seq ||
-    ascending(a.finding.message, b.finding.message)
+    ascending(kindOfViolation(a.finding), kindOfViolation(b.finding))
   );
 }
 

@@ -11,7 +11,9 @@ function verdictWith(counters: Counters): string {
 }
 
 test('"Passed" needs all pairs, and a success of each function', () =>
-  expect(verdictWith({ pairs: { a: 1 }, calls: { 'ok pay': 1 }, 'last-seed': { 9: 0 } })).toMatch(/^Passed: /));
+  expect(verdictWith({ pairs: { a: 1 }, calls: { 'ok pay': 1 }, 'last-seed': { 9: 0 } })).toMatch(
+    /^Passed: /,
+  ));
 
 test('pairs that are left come with the time that they take', () =>
   expect(verdictWith({ pairs: { a: 1, b: 0 }, 'atomic-pairs': { c: 0 }, 'last-seed': { 6: 0 } })).toMatch(

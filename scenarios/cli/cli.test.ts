@@ -90,6 +90,7 @@ describe('run', () => {
     expect(out).toContain('✗ seen — own/typed, seed 1');
     expect(out).toContain('npx stormglass replay found/own-typed-1.json');
     expect(readdirSync(join(folder, 'found'))).toEqual([
+      '.last-run.json',
       'own-typed-1.json',
       'own-typed-1.shrunk.json',
       'own-typed-2.json',

@@ -34,7 +34,7 @@ test('with migrations, a password for Redis, argon2 and a fixed localhost', () =
   });
   installPackage(folder, 'pg', 'ioredis', 'hash-wasm', '@electric-sql');
   expect(runNode(folder, [program, 'init', 'app']).code).toBe(0);
-  const { code, out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1']);
+  const { code, out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1', '--verbose']);
   expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
   expect(code).toBe(0);
 }, 240_000);
@@ -91,6 +91,6 @@ test('a tool that a workspace has installed above the project starts in the proj
   const folder = join(top, 'apps/web');
   installPackage(folder);
   runNode(folder, [program, 'init', 'app']);
-  const { out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1']);
+  const { out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1', '--verbose']);
   expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
 }, 120_000);

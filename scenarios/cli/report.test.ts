@@ -40,6 +40,7 @@ function outcome(text: string): object {
   return {
     ...document,
     workers: 0,
+    findings: document.findings?.map((finding) => ({ ...finding, command: '' })),
     wallMs: 0,
     scenarios: document.scenarios.map((scenario) => ({
       ...scenario,
@@ -87,7 +88,12 @@ describe('report', () => {
     expect(out).toContain('✗ seen — own/violates, seed 1');
     expect(out).toContain('Violated: 1 kind of violation in 7 of 7 runs');
     expect(out).toMatch(/\nWritten: sum\/merged\.json, sum\/junit\.xml, sum\/summary\.md\n$/);
-    expect(readdirSync(join(folder, 'sum')).sort()).toEqual(['junit.xml', 'merged.json', 'summary.md']);
+    expect(readdirSync(join(folder, 'sum')).sort()).toEqual([
+      '.last-run.json',
+      'junit.xml',
+      'merged.json',
+      'summary.md',
+    ]);
     expect((await stormglass('report', 'sum/merged.json')).out).toContain('in 7 of 7 runs');
   });
 

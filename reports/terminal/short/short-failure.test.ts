@@ -58,10 +58,13 @@ test('the cause comes first, then the lines that it names, the steps, and one co
 
   Replay: npx stormglass replay shop-1.json`));
 
-test.each(['word '.repeat(400), 'x'.repeat(5_000), 'a\nb\n'.repeat(99)])('long texts fit into 30 lines: %#', (text) => {
-  const lines = shortOf(text, 25);
-  expect(lines.length).toBeLessThanOrEqual(30);
-  expect(lines.filter((line) => line.length > 100 || line.includes('\n'))).toEqual([]);
-  expect(lines.findIndex((line) => line.includes('Cause:'))).toBeLessThan(10);
-  expect(lines.filter((line) => /^ +0\.\d+ s /.test(line)).length).toBeLessThanOrEqual(10);
-});
+test.each(['word '.repeat(400), 'x'.repeat(5_000), 'a\nb\n'.repeat(99)])(
+  'long texts fit into 30 lines: %#',
+  (text) => {
+    const lines = shortOf(text, 25);
+    expect(lines.length).toBeLessThanOrEqual(30);
+    expect(lines.filter((line) => line.length > 100 || line.includes('\n'))).toEqual([]);
+    expect(lines.findIndex((line) => line.includes('Cause:'))).toBeLessThan(10);
+    expect(lines.filter((line) => /^ +0\.\d+ s /.test(line)).length).toBeLessThanOrEqual(10);
+  },
+);

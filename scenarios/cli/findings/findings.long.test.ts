@@ -21,15 +21,21 @@ function run(options: string) {
   return { code, fresh, gone: unseen.filter(({ state }) => state === 'gone').map(({ check }) => check) };
 }
 
-const change = (from: string, to: string): void => writeFileSync(club, readFileSync(club, 'utf8').replace(from, to));
+const change = (from: string, to: string): void =>
+  writeFileSync(club, readFileSync(club, 'utf8').replace(from, to));
 
 test('one run lists each mistake once, those that spoil data first', () => {
   cpSync(join(root, 'scenarios/dev/programs/six'), folder, { recursive: true });
   installPackage(folder, 'express', 'ioredis', 'pg', '@electric-sql');
   expect(run('--until-covered').fresh).toEqual(
-    [/^data .*redis.set/, /^data .*INSERT/, /^crash .*new pg.Pool/, /^leak news.on/, /^defence club.mjs/, /^defence get\(/].map(
-      (pattern) => expect.stringMatching(pattern) as unknown,
-    ),
+    [
+      /^data .*redis.set/,
+      /^data .*INSERT/,
+      /^crash .*new pg.Pool/,
+      /^leak news.on/,
+      /^defence club.mjs/,
+      /^defence get\(/,
+    ].map((pattern) => expect.stringMatching(pattern) as unknown),
   );
   expect(runNode(folder, [program, 'accept']).out).toContain('Added 6 findings');
 }, 600_000);

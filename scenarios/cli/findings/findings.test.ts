@@ -27,7 +27,10 @@ const rusty = Object.assign(new Error('rusty'), { stack: 'Error: rusty' });
 beforeAll(() => {
   installPackage(folder);
   write('desk.mjs', desk);
-  write('client.mjs', 'export const visit = ({ path }) => fetch(`http://desk${path}`).then(() => {}, () => {});');
+  write(
+    'client.mjs',
+    'export const visit = ({ path }) => fetch(`http://desk${path}`).then(() => {}, () => {});',
+  );
   write(
     'desk.scenario.mjs',
     `import { calls, healthy, scenario, services } from 'stormglass';
@@ -58,19 +61,30 @@ test('one run lists both crashes, and each repro replays its own', async () => {
 
 test('show prints a finding in full, and refuses other numbers', async () => {
   expect((await stormglass('show 2')).out).toMatch(/^✗ process-alive[^]*timeline/);
-  expect(await stormglass('show 3')).toMatchObject({ code: 2, err: expect.stringContaining('findings 1 to 2') });
+  expect(await stormglass('show 3')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('findings 1 to 2'),
+  });
 });
 
 test('with --fail-fast, a run ends at its first finding', async () =>
-  expect((await stormglass(`${quickly} --seed 1 --fail-fast`)).out).toContain('Failed: 1 finding in 1 of 1 run'));
+  expect((await stormglass(`${quickly} --seed 1 --fail-fast`)).out).toContain(
+    'Failed: 1 finding in 1 of 1 run',
+  ));
 
 test('accepted findings stay known when lines move, and a mended one is gone', async () => {
   await stormglass(`${quickly} --seed 1`);
   expect((await stormglass('accept')).out).toContain('Added 2 findings');
-  writeFileSync(known, readFileSync(known, 'utf8').replace('findings:\n', 'findings:\n  # Ask the porter.\n'));
+  writeFileSync(
+    known,
+    readFileSync(known, 'utf8').replace('findings:\n', 'findings:\n  # Ask the porter.\n'),
+  );
   // The process of the commands has loaded the old program.
   const runAnew = () => runNode(folder, [program, ...`${quickly} --seed 2`.split(' ')]);
-  write('desk.mjs', `\n\n${desk.replace('const bell = new EventEmitter();', "$&\nbell.on('error', () => {});")}`);
+  write(
+    'desk.mjs',
+    `\n\n${desk.replace('const bell = new EventEmitter();', "$&\nbell.on('error', () => {});")}`,
+  );
   expect(runAnew()).toMatchObject({
     code: 0,
     out: expect.stringMatching(/known +desk.mjs:8 [^]*Gone[^]*✓ desk.mjs:3: .*rusty[^]*No new failure/),
@@ -83,7 +97,10 @@ test('accepted findings stay known when lines move, and a mended one is gone', a
 
 test.each([
   ['findings:\n  - check: a\n    scenario: b\n', ':2: fingerprints is missing'],
-  ['findings:\n  - check: a\n    scenario: b\n    fingerprints: [../x]\n', ':4: fingerprints: must be 12 hex'],
+  [
+    'findings:\n  - check: a\n    scenario: b\n    fingerprints: [../x]\n',
+    ':4: fingerprints: must be 12 hex',
+  ],
   ['findings:\n  - check: a\n<<<<<<< HEAD\n', ':3: '],
   ['findings:\n  - check: *a\n', ':2: a text that begins with * needs quotes'],
   ['\nfinding:\n  - check: a\n', ':3: finding: '],

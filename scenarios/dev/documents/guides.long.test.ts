@@ -7,7 +7,7 @@ test('the faults of the guide hit the wallet', async () => {
   project.write('wallet.ts', project.files.get('wallet.ts')!);
   const { code, out } = await project.run('run --scenario wallet-faults.ts --seeds 2');
   project.expectPrinted('npx stormglass run --scenario wallet-faults.ts --seeds 2', out);
-  expect(out).toMatch(/faults +[1-9]\d* crashes.* [1-9]\d* partitions/);
+  expect(out).toMatch(/faults +(?=.*crash ×).*pause ×/);
   expect(code).toBe(0);
 });
 

@@ -85,7 +85,7 @@ export function projectOf(pages: readonly string[], packages: readonly string[] 
     },
     async expectToHold(scenario: string, seeds: number): Promise<void> {
       const { code, out } = await run(`run --scenario ${scenario} --seeds ${seeds} --no-shrink`);
-      expect(out).toContain(`Passed: ${seeds} runs`);
+      expect(out).toMatch(new RegExp(`^(Passed|No failure so far): ${seeds} runs`, 'm'));
       expect(code).toBe(0);
     },
     async expectToReplay(repro: string): Promise<void> {

@@ -17,6 +17,7 @@ test('the shop charges twice, until it sends an idempotency key', async () => {
   const { code, out } = await project.run(`run --seeds 10 --workers 1 ${ampleTime}`);
   expectCaptures(['README.md'], 'npx stormglass run --seeds 10', out);
   expect(code).toBe(1);
+  expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(45);
 
   const readme = readFileSync(join(root, 'README.md'), 'utf8');
   const shop = readFileSync(join(project.folder, 'stormglass/shop.ts'), 'utf8');

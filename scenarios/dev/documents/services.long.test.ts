@@ -18,6 +18,7 @@ const project = projectOf(
     'guides/atomic-calls',
     'guides/shrink',
     'guides/read-a-failure',
+    'guides/read-a-timeline',
     'guides/replay-and-debug',
   ],
   ['express', 'ioredis', 'pg', 'mongodb', '@electric-sql', '@grpc'],
@@ -55,6 +56,7 @@ test('the failover fails as its page shows', async () => {
 test('the wallet has its condition, and its replay shows its logs and variables', async () => {
   const replay = 'replay stormglass-out/wallet-1.shrunk.json';
   await project.expectAsShown('run --scenario wallet-scenario.ts --seeds 20', 1);
+  await project.expectAsShown('show 1', 0);
   await project.expectAsShown(`${replay} --trace --focus wallet`, 1);
   await project.expectAsShown(`${replay} --print 'wallet.ts:9 [amount, balance]'`, 1);
   const [, options] = /Debug: +… (.*)/.exec((await project.run(replay)).out)!;

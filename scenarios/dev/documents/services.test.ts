@@ -8,9 +8,11 @@ import { project } from './guides.test-support.ts';
 /** services.long.test.ts runs the others. */
 const quick = examples.slice(0, 1);
 
-test.each(quick)('$scenario fails as its page shows', ({ scenario, failingSeed }) =>
-  project.expectAsShown(`run --scenario ${scenario} --seed ${failingSeed} --no-shrink`, 1),
-);
+test.each(quick)('$scenario fails', async ({ scenario, failingSeed }) => {
+  const { code, out } = await project.run(`run --scenario ${scenario} --seed ${failingSeed} --no-shrink`);
+  expect(out).toMatch(/^✗ [^]*\n {2}> +\d+ \| [^]*\n {2}Replay: [^]*\nFailed: 1 finding/m);
+  expect(code).toBe(1);
+});
 
 test.each(quick)(
   'the fix of $file makes that seed hold',

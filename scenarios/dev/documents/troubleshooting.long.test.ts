@@ -72,7 +72,17 @@ test.each(messages)('%s', async (heading, message) => {
   const folder = join(project, heading.replaceAll(' ', '-'));
   mkdirSync(folder);
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const words = ['run', '--scenario', 'scenario.ts', '--seeds', '2', '--workers', '1', '--no-shrink'];
+  const words = [
+    'run',
+    '--scenario',
+    'scenario.ts',
+    '--seeds',
+    '2',
+    '--workers',
+    '1',
+    '--no-shrink',
+    '--verbose',
+  ];
   const { out, err } = await runCommand(folder, words);
   const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ');
   expect(inOneLine(out + err).replaceAll(`${folder}/`, '')).toContain(inOneLine(message));

@@ -65,7 +65,7 @@ export async function campaign(
   const child = spawn(
     process.execPath,
     [
-      ...['--import', printsCpu, 'dist/scenarios/cli/main.js', 'run'],
+      ...['--import', printsCpu, 'dist/scenarios/cli/main.js', 'run', '--verbose'],
       ...['--scenario', file, '--out', out, '--workers', '1', '--reporter', 'terminal'],
       ...options,
     ],

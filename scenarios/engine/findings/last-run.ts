@@ -9,7 +9,8 @@ import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
 
-const name = 'last-run.json';
+/** Scripts take each `*.json` of that folder for a repro or a result. */
+const name = '.last-run.json';
 
 /** A campaign that has found nothing leaves no file. */
 export function keepLastRun(campaign: CampaignTally, out: string): void {

@@ -24,7 +24,9 @@ const crash = (line: number) => ({ details: [`at pay (${folder}/shop.js:${line})
 
 test('a finding keeps its fingerprints when lines move, are indented, or get CRLF', () => {
   const moved = '// new\r\n  read( );\r\n\r\n  write();';
-  expect(identityIn(moved, race(2, 4)).fingerprints).toEqual(identityIn('read();\nwrite();', race(1, 2)).fingerprints);
+  expect(identityIn(moved, race(2, 4)).fingerprints).toEqual(
+    identityIn('read();\nwrite();', race(1, 2)).fingerprints,
+  );
   expect(identityIn(moved, crash(4)).fingerprints).toEqual(identityIn('write();', crash(1)).fingerprints);
 });
 

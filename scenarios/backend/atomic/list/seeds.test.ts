@@ -21,5 +21,6 @@ test('alone, the first seeds have the parts', () =>
 
 test('seedOfTurn is the inverse of shareOf', () => {
   for (let parts = 0; parts < 8; parts += 1)
-    for (let turn = 1; turn < 20; turn += 1) expect(shareOf(seedOfTurn(turn, parts), parts, false)).toEqual({ turn });
+    for (let turn = 1; turn < 20; turn += 1)
+      expect(shareOf(seedOfTurn(turn, parts), parts, false)).toEqual({ turn });
 });

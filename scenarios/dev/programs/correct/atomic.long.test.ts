@@ -12,7 +12,7 @@ test.each([
 ])(
   'no violation, and no pair is left for other seeds: %s',
   (name) => {
-    const words = ['run', name, '--scenario', scenarios, '--seeds', '4', '--workers', '1'];
+    const words = ['run', name, '--scenario', scenarios, '--seeds', '4', '--workers', '1', '--verbose'];
     const { code, out, err } = runNode(folderWith({}), [programOfCheckout, ...words]);
     expect(code, out + err).toBe(0);
     expect(out).toMatch(/ tried, in /);

@@ -25,7 +25,7 @@ async function expectJudgedRightly(name: string): Promise<void> {
     '20',
     '--fail-fast',
   );
-  expect(mistaken.out).toContain('Violated: 1 kind of violation');
+  expect(mistaken.out).toContain('Failed: 1 finding');
 }
 
 test.each(['parcels', 'reservations', 'seats'])(

@@ -101,14 +101,36 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
   ],
 ];
 
+/** The short form says the cause in its own words. These facts take the place of those about the cause. */
+const shortCauses: { readonly [service: string]: RegExp } = {
+  flags: /when redis ran MULTI; HSET .* after redis ran HGETALL .*:15\) and before redis ran SUBSCRIBE .*:16/,
+  invitations: /Fails when worker crashes between worker.ts:30 and mailer.ts:5/,
+  mails: /Fails when worker-\d crashes between worker.ts:12 and worker.ts:18/,
+  orders: /Passed when warehouse answered well/,
+};
+/** Their facts need more than ten steps, or the closest passing run. */
+const needMore = ['invoices', 'stale'];
+
 test.each(services)(
   '%s',
   async (service, facts, from) => {
-    const { story, firstStory, terminal } = await firstExplained(await scenarioOf(service), from);
+    const { story, firstStory, terminal, short, shortLines } = await firstExplained(
+      await scenarioOf(service),
+      from,
+    );
     expect(
       facts.filter((fact) => !fact.test(terminal)),
       terminal,
     ).toEqual([]);
+    const isOfCause = ({ source }: RegExp) => /in which|after it sent/.test(source);
+    const inShort = needMore.includes(service)
+      ? []
+      : facts.map((fact) => (isOfCause(fact) ? shortCauses[service]! : fact));
+    expect(
+      inShort.filter((fact) => !fact.test(short)),
+      short,
+    ).toEqual([]);
+    expect(shortLines.length).toBeLessThanOrEqual(30);
     expect(story.length).toBeLessThanOrEqual(25);
     expect(firstStory.filter(({ decides }) => decides === true)).toEqual([]);
   },
