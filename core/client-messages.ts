@@ -89,7 +89,9 @@ export interface ChangeRequest {
   readonly withinUs: number;
 }
 
-/** The answer to one attempt, once its entry is applied. Each attempt of a request gets its own answer. */
+/**
+ * The response to one attempt, once its entry is applied. Each attempt of a request gets its own response.
+ */
 export interface ReplyMessage {
   readonly type: 'reply';
   readonly boot: number;

@@ -36,7 +36,7 @@ export interface RequestFacts {
   /** The grammar by which reports shorten its text: a name with arguments, a method call, or SQL. */
   readonly syntax: 'words' | 'call' | 'sql';
 
-  /** How it writes or waits, where that matters to a story. */
+  /** How it writes or waits, where that matters to a timeline. */
   readonly action?: 'sets' | 'removes' | 'appends' | 'publishes' | 'subscribes' | 'script';
   /** The request replaces or removes a whole value without looking at it. */
   readonly isBlind?: boolean;
@@ -60,7 +60,7 @@ export interface RequestFacts {
   readonly locks?: 'rows' | 'table';
   /** The request first reads and then writes, and others can act in between. */
   readonly readsThenWrites?: boolean;
-  /** The words with which stories tell that this statement did not run at one moment. */
+  /** The words with which timelines tell that this statement did not run at one moment. */
   readonly pauseWords?: PauseWords;
 
   /** The request waits for data, and takes effect when it is answered. */
@@ -114,7 +114,7 @@ export interface RowFacts {
   readonly locks: boolean;
 }
 
-/** Parts of sentences about a statement that stopped. Stories fill in the names in braces. */
+/** Parts of sentences about a statement that stopped. Timelines fill in the names in braces. */
 export interface PauseWords {
   /** The statement paused by chance: `took its snapshot, and gave way to other statements for a moment`. */
   readonly paused: string;

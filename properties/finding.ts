@@ -26,11 +26,11 @@ export interface Evidence {
   readonly observation?: ObservationReference;
 }
 
-/** The client's operation whose answer is wrong. */
+/** The client's operation whose response is wrong. */
 export interface WrongAnswer {
   /** The operation's `id` in `invoked`. */
   readonly operation: number;
-  /** The right answer, and the actual one, in words: `185`, `141`. */
+  /** The right response, and the actual one, in words: `185`, `141`. */
   readonly expected: string;
   readonly observed: string;
 }
@@ -90,7 +90,7 @@ export interface Violation {
    * values.
    */
   readonly details?: readonly string[];
-  /** Set if the answer to one operation is wrong. */
+  /** Set if the response to one operation is wrong. */
   readonly wrongAnswer?: WrongAnswer;
   /**
    * Set by `atomicCalls()`, whose findings each have a run of their own. Those with the same subject are of
@@ -153,13 +153,13 @@ export function kindOfViolation({
   return subject === undefined ? property : JSON.stringify([property, subject]);
 }
 
-/** The advice tells a user what to do about a suspicion. */
+/** The advice tells a user what to do about a warning. */
 export interface SuspicionAdvice {
   /** The line of a scenario that makes it a rule. */
   readonly toRule: string;
   /** The line of a scenario that silences it. */
   readonly toSilence: string;
-  /** Tells suspicions of one property and rule apart, such as by their route. The same in every seed. */
+  /** Tells warnings of one property and rule apart, such as by their route. The same in every seed. */
   readonly subject?: string | undefined;
 }
 

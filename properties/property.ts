@@ -102,7 +102,7 @@ export interface WatchContext {
     details?: readonly string[],
     wrongAnswer?: WrongAnswer,
   ): void;
-  /** Reports a suspicion. The run goes on. Later ones with the same rule and subject are ignored. */
+  /** Reports a warning. The run goes on. Later ones with the same rule and subject are ignored. */
   suspect(violation: Violation, advice: SuspicionAdvice): void;
   /**
    * Adds to a counter of the run. Campaigns add counters up, and their results store them.
@@ -142,7 +142,7 @@ export interface Watch {
   end?(envelope: Envelope): void;
 }
 
-/** Something that must hold in every run. */
+/** Something that must be true in every run. */
 export interface Property {
   /** The id that reports, repros and the bug catalogue use. */
   readonly id: string;

@@ -12,13 +12,13 @@ export interface Found {
 }
 
 /**
- * The rules decide what becomes of one kind of suspicion. A text names a function of the clients, a table, a
+ * The rules decide what becomes of one kind of warning. A text names a function of the clients, a table, a
  * key, an outside service, or the subject that a report gives. `*` stands for any text.
  */
 export interface SuspicionRules {
-  /** These suspicions are not reported. */
+  /** These warnings are not reported. */
   readonly except?: readonly string[];
-  /** These suspicions are violations; true: all. */
+  /** These warnings are violations; true: all. */
   readonly rule?: boolean | readonly string[];
 }
 

@@ -152,7 +152,7 @@ export class Episodes {
     if (triggers !== undefined) this.count(triggers, host, nowUs);
   }
 
-  /** A request fires at most one trigger, because the first fault on its answer would hide the others. */
+  /** A request fires at most one trigger, because the first fault on its response would hide the others. */
   answered(request: AnsweredRequest, nowUs: number): void {
     this.fireOne(this.onRequests, request, nowUs, (match) => matchesRequest(match, request));
   }

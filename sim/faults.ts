@@ -35,7 +35,7 @@ export interface ServiceFacts {
 export interface DrawContext {
   readonly servers: number;
   readonly clients: number;
-  /** Episodes start before this instant (the end of the weather). */
+  /** Episodes start before this instant (the end of the faults). */
   readonly weatherUs: number;
   /** Each fault class and position in the scenario has its own stream. */
   readonly random: Random;
@@ -46,7 +46,7 @@ export interface DrawContext {
 }
 
 /**
- * The actions of a fault on the world. Cuts, pauses, crashes and changes of the weather are *counted*: a link
+ * The actions of a fault on the world. Cuts, pauses, crashes and changes of links are *counted*: a link
  * that two episodes cut works again when both have ended. Times are virtual.
  */
 export interface FaultControl {
@@ -143,7 +143,7 @@ export interface FaultControl {
   changeAddress(host: number): void;
 }
 
-/** Changes to the weather of a one-way link. Missing fields stay unchanged. */
+/** Changes to the behaviour of a one-way link. Missing fields stay unchanged. */
 export interface LinkWeather {
   readonly lossPpm?: number;
   readonly duplicationPpm?: number;
@@ -182,7 +182,7 @@ export interface Fault {
 }
 
 /**
- * Draws the episodes of several fault classes on one time line, such as a storm of crashes and partitions. A
+ * Draws the episodes of several fault classes on one time line, such as random crashes and partitions. A
  * `Fault` that draws its own episodes does not need one.
  */
 export interface Nemesis {

@@ -72,8 +72,8 @@ export type Target = { readonly hosts: readonly number[] } | { readonly select: 
 /** The events that a trigger counts. `host` absent: any server. */
 export interface Pattern {
   /**
-   * `request`: a server of programs has just sent its answer. `statement`: an SQL statement is about to write
-   * or lock a row. It has the `host`, `step` and `text` of its request.
+   * `request`: a server of programs has just sent its response. `statement`: an SQL statement is about to
+   * write or lock a row. It has the `host`, `step` and `text` of its request.
    */
   readonly on: 'fsync' | 'send' | 'observation' | 'request' | 'statement';
   /** For observations: the kind. For requests: `reads`, `writes` or `commits`; absent: any. */
@@ -146,7 +146,7 @@ export interface WorldPlan {
   readonly network: NetworkPlan;
   /**
    * How the sockets of programs behave, so that a stored plan replays as it ran. In version 1, keep-alive
-   * also probes while data is unacknowledged, `fetch` probes after a second and has no time limits, a server
+   * also probes while data is unacknowledged, `fetch` probes after a second and has no timeouts, a server
    * on 127.0.0.1 accepts other hosts, and a read never joins two segments. Default: 1.
    */
   readonly tcpVersion?: 1 | 2;

@@ -1,7 +1,7 @@
 /** Decides whether a request fires a trigger. */
 import type { Pattern } from './plan.ts';
 
-/** A request whose answer a server has just sent. For a trigger on statements, it is still under way. */
+/** A request whose response a server has just sent. For a trigger on statements, it is still under way. */
 export interface AnsweredRequest {
   /** The request's id in the notes of the run. */
   readonly request: string;

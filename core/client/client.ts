@@ -140,7 +140,9 @@ export class Client {
     this.#outputs.done(id, 'ok', { cancelled: call !== undefined }, 0, 0, 0, neverSent);
   }
 
-  /** Handles a message of a replica. Copies, late answers and answers to abandoned operations are ignored. */
+  /**
+   * Handles a message of a replica. Copies, late responses and responses to abandoned operations are ignored.
+   */
   receive(nowUs: number, from: number, received: ClientMessage): void {
     const message = this.#roster === null ? received : this.#roster.receive(nowUs, from, received);
     const peer = this.#dispatcher.peerOf(from);
@@ -186,7 +188,7 @@ export class Client {
   }
 
   /**
-   * The connection to a replica broke, so its answers will not come. Requests there may have happened; they
+   * The connection to a replica broke, so its responses will not come. Requests there may have happened; they
    * go to the next replica after a short wait. Calling this is optional: without it, the client notices 300
    * ms later. Simulated networks never report it; real hosts do.
    */

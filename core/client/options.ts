@@ -24,7 +24,7 @@ export interface ClientConfig {
   readonly node: number;
   /** How often this client has started, from 1. It keeps attempts of different boots apart. */
   readonly boot: number;
-  /** How long to wait for an answer to one attempt (300 ms). */
+  /** How long to wait for a response to one attempt (300 ms). */
   readonly attemptTimeoutUs?: number;
   /** How long to try in all (5 s). */
   readonly giveUpUs?: number;

@@ -14,11 +14,11 @@ export interface ClientOutputs {
   send(to: number, message: ClientMessage): void;
   /**
    * An operation ended; called once for each `submit`.
-   * @param value of `ok`: the answer; of `fail` and `info`: the last refusal as `{ error }`, or null
+   * @param value of `ok`: the response; of `fail` and `info`: the last refusal as `{ error }`, or null
    * @param place log index at which the operation took effect, 0 if unknown
    * @param session of the request, 0 if it has none
    * @param number of the request in its session, 0 if it has none
-   * @param sent when the request was first sent, and how long the last answer took
+   * @param sent when the request was first sent, and how long the last response took
    */
   done(
     id: number,
@@ -60,7 +60,7 @@ export interface OwnOperation {
 export interface Sent {
   /** When the first attempt was sent: the start of a lease that the request grants or renews. */
   readonly firstUs: number;
-  /** Time between the attempt that was answered last and its answer. */
+  /** Time between the attempt that was answered last and its response. */
   readonly roundTripUs: number;
 }
 

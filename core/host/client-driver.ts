@@ -43,7 +43,7 @@ export interface ConnectOptions
 export interface Completion {
   /** `ok`; `fail`: it certainly did not happen; `info`: it may have happened, or may still happen. */
   readonly outcome: Outcome;
-  /** The answer; of `fail` and `info` the last refusal as `{ error }`, or null. */
+  /** The response; of `fail` and `info` the last refusal as `{ error }`, or null. */
   readonly value: unknown;
   /** Log index at which it took effect, 0 if unknown. */
   readonly place: number;

@@ -23,7 +23,7 @@ export type Change = KeyChange | LockChange;
 /** A watch follows one key, all keys with a prefix, or one lock. */
 export type WatchSubject = { readonly key: string } | { readonly prefix: string } | { readonly lock: string };
 
-/** The answer to the query `changes`. */
+/** The response to the query `changes`. */
 export interface ChangeBatch {
   readonly changes: readonly Change[];
   /** The others did not fit into one message. Without it, the batch is complete up to its reply's place. */

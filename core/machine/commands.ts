@@ -31,7 +31,7 @@ import { mixPlain, readPlain, writePlain } from './plain-data.ts';
 /** Opens a session. */
 export interface OpenCommand {
   readonly kind: 'open';
-  /** The client's host, and a number by which it recognises the answer. */
+  /** The client's host, and a number by which it recognises the response. */
   readonly client: number;
   readonly nonce: number;
   readonly ttlUs: number;

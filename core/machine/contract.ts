@@ -6,7 +6,7 @@ import type { MachineObservation } from '../observe.ts';
 import type { KeyChange } from './change.ts';
 
 /**
- * A durable answer to a client's request, the same at every retry. An `ok` answer may be a named refusal of
+ * A durable response to a client's request, the same at every retry. An `ok` one may be a named refusal of
  * the operation.
  */
 export interface Reply {
@@ -16,19 +16,19 @@ export interface Reply {
   readonly value: unknown;
   /** Log index at which the operation took effect. A remembered reply names its first application. */
   readonly place: number;
-  /** Digest of the client, the answer, and the place. */
+  /** Digest of the client, the response, and the place. */
   readonly digest: number;
-  /** The answer only says that the request waits. The final one comes through `Effects.answer`. */
+  /** The response only says that the request waits. The final one comes through `Effects.answer`. */
   readonly waits: boolean;
 }
 
 /** The result of applying one entry. */
 export interface Applied {
-  /** The answer for the client; `null` if there is none. */
+  /** The response for the client; `null` if there is none. */
   readonly reply: Reply | null;
   /** Session of the request; 0 for none. */
   readonly session: number;
-  /** The answer was remembered, not executed again. */
+  /** The response was remembered, not executed again. */
   readonly repeated: boolean;
 }
 
@@ -49,7 +49,7 @@ export interface DeadlineSink {
 
 /** The side effects of an entry: the same calls in the same order at every replica. */
 export interface Effects extends DeadlineSink {
-  /** The final answer to a request that waited. A retry finds it remembered. */
+  /** The final response to a request that waited. A retry finds it remembered. */
   answer(session: number, number: number, value: unknown, place: number): void;
   /** A transition, for properties and for people. */
   observe(observation: MachineObservation): void;

@@ -31,7 +31,7 @@ export interface Operation<Op = unknown, Value = unknown> {
   /** Infinity for `info`. */
   readonly completedAt: number;
   readonly outcome: Outcome;
-  /** The answer; `undefined` if there was none. */
+  /** The response; `undefined` if there was none. */
   readonly value: Value | undefined;
   /**
    * The position in the system's own order (a log index), which may prove the history linearizable; 0:
@@ -39,7 +39,7 @@ export interface Operation<Op = unknown, Value = unknown> {
    */
   readonly place: number;
   /**
-   * Where it took effect, if that was before its answer was determined: an arrival counts long before its
+   * Where it took effect, if that was before its response was determined: an arrival counts long before its
    * barrier trips. Absent: at `place`, if at all.
    */
   readonly appliedAt?: number;

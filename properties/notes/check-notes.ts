@@ -7,7 +7,7 @@ import type { NoteRun } from './note-property.ts';
 import { noteProperty } from './note-property.ts';
 import { checkOptions, SETTLE_MS } from './options.ts';
 
-/** Reports a violation, and never returns. The story shows the notes that it cites. */
+/** Reports a violation, and never returns. The timeline shows the notes that it cites. */
 export type FailNotes = (message: string, ...cited: readonly Note[]) => never;
 
 /** A property of your own over notes. A function finds a violation by calling `fail`, or by an assertion. */

@@ -20,7 +20,8 @@ import type { Configuration, Request, Roles, Step } from './change-history.ts';
 /** Judges what the callers of changes of the members were answered. */
 export const changeAnswers: Property = {
   id: 'change-answers',
-  sentence: 'The members change only as callers asked, no removed server returns, and the responses are true.',
+  sentence:
+    'The members change only as callers asked, no removed server returns, and the responses are true.',
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'global-order',

@@ -125,6 +125,8 @@ export function textOfMessage(message: HttpMessage): string {
   const { head, pieces } = message;
   const isCut = isStreamed(message);
   const body = pieces.flatMap(({ step, text }) => (isCut && step !== head.step ? [] : text)).join('');
-  const text = withBody(head.text, body).replaceAll(/[\u0000-\u001f\u007f-\u009f]+/g, ' ').trim();
+  const text = withBody(head.text, body)
+    .replaceAll(/[\u0000-\u001f\u007f-\u009f]+/g, ' ')
+    .trim();
   return isCut || text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)} …` : text;
 }

@@ -88,7 +88,7 @@ export interface RecordedFault {
 export interface RunRecord extends RunHosts {
   readonly scenario: string;
   readonly seed: number;
-  /** Whether its hosts run ordinary programs, whose messages are requests and answers. */
+  /** Whether its hosts run ordinary programs, whose messages are requests and responses. */
   readonly ofPrograms?: boolean;
   readonly hosts: number;
   /** The number of events, and the time of the last one in virtual microseconds. */

@@ -83,7 +83,7 @@ describe('annotations', () => {
       parse,
     );
     expect(reported!.properties).toMatchObject({ file: '(sim)/customer.ts', line: '14' });
-    expect(reported!.message).toContain('\nDecided at 2.000 s: n1 charged order 7 again\n');
+    expect(reported!.message).toContain('\nTriggered at 2.000 s: n1 charged order 7 again\n');
   });
 
   test('warn about what is undecided, never tried or not run, and say nothing about what held', () => {

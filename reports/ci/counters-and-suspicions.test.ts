@@ -114,9 +114,7 @@ test('the order of seeds changes nothing, and a document keeps all', () => {
 test('suspicions are in all reports, and fail none', () => {
   const campaign = campaignOf(seeds);
   expect(verdictOf(campaign)).toBe('held');
-  expect(formatMarkdown(campaign)).toMatch(
-    /### \? Warnings[^]*Order 2 has two rows[^]*Mail 3 has two rows/,
-  );
+  expect(formatMarkdown(campaign)).toMatch(/### \? Warnings[^]*Order 2 has two rows[^]*Mail 3 has two rows/);
   expect(formatJunit(campaign)).toMatch(/failures="0" errors="0"[^]*<system-out>[^<]*Order 2 has two rows/);
   expect(formatAnnotations(campaign, (file) => file)).toEqual([
     expect.stringMatching(/^::warning .*Order 2 has two rows/),

@@ -14,12 +14,13 @@ export interface Wait {
   readonly dropped?: { readonly seq: number; readonly at: number; readonly text: string } | undefined;
 }
 
-/** The nearest run that holds, from where it parts from the failing run. */
+/** The closest passing run, from where it parts from the failing run. */
 export interface Beside {
   /** The change between the two runs: `worker crashes 310 ms later`. */
   readonly change: string;
   /**
-   * The steps of both runs, each in its own order of time. A failing step has its number in the story, or 0.
+   * The steps of both runs, each in its own order of time. A failing step has its number in the timeline, or
+   * 0.
    */
   readonly failing: Story;
   readonly holding: Story;
@@ -34,7 +35,7 @@ export interface Explanation {
    * overlap. `none`: no change helped. `open`: the budget ended first.
    */
   readonly outcome: 'condition' | 'no-race' | 'none' | 'open';
-  /** The condition with its evidence, or what is known in its place. */
+  /** The cause with its evidence, or what is known in its place. */
   readonly condition: string;
   /** Further results, a sentence each. */
   readonly also: readonly string[];

@@ -10,11 +10,11 @@ export const programStepsMax = 25;
 export const sentenceMax = 90;
 /** The same for programs, whose requests are longer. */
 export const programSentenceMax = 480;
-/** The reason why the story contains a step: see `rules.ts`. */
+/** The reason why the timeline contains a step: see `rules.ts`. */
 export type StoryRule =
   'conflict' | 'operation' | 'entry' | 'election' | 'host' | 'fault' | 'object' | 'message' | 'near';
 
-/** One step of the story that leads to a violation. */
+/** One step of the timeline that leads to a violation. */
 export interface StoryStep {
   /** From 1. */
   readonly number: number;
@@ -35,11 +35,11 @@ export interface StoryStep {
   readonly within?: string;
   /** The line of a package that called the program's function: a queue, a cache, a retry. */
   readonly wrapper?: string;
-  /** A letter for the call or request that it belongs to, if the story has several. */
+  /** A letter for the call or request that it belongs to, if the timeline has several. */
   readonly strand?: string;
-  /** Beside another run: that run lacks this step, or the condition names it. */
+  /** Beside another run: that run lacks this step, or the cause names it. */
   readonly differs?: true;
-  /** The number of steps right before this one that the story leaves out. */
+  /** The number of steps right before this one that the timeline leaves out. */
   readonly skipped?: number;
   /** The message that it received in this step: its sender, its label, and the event that sent it. */
   readonly message?: { readonly from: number; readonly label: string; readonly seq: number };

@@ -28,5 +28,7 @@ test('the last sentence says exactly what was covered', () => {
   expect(format({ violated: true, level: 2, runs: 400 })).toBe(
     `✗ Found a violation after 400 runs, in a search of ${space}. All schedules with up to 1 deviation pass. ${events}`,
   );
-  expect(format({ openEnded: ['progress'] })).toContain('Not judged: what must be true in the end (progress).');
+  expect(format({ openEnded: ['progress'] })).toContain(
+    'Not judged: what must be true in the end (progress).',
+  );
 });

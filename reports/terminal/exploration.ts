@@ -60,7 +60,9 @@ export function formatExploration(facts: ExplorationFacts, style: Style): string
     ...(same === 0
       ? []
       : [`${exact(same)} more schedules are the same for every host as one that was tried.`]),
-    ...(openEnded.length === 0 ? [] : [`Not judged: what must be true in the end (${openEnded.join(', ')}).`]),
+    ...(openEnded.length === 0
+      ? []
+      : [`Not judged: what must be true in the end (${openEnded.join(', ')}).`]),
   ];
   return [
     ...wrap(verdict, columns - 2).map((line, i) => `${i === 0 ? mark : ' '} ${line}`),

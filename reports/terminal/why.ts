@@ -178,7 +178,9 @@ function whatLed(violation: ExplainedViolation): string[] {
     const gap =
       skipped === undefined
         ? []
-        : [`${label(i === 0 ? 'timeline' : '')}${'⋮'.padStart(digits)}  ${counted(skipped, 'step')} not shown`];
+        : [
+            `${label(i === 0 ? 'timeline' : '')}${'⋮'.padStart(digits)}  ${counted(skipped, 'step')} not shown`,
+          ];
     const word = decides === true ? 'trigger' : i === 0 && gap.length === 0 ? 'timeline' : '';
     const head = `${label(word)}${String(number).padStart(digits)}  ${instant(at).padStart(widest)}  `;
     const where = [...placesOf(step), `event ${exact(seq)}`].join(', ');

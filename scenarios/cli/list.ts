@@ -49,7 +49,10 @@ function formatList(scenarios: readonly ScenarioDescription[]): string[] {
     ...hanging(`  ${scenario.name}`.padEnd(width), scenario.summary === '' ? '—' : scenario.summary),
     ...(scenario.reach.length === 0
       ? []
-      : hanging(`${' '.repeat(width)}coverage goals: `, scenario.reach.map((reach) => reach.name).join(', '))),
+      : hanging(
+          `${' '.repeat(width)}coverage goals: `,
+          scenario.reach.map((reach) => reach.name).join(', '),
+        )),
   ];
   const own = scenarios.filter(({ ref }) => ref.from === 'file');
   const builtIn = scenarios.filter(({ ref }) => ref.from === 'catalogue');

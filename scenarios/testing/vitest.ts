@@ -31,7 +31,7 @@ export interface ExpectHoldsOptions {
   readonly first?: number;
   /**
    * Most wall time, in milliseconds, for shrinking a failing run and for the experiments that find its
-   * condition; 0: none. It may exceed the test's timeout. Default: most of the time that the test has left,
+   * cause; 0: none. It may exceed the test's timeout. Default: most of the time that the test has left,
    * and at most two seconds for a protocol.
    */
   readonly shrinkMs?: number;
@@ -41,11 +41,11 @@ export interface ExpectHoldsOptions {
 
 /**
  * Runs a scenario's seeds one after the other and rejects at the first that violates a property, that leaves
- * one undecided, or, from the scenario's `minSeeds` on, where a fault class never fired or a reach was never
- * reached; also where, from two seeds on, no operation of a client succeeded, or no model of `linearizable()`
- * knows what was asked. `STORMGLASS_SEED=31` in the environment runs that one seed instead. The reporter
- * `stormglass/vitest-reporter` writes reports of all such calls of a test run.
- * @throws Error with the property, the seed, what happened and what led to it, for services its condition,
+ * one undecided, or, from the scenario's `minSeeds` on, where a fault class never fired or a coverage goal
+ * was never reached; also where, from two seeds on, no operation of a client succeeded, or no model of
+ * `linearizable()` knows what was asked. `STORMGLASS_SEED=31` in the environment runs that one seed instead.
+ * The reporter `stormglass/vitest-reporter` writes reports of all such calls of a test run.
+ * @throws Error with the property, the seed, what happened and what led to it, for services its cause,
  *   and the command that replays it
  */
 export async function expectHolds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {

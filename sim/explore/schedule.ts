@@ -1,9 +1,9 @@
 /**
- * A schedule decides the order of events, instead of the delays of a plan: the calm order, with a few
+ * A schedule decides the order of events, instead of the delays of a plan: the baseline order, with a few
  * deviations.
  *
- * In the calm order, messages arrive, fsyncs end and hosts boot in the order in which that was asked for, and
- * no time passes meanwhile. When nothing of that is left, the earliest timer fires, and time moves to its
+ * In the baseline order, messages arrive, fsyncs end and hosts boot in the order in which that was asked for,
+ * and no time passes meanwhile. When nothing of that is left, the earliest timer fires, and time moves to its
  * deadline. Clocks do not drift. A timer may be late, never early.
  */
 

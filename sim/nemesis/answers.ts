@@ -54,7 +54,7 @@ export const stuckAnswer = onAnswer(
   (control, connection) => void control.silenceConnection(connection, true),
 );
 
-/** Which answers a fault hits. */
+/** Which responses a fault hits. */
 export interface AnswerOptions {
   /**
    * `commits`: `COMMIT`, `EXEC`, and SQL writes outside of transactions. `writes`: requests that changed
@@ -73,7 +73,7 @@ const usual = { to: undefined, only: undefined, everyMs: [300, 1_500] } as const
 const NTH_MAX = 6;
 
 /**
- * Breaks a connection after its server has done the work of a request, and before the answer arrives.
+ * Breaks a connection after its server has done the work of a request, and before the response arrives.
  * @throws BadFaultError if an option is wrong
  */
 export function lostAnswers(options: AnswerOptions = {}): Nemesis {
@@ -82,8 +82,8 @@ export function lostAnswers(options: AnswerOptions = {}): Nemesis {
 }
 
 /**
- * Delays single answers, and all that follows them on their connection.
- * @param options.lateMs the delay (default 1–40 s, which is longer than many time limits)
+ * Delays single responses, and all that follows them on their connection.
+ * @param options.lateMs the delay (default 1–40 s, which is longer than many timeouts)
  * @throws BadFaultError if an option is wrong
  */
 export function lateAnswers(options: AnswerOptions & { readonly lateMs?: Span } = {}): Nemesis {

@@ -35,13 +35,13 @@ export interface SlowStatementOptions {
   readonly only?: Only | undefined;
   /** The interval between two faults (default 0.3–1.5 s). Each waits for a statement. */
   readonly everyMs?: Span;
-  /** How long the statement gives way (default 50–600 ms). */
+  /** How long the statement pauses (default 50–600 ms). */
   readonly lastMs?: Span;
 }
 
 /**
- * Lets single statements of SQL give way to others: after they have taken their snapshot, and before
- * they write or lock their first row. An upsert of a document gives way before its insert, and a write of
+ * Lets single statements of SQL yield to others: after they have taken their snapshot, and before
+ * they write or lock their first row. An upsert of a document pauses before its insert, and a write of
  * several documents after the first.
  * @throws BadFaultError if an option is wrong
  */

@@ -15,7 +15,7 @@ const TRIGGER_SLACK_US = 250_000;
 /** Milliseconds: a number, or a range [min, max] to draw from. */
 export type Span = number | readonly [min: number, max: number];
 
-/** One kind of fault that a storm may draw. */
+/** One kind of fault that `storm()` may draw. */
 export interface StormKind {
   readonly fault: Fault;
   /** Relative frequency: an integer ≥ 0. */

@@ -57,7 +57,9 @@ export function formatHttp2(data: Uint8Array, only?: number): string | null {
       words.push(formatPart(frame));
     }
   }
-  const texts = [...messages.values()].map(([head = '', ...rest]) => withBody(head, rest.join(' '))).filter((text) => text !== '');
+  const texts = [...messages.values()]
+    .map(([head = '', ...rest]) => withBody(head, rest.join(' ')))
+    .filter((text) => text !== '');
   if (texts.length > 0) return texts.join('; ');
   if (messages.size > 0) return 'END_STREAM';
   return others.length > 0 ? [...new Set(others)].join(', ') : null;

@@ -13,7 +13,7 @@ export interface SurveyOptions extends NetworkOptions {
   readonly peers: readonly string[];
   /** Name of the cluster (default `stormglass`). */
   readonly cluster?: string;
-  /** How long a replica may take to accept a connection, and to give each answer (default 2,000 ms). */
+  /** How long a replica may take to accept a connection, and to give each response (default 2,000 ms). */
   readonly timeoutMs?: number;
 }
 

@@ -50,7 +50,7 @@ export interface Guard {
   readonly lock: string;
   readonly token: number;
   /**
-   * The lock's group; default: the group that is asked. For another group the answer is `WRONG_GROUP`,
+   * The lock's group; default: the group that is asked. For another group the response is `WRONG_GROUP`,
    * because tokens of two groups cannot be compared.
    */
   readonly group?: number | undefined;

@@ -9,7 +9,7 @@ import type { OperationTable } from '../operation-table.ts';
 import { readText, writeText } from '../plain-data.ts';
 import type { RegisterOperation, RegisterValue } from './registers.ts';
 
-/** A `put`, or with `version` a `cas`, of a key that ends with the session. The answers are theirs. */
+/** A `put`, or with `version` a `cas`, of a key that ends with the session. The responses are theirs. */
 export interface EphemeralWrite {
   readonly f: 'putEphemeral';
   readonly key: string;

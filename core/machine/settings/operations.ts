@@ -5,11 +5,11 @@
  */
 import type { OperationTable } from '../operation-table.ts';
 
-/** The limits that decide answers. They are part of the replicated state, so replicas agree on them. */
+/** The limits that decide responses. They are part of the replicated state, so replicas agree on them. */
 export interface GroupLimits {
   /** Keys of the group. Keys with concurrent values are counted apart. */
   readonly keys: number;
-  /** Length of a value in UTF-8. Concurrent values keep the default, because an answer holds 16 of them. */
+  /** Length of a value in UTF-8. Concurrent values keep the default, because a response holds 16 of them. */
   readonly valueBytes: number;
   /** Open sessions. A client has one. */
   readonly sessions: number;

@@ -11,7 +11,7 @@ import type { Context } from './operations.ts';
 
 /**
  * The highest known counter of each actor, in code unit order of actors. An array, because a clock has at
- * most 64 actors, and messages and answers can contain the array without a copy.
+ * most 64 actors, and messages and responses can contain the array without a copy.
  */
 export type VersionClock = Context['clock'];
 

@@ -92,8 +92,8 @@ export const guaranteeNames: Readonly<Record<Guarantee, string>> = {
  * file. Sessions are the recorded ones (`Operation.session`), otherwise processes. The time grows with
  * operations times sessions.
  *
- * @param model must have `hindsight` rules that say which value a write leaves and an answer shows, and that
- *   a write `overwrites`, as in a register; or be `siblings`, whose answers contain dots
+ * @param model must have `hindsight` rules that say which value a write leaves and a response shows, and that
+ *   a write `overwrites`, as in a register; or be `siblings`, whose responses contain dots
  *   (`dotted-sessions.ts`). For other models, no guarantee is applicable
  * @param operations in any order; with unique ids, and times of one clock
  */

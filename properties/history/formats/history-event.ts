@@ -71,7 +71,7 @@ export type HistoryEvent =
       /** The id of the operation that ended. */
       readonly id: number;
       readonly process: number;
-      /** The answer; `undefined` if there was none. */
+      /** The response; `undefined` if there was none. */
       readonly value: unknown;
       readonly at: number;
       readonly us?: number;

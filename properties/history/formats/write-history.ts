@@ -14,7 +14,7 @@ export type { HistoryWriteOptions } from './history-event.ts';
  * `json-lines` keeps every field of an operation. The other formats contain events, so ids and times are
  * counted anew in the same order when they are read (see `eventsInOrder` for processes). `jepsen-edn` keeps
  * microseconds and the other fields of `Operation`. `porcupine` contains get, put and append of strings. It
- * leaves out failed operations, and the answers of put and append.
+ * leaves out failed operations, and the responses of put and append.
  *
  * @throws HistoryError NOT_WRITABLE if the format cannot express an operation, and for `jepsen-log`, which
  *   can only be read

@@ -73,7 +73,7 @@ export interface NotLinearizable<Op = unknown, Value = unknown> {
   readonly prefix: LinearizablePrefix<Op, Value> | null;
   /**
    * One short sentence, without a full stop: what was answered, what was possible, and what happened to the
-   * value that the answer shows.
+   * value that the response shows.
    */
   readonly reason: string;
   /**

@@ -11,7 +11,7 @@ import { describeOperation, describeState, type AnyModel } from './model.ts';
 import type { Reduced } from './reduce.ts';
 import { lengthOf, timesFor, type Times } from './times.ts';
 
-/** The longest linearizable prefix of a history: everything before the first answer that fits no order. */
+/** The longest linearizable prefix of a history: everything before the first response that fits no order. */
 export interface LinearizablePrefix<Op = unknown, Value = unknown> {
   /** In a valid order: all completed operations, and the open ones that took effect. */
   readonly operations: readonly Operation<Op, Value>[];

@@ -195,7 +195,7 @@ export class HistoryCheck<State, Op, Value> {
   /**
    * An operation ended. Ignores ids of operations that are not open, or not of this model.
    *
-   * @param value the answer, if the outcome is `ok`
+   * @param value the response, if the outcome is `ok`
    * @throws Error if `prepare` of the model throws, or does not return exactly one operation on the same key
    */
   complete(id: number, outcome: Outcome, value?: Value): void {

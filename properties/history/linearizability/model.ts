@@ -19,7 +19,7 @@ import { forPeople } from './for-people.ts';
  * ```
  *
  * States are immutable. `value` is `undefined` if the result is unknown (outcome `info`), or if there was no
- * answer.
+ * response.
  */
 export interface Model<State, Op, Value> {
   /** The property of this model is called `linearizable-NAME`. */
@@ -27,7 +27,7 @@ export interface Model<State, Op, Value> {
   /** The state before the first operation. */
   init(): State;
   /**
-   * The state after `op` was answered `value` in `state`; `null` if that answer is impossible. With an
+   * The state after `op` was answered `value` in `state`; `null` if that response is impossible. With an
    * unknown result: the state after it took effect, or `null` if it cannot. (The checker always considers,
    * too, that it never took effect.)
    */
@@ -70,7 +70,7 @@ export interface Model<State, Op, Value> {
   /**
    * In every legal order, operations with ranks are in ascending order of rank (equal ranks: in any order). A
    * version number is a rank. `undefined`: no rank. The search uses it to save work. `step` must still refuse
-   * every illegal answer.
+   * every illegal response.
    */
   rank?(op: Op, value: Value | undefined): number | undefined;
   /**
@@ -89,7 +89,7 @@ export interface Model<State, Op, Value> {
    */
   readonly reaches?: Reaches<Op, Value>;
   /**
-   * The conclusions that a search may draw about writes of unknown result from the answers to other
+   * The conclusions that a search may draw about writes of unknown result from the responses to other
    * operations. Default: nothing.
    */
   readonly hindsight?: HindsightRules<Op, Value>;
@@ -100,17 +100,17 @@ export interface Model<State, Op, Value> {
    */
   postponable?(op: Op, value: Value | undefined, follower: Op, answer: Value | undefined): boolean;
   /**
-   * May add to operations what later answers show, so that `step` refuses what could never be completed. The
-   * search may call it with fewer operations, or with more unknown results. Keeps all positions. Default: no
-   * change.
+   * May add to operations what later responses show, so that `step` refuses what could never be completed.
+   * The search may call it with fewer operations, or with more unknown results. Keeps all positions. Default:
+   * no change.
    *
-   * @param doubted position of an operation whose answer must not be used; −1: none
+   * @param doubted position of an operation whose response must not be used; −1: none
    */
   foresee?(operations: readonly Operation[], doubted: number): readonly Operation[];
   /**
    * Completed operations with equal results of this function are interchangeable in any legal order, as far
    * as real time allows. The one that returns first goes first. It may use what `foresee` added. Default:
-   * request and answer.
+   * request and response.
    */
   alike?(op: Op, value: Value | undefined): unknown;
   /**
@@ -127,9 +127,9 @@ export interface Model<State, Op, Value> {
 }
 
 /**
- * For objects whose answers show the value that a write left. Values are compared as JSON. The functions must
- * be right in every state: if no two operations leave the same value, an answer that shows it proves which of
- * them took effect.
+ * For objects whose responses show the value that a write left. Values are compared as JSON. The functions
+ * must be right in every state: if no two operations leave the same value, a response that shows it proves
+ * which of them took effect.
  */
 export interface HindsightRules<Op, Value> {
   /**
@@ -138,13 +138,13 @@ export interface HindsightRules<Op, Value> {
    * Default: no.
    */
   readonly overwrites?: boolean;
-  /** The value that the operation leaves if it takes effect; `undefined`: none that an answer could show. */
+  /** The value that the operation leaves if it takes effect; `undefined`: none that a response could show. */
   leaves(op: Op): unknown;
-  /** The value in this answer that an operation left; `undefined`: none. */
+  /** The value in this response that an operation left; `undefined`: none. */
   shows(op: Op, value: Value): unknown;
-  /** The answer that `op` must have had, given an answer that shows its value; `undefined`: any. */
+  /** The response that `op` must have had, given a response that shows its value; `undefined`: any. */
   answerOf(op: Op, shown: Value): Value | undefined;
-  /** The operation with a placeholder as its value, the same for all: for values that no answer shows. */
+  /** The operation with a placeholder as its value, the same for all: for values that no response shows. */
   unseen(op: Op): Op;
 }
 
@@ -157,8 +157,8 @@ export interface FirstValueRules<State, Op, Value> {
   /** The value in the form that `hindsight` uses. Default: unchanged. */
   shown?(value: unknown): unknown;
   /**
-   * The initial value that would make this answer legal, which was illegal in the state `found`; `undefined`:
-   * unknown. The checker then tries whether the history is linearizable with it.
+   * The initial value that would make this response legal, which was illegal in the state `found`;
+   * `undefined`: unknown. The checker then tries whether the history is linearizable with it.
    */
   suggestedBy(op: Op, answer: Value, found: State): unknown;
 }

@@ -56,7 +56,7 @@ export type ModelName = keyof BuiltInModels;
 export type OpOf<Name extends ModelName> =
   BuiltInModels[Name] extends Model<infer _State, infer Op, infer _Value> ? Op : never;
 
-/** The answers of a built-in model. */
+/** The responses of a built-in model. */
 export type ValueOf<Name extends ModelName> =
   BuiltInModels[Name] extends Model<infer _State, infer _Op, infer Value> ? Value : never;
 

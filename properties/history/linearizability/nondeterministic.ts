@@ -15,8 +15,8 @@ export interface NondeterministicSpec<State, Op, Value> extends Omit<
   /** The possible initial states, at least one. */
   init(): readonly State[];
   /**
-   * All possible states after `op` was answered `value` in `state`; none if that answer is impossible. With
-   * an unknown result (`undefined`): all possible states after any answer.
+   * All possible states after `op` was answered `value` in `state`; none if that response is impossible. With
+   * an unknown result (`undefined`): all possible states after any response.
    */
   steps(state: State, op: Op, value: Value | undefined): readonly State[];
 }
@@ -26,7 +26,7 @@ export type PossibleStates<State> = readonly State[];
 
 /**
  * The model of a nondeterministic object. A history is linearizable if every operation, one after the
- * other, *may* have had its answer. A set of states covers its subsets, so the hooks about states are not
+ * other, *may* have had its response. A set of states covers its subsets, so the hooks about states are not
  * needed.
  *
  * ```ts

@@ -138,7 +138,9 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
 
 function reachesHtml(reaches: readonly ReachTotal[]): Html {
   return html`<section class="reaches" aria-labelledby="reaches-title">
-    <h2 id="reaches-title">Coverage goals <span class="note">how often each was reached, unmet first</span></h2>
+    <h2 id="reaches-title">
+      Coverage goals <span class="note">how often each was reached, unmet first</span>
+    </h2>
     <ul class="${reaches.length > longList ? 'long' : ''}">
       ${reaches.map(reachHtml)}
     </ul>

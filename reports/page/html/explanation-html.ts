@@ -53,7 +53,8 @@ export function besideHtml(page: RunPage): Html | null {
       </div>
     </div>
     <p class="note">
-      A bar marks a step that the other run lacks, or that the cause names. Responses that differ are highlighted.
+      A bar marks a step that the other run lacks, or that the cause names. Responses that differ are
+      highlighted.
     </p>
   </section>`;
 }
@@ -71,7 +72,10 @@ function stepHtml(page: RunPage, step: StoryStep, others: Story): Html {
   const link =
     inStory === undefined
       ? html`<span></span>`
-      : html`<a href="${linkOf(page, number)}" data-step="${number}" aria-label="Step ${number} of the timeline"
+      : html`<a
+          href="${linkOf(page, number)}"
+          data-step="${number}"
+          aria-label="Step ${number} of the timeline"
           >${ring(number, number === page.story.length)}</a
         >`;
   const text = markedHtml(page, step, others);

@@ -31,7 +31,7 @@ const EXAMPLE = "Write openApi('../openapi.yaml', { url: 'http://api:3000' }).";
 
 /**
  * A workload that calls each route of an OpenAPI 2 or 3 document, with values that fit its schemas. Ids that
- * an answer returns are used in later calls.
+ * a response returns are used in later calls.
  * @param source a file with JSON or YAML, or a JavaScript module that exports the document, relative to the
  *   file that calls `openApi()`. Or the address at which a service offers it: `http://api:3000/docs`
  * @throws ScenarioError for invalid arguments. Runs throw CannotRun `BAD_OPENAPI` for an unreadable document

@@ -35,17 +35,17 @@ export interface HealthyOptions extends SuspicionOptions {
    * `listeners` or `transactions`.
    */
   readonly leaks?: HealthCheckOption;
-  /** A 5xx, a reset or a time-out under only short delays. Exceptions: functions, routes, statuses. */
+  /** A 5xx, a reset or a timeout under only short delays. Exceptions: functions, routes, statuses. */
   readonly errors?: HealthCheckOption;
   /** Checks the same as `lostUpdates()`. If the scenario lists that too, its own options count. */
   readonly lostUpdates?: HealthCheckOption;
   /**
-   * A suspicion: a sender that uses replicas in turn never uses one of them again after the faults.
+   * A warning: a sender that uses replicas in turn never uses one of them again after the faults.
    * Its texts name services.
    */
   readonly replicas?: boolean | SuspicionRules;
   /**
-   * A suspicion: a program drops or fails a request that it is working on when SIGTERM comes. Its texts name
+   * A warning: a program drops or fails a request that it is working on when SIGTERM comes. Its texts name
    * services or routes.
    */
   readonly drops?: boolean | SuspicionRules;

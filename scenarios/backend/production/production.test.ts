@@ -127,6 +127,10 @@ test('the summary counts the pairs, and names those that are left', () => {
     ['fault sweep', '1 of 2 pairs tried. Left:'],
     ['', '· crash just after: a'],
   ]);
+  expect(pairLines({ 'lose the answer: GET /answer': 0 })[1]).toEqual([
+    '',
+    '· lose the response: GET /answer',
+  ]);
 });
 
 test.each<[() => unknown, string]>([

@@ -17,13 +17,13 @@ import { calmRunOf } from './calm-run.ts';
 
 export type { SuspicionRules };
 
-/** Each suspicion is on by default, and `false` switches it off. */
+/** Each warning is on by default, and `false` switches it off. */
 export interface SuspicionOptions {
   /** A call wrote a part of what its function always writes, and nothing finished or undid that. */
   readonly halfDone?: boolean | SuspicionRules;
   /** A second row, or the same request to an outside service twice. */
   readonly twice?: boolean | SuspicionRules;
-  /** One call caused ten times the requests that it causes in a calm run. */
+  /** One call caused ten times the requests that it causes in a baseline run. */
   readonly amplified?: boolean | SuspicionRules;
 }
 
@@ -104,7 +104,7 @@ function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
 }
 
 /**
- * The three suspicions, which `healthy()` includes. They can be wrong, so they fail no run unless an option
+ * The three warnings, which `healthy()` includes. They can be wrong, so they fail no run unless an option
  * makes them a rule. Only for `services()`.
  * @throws ScenarioError if an option is unknown or has the wrong type
  */

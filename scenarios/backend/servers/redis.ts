@@ -18,7 +18,7 @@ export interface RedisOptions {
    */
   readonly appendonly?: boolean;
   /**
-   * When to fsync that file (default `'everysec'`): before each answer, every second, or when the operating
+   * When to fsync that file (default `'everysec'`): before each response, every second, or when the operating
    * system does it.
    */
   readonly appendfsync?: 'always' | 'everysec' | 'no';

@@ -18,7 +18,7 @@ export interface SentinelOptions {
   readonly name?: string;
   /** How many Sentinels must say that the master is down (default 2). */
   readonly quorum?: number;
-  /** After how long without an answer a server counts as down (default 30,000). */
+  /** After how long without a response a server counts as down (default 30,000). */
   readonly downAfterMilliseconds?: number;
   /**
    * How long a step of a failover may take, and half of the time until the next attempt (default 180,000).

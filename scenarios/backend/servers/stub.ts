@@ -13,22 +13,22 @@ export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/stub
 
 /** Errors and delays of a stub. */
 export interface StubOptions {
-  /** Time for an answer in ms (default 5–100). */
+  /** Time for a response in ms (default 5–100). */
   readonly latencyMs?: Range;
   /** Share of requests that get status 503 and are not executed (default 0.02). */
   readonly errors?: number;
-  /** Share of requests that are executed, but whose connection breaks before the answer (default 0.02). */
+  /** Share of requests that are executed, but whose connection breaks before the response (default 0.02). */
   readonly lostAnswers?: number;
   /**
    * Share of requests that are executed, but answered so late that most clients have given up (default 0.02).
    */
   readonly lateAnswers?: number;
-  /** Delay of late answers in ms (default 5,000–60,000). */
+  /** Delay of late responses in ms (default 5,000–60,000). */
   readonly lateMs?: Range;
 }
 
 /**
- * An HTTP service on port 80 with scripted answers:
+ * An HTTP service on port 80 with scripted responses:
  * `services({ bank: stub('./bank.ts'), shop: './shop.ts' })`, where `bank.ts` has
  * `export default { 'POST /charges': ({ body }) => ({ charged: body.amount }) }`. `/-/requests` lists the
  * requests that it executed.

@@ -51,9 +51,9 @@ test('the table counts only the bug itself as found', () => {
   ];
   expect(table(rows)).toEqual([
     '| name | bad        | report | seed            | CPU s | mended                     | the timeline names        |',
-    '| ---- | ---------- | ------ | --------------- | ----- | ------------------------- | ------------------------- |',
+    '| ---- | ---------- | ------ | --------------- | ----- | -------------------------- | ------------------------- |',
     '| lock | lock@1.0.0 | URL    | 4               | 2.0   | 1.0.1 passes for 100 seeds | a caller, `take` (a.js:7) |',
-    '| lock | lock@1.0.0 | URL    | not found       | 2.0   | no release                | no                        |',
+    '| lock | lock@1.0.0 | URL    | not found       | 2.0   | no release                 | no                        |',
     '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not pass        | no                        |',
   ]);
   expect(total(rows)).toBe(

@@ -77,7 +77,7 @@ export interface ExactFault {
   /** Default: until the end of the run. */
   readonly forMs?: number;
   /**
-   * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), `statement` (SQL is
+   * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its response is sent), `statement` (SQL is
    * about to write or lock a row), or an observation such as `voted`.
    */
   readonly on?: {

@@ -220,7 +220,7 @@ export interface ScenarioSpec {
    */
   readonly rhoPpm?: number;
   readonly properties: readonly Property[];
-  /** Names of built-in reaches, or your own. */
+  /** Names of built-in coverage goals, or your own. */
   readonly reach?: readonly (string | Reach)[];
   /** Longest time for an operation in a healed phase (default 10,000). */
   readonly progressBoundMs?: number;

@@ -11,7 +11,7 @@ export interface Bounds {
   readonly operations: number;
   /** Most crashes in a run. Default: 1. */
   readonly crashes: number;
-  /** Most other deviations from the calm order in a run. Default: 1. */
+  /** Most other deviations from the baseline order in a run. Default: 1. */
   readonly deviations: number;
   /** How many events a run goes on after its last deviation. Default: 80. */
   readonly events: number;

@@ -175,8 +175,8 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     writeFileSync(file, bare);
     const { page } = await browser.openPage(file, { scripts: false });
     const text = await page.locator('body').innerText();
-    const places = ['Violated', 'applied a write under', 'npx stormglass replay', 'Timeline', '1'].map((one) =>
-      text.indexOf(one),
+    const places = ['Violated', 'applied a write under', 'npx stormglass replay', 'Timeline', '1'].map(
+      (one) => text.indexOf(one),
     );
     expect(places.every((place, i) => place > (i === 4 ? -1 : (places[i - 1] ?? -1)))).toBe(true);
   });

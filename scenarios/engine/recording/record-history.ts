@@ -31,7 +31,7 @@ export interface RecordOptions<Op = unknown, Value = unknown> {
    * for `readOnly`.
    */
   readonly model?: RecordedModel<Op, Value> | ModelName;
-  /** Time limit for an answer in milliseconds: more than 0, at most 2^31 − 1. Default: none. */
+  /** Timeout for a response in milliseconds: more than 0, at most 2^31 − 1. Default: none. */
   readonly timeoutMs?: number;
   /**
    * Whether an error proves that the operation had no effect and never will: the server refused it, or it was
@@ -40,7 +40,7 @@ export interface RecordOptions<Op = unknown, Value = unknown> {
    */
   readonly failed?: (error: unknown, op: Op) => boolean;
   /**
-   * Whether the operation has no effect, so that an error or a time-out counts as *fail*. Default: as the
+   * Whether the operation has no effect, so that an error or a timeout counts as *fail*. Default: as the
    * model says, else none.
    */
   readonly readOnly?: (op: Op) => boolean;
@@ -147,8 +147,8 @@ export class RecordedClient<Op = unknown, Value = unknown> {
    * Makes the call and records it. Resolves and rejects exactly like the call, so the surrounding code needs
    * no change.
    *
-   * After `timeoutMs` the operation counts as unknown (or as failed, if it has no effect), and a later answer
-   * is ignored. The call itself is not stopped. A result of `undefined` is recorded as `null`.
+   * After `timeoutMs` the operation counts as unknown (or as failed, if it has no effect), and a later
+   * response is ignored. The call itself is not stopped. A result of `undefined` is recorded as `null`.
    *
    * @param op the operation, in the form that the model expects
    * @param call calls the system; invoked once, immediately
@@ -159,7 +159,7 @@ export class RecordedClient<Op = unknown, Value = unknown> {
   /**
    * The same, for a result that has to be converted for the model.
    *
-   * @param answer converts the result to the answer that the model expects
+   * @param answer converts the result to the response that the model expects
    */
   do<Result>(
     op: Op,

@@ -1,13 +1,13 @@
 /**
  * Errors while recording a history: wrong use of the recorder, or `TIMED_OUT` for a system that does not
- * answer.
+ * response.
  */
 
 /**
  * - `CLIENT_BUSY`: a client got an operation while another one was open
  * - `TIMED_OUT`: a call did not answer within `timeoutMs`
  * - `HISTORY_FULL`: the limit `operationsMax` is reached
- * - `NOT_DATA`: an operation or an answer is not plain data
+ * - `NOT_DATA`: an operation or a response is not plain data
  * - `CLOCK_WENT_BACK`: the clock went back, or did not return a number
  * - `BAD_OPTION`: an option of `recordHistory` is out of bounds
  */

@@ -30,7 +30,7 @@ export interface RunOptions {
   /** Run a seed again after a violation, to tell what led to it; default true. */
   readonly tellStory?: boolean;
   /**
-   * With the story: run the seed up to three times more, to find out whether transactions that overlap are
+   * With the timeline: run the seed up to three times more, to find out whether transactions that overlap are
    * the cause; default true.
    */
   readonly findIsolation?: boolean;
@@ -42,7 +42,7 @@ export interface RunOptions {
   readonly onEvent?: (event: TracedEvent, delivered: DeliveredMessage | null) => void;
   /**
    * Called once a virtual second, several times a second while the history is judged, and every few thousand
-   * events while a violation is replayed for its story. A worker uses it to show that it is alive.
+   * events while a violation is replayed for its timeline. A worker uses it to show that it is alive.
    */
   readonly onProgress?: (virtualUs: number) => void;
   /** Runs each virtual second by calling `run`, so that a caller can stop an endless one. */

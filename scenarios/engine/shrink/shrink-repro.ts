@@ -83,7 +83,10 @@ export function shrinkRepro(
   const alone = watching(scenario, sought.property);
   const result = runSeed(alone, smallest.run.plan.world.seed, { ...smallest.run, onProgress });
   if (result.findings.length === 0) {
-    return { answer: 'nondeterministic', message: 'A smaller run showed the violation once, and then passed.' };
+    return {
+      answer: 'nondeterministic',
+      message: 'A smaller run showed the violation once, and then passed.',
+    };
   }
   return { answer: 'shrunk', smallest, result, isSmallest, limit, runs };
 }

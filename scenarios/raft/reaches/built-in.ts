@@ -56,7 +56,7 @@ const limitCodes: ReadonlySet<string> = new Set([
 /** The longest election timeout. A longer stall outlasts an election. */
 const ELECTION_MAX_US = 300_000;
 
-/** The built-in reaches, with the names that a scenario uses. */
+/** The built-in coverage goals, with the names that a scenario uses. */
 export const builtInReaches: readonly Reach[] = [
   seen('leader-elected', 'A leader was elected.', 'leaderElected'),
   seen('damage-found', 'A server found damage in its durable data.', 'damageFound'),

@@ -13,7 +13,7 @@ export interface CommandCall {
   readonly input: Buffer;
 }
 
-/** The answer says what a command prints, and how it ends. */
+/** The response says what a command prints, and how it ends. */
 export interface CommandAnswer {
   /** Default: nothing. */
   readonly stdout?: string | Uint8Array;

@@ -1,4 +1,4 @@
-/** Finds answers by method and path, such as `'GET /charges/:id'`. */
+/** Finds responses by method and path, such as `'GET /charges/:id'`. */
 
 export interface StubRequest {
   readonly method: string;
@@ -20,7 +20,7 @@ export type StubAnswer = (
   },
 ) => unknown;
 
-/** The answers of a stub by method and path: `'POST /charges'`, `'GET /charges/:number'`. */
+/** The responses of a stub by method and path: `'POST /charges'`, `'GET /charges/:number'`. */
 export interface Answers {
   readonly [route: string]: StubAnswer;
 }

@@ -4,7 +4,7 @@
  * CyclicBarrier. This code shares nothing with the core, whose rules it checks.
  *
  * An arrival is two operations: `arriveIn` counts it, and `arriveOut` reads how the generation ended. Clients
- * are not told when a deadline passes. So the model breaks a generation with a deadline only where an answer
+ * are not told when a deadline passes. So the model breaks a generation with a deadline only where a response
  * requires it.
  */
 

@@ -46,7 +46,7 @@ import {
   type BarrierTree,
 } from './barrier-tree.ts';
 
-/** The answer of a barrier. Its fields depend on the request. */
+/** The response of a barrier. Its fields depend on the request. */
 export interface BarrierValue {
   readonly creation?: number;
   readonly generation?: number;

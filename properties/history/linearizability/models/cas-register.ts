@@ -15,7 +15,7 @@ export type CasRegisterOp = Keyed &
     | { readonly f: 'cas'; readonly from: unknown; readonly to: unknown }
   );
 
-/** A read answers the value. A cas answers whether it wrote. The answer of a write is ignored. */
+/** A read answers the value. A cas answers whether it wrote. The response of a write is ignored. */
 export type CasRegisterValue = unknown;
 
 /** The state of a `cas-register`. */

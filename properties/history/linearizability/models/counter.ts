@@ -9,7 +9,7 @@ import { asked, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
 export type CounterOp = Keyed &
   ({ readonly f: 'read' } | { readonly f: 'add' | 'addAndGet'; readonly value: number });
 
-/** A read answers the count, `addAndGet` the new count. The answer of `add` is ignored. */
+/** A read answers the count, `addAndGet` the new count. The response of `add` is ignored. */
 export type CounterValue = number | null;
 
 /** The state is the count. */

@@ -8,7 +8,7 @@ import { madeAt } from '../../../map-entries.ts';
 import { countWhile } from '../../../count-while.ts';
 import type { Operation } from '../../history.ts';
 
-/** The answer of a later get, and the answers of all gets. */
+/** The response of a later get, and the responses of all gets. */
 export class Ahead {
   /** After the operation, the string is a prefix of this. `null`: nothing is certain. */
   readonly shown: string | null;
@@ -19,7 +19,7 @@ export class Ahead {
     this.texts = texts;
   }
 
-  /** Whether an answer starts with this text. */
+  /** Whether a response starts with this text. */
   begins(text: string): boolean {
     const { texts } = this;
     if (texts === null) return true;

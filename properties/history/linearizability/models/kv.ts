@@ -21,13 +21,13 @@ export type KvOp = Keyed &
       }
   );
 
-/** A get answers the string. Other answers are ignored. */
+/** A get answers the string. Other responses are ignored. */
 export type KvValue = string | null;
 
 /** The greatest length of a string in a message. Longer ones are cut in the middle. */
 const shownMax = 80;
 
-/** The string of one key. 0: any string that is not a prefix of an answer. */
+/** The string of one key. 0: any string that is not a prefix of a response. */
 export type KvState = string | 0;
 
 /** Strings under keys, with `append`. */

@@ -50,7 +50,7 @@ export type LockRequest =
   /** Ends the session that sends it. */
   | { readonly f: 'close' };
 
-/** The answer to an acquire: the only one, or the first of two (`queued`). */
+/** The response to an acquire: the only one, or the first of two (`queued`). */
 export type AcquireValue =
   | { readonly token: number; readonly ttlUs: number; readonly count: number; readonly nextTtlUs?: number }
   | { readonly queued: true }
@@ -58,7 +58,7 @@ export type AcquireValue =
   | { readonly cancelled: true }
   | { readonly timeout: true };
 
-/** The answer to an operation on a lock. */
+/** The response to an operation on a lock. */
 export type LockValue =
   | AcquireValue
   | { readonly released: true; readonly count: number }
@@ -83,7 +83,7 @@ export interface LockOp {
   readonly token: number;
   /** The longest wait that was requested; 0: none. */
   readonly waitUs: number;
-  /** The least length of the lease that the operation starts, where no answer shows it. */
+  /** The least length of the lease that the operation starts, where no response shows it. */
   readonly ttlUs: number;
   /** The operation took effect between these times. Unknown: −Infinity and Infinity. */
   readonly notBeforeUs: number;

@@ -29,7 +29,7 @@ export interface EnqueueInterval {
   readonly position: number;
   readonly from: number;
   readonly by: number;
-  /** An answer shows that exactly this value was dequeued. */
+  /** A response shows that exactly this value was dequeued. */
   readonly claimed: boolean;
 }
 

@@ -12,7 +12,7 @@ export type QueueOp = Keyed &
     | { readonly f: 'dequeue' }
     | {
         readonly f: 'enqueue';
-        /** Not `null`: that is the answer of an empty queue. */
+        /** Not `null`: that is the response of an empty queue. */
         readonly value: unknown;
         /** Written by `foresee`. */
         readonly interval?: EnqueueInterval;
@@ -21,7 +21,7 @@ export type QueueOp = Keyed &
       }
   );
 
-/** A dequeue answers the first value, or `null` if there was none. The answer of `enqueue` is ignored. */
+/** A dequeue answers the first value, or `null` if there was none. The response of `enqueue` is ignored. */
 export type QueueValue = unknown;
 
 /** The possible contents, each with the oldest value first where the order matters. */

@@ -40,7 +40,7 @@ export interface SiblingsState {
   readonly clock: SiblingClock;
 }
 
-/** The answer. Its fields depend on the request. */
+/** The response. Its fields depend on the request. */
 export interface SiblingsReply {
   readonly siblings?: unknown;
   readonly context?: { readonly clock?: unknown };

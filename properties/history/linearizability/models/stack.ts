@@ -17,7 +17,7 @@ import {
 /** A request to a `stack`. */
 export type StackOp = (Put & { readonly f: 'push' }) | (Keyed & { readonly f: 'pop' });
 
-/** A pop answers the top value, or `null` if there was none. The answer of `push` is ignored. */
+/** A pop answers the top value, or `null` if there was none. The response of `push` is ignored. */
 export type StackValue = unknown;
 
 /** The contents, with the top last. */

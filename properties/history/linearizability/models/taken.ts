@@ -7,7 +7,7 @@ import type { Operation } from '../../history.ts';
 import { isSameValue, nameOfValue, shownValue, textOf } from './json-value.ts';
 import type { Keyed } from './keyed.ts';
 
-/** A put, with the time at which its value was taken, as far as answers show it. Written by `foresee`. */
+/** A put, with the time at which its value was taken, as far as responses show it. Written by `foresee`. */
 export interface Put extends Keyed {
   readonly value: unknown;
   /** The value was not taken before this; Infinity: never taken. Absent: at any time. */

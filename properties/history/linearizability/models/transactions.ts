@@ -21,7 +21,7 @@ export interface TransactionsOp {
   readonly useless?: true;
 }
 
-/** The steps, with the values that were read. Any answer is valid if the transaction reads nothing. */
+/** The steps, with the values that were read. Any response is valid if the transaction reads nothing. */
 export type TransactionsValue = readonly TransactionStep[] | null;
 
 /** The written values by key. */

@@ -11,7 +11,7 @@ import { nameOfValue } from './json-value.ts';
 /**
  * The effect of an operation on the contents. `none`: no effect, because it can take place next to the other
  * operation on its value. `claimed`: enqueues a value that one certain dequeue takes, or takes it. `unseen`:
- * enqueues a value that no answer shows. `useless`: an enqueue that can be left out.
+ * enqueues a value that no response shows. `useless`: an enqueue that can be left out.
  */
 export type Presence = 'none' | 'claimed' | 'unseen' | 'useless';
 

@@ -14,7 +14,7 @@ export type UnorderedQueueOp = Keyed &
   (
     | {
         readonly f: 'enqueue';
-        /** Not `null`: that is the answer of an empty queue. */
+        /** Not `null`: that is the response of an empty queue. */
         readonly value: unknown;
         /** Written by `foresee`. */
         readonly presence?: Presence;
@@ -27,7 +27,8 @@ export type UnorderedQueueOp = Keyed &
   );
 
 /**
- * A dequeue answers the value that it took, or `null` if there was none. The answer of `enqueue` is ignored.
+ * A dequeue answers the value that it took, or `null` if there was none. The response of `enqueue` is
+ * ignored.
  */
 export type UnorderedQueueValue = unknown;
 
@@ -37,7 +38,7 @@ export interface UnorderedQueued {
   readonly values: readonly string[];
   /** The number of other values that one certain dequeue takes each. */
   readonly claimed: number;
-  /** The number of other values that no answer shows. */
+  /** The number of other values that no response shows. */
   readonly unseen: number;
 }
 

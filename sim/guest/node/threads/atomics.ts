@@ -61,8 +61,7 @@ function wait(thread: Thread, place: Place, us: number): Outcome {
   if (us === 0 || !isShared(thread, place.buffer)) {
     // Programs also use it to sleep.
     if (us === Infinity && wasSent(place.buffer)) refuse(thread, 'Atomics.wait', 'nobody');
-    if (us === Infinity)
-      throw unsupported('Atomics.wait without a timeout', 'No other thread could end it.');
+    if (us === Infinity) throw unsupported('Atomics.wait without a timeout', 'No other thread could end it.');
     guest.spend(us);
     return 'timed-out';
   }
