@@ -15,6 +15,9 @@ test('"Passed" needs all pairs, and a success of each function', () =>
     /^Passed: /,
   ));
 
+test('an ignored finding is no pass', () =>
+  expect(verdictWith({ ignored: { late: 1 } })).toMatch(/^All but the ignored findings passed: /));
+
 test('pairs that are left come with the time that they take', () =>
   expect(verdictWith({ pairs: { a: 1, b: 0 }, 'atomic-pairs': { c: 0 }, 'last-seed': { 6: 0 } })).toMatch(
     /^No failure so far: .* 2 of 3 pairs are left\. That takes 4 more runs, about 1 min 22 s: .*--until-covered/,

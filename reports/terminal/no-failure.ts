@@ -14,8 +14,8 @@ export function noFailureTitle(campaign: CampaignTally): string {
   const hasKnown = findingsOf(campaign).some(({ status }) => status === 'known');
   const isUnjudged = scenarios.some((one) => unjudgedIn(one).length > 0 || idleIn(one) !== null);
   if (!isCovered(campaign)) return hasKnown ? 'No new failure so far' : 'No failure so far';
-  if (isUnjudged || uncalledChecks(campaign).length > 0) return 'Not all was checked';
   if (hasKnown) return 'No new failure';
+  if (isUnjudged || uncalledChecks(campaign).length > 0) return 'Not all was checked';
   const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
   return ignored > 0 ? 'All but the ignored findings passed' : 'Passed';
 }

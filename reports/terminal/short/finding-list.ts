@@ -28,7 +28,7 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
     return `${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`;
   });
   return [
-    `${style.strong(countsOf(all))}, the worst first. One in full: npx stormglass show N`,
+    `${style.strong(countsOf(all))}${all.length === 1 ? '' : ', the worst first'}. One in full: npx stormglass show N`,
     ...lines,
     '',
   ];

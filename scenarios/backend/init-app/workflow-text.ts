@@ -114,7 +114,7 @@ ${prepare}
         run: |
           mkdir -p stormglass-failing
           shopt -s nullglob
-          for repro in stormglass-out/part-*/*.shrunk.json stormglass-out/part-*/*-*[0-9].json; do
+          for repro in stormglass-out/part-*/*.shrunk.json stormglass-out/part-*/*-*[0-9a-f].json; do
             case $repro in */result-*) continue ;; esac
             if ((++new <= 10)); then cp "$repro" stormglass-failing/; fi
           done

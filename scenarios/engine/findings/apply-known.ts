@@ -1,8 +1,8 @@
 /** Sets the known findings of a campaign aside, and says what has become of those that no run has shown. */
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import { kindOfViolation } from '../../../properties/finding.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
-import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
+import type { CampaignTally, ListedViolation, UnseenFinding } from '../../../reports/result/tally.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
@@ -10,6 +10,7 @@ import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownFolder, knownReproName } from './known-names.ts';
+import { remove } from '../input/whole-file.ts';
 
 /** @returns the known findings that no run has shown */
 export function setKnownAside(
@@ -23,11 +24,27 @@ export function setKnownAside(
     const own = tally.kinds.filter((kind) => kinds.has(kind));
     if (own.length === 0) continue;
     const names = new Set(own.map(({ told }) => kindOfViolation(told.finding)));
+    const isKnown = (one: ListedViolation): boolean => names.has(kindOfViolation(one));
+    removeRepros(tally.violations, isKnown);
     tally.known = own;
     tally.kinds = tally.kinds.filter((kind) => !kinds.has(kind));
-    tally.violations = tally.violations.filter((one) => !names.has(kindOfViolation(one)));
+    tally.violations = tally.violations.filter((one) => !isKnown(one));
+  }
+  for (const finding of seen) {
+    const path = reproPathOf(known.find(({ fingerprints }) => isAmong(finding, fingerprints))!);
+    for (const kind of finding.kinds) kind.told = { ...kind.told, repro: existsSync(path) ? path : null };
   }
   return known.filter(({ fingerprints }) => !seen.some((finding) => isAmong(finding, fingerprints)));
+}
+
+/** Scripts replay the repros that a run leaves, and would fail for those of known findings. */
+function removeRepros(all: readonly ListedViolation[], isKnown: (one: ListedViolation) => boolean): void {
+  const needed = new Set(all.filter((one) => !isKnown(one)).map(({ repro }) => repro));
+  for (const { repro } of all) if (repro !== null && !needed.has(repro)) remove(repro);
+}
+
+function reproPathOf(known: KnownFinding): string {
+  return `${knownFolder}/${knownReproName(known)}`;
 }
 
 export function unseenOf(known: KnownFinding, state: UnseenFinding['state']): UnseenFinding {
@@ -43,7 +60,7 @@ export async function stateOfRepro(
   acquire: AcquireWorker,
 ): Promise<UnseenFinding['state']> {
   try {
-    const repro = openRepro(join(knownFolder, knownReproName(known)));
+    const repro = openRepro(reproPathOf(known));
     // The repro says what it ignores.
     const { result } = await replayRun(
       { ref: { ...ref, ignore: [] }, seed: repro.seed, repro, watchdogMs },
