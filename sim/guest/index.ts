@@ -30,6 +30,8 @@ export { isOwnCode } from './checkout/own-code.ts';
 export { takeAsSpelled } from './checkout/spelling.ts';
 export { aliasFileFor } from './load/aliases.ts';
 export { keepVariables, kindOf } from './load/code.ts';
+export { countWith } from './load/counted.ts';
+export type { CountedScript, ScriptWatch } from './load/counted.ts';
 export { exportedNames } from './load/exported.ts';
 export { findFrom } from './load/resolve.ts';
 export { cacheFolder } from './load/transform-cache.ts';

@@ -14,6 +14,7 @@ import { currentGuest } from '../program/current.ts';
 import { caught } from '../trace/errors.ts';
 import { hasLines } from '../trace/tracing.ts';
 import { CAUGHT, withReportedCatches } from './catches.ts';
+import { countedHead, isCounted, type Origin } from './counted.ts';
 import { isScript, withOwnImports, withPlainImports } from './dynamic-imports.ts';
 import { globalNames } from './global-parameters.ts';
 import { transformed } from './transform-cache.ts';
@@ -104,7 +105,8 @@ function findKind(file: string): Kind {
 /** A function around a module is called with what Node's own has. */
 function wrapped(file: string, text: string): Code {
   const body = `return (${text.replace(/;\s*$/, '')}).call(this, exports, require, module, __filename, __dirname);`;
-  return { imports: [], exports: null, awaits: false, make: functionOf(file, body, 'commonjs', false) };
+  const make = functionOf({ file, source: text, mapped: '' }, body, 'commonjs', false);
+  return { imports: [], exports: null, awaits: false, make };
 }
 
 function compile(file: string, source = readSource(file), kind = kindOf(file)): Code {
@@ -114,10 +116,10 @@ function compile(file: string, source = readSource(file), kind = kindOf(file)): 
       imports: [],
       exports: null,
       awaits: false,
-      make: functionOf(file, withOwnImports(text), kind, false),
+      make: functionOf({ file, source, mapped: '' }, withOwnImports(text), kind, false),
     };
-  const { code, ...about } = transformed(file, text, kind === 'module');
-  return { ...about, make: functionOf(file, code, kind, about.awaits) };
+  const { code, mapped, ...about } = transformed(file, text, kind === 'module');
+  return { ...about, make: functionOf({ file, source, mapped }, code, kind, about.awaits) };
 }
 
 let isInspected: (file: string) => boolean = () => false;
@@ -130,16 +132,34 @@ export function keepVariables(of: (file: string) => boolean): void {
   isInspected = of;
 }
 
-/** In told runs, a file of the program's own has a second function, which reports its catch clauses. */
-function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Code['make'] {
+/** While coverage is counted, the application gets functions of its own for its files. */
+function functionOf(origin: Origin, text: string, kind: Kind, awaits: boolean): Code['make'] {
+  const { file } = origin;
   const plain = scriptOf(file, text, kind, awaits);
   if (file.includes('/node_modules/')) return plain;
+  const usual = withReports(file, text, plain, (changed) => scriptOf(file, changed, kind, awaits));
+  const compileCounted = (one: string): Code['make'] => scriptOf(file, one, kind, awaits, origin);
+  let counted: Code['make'] | undefined;
+  return (...globals) => {
+    if (!isCounted(file)) return usual(...globals);
+    counted ??= ownWork(() => withReports(file, text, compileCounted(text), compileCounted));
+    return counted(...globals);
+  };
+}
+
+/** In told runs, a file of the program's own has a second function, which reports its catch clauses. */
+function withReports(
+  file: string,
+  text: string,
+  plain: Code['make'],
+  compileOther: (text: string) => Code['make'],
+): Code['make'] {
   const isPlain = isInspected(file);
   const texts = textsOfSometimes(text);
   const reporting = (): Code['make'] => {
     const changed = withReportedCatches(text);
     try {
-      return changed === text ? plain : scriptOf(file, changed, kind, awaits);
+      return changed === text ? plain : compileOther(changed);
     } catch {
       // The change knows only the common syntax.
       return plain;
@@ -155,11 +175,15 @@ function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Co
 }
 
 /** Two nested functions, because a module may declare variables with the names of globals. */
-function scriptOf(file: string, text: string, kind: Kind, awaits: boolean): Code['make'] {
+function scriptOf(file: string, text: string, kind: Kind, awaits: boolean, counted?: Origin): Code['make'] {
   // Much TypeScript is written as modules and compiled to CommonJS.
   const parameters = kind === 'module' && !/ts/.test(extname(file)) ? syntax : all;
   const own = `${awaits ? 'async ' : ''}function (${parameters.join(', ')})`;
-  const before = `(function (${globalNames.join(', ')}, ${CAUGHT}) { return ${own} {`;
+  const head = `(${globalNames.join(', ')}, ${CAUGHT}) { return ${own} {`;
+  const before =
+    counted === undefined
+      ? `(function ${head}`
+      : countedHead(counted, text, (name) => `(function ${name}${head}`);
   try {
     // A call of `eval` might use every variable, so the engine keeps them.
     const after = isInspected(file) ? 'if (false) eval("");' : '';

@@ -22,9 +22,11 @@ import { assignsFields } from './aliases.ts';
 import type { Transformed } from './transform.ts';
 import { transform, transformerText } from './transform.ts';
 
-/** An entry: a line of metadata, and the transformed text. */
-interface Known extends Omit<Transformed, 'code'> {
+/** An entry: a line of metadata, the transformed text, and the text with the source map. */
+interface Known extends Omit<Transformed, 'code' | 'mapped'> {
   readonly sum: string;
+  /** Of the transformed text. */
+  readonly length: number;
 }
 
 /** Entries expire after 30 days. */
@@ -49,8 +51,8 @@ export function cacheIn(folder: string, file: string, source: string, isModule: 
   const known = read(entry, sum);
   if (known !== null) return known;
   const made = transform(file, source, isModule);
-  const { code, ...about } = made;
-  write(entry, `${JSON.stringify({ sum, ...about } satisfies Known)}\n${code}`);
+  const { code, mapped, ...about } = made;
+  write(entry, `${JSON.stringify({ sum, length: code.length, ...about } satisfies Known)}\n${code}${mapped}`);
   return made;
 }
 
@@ -58,8 +60,9 @@ function read(entry: string, sum: string): Transformed | null {
   try {
     const text = readFileSync(entry, 'utf8');
     const end = text.indexOf('\n');
-    const { sum: found, ...about } = JSON.parse(text.slice(0, end)) as Known;
-    return found === sum ? { code: text.slice(end + 1), ...about } : null;
+    const { sum: found, length, ...about } = JSON.parse(text.slice(0, end)) as Known;
+    const rest = text.slice(end + 1);
+    return found === sum ? { code: rest.slice(0, length), mapped: rest.slice(length), ...about } : null;
   } catch {
     return null;
   }

@@ -1,6 +1,6 @@
 /**
- * Converts ECMAScript modules and TypeScript to function bodies. Line numbers stay the same, so stacks,
- * breakpoints and coverage are right without a source map.
+ * Converts ECMAScript modules and TypeScript to function bodies. Line numbers stay the same, so stacks and
+ * breakpoints are right without a source map. Coverage needs columns, too, and gets one.
  */
 import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
@@ -28,6 +28,8 @@ export interface Transformed {
   readonly exports: readonly string[] | null;
   /** Whether it has a top-level await. */
   readonly awaits: boolean;
+  /** Babel's own output with an inline source map, before the changes that make `code`. Empty in packages. */
+  readonly mapped: string;
 }
 
 /** The part of Babel (which jiti uses) that is needed here. */
@@ -124,7 +126,8 @@ function transformWithBabel(
       MetaProperty: asParameter,
     });
   };
-  const code = jiti.transform({
+  const hasMap = !file.includes('/node_modules/');
+  const output = jiti.transform({
     // Babel refuses to export this name. Modules that stand for a CommonJS module do so.
     source: source.replace(/\bas (["']?)__esModule\1/g, 'as __esModuleOfSource'),
     filename: file,
@@ -135,13 +138,23 @@ function transformWithBabel(
     babel: {
       sourceType: isModule || /^\.[mc]?ts/.test(ending) ? 'module' : 'script',
       parserOpts: { allowReturnOutsideFunction: !isModule },
-      plugins: [() => ({ pre: keepPathsOut, visitor: { Program: read } })],
+      sourceMaps: hasMap && 'inline',
+      // Without a name, Babel maps nothing.
+      sourceFileName: 'source',
+      plugins: [() => ({ pre: keepPathsOut, visitor: { Program: read }, post: mapToThisFile })],
     },
   });
+  const mapAt = hasMap ? output.lastIndexOf('\n//# sourceMappingURL=') : -1;
+  const code = mapAt < 0 ? output : output.slice(0, mapAt);
   const [, problem] = /^exports\.__JITI_ERROR__ = (.*)$/.exec(code) ?? [];
   if (problem !== undefined) throw syntaxError(file, JSON.parse(problem) as Problem);
   const text = withDecorators(code.replaceAll('__esModuleOfSource', '__esModule'), assigns);
-  return { code: isModule ? asModule(text) : text, imports, exports, awaits };
+  return { code: isModule ? asModule(text) : text, imports, exports, awaits, mapped: hasMap ? output : '' };
+}
+
+/** Otherwise Babel maps to the sources that the file's own source map names. */
+function mapToThisFile(file: { inputMap: unknown }): void {
+  file.inputMap = null;
 }
 
 function asParameter(path: Path): void {
