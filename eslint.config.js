@@ -140,6 +140,7 @@ const layers = {
     ['campaign'],
     ['page'],
     ['output'],
+    ['coverage'],
   ],
   'scenarios/backend': [
     ['services'],

@@ -60,6 +60,7 @@ export const commands = {
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
       json,
+      coverage: flag('report which lines of your services ran, also in coverage/ in the --out folder'),
       ignore,
       'fail-fast': flag('stop at the first seed that violates a property'),
     },

@@ -20,7 +20,7 @@ import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campa
 import { tuneEngine } from '../engine/campaign/engine.ts';
 import type * as Shrinking from '../engine/campaign/shrink-kinds.ts';
 import { usualWorkers } from '../engine/campaign/worker-count.ts';
-import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { acquireWorker, type AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import { checkWritable } from '../engine/input/whole-file.ts';
 import { standardOut, type Outlet } from '../engine/output/outlet.ts';
@@ -65,6 +65,9 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
   const { options, plan } = await prepare(args);
+  const coverage = args.coverage
+    ? (await import('../engine/coverage/coverage.ts')).coverageOf(options)
+    : null;
   const outlet = wordsOutlet(plan);
   outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
   const stop = stopOnSignal();
@@ -73,12 +76,15 @@ export async function run(
   const onViolation = (): void => {
     if (args.shrink) shrinking ??= import('../engine/campaign/shrink-kinds.ts');
   };
-  const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation);
+  const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation, coverage?.acquire);
+  await coverage?.collect(stop);
   outlet.say(['', ...formatViolations(tally, outlet.style, first)]);
   if (shrinking !== undefined && !tally.interrupted)
     await shrinkViolations(await shrinking, tally, options, plan.out, limits, outlet, stop);
   outlet.say(formatEnd(tally, outlet.style, args.debug));
-  return report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
+  const isWritten = (await coverage?.report(plan)) ?? true;
+  const code = await report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
+  return code === 0 && !isWritten ? 2 : code;
 }
 
 /**
@@ -175,6 +181,7 @@ async function perform(
   outlet: Outlet,
   stop: AbortSignal,
   onViolation: () => void,
+  acquire: AcquireWorker = acquireWorker,
 ): Promise<{ tally: CampaignTally; first: ViolationKind | undefined }> {
   const names = options.scenarios.map((scenario) => scenario.name);
   const { count } = shardSeeds(options.first, options.seeds, options.shard);
@@ -188,7 +195,7 @@ async function perform(
   try {
     const tally = await runCampaign(
       options,
-      acquireWorker,
+      acquire,
       {
         onSeed: (scenario, violated) => {
           progress.seedDone(scenario, violated);
@@ -231,6 +238,6 @@ function introduceMainJob({ scenarios }: CampaignOptions): string[] {
 
 /** Runs `stormglass` without a command. Returns the exit code. */
 export function runMainJob(color: boolean | undefined, debug: boolean): Promise<number> {
-  const usual = { json: false, shrink: true, 'what-if': false, 'fail-fast': false };
+  const usual = { json: false, shrink: true, 'what-if': false, 'fail-fast': false, coverage: false };
   return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, introduceMainJob);
 }

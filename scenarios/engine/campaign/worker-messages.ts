@@ -61,7 +61,11 @@ export type Request =
       readonly seed: number;
       readonly verify: boolean;
       readonly locate?: boolean;
+      /** Count which code runs. */
+      readonly coverage?: boolean;
     }
+  /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
+  | { readonly type: 'take-coverage'; readonly isLast: boolean }
   /** Run a seed again, and tell what led to its first finding. */
   | {
       readonly type: 'tell-seed';
@@ -142,6 +146,8 @@ export type Request =
     };
 
 export type Reply =
+  /** Bytes, because masks for secrets would move the positions in source texts. */
+  | { readonly type: 'coverage'; readonly taken: Uint8Array; readonly cpuMs: number }
   | { readonly type: 'described'; readonly scenarios: readonly ScenarioDescription[] }
   /** `plan`: only after a violation or a suspicion. `difference`: between two runs in lockstep, in words. */
   | {

@@ -100,6 +100,7 @@ export class WorkerService {
         scenarios: loaded.map(({ ref, scenario }) => ({ ref, ...describeScenario(scenario) })),
       });
     }
+    if (request.type === 'take-coverage') return (await import('./count-code.ts')).taking(request.isLast);
     const scenario = ignoring(await this.#scenario(request.ref), request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
     const onProgress = (us = 0): void => this.#beat(us);
@@ -114,6 +115,8 @@ export class WorkerService {
           };
         };
       case 'run':
+        if (request.coverage === true)
+          return (await import('./count-code.ts')).counting(() => this.#run(scenario, request));
         return () => this.#run(scenario, request);
       case 'tell-seed':
         return () => {
