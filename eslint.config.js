@@ -140,6 +140,7 @@ const layers = {
     ['campaign'],
     ['page', 'findings'],
     ['output'],
+    ['coverage'],
   ],
   'scenarios/backend': [
     ['services'],

@@ -15,7 +15,7 @@ import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campa
 import { tuneEngine } from '../engine/campaign/engine.ts';
 import type * as Shrinking from '../engine/campaign/shrink-kinds.ts';
 import { usualWorkers } from '../engine/campaign/worker-count.ts';
-import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { acquireWorker, type AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import { checkWritable } from '../engine/input/whole-file.ts';
 import { standardOut, type Outlet } from '../engine/output/outlet.ts';
@@ -66,6 +66,9 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
   const { options, plan, known } = await prepare(args);
+  const coverage = args.coverage
+    ? (await import('../engine/coverage/coverage.ts')).coverageOf(options)
+    : null;
   const outlet = wordsOutlet(plan);
   const printer = new Printer(outlet, args, options.scenarios);
   outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
@@ -77,7 +80,16 @@ export async function run(
   };
   // Only the end of the campaign tells whether a violation is a known finding.
   const isLive = !printer.isShort && known.length === 0;
-  const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation, isLive);
+  const { tally, first } = await perform(
+    options,
+    plan.out,
+    outlet,
+    stop,
+    onViolation,
+    isLive,
+    coverage?.acquire,
+  );
+  await coverage?.collect(stop);
   locate(tally, options.scenarios);
   await applyKnown(tally, known, options, outlet, stop);
   if (!isLive) printer.scenarios(tally);
@@ -88,7 +100,9 @@ export async function run(
   }
   printer.end(tally);
   keepLastRun(tally, plan.out);
-  return report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
+  const isWritten = (await coverage?.report(plan)) ?? true;
+  const code = await report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
+  return code === 0 && !isWritten ? 2 : code;
 }
 
 /** Looks for the smallest run of each finding, and writes its repro beside the one of the whole run. */
@@ -196,6 +210,7 @@ async function perform(
   stop: AbortSignal,
   onViolation: () => void,
   isLive: boolean,
+  acquire: AcquireWorker = acquireWorker,
 ): Promise<{ tally: CampaignTally; first: ViolationKind | undefined }> {
   const names = options.scenarios.map((scenario) => scenario.name);
   const { count } = shardSeeds(options.first, options.seeds, options.shard);
@@ -209,7 +224,7 @@ async function perform(
   try {
     const tally = await runCampaign(
       options,
-      acquireWorker,
+      acquire,
       {
         onSeed: (scenario, violated) => {
           progress.seedDone(scenario, violated);
@@ -259,6 +274,7 @@ export function runMainJob(color: boolean | undefined, debug: boolean): Promise<
     'what-if': false,
     'fail-fast': false,
     verbose: false,
+    coverage: false,
     'until-covered': false,
   };
   return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, introduceMainJob);

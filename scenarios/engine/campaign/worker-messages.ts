@@ -63,7 +63,11 @@ export type Request =
       /** Lets the run go on past its findings, if the scenario's properties ask for that. */
       readonly mayGoOn?: boolean;
       readonly locate?: boolean;
+      /** Count which code runs. */
+      readonly coverage?: boolean;
     }
+  /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
+  | { readonly type: 'take-coverage'; readonly isLast: boolean }
   | { readonly type: 'last-seed'; readonly ref: ScenarioRef }
   /** Run a seed again, and tell what led to a finding. */
   | {
@@ -146,6 +150,8 @@ export type Request =
     };
 
 export type Reply =
+  /** Bytes, because masks for secrets would move the positions in source texts. */
+  | { readonly type: 'coverage'; readonly taken: Uint8Array; readonly cpuMs: number }
   | { readonly type: 'described'; readonly scenarios: readonly ScenarioDescription[] }
   /** `plan`: only after a violation or a suspicion. `difference`: between two runs in lockstep, in words. */
   | {
