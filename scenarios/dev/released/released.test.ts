@@ -111,7 +111,7 @@ describe('0.4.0', () => {
   test('a result document gives the same report', async () => {
     const out = await inRelease('report', 'result.json');
     expect(out).toContain('Violated: 1 kind of violation in 2 of 3 runs');
-    expect(out).toContain('cause It failed in 8 of 8 runs in which the response of bank');
+    expect(out).toContain('cause It failed in 8 of 8 runs in which the answer of bank');
     expect(out).toContain('pay() 5 done, 0 failed, 0 unknown');
     expect(out).toContain('hash 6816459f9d30');
   });

@@ -20,7 +20,7 @@ test('a crash: both ends of its window', async () => {
   expect(condition).toBe(
     'It failed in 8 of 8 runs in which api crashed after it sent PUT /from/1 (api.mjs:4) and before it sent PUT /to/1 (api.mjs:4), and in 0 of 8 in which that happened later.',
   );
-  expect(trigger).toEqual([expect.stringMatching(/^api crashed, and stayed down for 200 ms/)]);
+  expect(decides).toEqual([expect.stringMatching(/^api crashed, and stayed down for 200 ms/)]);
 });
 
 test('a pause: how long it must last', async () => {
