@@ -141,7 +141,7 @@ function clip(line: string): string {
 }
 
 /**
- * The end of a campaign: each kind of violation once, lowest seed first, then the summary.
+ * @forTests The end of a campaign: each kind of violation once, lowest seed first, then the summary.
  * @param traces whether to show where errors outside the simulated world were thrown
  */
 export function formatCampaign(campaign: CampaignTally, style: Style, traces = false): string[] {
