@@ -117,7 +117,7 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
 export interface Identity {
   /** The main one first. */
   readonly places: readonly CodePlace[];
-  /** They stay the same in other seeds, and when lines move. The first one does not depend on the timeline. */
+  /** They stay the same in other seeds, and when lines move. The first needs no timeline. */
   readonly fingerprints: readonly string[];
   /** A finding that has one of these fingerprints is the same finding. */
   readonly matches: readonly string[];

@@ -85,7 +85,7 @@ export function topicOfSilence(context: WatchContext, { client, server }: Silenc
   return TAKES_HTTP.includes(kind) ? `${name}, ${connection}` : connection;
 }
 
-/** `shop to redis` */
+/** `shop to db` */
 function linkOf(context: WatchContext, client: number, server: number): string {
   return `${serviceOf(context, client)} to ${serviceOf(context, server)}`;
 }

@@ -6,7 +6,7 @@ import { preciseDuration } from '../../../reports/words/figures.ts';
 import type { Edge } from './bisect.ts';
 
 export interface Window {
-  /** `redis paused` */
+  /** `shop paused` */
   readonly fault: string;
   /** The fault must begin after the one, and before the other. */
   readonly from: Moment | undefined;

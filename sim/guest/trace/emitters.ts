@@ -69,7 +69,7 @@ export function emitterFrames(error: unknown): readonly string[] {
   ];
 }
 
-/** Node marks the error with a function that names the emitter's class (`enhanceStackTrace`, lib/events.js). */
+/** Node marks the error with a function that names that class (`enhanceStackTrace`, lib/events.js). */
 function emitterNameOf(error: unknown): string | null {
   if (typeof error !== 'object' || error === null) return null;
   const mark = Object.getOwnPropertySymbols(error).find(
