@@ -14,13 +14,14 @@ let covered: Ran;
 
 function write(name: string, text: string): void {
   mkdirSync(dirname(join(folder, name)), { recursive: true });
-  writeFileSync(join(folder, name), text);
+  // A comment after a closing brace would be outside of its block.
+  writeFileSync(join(folder, name), text.replaceAll(' // never', ''));
 }
 
 beforeAll(async () => {
   for (const [name, text] of Object.entries(shopFiles)) write(name, text);
   const compilerOptions = { sourceMap: true, module: ts.ModuleKind.ESNext };
-  const built = ts.transpileModule(shopFiles['lib/tax.ts']!, { fileName: 'tax.ts', compilerOptions });
+  const built = ts.transpileModule(read('lib/tax.ts'), { fileName: 'tax.ts', compilerOptions });
   write('dist/tax.js', built.outputText);
   write('dist/tax.js.map', built.sourceMapText!.replace('"tax.ts"', '"../lib/tax.ts"'));
   installPackage(folder);
