@@ -29,7 +29,7 @@ function setUp(): { collector: Collector; taken: number[] } {
       release() {},
     };
   };
-  return { collector: new Collector(acquire, new Set(['shop']), 1_000), taken };
+  return { collector: new Collector(acquire, new Set(['shop']), 1_000, 0), taken };
 }
 
 test('the seeds whose counts were in a lost worker run again, but not the one that lost it', async () => {

@@ -13,6 +13,8 @@ type Run = Request & { readonly type: 'run' };
 
 /** A worker runs seeds this many times longer than it took to hand over its counts. */
 const RUNS_PER_TAKE = 30;
+/** A shorter campaign takes the counts only once. */
+const FIRST_TAKE_MS = 4_000;
 
 /** A worker, and what is known about its counts. */
 interface Counting {
@@ -30,11 +32,18 @@ export class Collector {
   readonly #acquire: AcquireWorker;
   readonly #scenarios: ReadonlySet<string>;
   readonly #patienceMs: number;
+  readonly #firstTakeMs: number;
   readonly #released: Counting[] = [];
   readonly #again: Run[] = [];
 
   /** @param scenarios the names of those that count */
-  constructor(acquire: AcquireWorker, scenarios: ReadonlySet<string>, watchdogMs: number) {
+  constructor(
+    acquire: AcquireWorker,
+    scenarios: ReadonlySet<string>,
+    watchdogMs: number,
+    firstTakeMs = FIRST_TAKE_MS,
+  ) {
+    this.#firstTakeMs = firstTakeMs;
     this.#acquire = acquire;
     this.#scenarios = scenarios;
     this.#patienceMs = watchdogMs * loadingFactor;
@@ -99,9 +108,9 @@ export class Collector {
       else void worker.stop();
   }
 
-  /** The first seed is taken at once, so that an early interruption has something to show. */
   #begin(): Counting {
-    return { worker: this.#acquire(), add: this.counts.ofNewWorker(), waiting: [], takeAtMs: 0 };
+    const takeAtMs = performance.now() + this.#firstTakeMs;
+    return { worker: this.#acquire(), add: this.counts.ofNewWorker(), waiting: [], takeAtMs };
   }
 
   /** @returns false if the worker is lost */

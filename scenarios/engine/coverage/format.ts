@@ -34,7 +34,8 @@ export function formatCoverage(
   folder: string | null,
 ): string[] {
   const { map, notLoaded, withoutMap } = measured;
-  if (seeds.counted === 0) return ['Coverage: not measured, because no seed ran to its end.'];
+  if (seeds.counted === 0)
+    return ['Coverage: not measured, because the workers were stopped before they gave any counts.'];
   if (measured.texts.size === 0)
     return [
       'Coverage: not measured, because no service loaded a file of yours.',

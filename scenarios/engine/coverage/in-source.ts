@@ -1,4 +1,4 @@
-/** Moves V8's ranges from a script to its file. They are then what V8 reports if Node runs the file itself. */
+/** Moves V8's ranges from a script to its file, to where they would be if Node ran the file itself. */
 import type { Profiler } from 'node:inspector';
 import type { Functions, ScriptCounts } from './counts.ts';
 import { originsOf } from './origins.ts';
