@@ -1,4 +1,4 @@
-/** Moves the ranges of a script to its file, where V8 would report them if Node ran that file. */
+/** Moves V8's ranges from a script to its file, to where they would be if Node ran the file itself. */
 import type { Profiler } from 'node:inspector';
 import type { Functions, ScriptCounts } from './counts.ts';
 import { originsOf } from './origins.ts';
