@@ -16,6 +16,7 @@ const points = {
   ofPackage: -40,
   expiry: 60,
   ofServer: 10,
+  outsideEffect: 30,
 };
 
 /** How much a row of each kind usually tells. */
@@ -86,7 +87,10 @@ function pointsInShort({ kind, strand, request, place }: Row, rows: readonly Row
   if (kind === 'error' && place === undefined) return points.ofPackage;
   if (request?.facts.transaction === 'begin') return points.saidTwice;
   if (kind === 'expiry') return points.expiry;
-  return request !== undefined && request.facts.kind !== 'http' ? points.ofServer : 0;
+  if (request === undefined) return 0;
+  if (request.facts.kind !== 'http') return points.ofServer;
+  // A service has changed something elsewhere, as with a charge or a mail.
+  return request.causedBy.kind !== 'call' && changesData(request) ? points.outsideEffect : 0;
 }
 
 function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {

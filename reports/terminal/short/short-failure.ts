@@ -78,7 +78,7 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
     `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
   const linesOf = (step: StoryStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
-  // The longest steps are cut first, and among those the earliest, which is farthest from the failure.
+  // The longest steps are cut first, and among those the earliest.
   const allowed = steps.map((step) => linesOf(step, stepLinesMax).length);
   while (allowed.reduce((sum, count) => sum + count, 0) > room)
     allowed[allowed.indexOf(Math.max(...allowed))]! -= 1;
