@@ -97,7 +97,7 @@ function stepLines(head: string, step: StoryStep, run: ExplainedViolation, most:
   }
 }
 
-/** Of a sentence that must be cut, the response tells more than the connection and the rest of the request. */
+/** In a sentence that must be cut, an error tells more than the connection and the request. */
 function tighter(sentence: string): string {
   return sentence.replace(/ \(connection \d+[^)]*\)/, '').replace(/^(.*?: .{16}).{4,}?( → error )/, '$1…$2');
 }
