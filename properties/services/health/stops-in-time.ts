@@ -3,14 +3,7 @@ import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
-import {
-  exceptedBy,
-  healthCheck,
-  howToAllow,
-  serviceOf,
-  wholeSeconds,
-  type Exceptions,
-} from './check.ts';
+import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
 import { Weather } from './weather.ts';
 import { entryOf } from '../service-at.ts';
 
