@@ -15,7 +15,7 @@ export interface Task {
   readonly by: string;
   /** `pay amount 16`. */
   readonly what: string;
-  /** Of a call: `pay`. */
+  /** The client function of a call, such as `pay`. */
   readonly functionName?: string | undefined;
   /**
    * Whether a client's call or check caused it. Other work of a program may be a repetition: clients of

@@ -3,7 +3,7 @@ import { sum } from 'd3-array';
 import type { CampaignTally, ScenarioTally } from './tally.ts';
 
 export interface LeftToTry {
-  /** Of the fault sweep and of `atomicCalls()`, with its single requests. */
+  /** The pairs of the fault sweep, and the pairs and single requests of `atomicCalls()`. */
   readonly pairs: number;
   /** Their seeds have not run. */
   readonly pairsLeft: readonly string[];

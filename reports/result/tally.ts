@@ -133,7 +133,7 @@ export interface ViolationKind {
   told: ExplainedViolation;
   /** The same violation in the smallest run that shows it. */
   smallest?: ExplainedViolation;
-  /** Of `told`. Documents of earlier versions have none. */
+  /** The places and fingerprints of `told`. Documents of earlier versions have none. */
   identity?: Identity | undefined;
 }
 

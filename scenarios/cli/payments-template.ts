@@ -63,7 +63,7 @@ export async function nobodyPaysTwice() {
 
 const scenario = (
   node: number,
-): string => `/** Three customers, a Redis, a bank, and two replicas of the shop; each stands still at times. */
+): string => `/** Three customers, a Redis, a bank, and two replicas of the shop; each pauses at times. */
 import { atEnd, calls, lostUpdates, pauses, redis, scenario, services } from 'stormglass';
 
 export default scenario({

@@ -14,6 +14,7 @@ import { loadConfig } from '../engine/project/config.ts';
 import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { wholeNumber } from '../engine/input/whole-number.ts';
+import type { PageRequest } from '../engine/replay/page-of-run.ts';
 import { violationOf } from '../engine/replay/shrunk-repro.ts';
 import { reproWithSeed } from '../engine/replay/with-seed.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
@@ -48,15 +49,11 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
       writeExports(targets, replayed, outlet);
       return page === null ? code : pages!.writePage(page, replayed, what, code, outlet);
     };
-    const { 'what-if': whatIf } = args;
-    const property = what.repro?.violation.property ?? null;
-    const run = { scenario: what.ref.name, seed: what.seed, repro: args.what, file: null };
-    const goOn = goOnCommand(run, what.repro?.explained?.explanation);
     const recorded = {
       ...what,
       history: target !== null,
       ...(targets.length > 0 && { exports: targets.map((one) => one.format) }),
-      ...(page !== null && { page: { property, finding: null, failingSeeds: null, command, goOn, whatIf } }),
+      ...(page !== null && { page: pageRequest(what, args.what, command, args['what-if']) }),
     };
     if (looksInside(args)) return inspectRun(recorded, args, outlet, conclude, keep);
     const replayed = await replayRun(recorded, acquireWorker);
@@ -114,17 +111,30 @@ export async function writePageOfRepro(path: string, file: string, outlet: Outle
   const { config } = await loadConfig(process.cwd());
   const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
   const ref = await checkedRef(repro, { what: path }, watchdogMs);
-  const run = { scenario: ref.name, seed: repro.seed, repro: path, file: null };
-  const page = {
-    property: repro.violation.property,
+  const what = { ref, seed: repro.seed, repro, watchdogMs };
+  const command = replayCommand({ scenario: ref.name, seed: repro.seed, repro: path, file: null });
+  const replayed = await replayRun({ ...what, page: pageRequest(what, path, command, false) }, acquireWorker);
+  return writePage(file, replayed, what, exitCodes.held, outlet);
+}
+
+function pageRequest(
+  { ref, seed, repro }: ReplayOptions,
+  path: string,
+  command: string,
+  whatIf: boolean,
+): PageRequest {
+  const goOn = goOnCommand(
+    { scenario: ref.name, seed, repro: path, file: null },
+    repro?.explained?.explanation,
+  );
+  return {
+    property: repro?.violation.property ?? null,
     finding: null,
     failingSeeds: null,
-    command: replayCommand(run),
-    goOn: goOnCommand(run, repro.explained?.explanation),
-    whatIf: false,
+    command,
+    goOn,
+    whatIf,
   };
-  const what = { ref, seed: repro.seed, repro, watchdogMs, page };
-  return writePage(file, await replayRun(what, acquireWorker), what, exitCodes.held, outlet);
 }
 
 /** @returns undefined for the standard number */

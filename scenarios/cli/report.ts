@@ -43,7 +43,6 @@ export async function report(args: ArgumentsOf<'report'>): Promise<number> {
     args,
     tally.scenarios.map(({ about }) => about),
   );
-  printer.scenarios(tally);
   printer.found(tally);
   printer.end(tally);
   if (files) keepLastRun(tally, out);

@@ -7,8 +7,7 @@ import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
 import type { Search } from '../../reports/terminal/smaller-run.ts';
-import { formatHeader, formatScenario } from '../../reports/terminal/terminal.ts';
-import { formatViolation } from '../../reports/terminal/why.ts';
+import { formatHeader } from '../../reports/terminal/terminal.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import type { CampaignOptions } from '../engine/campaign/campaign.ts';
 import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campaign.ts';
@@ -18,7 +17,7 @@ import { usualWorkers } from '../engine/campaign/worker-count.ts';
 import { acquireWorker, type AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import { checkWritable } from '../engine/input/whole-file.ts';
-import { standardOut, type Outlet } from '../engine/output/outlet.ts';
+import { standardOut } from '../engine/output/outlet.ts';
 import {
   asksForFiles,
   report,
@@ -70,7 +69,7 @@ export async function run(
     ? (await import('../engine/coverage/coverage.ts')).coverageOf(options)
     : null;
   const outlet = wordsOutlet(plan);
-  const printer = new Printer(outlet, args, options.scenarios);
+  const printer = new Printer(outlet, args, options.scenarios, known.length === 0);
   outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
   const stop = stopOnSignal();
   // Loaded while the campaign runs, so that the search can begin with the workers of the campaign.
@@ -78,22 +77,11 @@ export async function run(
   const onViolation = (): void => {
     if (args.shrink) shrinking ??= import('../engine/campaign/shrink-kinds.ts');
   };
-  // Only the end of the campaign tells whether a violation is a known finding.
-  const isLive = !printer.isShort && known.length === 0;
-  const { tally, first } = await perform(
-    options,
-    plan.out,
-    outlet,
-    stop,
-    onViolation,
-    isLive,
-    coverage?.acquire,
-  );
+  const tally = await perform(options, plan.out, printer, stop, onViolation, coverage?.acquire);
   await coverage?.collect(stop);
   locate(tally, options.scenarios);
   await applyKnown(tally, known, options, outlet, stop);
-  if (!isLive) printer.scenarios(tally);
-  printer.found(tally, first);
+  printer.found(tally);
   if (shrinking !== undefined && !tally.interrupted) {
     const searches = await shrinkViolations(await shrinking, tally, options, plan.out, limits, printer, stop);
     printer.shrunk(searches);
@@ -173,7 +161,10 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const { first, seeds } = seedRange(args, standardSeeds, Math.random);
   const asked = {
     first,
-    shard: args.shard === undefined ? { index: 1, of: 1 } : shardOf(args.shard, seeds),
+    shard:
+      args.shard === undefined
+        ? { index: 1, of: 1 }
+        : shardOf(args.shard, args['until-covered'] ? Infinity : seeds),
     verifyEvery: args.verify === undefined ? 0 : verifyEvery(args.verify),
     timeLimitMs: wallTime(args['time-limit'], '--time-limit', 'BAD_TIME_LIMIT') ?? Infinity,
     failFast: args['fail-fast'],
@@ -195,31 +186,29 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const { json, color } = args;
   const plan = { reporters, out, files, json, color, resultName };
   const covering = args['until-covered'] ? await seedsToCover(scenarios, watchdogMs) : 0;
+  const least = covering > 0 && args.seeds === undefined ? 0 : seeds;
   // Each shard needs a seed.
-  const count = covering === 0 ? seeds : Math.max(covering, of, args.seeds === undefined ? 0 : seeds);
+  const count = args['until-covered'] ? Math.max(covering, least, of) : seeds;
   const accepted = new Set(known.flatMap(({ fingerprints }) => fingerprints));
   const isKnown = ({ id = '' }: Finding): boolean => accepted.has(id);
   return { options: { ...asked, seeds: count, workers, watchdogMs, scenarios, isKnown }, plan, known };
 }
 
-/** @param isLive print each scenario and the first violation at once */
 async function perform(
   options: CampaignOptions,
   out: string,
-  outlet: Outlet,
+  printer: Printer,
   stop: AbortSignal,
   onViolation: () => void,
-  isLive: boolean,
   acquire: AcquireWorker = acquireWorker,
-): Promise<{ tally: CampaignTally; first: ViolationKind | undefined }> {
+): Promise<CampaignTally> {
   const names = options.scenarios.map((scenario) => scenario.name);
   const { count } = shardSeeds(options.first, options.seeds, options.shard);
-  const progress = new Progress(outlet, names, count, options.timeLimitMs);
+  const progress = new Progress(printer.outlet, names, count, options.timeLimitMs);
   const reported = new Set<ScenarioTally>();
-  let first: ViolationKind | undefined;
   const print = (tally: ScenarioTally): void => {
     reported.add(tally);
-    if (isLive) outlet.say(formatScenario(tally, outlet.style));
+    printer.scenarioEnded(tally);
   };
   try {
     const tally = await runCampaign(
@@ -230,11 +219,7 @@ async function perform(
           progress.seedDone(scenario, violated);
           if (violated) onViolation();
         },
-        onFirstStory: (kind) => {
-          if (!isLive) return;
-          first = kind;
-          outlet.say([...formatViolation(kind.told, outlet.style), '']);
-        },
+        onFirstStory: (kind) => printer.firstViolation(kind),
         onScenario: print,
         keep: (repro, subject) => writeRepro(out, withEventLimit(repro, options.watchdogMs), subject),
       },
@@ -243,7 +228,7 @@ async function perform(
     // Scenarios that were cut short have no line yet. With a time limit, some may not have started.
     const timed = Number.isFinite(options.timeLimitMs);
     for (const cut of tally.scenarios) if (!reported.has(cut) && (timed || cut.seeds > 0)) print(cut);
-    return { tally, first };
+    return tally;
   } finally {
     progress.end();
   }

@@ -48,7 +48,7 @@ export function formatUntried(campaign: CampaignTally): string[] {
   return pairs.length === 0 ? [] : [heading, ...pairs.flatMap((pair) => paragraph('  · ', pair, 2)), ''];
 }
 
-/** What weakens the verdict, such as a function that never succeeded. */
+/** Lists all that weakens the verdict, such as a function that never succeeded. */
 function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
   // Beside a failure, it does not matter which checks had nothing to judge.

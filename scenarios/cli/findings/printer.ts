@@ -1,11 +1,17 @@
 /** Prints a campaign for `run` and `report`: in the short form, or in the long one. */
 import { findingsOf, newFindingsOf } from '../../../reports/result/findings.ts';
-import { shownRun, type CampaignTally, type ViolationKind } from '../../../reports/result/tally.ts';
+import {
+  shownRun,
+  type CampaignTally,
+  type ScenarioTally,
+  type ViolationKind,
+} from '../../../reports/result/tally.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
 import { formatShortFailure } from '../../../reports/terminal/short/short-failure.ts';
 import { formatShortEnd, formatUntried } from '../../../reports/terminal/short/short-summary.ts';
 import { formatEnd, formatScenario, formatViolations } from '../../../reports/terminal/terminal.ts';
 import { formatSearch, type Search } from '../../../reports/terminal/smaller-run.ts';
+import { formatViolation } from '../../../reports/terminal/why.ts';
 import { duration } from '../../../reports/words/figures.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
@@ -24,44 +30,62 @@ interface Described {
 
 export class Printer {
   /** The timeline of a protocol is short already, and has no lines of code. */
-  readonly isShort: boolean;
+  readonly #isShort: boolean;
   readonly outlet: Outlet;
   readonly #asked: Asked;
   readonly #scenarios: readonly Described[];
+  /** Whether the long form is printed while the campaign runs. */
+  readonly #isLive: boolean;
+  #printedFirst: ViolationKind | undefined;
 
-  constructor(outlet: Outlet, asked: Asked, scenarios: readonly Described[]) {
-    this.isShort = asked.verbose !== true && scenarios.every(({ ofPrograms }) => ofPrograms === true);
+  /** @param mayPrintAtOnce false if only the end of the campaign tells whether a violation is known */
+  constructor(outlet: Outlet, asked: Asked, scenarios: readonly Described[], mayPrintAtOnce = false) {
+    this.#isShort = asked.verbose !== true && scenarios.every(({ ofPrograms }) => ofPrograms === true);
     this.outlet = outlet;
     this.#asked = asked;
     this.#scenarios = scenarios;
+    this.#isLive = mayPrintAtOnce && !this.#isShort;
+  }
+
+  scenarioEnded(tally: ScenarioTally): void {
+    if (this.#isLive) this.outlet.say(formatScenario(tally, this.outlet.style));
+  }
+
+  firstViolation(kind: ViolationKind): void {
+    if (!this.#isLive) return;
+    this.#printedFirst = kind;
+    this.outlet.say([...formatViolation(kind.told, this.outlet.style), '']);
   }
 
   /** A line for each scenario. In the short form, the summary says all of a single one. */
-  scenarios({ scenarios }: CampaignTally): void {
+  #scenarioLines({ scenarios }: CampaignTally): void {
     const lines = scenarios.map((tally) => formatScenario(tally, this.outlet.style));
-    if (!this.isShort) this.outlet.say(lines.flat());
+    if (!this.#isShort) this.outlet.say(lines.flat());
     else if (lines.length > 1) this.outlet.say([...lines.map(([head]) => head!), '']);
   }
 
-  /** What is known before shrinking. @param told a kind that was printed while the campaign ran */
-  found(campaign: CampaignTally, told?: ViolationKind): void {
+  /** Prints the findings before they are shrunk. */
+  found(campaign: CampaignTally): void {
+    if (!this.#isLive) this.#scenarioLines(campaign);
     const { style } = this.outlet;
     const all = findingsOf(campaign);
     const isAlone = all.length === 1 && all[0]!.status === 'new';
-    const needsList = this.isShort ? !isAlone : all.some(({ status }) => status === 'known');
+    const needsList = this.#isShort ? !isAlone : all.some(({ status }) => status === 'known');
     const list = needsList ? formatFindingList(campaign, style) : [];
-    this.outlet.say(this.isShort ? list : ['', ...list, ...formatViolations(campaign, style, told)]);
+    this.outlet.say(
+      this.#isShort ? list : ['', ...list, ...formatViolations(campaign, style, this.#printedFirst)],
+    );
   }
 
   shrinks(cpuMs: number): void {
     const limit = `up to ${duration(cpuMs * 1_000)} of processor time; --no-shrink: off`;
     const line = `Looking for the smallest failing run (${limit})`;
-    if (this.isShort && this.outlet.live) this.outlet.redraw(line);
+    if (this.#isShort && this.outlet.live) this.outlet.redraw(line);
     else this.outlet.say([line, '']);
   }
 
   shrunk(searches: ReadonlyMap<ViolationKind, Search>): void {
-    if (this.isShort) return;
+    if (this.#isShort) return;
     for (const [kind, search] of searches)
       this.outlet.say([...formatSearch(kind, search, this.outlet.style), '']);
   }
@@ -71,7 +95,7 @@ export class Printer {
     const { debug: traces, 'until-covered': listsUntried = false } = this.#asked;
     const unseen = formatUnseen(campaign, style);
     this.outlet.say(
-      this.isShort
+      this.#isShort
         ? [...this.#worst(campaign), ...unseen, ...formatShortEnd(campaign, style, { traces, listsUntried })]
         : [
             ...unseen,

@@ -5,7 +5,7 @@ import { countWith, type CountedScript, type ScriptWatch } from '../../../sim/gu
 import { usedMs } from '../run/thread-time.ts';
 import type { Reply } from './worker-messages.ts';
 
-/** What a worker has counted since it was last asked. */
+/** The counts of a worker since it was last asked. */
 export interface Taken {
   /** The scripts that are new since then. */
   readonly scripts: readonly CountedScript[];

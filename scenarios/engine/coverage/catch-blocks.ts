@@ -6,7 +6,7 @@ import { Tokens, type Token } from './tokens.ts';
 
 export interface CatchBlock {
   readonly file: string;
-  /** Of the word `catch`, from 1. */
+  /** The line of the word `catch`, from 1. */
   readonly line: number;
   readonly offset: number;
   readonly isEntered: boolean;

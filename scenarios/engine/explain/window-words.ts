@@ -17,7 +17,7 @@ export interface Window {
   readonly otherwise: string;
 }
 
-/** What a fault does to a process. The words of other faults may quote a user's statement, and stay. */
+/** The verbs for faults of a process. The words of other faults may quote a user's statement, and stay. */
 const inPresent = new Map([
   ['paused', 'pauses'],
   ['crashed', 'crashes'],

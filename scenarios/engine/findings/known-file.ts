@@ -114,7 +114,7 @@ function firstAlias(document: Document): Alias | undefined {
   return aliases[0];
 }
 
-/** Of the value at this path, or else of the nearest one around it. */
+/** Finds the value at this path, or else the nearest one around it. */
 function offsetOf(document: Document, path: readonly PropertyKey[]): number | undefined {
   const node = path.length === 0 ? document.contents : document.getIn(path, true);
   if (isNode(node)) return node.range?.[0];

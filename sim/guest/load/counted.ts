@@ -6,7 +6,7 @@ import { isOwnCode } from '../checkout/own-code.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 
-/** What a script was made from. */
+/** The source that a script was made from. */
 export interface Origin {
   /** A real path. Hooks may add a query. */
   readonly file: string;

@@ -25,7 +25,7 @@ import { transform, transformerText } from './transform.ts';
 /** An entry: a line of metadata, the transformed text, and the text with the source map. */
 interface Known extends Omit<Transformed, 'code' | 'mapped'> {
   readonly sum: string;
-  /** Of the transformed text. */
+  /** The length of the transformed text. */
   readonly length: number;
 }
 
