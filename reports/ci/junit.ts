@@ -74,7 +74,8 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
 /** The first kind of a property has the property's name, unless it has a subject. */
 function nameOf(cell: Cell): string {
   if (cell.state !== 'violated') return cell.property;
-  const { id, subject = cell.kind === cell.kinds[0] ? undefined : id } = cell.kind.told.finding;
+  const { finding } = cell.kind.told;
+  const subject = finding.subject ?? (cell.kind === cell.kinds[0] ? undefined : finding.id);
   return subject === undefined ? cell.property : `${cell.property}: ${subject}`;
 }
 
@@ -114,9 +115,9 @@ function propertyOutcome(
     case 'switched-off':
       if (cell.why !== undefined) return { as: 'skipped', why: `It judged nothing. ${cell.why}` };
       return { as: 'skipped', why: `Switched off: every plan breaks what it assumes${named(cell.assumes)}.` };
+    case 'known':
+      return { as: 'skipped', why: 'It has only known findings.' };
     case 'held': {
-      if (tally.known?.some(({ property }) => property === cell.property) === true)
-        return { as: 'skipped', why: 'It has only known findings.' };
       const { offIn, assumes } = cell;
       const note =
         offIn === 0

@@ -128,6 +128,7 @@ function formatViolation(
 const rank: { readonly [S in Cell['state']]: number } = {
   violated: 0,
   undecided: 1,
+  known: 2,
   'switched-off': 2,
   held: 3,
 };
@@ -198,6 +199,8 @@ function formatCell(cell: Cell): string {
       return `✗ ${exact(cell.seeds)}`;
     case 'undecided':
       return cell.searches.length === 0 ? '?' : `? ${exact(cell.searches.length)}`;
+    case 'known':
+      return `known findings in ${counted(cell.seeds, 'seed')}`;
     case 'switched-off':
       return '–';
     case 'held':
@@ -209,6 +212,7 @@ function formatOthers(cells: readonly Cell[]): string {
   const marks: { readonly [S in Cell['state']]: string } = {
     violated: '✗',
     undecided: '?',
+    known: 'known findings:',
     'switched-off': '–',
     held: '✓',
   };

@@ -21,6 +21,8 @@ export type Cell = { readonly property: string } & (
   | { readonly state: 'undecided'; readonly searches: readonly { seed: number; message: string }[] }
   /** In every seed. `why`: it was on, but had nothing to judge. */
   | { readonly state: 'switched-off'; readonly assumes: readonly string[]; readonly why?: string }
+  /** All its findings are known ones. */
+  | { readonly state: 'known'; readonly seeds: number }
   /** `offIn`: seeds in which it was switched off; it held in the others. */
   | { readonly state: 'held'; readonly offIn: number; readonly assumes: readonly string[] }
 );
@@ -30,8 +32,8 @@ export type Cell = { readonly property: string } & (
  * died, say).
  */
 export function cellsOf(tally: ScenarioTally): readonly Cell[] {
-  const { about, kinds, undecided } = tally;
-  const more = [...kinds, ...undecided].map(({ property }) => property);
+  const { about, kinds, known = [], undecided } = tally;
+  const more = [...kinds, ...known, ...undecided].map(({ property }) => property);
   return [...new Set([...about.properties, ...more])].map((property) => cellOf(tally, property));
 }
 
@@ -48,6 +50,8 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
   if (kinds.length > 0) return { property, state: 'violated', kind: kinds[0]!, kinds, seeds };
   const searches = tally.undecided.filter((one) => one.property === property);
   if (searches.length > 0 || tally.seeds === 0) return { property, state: 'undecided', searches };
+  const knownIn = new Set(tally.known?.flatMap((one) => (one.property === property ? one.seeds : [])));
+  if (knownIn.size > 0) return { property, state: 'known', seeds: knownIn.size };
   const unjudged = unjudgedIn(tally).find((one) => one.property === property);
   if (unjudged !== undefined) return { property, state: 'switched-off', assumes: [], why: unjudged.why };
   const offIn = tally.switchedOff.find((off) => off.property === property)?.seeds ?? 0;

@@ -96,6 +96,7 @@ const violation = z.looseObject({
   rule: z.string().optional(),
   subject: z.string().optional(),
   id: z.string().optional(),
+  topic: z.string().optional(),
   message: z.string(),
   /** Virtual microseconds, and the number of the event. */
   at: z.number().nonnegative(),

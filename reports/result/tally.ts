@@ -1,7 +1,6 @@
 /**
  * The sums of a campaign for each scenario, as plain data. Seeds are added one by one, and their order does
- * not matter. For each kind of violation (a property in a scenario), the details are those of the lowest
- * seed.
+ * not matter. For each kind of violation, the details are those of the lowest seed.
  */
 import { kindOfViolation, type Finding, type Suspicion } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';

@@ -82,7 +82,7 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
 function mark(tally: ScenarioTally, style: Style): string {
   if (tally.kinds.length + tally.troubled > 0) return style.bad('✗');
   if (tally.undecided.length > 0 || coverageMissed(tally)) return style.warn('?');
-  return tally.seeds < tally.planned ? style.faint('·') : style.good('✓');
+  return tally.seeds < tally.planned || tally.known !== undefined ? style.faint('·') : style.good('✓');
 }
 
 /**

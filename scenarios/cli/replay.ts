@@ -235,10 +235,16 @@ function printRepro(
     );
     return exitCodes.nondeterministic;
   }
+  const { findings, wentPast = [] } = replayed.result;
+  const others = `The run also has other findings (${wentPast.join(', ')}). To list them: npx stormglass run`;
   const lines =
-    replayed.result.findings.length === 0 ? [] : ['', ...formatFindings(replayed, ref, what, outlet)];
+    findings.length > 0
+      ? ['', ...formatFindings(replayed, ref, what, outlet)]
+      : wentPast.length > 0
+        ? wrap(others, columns)
+        : [];
   outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
-  return replayed.result.findings.length === 0 ? exitCodes.held : exitCodes.violated;
+  return findings.length === 0 ? exitCodes.held : exitCodes.violated;
 }
 
 function formatFindings(

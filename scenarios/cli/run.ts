@@ -2,7 +2,6 @@
  * `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios,
  * or over the catalogue.
  */
-import type { Finding } from '../../properties/finding.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
@@ -47,7 +46,7 @@ import { selectScenarios, withIgnored } from './select.ts';
 import type { KnownFinding } from '../engine/findings/known-file.ts';
 import { keepLastRun } from '../engine/findings/last-run.ts';
 import { locate } from '../engine/findings/locate.ts';
-import { applyKnown, readKnown } from './findings/known.ts';
+import { applyKnown, isCutAtKnown, readKnown } from './findings/known.ts';
 import { Printer } from './findings/printer.ts';
 import { checkUntilCovered, seedsToCover } from './until-covered.ts';
 
@@ -77,9 +76,11 @@ export async function run(
   const onViolation = (): void => {
     if (args.shrink) shrinking ??= import('../engine/campaign/shrink-kinds.ts');
   };
-  const tally = await perform(options, plan.out, printer, stop, onViolation, coverage?.acquire);
+  const attempt = (asked: CampaignOptions): Promise<CampaignTally> =>
+    perform(asked, plan.out, printer, stop, onViolation, coverage?.acquire);
+  let tally = await attempt(options);
+  if (isCutAtKnown(tally, options)) tally = await attempt({ ...options, failFast: false });
   await coverage?.collect(stop);
-  locate(tally, options.scenarios);
   await applyKnown(tally, known, options, outlet, stop);
   printer.found(tally);
   if (shrinking !== undefined && !tally.interrupted) {
@@ -190,8 +191,11 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   // Each shard needs a seed.
   const count = args['until-covered'] ? Math.max(covering, least, of) : seeds;
   const accepted = new Set(known.flatMap(({ fingerprints }) => fingerprints));
-  const isKnown = ({ id = '' }: Finding): boolean => accepted.has(id);
-  return { options: { ...asked, seeds: count, workers, watchdogMs, scenarios, isKnown }, plan, known };
+  return {
+    options: { ...asked, seeds: count, workers, watchdogMs, scenarios, known: accepted },
+    plan,
+    known,
+  };
 }
 
 async function perform(
@@ -228,6 +232,7 @@ async function perform(
     // Scenarios that were cut short have no line yet. With a time limit, some may not have started.
     const timed = Number.isFinite(options.timeLimitMs);
     for (const cut of tally.scenarios) if (!reported.has(cut) && (timed || cut.seeds > 0)) print(cut);
+    locate(tally, options.scenarios);
     return tally;
   } finally {
     progress.end();

@@ -20,7 +20,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       const calls = Calls.of(context);
       const nameOf = namesOf(context);
       const hangs = new Hangs(context);
-      const overdue = new Set<number>();
+      const { overdue } = calls;
       let healedUs = Infinity;
       let hasHadFaults = false;
       const moved = new Set<number>();

@@ -67,6 +67,8 @@ export class Calls implements Watch {
   ended: EndedCall | null = null;
   /** When each function first worked. */
   readonly firstWorkedUs = new Map<string, number>();
+  /** The calls that `calls-end` has reported. If one times out in the end, that is the same finding. */
+  readonly overdue = new Set<number>();
   readonly #unanswered = new Map<string, Answer>();
   readonly #nameOf: (host: number) => string;
 

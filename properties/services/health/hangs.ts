@@ -60,21 +60,19 @@ export class Hangs {
   /** @param open all calls that hang */
   topicOf(call: StartedCall, silence: Silence | undefined, open: readonly StartedCall[]): string {
     if (silence !== undefined) return topicOfSilence(this.#context, silence, call.name);
-    const service = this.#stuckIn(call);
-    // They wait for something that they share, such as a pool.
-    const isShared = open.some((other) => other.name !== call.name && this.#stuckIn(other) === service);
-    return service !== null && isShared ? service : call.name;
+    const link = this.#nextLinkOf(call);
+    // Calls of several functions that stop before the same server wait for something shared, such as a pool.
+    const isShared = open.some((other) => other.name !== call.name && this.#nextLinkOf(other) === link);
+    return link !== undefined && isShared ? link : call.name;
   }
 
   #linkOf(client: number, server: number): string {
     return linkOf(this.#context, client, server);
   }
 
-  /** The service that took the call's last request, if that is a program. It has asked nobody since. */
-  #stuckIn({ id }: StartedCall): string | null {
-    const last = this.#requests.get(id)?.at(-1);
-    const service = last && serviceAt(this.#context.programs?.services ?? [], last.server);
-    return service?.kind === 'program' ? service.name : null;
+  /** The link of the request that the function usually leads to next. */
+  #nextLinkOf({ id, name }: StartedCall): string | undefined {
+    return this.#usualLinks.get(name)?.[this.#requests.get(id)?.length ?? 0];
   }
 }
 

@@ -63,7 +63,8 @@ export function noErrors(options: Exceptions): Property {
           },
           completed() {
             const call = calls.ended;
-            if (call === null || isStarting(call) || isExcepted(call.name)) return;
+            if (call === null || isStarting(call) || isExcepted(call.name) || calls.overdue.has(call.id))
+              return;
             const { serverError: answer } = call;
             const trouble =
               answer === null || call.trouble?.kind === 'server-error'

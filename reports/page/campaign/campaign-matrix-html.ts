@@ -58,6 +58,7 @@ function legendHtml({ rows }: CampaignMatrix): Html {
     ${entry('held', html`<li><span class="dot" aria-hidden="true"></span> passed</li>`)}
     ${entry('violated', html`<li><span class="box violated" aria-hidden="true">14</span> violated, runs</li>`)}
     ${entry('undecided', html`<li><span class="box undecided" aria-hidden="true">4?</span> undecided</li>`)}
+    ${entry('known', html`<li><span class="box known" aria-hidden="true">7</span> known findings</li>`)}
     ${entry('switched-off', html`<li><span class="box switched-off" aria-hidden="true">41</span> switched off</li>`)}
     ${entry('not-run', html`<li><span class="not-run" aria-hidden="true">–</span> nothing was run</li>`)}
     ${entry('not-checked', html`<li>blank: not checked</li>`)}

@@ -19,6 +19,7 @@ const messageMax = 200;
 const rank: { readonly [S in MatrixCell['state']]: number } = {
   violated: 5,
   undecided: 4,
+  known: 3,
   'switched-off': 3,
   'not-run': 2,
   held: 1,
@@ -120,6 +121,8 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
       const tip = `${counted(length, 'search', 'searches')} in ${runs} undecided. ${said}`;
       return shown('undecided', length, tip, kinds.placeOf('undecided', scenario, cell.property));
     }
+    case 'known':
+      return shown('known', cell.seeds, `known findings in ${exact(cell.seeds)} of ${runs}`);
     case 'switched-off':
       return shown('switched-off', tally.seeds, offTip(`all ${runs}`, cell.assumes));
     case 'held': {

@@ -83,7 +83,7 @@ export interface MatrixRow {
  * was switched off.
  */
 export interface MatrixCell {
-  readonly state: 'held' | 'violated' | 'undecided' | 'switched-off' | 'not-run' | 'not-checked';
+  readonly state: 'held' | 'violated' | 'undecided' | 'known' | 'switched-off' | 'not-run' | 'not-checked';
   readonly count: number;
   readonly tip: string;
   /** Place in `violations` or `undecided` of the page; -1 where there is none. */

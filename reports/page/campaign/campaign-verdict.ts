@@ -34,9 +34,8 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
       notes: notesOf(tally),
     };
   }
-  const { violated, undecided, off, held } = properties(tally);
-  const all = violated + undecided + off + held;
-  const sentence = propertiesSentence({ violated, undecided, off, held, all }, matrix);
+  const counts = properties(tally);
+  const sentence = propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, matrix);
   if (state !== 'held')
     return { state, label: labels[state], sentence: leading(state, tally, sentence), notes: notesOf(tally) };
   const left = whatIsLeft(tally).trim();
@@ -51,6 +50,7 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
 interface Counts {
   readonly violated: number;
   readonly undecided: number;
+  readonly known: number;
   readonly off: number;
   readonly held: number;
   readonly all: number;
@@ -62,11 +62,11 @@ interface Counts {
  */
 function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
   const states = new Map<string, MatrixCell['state']>();
-  const rank = { held: 1, 'switched-off': 0, undecided: 2, violated: 3 } as const;
+  const rank = { held: 1, 'switched-off': 0, known: 2, undecided: 3, violated: 4 } as const;
   for (const tally of scenarios) {
     for (const { property, state } of cellsOf(tally)) {
-      const known = states.get(property) as keyof typeof rank | undefined;
-      if (known === undefined || rank[state] > rank[known]) states.set(property, state);
+      const worst = states.get(property) as keyof typeof rank | undefined;
+      if (worst === undefined || rank[state] > rank[worst]) states.set(property, state);
     }
   }
   const count = (state: MatrixCell['state']): number =>
@@ -74,6 +74,7 @@ function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
   return {
     violated: count('violated'),
     undecided: count('undecided'),
+    known: count('known'),
     off: count('switched-off'),
     held: count('held'),
   };
@@ -81,13 +82,14 @@ function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
 
 /** `3 of 26 properties were violated, in 20 of 12,000 runs; 22 held, 1 is undecided` */
 function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMatrix): string {
-  const { violated, undecided, off, held, all } = counts;
+  const { violated, undecided, known, off, held, all } = counts;
   const were = (count: number): string => (count === 1 ? 'was' : 'were');
   const are = (count: number): string => (count === 1 ? 'is' : 'are');
   const of = (count: number): string => `${exact(count)} of ${counted(all, 'property', 'properties')}`;
   const rest = [
     ...(held > 0 && violated + undecided > 0 ? [`${exact(held)} passed`] : []),
     ...(undecided > 0 && violated > 0 ? [`${exact(undecided)} ${are(undecided)} undecided`] : []),
+    ...(known > 0 ? [`${exact(known)} ${known === 1 ? 'has' : 'have'} known findings`] : []),
     ...(off > 0 ? [`${exact(off)} ${were(off)} switched off`] : []),
   ].join(', ');
   const more = rest === '' ? '' : `; ${rest}`;

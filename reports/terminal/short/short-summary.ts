@@ -74,13 +74,18 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     ...(pairs === 0
       ? []
       : [`${exact(pairs - pairsLeft.length - pairsNotTried.length)} of ${counted(pairs, 'pair')}`]),
-    `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
+    ...(functions === 0
+      ? []
+      : [
+          `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
+        ]),
+    `hash ${campaignHash(campaign)}`,
   ];
   return [
     paint(first, campaign, style),
     ...rest,
     `  faults  ${injectedFaults(campaign, width - 10)}`,
-    `  tried   ${tried.join('; ')}; hash ${campaignHash(campaign)}`,
+    `  tried   ${tried.join('; ')}`,
   ];
 }
 

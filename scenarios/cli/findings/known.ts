@@ -1,5 +1,6 @@
 /** The part of `run` that deals with known findings. */
 import { existsSync } from 'node:fs';
+import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
 import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
 import type { CampaignOptions } from '../../engine/campaign/campaign.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
@@ -12,6 +13,17 @@ export async function readKnown(): Promise<readonly KnownFinding[]> {
   if (!existsSync(knownFile)) return [];
   const { KnownFile } = await import('../../engine/findings/known-file.ts');
   return new KnownFile().findings;
+}
+
+/** Whether `--fail-fast` has stopped at a finding that only its timeline has shown to be a known one. */
+export function isCutAtKnown(
+  campaign: CampaignTally,
+  { failFast, known = new Set() }: CampaignOptions,
+): boolean {
+  if (!failFast || campaign.complete || campaign.interrupted) return false;
+  const found = newFindingsOf(campaign);
+  const hasNewId = found.some(({ kinds }) => kinds.some(({ told }) => !known.has(told.finding.id ?? '')));
+  return hasNewId && found.every((one) => isAmong(one, [...known]));
 }
 
 /** Sets the known findings aside, and runs the repros of those that no run has shown. */

@@ -70,7 +70,9 @@ export class Printer {
     const { style } = this.outlet;
     const all = findingsOf(campaign);
     const isAlone = all.length === 1 && all[0]!.status === 'new';
-    const needsList = this.#isShort ? !isAlone : all.some(({ status }) => status === 'known');
+    const needsList =
+      !isAlone &&
+      all.some(({ status, scenario }) => status === 'known' || scenario.about.ofPrograms === true);
     const list = needsList ? formatFindingList(campaign, style) : [];
     this.outlet.say(
       this.#isShort ? list : ['', ...list, ...formatViolations(campaign, style, this.#printedFirst)],

@@ -19,7 +19,10 @@ import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.
 import { InputError, inputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { digestOf, makeRepro } from '../replay/repro-file.ts';
+import { withEndless } from '../run/going-on.ts';
 import type { OwnRun, SeedResult } from '../run/run-contract.ts';
+import { idOf } from '../sources/identity.ts';
+import { SourceFiles } from '../sources/source-files.ts';
 import type { Reply } from './worker-messages.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
 
@@ -44,10 +47,10 @@ export interface CampaignOptions {
   readonly workers: number;
   /** Every nth seed of this shard, from its first on, is run twice more in lockstep; 0 none. */
   readonly verifyEvery: number;
-  /** Each run ends at its first finding, and the campaign at the first run with a new one. */
+  /** The campaign ends at the first run with a new finding. If none is known, so does that run. */
   readonly failFast: boolean;
-  /** Whether the user has accepted this finding. */
-  readonly isKnown?: (finding: Finding) => boolean;
+  /** The fingerprints of the findings that the user has accepted. */
+  readonly known?: ReadonlySet<string>;
   /** Wall time; Infinity without a limit. */
   readonly timeLimitMs: number;
   readonly watchdogMs: number;
@@ -327,20 +330,24 @@ class Campaign {
     return this.#seeds.seed(this.#ordinal(task));
   }
 
+  /** A run that ended at a known finding would hide a new one behind it. */
+  #mayGoOn(): boolean {
+    const { failFast, known } = this.#options;
+    return !failFast || (known?.size ?? 0) > 0;
+  }
+
   /** @param locate report each event, to find the one that does not end; the run is otherwise the same */
-  async #runTask(worker: RunWorker, task: number, locate = false): Promise<Arrival> {
-    const { watchdogMs, verifyEvery, failFast } = this.#options;
+  async #runTask(
+    worker: RunWorker,
+    task: number,
+    locate = false,
+    mayGoOn = this.#mayGoOn(),
+  ): Promise<Arrival> {
+    const { watchdogMs, verifyEvery } = this.#options;
     const seed = this.#seed(task);
     const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
     const { ref } = this.#description(task);
-    const request = {
-      type: 'run',
-      ref,
-      seed,
-      verify,
-      mayGoOn: !failFast,
-      ...(locate && { locate }),
-    } as const;
+    const request = { type: 'run', ref, seed, verify, mayGoOn, ...(locate && { locate }) } as const;
     const reply = await worker.ask(request, watchdogMs);
     if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
     return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
@@ -362,12 +369,18 @@ class Campaign {
       if (planned.type === 'refused') throw inputError(planned.problem);
       if (planned.type !== 'planned')
         return { type: 'failed', message: 'its plan cannot be drawn', trace: null };
-      const again = await orLost(this.#runTask(worker, task, true));
+      // The worker takes all that it has found with it, so the first finding gets a run of its own.
+      const first = await orLost(this.#runTask(worker, task, true, false));
+      const early = first instanceof WorkerLost || first.type !== 'ran' ? null : first;
+      const goesFurther = this.#mayGoOn() && early !== null && early.reply.result.findings.length > 0;
+      const again = goesFurther ? await orLost(this.#runTask(worker, task, true)) : first;
       if (this.#leaving) return null;
       if (!(again instanceof WorkerLost)) return again;
       const { plan, seedEpoch } = planned;
       const at = again.event === null ? lost : again;
       const result = lifelessResult(ref, seed, at, this.#options.watchdogMs, plan.world);
+      if (early !== null)
+        return { ...early, reply: { ...early.reply, result: withEndless(early.reply.result, result, plan) } };
       const reply = { type: 'ran', result, plan, seedEpoch, difference: null } as const;
       return { type: 'ran', reply, ended: false, verified: false };
     } catch (error) {
@@ -385,8 +398,8 @@ class Campaign {
   }
 
   #arrive(task: number, arrival: Arrival): void {
-    const findings = arrival.type === 'ran' ? arrival.reply.result.findings : [];
-    const violated = findings.some((finding) => this.#options.isKnown?.(finding) !== true);
+    const findings = arrival.type === 'ran' ? this.#findingsOf(task, arrival.reply.result) : [];
+    const violated = findings.some(({ id = '' }) => this.#options.known?.has(id) !== true);
     this.#arrived.set(task, arrival);
     this.#watch.onSeed?.(this.#scenario(task), violated);
     if (violated && this.#options.failFast) this.#end = Math.min(this.#end, task + 1);
@@ -394,6 +407,20 @@ class Campaign {
       this.#fold(this.#folded);
       this.#folded += 1;
     }
+  }
+
+  /**
+   * All findings of a property that have no id are one kind. So a known one gets its id, and excuses no other
+   * rule of that property.
+   */
+  #findingsOf(task: number, { findings }: SeedResult): readonly Finding[] {
+    const { known } = this.#options;
+    if (known === undefined || known.size === 0) return findings;
+    const { name, folders } = this.#description(task);
+    return findings.map((finding) => {
+      const id = finding.id ?? idOf(name, finding, new SourceFiles(folders));
+      return known.has(id) ? { ...finding, id } : finding;
+    });
   }
 
   /** After an interruption: adds up the results behind a gap. */
@@ -410,7 +437,8 @@ class Campaign {
     const tally = this.#tally.scenarios[this.#scenario(task)]!;
     if (arrival.type === 'failed') this.#fail(tally, seed, arrival);
     else {
-      const { result, plan, seedEpoch, difference } = arrival.reply;
+      const { plan, seedEpoch, difference } = arrival.reply;
+      const result = { ...arrival.reply.result, findings: this.#findingsOf(task, arrival.reply.result) };
       if (arrival.verified) tally.verified += 1;
       if (difference !== null) {
         tally.troubled += 1;
@@ -419,9 +447,12 @@ class Campaign {
       }
       const hasRepro = plan !== null && result.findings.length > 0;
       const keep = (run: OwnRun, i: number): string | null => {
-        const repro = (): Repro => makeRepro(ref, run.result, run.plan, seedEpoch, arrival.ended);
-        const { id, subject = i === 0 ? undefined : id } = result.findings[i]!;
-        return needsRepro(tally, result.findings[i]!) ? this.#keep(repro, subject) : null;
+        const ended = arrival.ended && run.isEndless !== true;
+        const repro = (): Repro => makeRepro(ref, run.result, run.plan, seedEpoch, ended);
+        const finding = result.findings[i]!;
+        // The first repro of a seed needs nothing in its name to tell it from others.
+        const subject = finding.subject ?? (i === 0 ? undefined : (finding.id ?? finding.property));
+        return needsRepro(tally, finding) ? this.#keep(repro, subject) : null;
       };
       const path = result.runs?.map(keep) ?? (hasRepro ? keep({ plan, result }, 0) : null);
       addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
@@ -439,7 +470,7 @@ class Campaign {
     const at = findings.indexOf(kind.told.finding);
     const own = runs?.[at];
     // A trial tells all in its details, and a run that has ended tells only its first finding.
-    if (own === undefined ? at !== 0 : own.plan.trials !== undefined) return;
+    if (own === undefined ? at !== 0 : own.plan.trials !== undefined || own.isEndless === true) return;
     if (own !== undefined) kind.told = { ...kind.told, seeks: own.plan.seeks, inForce: own.result.inForce };
     this.#withoutStory.push(pending);
     if (this.#first === undefined) this.#first = pending;

@@ -2,12 +2,19 @@
 import { existsSync } from 'node:fs';
 import { kindOfViolation } from '../../../properties/finding.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
-import type { CampaignTally, ListedViolation, UnseenFinding } from '../../../reports/result/tally.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import {
+  whyIdle,
+  type CampaignTally,
+  type ListedViolation,
+  type UnseenFinding,
+} from '../../../reports/result/tally.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { openRepro } from '../replay/open-repro.ts';
+import type { SeedResult } from '../run/run-contract.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownFolder, knownReproName } from './known-names.ts';
 import { remove } from '../input/whole-file.ts';
@@ -69,10 +76,18 @@ export async function stateOfRepro(
     const { property } = repro.violation;
     if (result.findings.some((finding) => finding.property === property)) return 'still-fails';
     const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);
-    return result.findings.length === 0 && wasJudged ? 'gone' : 'not-seen';
+    const wasReached = result.wentPast === undefined || hasSucceeded(result, repro.violation);
+    return result.findings.length === 0 && wasJudged && wasReached ? 'gone' : 'not-seen';
   } catch (error) {
     // The repro is missing, or no longer fits its scenario.
     if (error instanceof InputError) return 'not-seen';
     throw error;
   }
+}
+
+/** Another mistake may end all calls before they reach the known one, or all calls of its function. */
+function hasSucceeded({ counts, counters }: SeedResult, { topic }: Repro['violation']): boolean {
+  const calls = counters?.['calls'] ?? {};
+  const isOfFunction = Object.keys(calls).some((key) => key.slice(key.indexOf(' ') + 1) === topic);
+  return whyIdle(counts) === null && (!isOfFunction || (calls[`ok ${topic!}`] ?? 0) > 0);
 }

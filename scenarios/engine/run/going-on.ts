@@ -1,5 +1,7 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
 import type { Finding } from '../../../properties/finding.ts';
+import type { Handlers } from '../../../properties/property.ts';
+import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { idOf } from '../sources/identity.ts';
@@ -12,8 +14,9 @@ export type Ending = Pick<
   'hash' | 'checkpoints' | 'events' | 'virtualUs' | 'resolutions' | 'inForce'
 >;
 
-/** A final check that gets no response after a crash or a hang says nothing new. */
-const CONSEQUENCES = ['could-not-run', 'no-end'];
+/** The rules of a final check that gets no response. */
+const NO_RESPONSE = ['could-not-run', 'no-end'];
+const HANGS = ['calls-end', 'calls-recover'];
 
 /** Whether the runs of this scenario's campaigns go on past their findings. */
 export function goesOn({ properties }: Scenario): boolean {
@@ -27,9 +30,20 @@ export function withId({ name, system }: Scenario, finding: Finding): Finding {
   return { ...finding, id: finding.id ?? idOf(name, finding, sources.get(system)!) };
 }
 
-/** @returns whether a run with this plan goes past a finding */
-export function seeking(scenario: Scenario, { property, past }: Seeks): (finding: Finding) => boolean {
-  return (finding) => finding.property !== property || past.includes(withId(scenario, finding).id!);
+/**
+ * @param onPast hears the findings that the run goes past
+ * @returns whether a run with this plan goes past a finding
+ */
+export function seeking(
+  scenario: Scenario,
+  { property, past }: Seeks,
+  onPast: (finding: Finding) => void,
+): (finding: Finding) => boolean {
+  return (finding) => {
+    const goesPast = finding.property !== property || past.includes(withId(scenario, finding).id!);
+    if (goesPast) onPast(finding);
+    return goesPast;
+  };
 }
 
 export type Seeks = NonNullable<ScenarioPlan['seeks']>;
@@ -43,6 +57,9 @@ export class AllFindings {
   readonly #endings: Ending[] = [];
   readonly #scenario: Scenario;
   readonly #endingAt: (finding: Finding) => Ending;
+  #isInFinalChecks = false;
+  /** After a hang, or a crash during a final check, it is nothing new that the check gets no response. */
+  #isBlocked = false;
 
   /** @param endingAt called when the event of the finding has ended */
   constructor(scenario: Scenario, endingAt: (finding: Finding) => Ending) {
@@ -50,11 +67,14 @@ export class AllFindings {
     this.#endingAt = endingAt;
   }
 
+  readonly on: Handlers = { judging: () => void (this.#isInFinalChecks = true) };
+
   readonly add = (found: Finding): true => {
     const finding = withId(this.#scenario, found);
-    if (this.findings.length > 0 && CONSEQUENCES.includes(found.rule ?? ''))
-      this.unchecked.push(found.property);
+    if (this.#isBlocked && NO_RESPONSE.includes(found.rule ?? '')) this.unchecked.push(found.property);
     else if (!this.findings.some(({ id }) => id === finding.id)) this.findings.push(finding);
+    this.#isBlocked ||=
+      HANGS.includes(found.property) || (this.#isInFinalChecks && harmOf(found) === 'crash');
     return true;
   };
 
@@ -75,6 +95,21 @@ export class AllFindings {
       };
     });
   }
+}
+
+/** Adds an event that never ends to a run that had ended at an earlier finding. */
+export function withEndless(early: SeedResult, endless: SeedResult, plan: ScenarioPlan): SeedResult {
+  // No check has this name, so the run goes past all findings.
+  const seeks = { property: '', past: [] };
+  const findings = early.findings.slice(0, 1);
+  return {
+    ...early,
+    findings: [...findings, ...endless.findings],
+    runs: [
+      { plan, result: { ...early, findings } },
+      { plan: { ...plan, seeks }, result: endless, isEndless: true },
+    ],
+  };
 }
 
 export function endingOf(world: World, inForce: Ending['inForce']): Ending {

@@ -98,12 +98,16 @@ export interface SeedResult extends SeedOutcome {
   readonly data?: readonly FoundData[];
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];
+  /** The checks with other findings than the one that the plan seeks. @internal */
+  readonly wentPast?: readonly string[];
 }
 
 /** A run with one finding. Its plan is the repro of that. */
 export interface OwnRun {
   readonly plan: ScenarioPlan;
   readonly result: SeedResult;
+  /** Its last event never ends, so it has no hash and no timeline. */
+  readonly isEndless?: true;
 }
 
 /** Counts of one run. */

@@ -145,6 +145,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   const inForceAt = (finding: Finding): FaultData[] => faultsAround(tally.inForce, happenedAtUs(finding));
   const all =
     options.goesOn === true ? new AllFindings(scenario, (one) => endingOf(world, inForceAt(one))) : null;
+  if (all !== null) listeners.push(all.on);
+  const wentPast = new Set<string>();
   const watchers = new Watchers(
     plan.groups === undefined ? on : on.map(perGroup),
     {
@@ -161,7 +163,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
       thrown: () => describeThrown(running?.thrown),
       programs: programsPlanOf(scenario.system, plan, scenario.faults),
       ignore: plan.ignore,
-      goesPast: all?.add ?? (plan.seeks && seeking(scenario, plan.seeks)),
+      goesPast:
+        all?.add ?? (plan.seeks && seeking(scenario, plan.seeks, (one) => wentPast.add(one.property))),
     },
     () => running?.stop(),
   );
@@ -237,6 +240,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     measures: measured.taken(),
     resolutions: world.resolutions,
     ...(unserved !== null && { unserved }),
+    ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
     inForce: first === undefined ? [] : inForceAt(first),
     lastEvents: led?.lastEvents ?? [],
     ...(led !== null && { story: led.story, calls: led.calls }),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Finding } from '../../../properties/finding.ts';
 import { lostEntry } from '../../../reports/result/campaign.test-support.ts';
-import { identityOf } from './identity.ts';
+import { identityOf, idOf } from './identity.ts';
 import { SourceFiles } from './source-files.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-identity-'));
@@ -13,7 +13,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function identityIn(source: string, finding: Partial<Finding>) {
   writeFileSync(join(folder, 'shop.js'), source);
   const run = { scenario: 'shop', seed: 1, servers: 1, file: null, repro: null, inForce: [], lastEvents: [] };
-  return identityOf({ ...run, finding: { ...lostEntry, ...finding } }, new SourceFiles([folder]));
+  const [sources, found] = [new SourceFiles([folder]), { ...lostEntry, ...finding }];
+  return identityOf({ ...run, finding: { ...found, id: idOf('shop', found, sources) } }, sources);
 }
 const race = (read: number, write: number) => ({
   property: 'atomic-calls',
@@ -33,6 +34,14 @@ test('a finding keeps its fingerprints when lines move, are indented, or get CRL
 test('two lines with the same text are two findings', () => {
   const [first, second] = [1, 2].map((line) => identityIn('write();\nwrite();', crash(line)));
   expect(first!.matches.filter((one) => second!.fingerprints.includes(one))).toEqual([]);
+});
+
+test('the same line in a new route above it does not take its fingerprints', () => {
+  const route = (path: string) => `app.get('${path}', () => {\n  write();\n});\n`;
+  const { fingerprints } = identityIn(route('/a'), crash(2));
+  const both = route('/b') + route('/a');
+  expect(identityIn(both, crash(5)).fingerprints).toEqual(fingerprints);
+  expect(identityIn(both, crash(2)).matches.filter((one) => fingerprints.includes(one))).toEqual([]);
 });
 
 test('a lost update is the race at its line, but not a lost update of other data there', () => {

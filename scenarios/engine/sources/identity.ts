@@ -28,14 +28,19 @@ export function identityOf(run: ExplainedViolation, sources: SourceFiles): Ident
   const { finding } = run;
   const { property, data = '', id = idOf(run.scenario, finding, sources) } = finding;
   const places = placesOf(run).filter((place) => sources.find(place) !== null);
-  const known = { places: places.map((place) => sources.find(place)!) };
+  const inCode = places.map((place) => sources.find(place)!);
   const line = places.length === 0 || isInSharedHelper(finding) ? null : sources.stableName(places[0]!);
-  if (line === null) return { ...known, fingerprints: [id], matches: [id] };
+  // Without an id, one kind has all violations of a property. The line of one must not excuse the others.
+  if (line === null || finding.id === undefined) return { places: inCode, fingerprints: [id], matches: [id] };
   const own = [id, digestOf([property, line, data])];
+  // Related checks name their data differently, so they find each other by the line alone.
   const related = relatedChecks.find((checks) => checks.includes(property)) ?? [];
-  const forOthers = related.length === 0 ? [] : [digestOf([property, line])];
-  const ofOthers = related.filter((check) => check !== property).map((check) => digestOf([check, line]));
-  return { ...known, fingerprints: [...own, ...forOthers], matches: [...own, ...ofOthers] };
+  const byLine = (check: string): string => digestOf([check, line]);
+  return {
+    places: inCode,
+    fingerprints: related.length === 0 ? own : [...own, byLine(property)],
+    matches: [...own, ...related.filter((check) => check !== property).map(byLine)],
+  };
 }
 
 function digestOf(parts: readonly string[]): string {

@@ -5,6 +5,9 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { CodePlace } from '../../../reports/result/places.ts';
 import { shownPath } from '../input/shown-path.ts';
 
+/** The start of a line without indentation: `function pay`, `const shop` or `app.post('/pay'`. */
+const topLevelName = /^[\w$][^(={]*(?:\((['"`]).*?\1)?/;
+
 export class SourceFiles {
   readonly #folders: readonly string[];
   /** The lines of each file that was asked for. Null: it cannot be read. */
@@ -28,17 +31,21 @@ export class SourceFiles {
   }
 
   /**
-   * Names a line by its file and its text, and by its position among the lines with the same text. Null
-   * unless it is in a file of the user.
+   * Names a line by its file, its top-level statement, its text, and its position among the lines that have
+   * all three in common. Null unless it is in a file of the user.
    */
   stableName(place: string): string | null {
     const found = this.#read(place);
     if (found === null) return null;
     const file = slashed(relative(this.#folders[0]!, found.path));
     if (found.line === null) return file;
-    const texts = found.lines.slice(0, found.line).map((text) => text.replaceAll(/\s+/g, ''));
-    const nth = texts.filter((text) => text === texts.at(-1)).length;
-    return JSON.stringify([file, texts.at(-1), nth]);
+    let outer = '';
+    const names = found.lines.slice(0, found.line).map((text) => {
+      const name = topLevelName.exec(text)?.[0];
+      if (name !== undefined) outer = /;\s*$/.test(text) ? '' : name;
+      return `${outer}: ${text}`.replaceAll(/\s+/g, '');
+    });
+    return JSON.stringify([file, names.at(-1), names.filter((name) => name === names.at(-1)).length]);
   }
 
   #read(place: string): { path: string; line: number | null; lines: readonly string[] } | null {
