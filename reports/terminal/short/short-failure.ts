@@ -16,9 +16,10 @@ const linesMax = 30;
 const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
 const markedMax = 2;
-const waitsMax = 2;
+const waitsMax = 3;
 const stepLinesMax = 3;
 const detailsMax = 12;
+const placeInText = /[^\s(]+:\d+/g;
 
 export function formatShortFailure(run: ExplainedViolation, sources: Sources, style: Style): string[] {
   const { finding, scenario, shrunkFrom } = run;
@@ -30,7 +31,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const frame = formatCodeFrame(markedPlaces(run, sources), sources, frameLinesMax, style);
   const before = [...top, ...apart(frame), ''];
   const after = ['', `  Replay: ${replayCommands(run)[0]![1]}`];
-  const pending = pendingLines(run);
+  const pending = pendingLines(run, sources);
   const middle = [...whatHappened(run, linesMax - before.length - pending.length - after.length), ...pending];
   return [...before, ...middle, ...after.slice(middle.length === 0 ? 1 : 0)];
 }
@@ -49,7 +50,7 @@ function causeLines({ finding, explanation }: ExplainedViolation): readonly stri
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
   const { story = [], explanation, finding } = run;
   const namedIn = (text = ''): readonly string[] =>
-    (text.match(/[^\s(]+:\d+/g) ?? []).flatMap((named) => {
+    (text.match(placeInText) ?? []).flatMap((named) => {
       const step = story.find(({ place = '' }) => fileAndLine(place) === fileAndLine(named));
       return step === undefined ? [named] : isOfService(step, run.servers) ? [step.place!] : [];
     });
@@ -62,9 +63,14 @@ function markedPlaces(run: ExplainedViolation, sources: Sources): readonly strin
   return [...new Set(found.map((one) => `${one!.file}:${one!.line!}`))].slice(0, markedMax);
 }
 
-function pendingLines(run: ExplainedViolation): readonly string[] {
+function pendingLines(run: ExplainedViolation, sources: Sources): readonly string[] {
   const waits = run.explanation?.waits.slice(0, waitsMax) ?? [];
-  return waits.flatMap(({ node, text }) => paragraph('  Pending: ', `${hostName(node, run)} ${text}.`, 2));
+  // The folder of a package's file is its name, so that stays.
+  const withoutFolders = (text: string): string =>
+    text.replaceAll(placeInText, (place) => (sources.find(place) === null ? place : fileAndLine(place)));
+  return waits.flatMap(({ node, text }) =>
+    paragraph('  Pending: ', `${hostName(node, run)} ${withoutFolders(text)}.`, 2),
+  );
 }
 
 /** A finding without a timeline, such as a trial of `atomicCalls()`, tells all in its details. */
