@@ -34,7 +34,7 @@ test.each([
 );
 
 test('the command line of another installation injects the same faults', () => {
-  const words = ['run', 'transfers', '--scenario', scenarios, '--seeds', '3', '--workers', '1'];
+  const words = ['run', 'transfers', '--scenario', scenarios, '--seeds', '3', '--verbose', '--workers', '1'];
   const [own, other] = [programOfCheckout, program].map(
     (main) => /^ {2}hash.*/m.exec(runNode(folderWith({}), [main, ...words]).out)![0],
   );
