@@ -24,7 +24,10 @@ let folder = '';
 const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
 const at = (path: string): string => join(folder, path);
 const read = (path: string): string => readFileSync(at(path), 'utf8');
-const list = (path: string): string[] => readdirSync(at(path)).sort();
+const list = (path: string): string[] =>
+  readdirSync(at(path))
+    .filter((name) => name !== '.last-run.json')
+    .sort();
 const hrefs = (html: string): string[] =>
   [...html.matchAll(/href="([^"#]*\.html)"/g)].map(([, href]) => href!);
 

@@ -56,7 +56,7 @@ test('a service in CommonJS can require the core', async () => {
       exports.isThere = async () => require('node:assert').equal(await exports.ask(), 'CoreError');`,
     'core-scenario.cjs': `const { atEnd, calls, scenario, services } = require('stormglass');
       module.exports = scenario({
-        name: 'core', clients: 1, durationMs: 100,
+        name: 'core', clients: 1, durationMs: 2_000,
         process: services({ core: './core.cjs' }, { client: './client.cjs' }),
         workload: calls({ ask: {} }), properties: [atEnd('isThere')],
       });`,
