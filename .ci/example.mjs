@@ -20,7 +20,13 @@ function must(code, texts, ...words) {
 }
 
 must(0, ['npx stormglass run'], 'init', 'services');
-const told = ['was charged twice', '/stormglass/customer.ts:14)', '(shop.ts:14', `replay ${repro}`];
+const told = [
+  'was charged twice',
+  '  stormglass/customer.ts:14\n',
+  '> 14 | ',
+  '(shop.ts:14',
+  `replay ${repro}`,
+];
 must(1, told, 'run', '--seeds', '2', '--workers', '2', '--no-shrink');
 must(1, ['Same run:'], 'replay', repro);
 const text = readFileSync(shop, 'utf8');

@@ -7,7 +7,7 @@ import { oneLine } from '../words/visible-text.ts';
 /** `pause ×70, crash ×3`: the most frequent first, in at most `max` characters. */
 export function injectedFaults({ scenarios }: CampaignTally, max: number): string {
   const counts = rollup(
-    scenarios.flatMap(({ faults }) => Object.entries(faults)),
+    scenarios.flatMap(({ faults, counters }) => Object.entries({ ...faults, ...counters?.['stub-faults'] })),
     (each) => sum(each, ([, times]) => times),
     ([name]) => name,
   );

@@ -1,4 +1,4 @@
-/** Every run of services keeps these counters, so that "All held" hides no failed calls and no crashes. */
+/** Every run of services keeps these counters, so that "Passed" hides no failed calls and no crashes. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
@@ -13,7 +13,9 @@ export function serviceCounters(
   services: readonly ServiceFacts[] | undefined,
   count: Count,
 ): readonly Counter[] {
-  return services === undefined ? [] : [callCounter(count), crashCounter(services, count)];
+  return services === undefined
+    ? []
+    : [callCounter(count), crashCounter(services, count), stubCounter(count)];
 }
 
 /** Section `calls`: `ok pay`, `fail pay`, `info pay`, and `open pay` for calls that hang at the end. */
@@ -57,4 +59,9 @@ function crashCounter(services: readonly ServiceFacts[], count: Count): Counter 
       workerDied: ({ error }, { node }) => died(node, error),
     },
   };
+}
+
+/** Section `stub-faults`: stubs fail by themselves, so no plan has these faults. */
+function stubCounter(count: Count): Counter {
+  return { on: { stubFailed: ({ how }) => count('stub-faults', `stub-${how}`) } };
 }
