@@ -17,10 +17,13 @@ export class Connection {
   readonly #client: Client;
   #lastReplyId = 0;
 
-  constructor(server: Server, socket: Socket, id: number) {
+  constructor(server: Server, socket: Socket) {
+    const { connections } = server;
+    connections.open += 1;
+    socket.on('close', () => (connections.open -= 1));
     this.#server = server;
     this.#socket = socket;
-    this.#client = { id, login: null };
+    this.#client = { id: (connections.created += 1), login: null };
     const reader = new MessageReader();
     let answered = Promise.resolve();
     socket.setNoDelay(true).on('error', () => undefined);

@@ -6,6 +6,8 @@ import { docOf } from './values/value.ts';
 
 const FIRST_BATCH = 101;
 const BATCH_BYTES_MAX = 16 << 20;
+/** `BSONObjMaxInternalSize` */
+const RESULT_BYTES_MAX = BATCH_BYTES_MAX + (16 << 10);
 /** `cursorTimeoutMillis` */
 const IDLE_MS = 600_000;
 
@@ -13,9 +15,11 @@ export interface Batching {
   readonly size?: number | undefined;
   readonly limit?: number | undefined;
   readonly isSingle?: boolean;
+  /** The number of the transaction that opens the cursor. No other one may read it. */
+  readonly transaction?: number | undefined;
 }
 
-interface Cursor {
+interface Cursor extends Pick<Batching, 'transaction'> {
   readonly id: bigint;
   readonly namespace: string;
   readonly docs: Iterator<Doc>;
@@ -34,21 +38,26 @@ export class Cursors {
   open(
     namespace: string,
     docs: Iterable<Doc>,
-    { size = FIRST_BATCH, limit, isSingle = false }: Batching = {},
+    { size = FIRST_BATCH, limit, isSingle = false, transaction }: Batching = {},
   ): Doc {
     const left = Math.min(limit || Infinity, isSingle ? size : Infinity);
     const id = (this.#lastId += 1n);
     return this.#batch(
-      { id, namespace, docs: docs[Symbol.iterator](), ahead: undefined, left, usedAtMs: 0 },
+      { id, namespace, transaction, docs: docs[Symbol.iterator](), ahead: undefined, left, usedAtMs: 0 },
       size,
       'firstBatch',
     );
   }
 
-  more(id: bigint, size: number): Doc {
+  more(id: bigint, size: number, transaction?: number): Doc {
     const cursor = this.#open.get(id);
     if (cursor === undefined || performance.now() - cursor.usedAtMs > IDLE_MS)
       throw new MongoError('CursorNotFound', `cursor id ${id} not found`);
+    if (cursor.transaction !== transaction)
+      throw new MongoError(
+        cursor.transaction === undefined ? 50_739 : transaction === undefined ? 50_740 : 50_741,
+        `Cannot run getMore on cursor ${id}, which was created in transaction ${cursor.transaction ?? 'none'}`,
+      );
     return this.#batch(cursor, size, 'nextBatch');
   }
 
@@ -65,6 +74,8 @@ export class Cursors {
       const doc = cursor.ahead ?? (cursor.docs.next().value as Doc | undefined);
       if (doc === undefined) cursor.left = 0;
       else bytes += sizeOf(doc) + 8;
+      if (batch.length === 0 && bytes > RESULT_BYTES_MAX)
+        throw new MongoError('BSONObjectTooLarge', `BSONObj size: ${bytes - 8} is invalid.`);
       cursor.ahead = batch.length > 0 && bytes > BATCH_BYTES_MAX ? doc : undefined;
       if (doc === undefined || cursor.ahead !== undefined) break;
       batch.push(doc);

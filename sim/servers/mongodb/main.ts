@@ -24,7 +24,6 @@ const durable = host?.kept(() => [...((host.setUpData() as Uint8Array[] | undefi
 const journal = new Journal(durable, sync);
 const server = new Server(settings, `${host === undefined ? '127.0.0.1' : hostname()}:${port}`, journal);
 let file: ReturnType<typeof open> | undefined;
-let connections = 0;
 let isStopping = false;
 const sockets = new Set<Socket>();
 
@@ -34,7 +33,7 @@ host?.offerStore(new SavedDocuments(server));
 createServer((socket) => {
   if (isStopping) return socket.destroy();
   sockets.add(socket.on('close', () => sockets.delete(socket)));
-  return new Connection(server, socket, (connections += 1));
+  return new Connection(server, socket);
 }).listen(Number(port), host === undefined ? '127.0.0.1' : undefined);
 // A clean stop loses nothing that was answered.
 process.on('SIGTERM', () => {

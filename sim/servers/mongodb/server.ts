@@ -23,6 +23,7 @@ export class Server {
   readonly sessions = new Sessions();
   readonly cursors = new Cursors();
   readonly store: Store;
+  readonly connections = { open: 0, created: 0 };
   /** The commands that have begun and not ended. A greeting that waits does not count. */
   runningCommands = 0;
   #expiry: NodeJS.Timeout | undefined;

@@ -36,6 +36,8 @@ function create(request: Request): Doc {
   const namespace = namespaceOf(request);
   const options = docOf({ collation: completed(fields.doc('collation')) });
   const known = server.store.collections.get(namespace);
+  if (known !== undefined && request.inTransaction)
+    throw new MongoError('NamespaceExists', `Collection ${namespace} already exists.`);
   if (known !== undefined && compare(known.options, options) !== 0)
     throw new MongoError(
       'NamespaceExists',

@@ -1,8 +1,9 @@
 /** The server describes itself as the primary of a replica set with one member. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ObjectId } from 'bson';
-import { Unsupported } from '../errors.ts';
+import { MongoError, Unsupported } from '../errors.ts';
 import { MESSAGE_BYTES_MAX } from '../messages.ts';
+import type { Server } from '../server.ts';
 import { compare } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
 import { docOf, int } from '../values/value.ts';
@@ -14,6 +15,8 @@ import { BATCH_MAX } from './writes.ts';
 
 const VERSION = [8, 0, 0];
 const WIRE_VERSION = 25;
+/** Four fifths of the usual limit of open files. */
+const CONNECTIONS_MAX = 51_200;
 const ELECTION = new ObjectId('7fffffff0000000000000001');
 const version = VERSION.join('.');
 const buildInfo = docOf({
@@ -41,8 +44,32 @@ export const aboutServer: Commands = {
         process: 'mongod',
         uptime: Math.floor(performance.now() / 1_000),
         localTime: new Date(),
+        connections: connectionsOf(server),
       }),
   },
+  connectionStatus: {
+    run: ({ client: { user } }) =>
+      docOf({
+        authInfo: docOf({
+          authenticatedUsers: user === undefined ? [] : [docOf({ user, db: 'admin' })],
+          // Nobody's rights are checked.
+          authenticatedUserRoles: user === undefined ? [] : [docOf({ role: 'root', db: 'admin' })],
+        }),
+      }),
+  },
+  getCmdLineOpts: {
+    run: ({ server: { settings } }) =>
+      docOf({
+        argv: ['mongod', '--replSet', settings.replicaSet],
+        parsed: docOf({ replication: docOf({ replSet: settings.replicaSet }) }),
+      }),
+  },
+  replSetInitiate: {
+    run() {
+      throw new MongoError('AlreadyInitialized', 'already initialized');
+    },
+  },
+  getParameter: { run: getParameter },
   setParameter: { run: setParameter },
 };
 
@@ -74,6 +101,16 @@ async function hello({ name, fields, server, client }: Request): Promise<Doc> {
     readOnly: false,
     saslSupportedMechs: fields.get('saslSupportedMechs') === undefined ? undefined : [MECHANISM],
   });
+}
+
+function connectionsOf({ connections: { open, created } }: Server): Doc {
+  return docOf({ current: int(open), available: int(CONNECTIONS_MAX - open), totalCreated: int(created) });
+}
+
+function getParameter({ fields }: Request): Doc {
+  const name = fields.get('getParameter') === '*' ? '*' : [...fields.all.keys()][1];
+  if (name !== 'featureCompatibilityVersion') throw new Unsupported(`the parameter ${name}`);
+  return docOf({ [name]: docOf({ version: VERSION.slice(0, 2).join('.') }) });
 }
 
 function setParameter({ fields, server }: Request): Doc {

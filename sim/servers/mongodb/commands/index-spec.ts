@@ -36,7 +36,8 @@ export function specOf(given: Fields, usualCollation: Value | undefined): Doc {
       `The '${missing}' field is a required property of an index specification`,
     );
   const key = given.inner('key').all;
-  const problem = problemOf(given, key);
+  const collation = completed(given.doc('collation') ?? (usualCollation as Doc | undefined));
+  const problem = problemOf(given, key, collation !== undefined);
   if (problem !== undefined)
     throw new MongoError(
       'CannotCreateIndex',
@@ -50,6 +51,11 @@ export function specOf(given: Fields, usualCollation: Value | undefined): Doc {
       'InvalidIndexSpecificationOption',
       `The field '${option}' is not valid for an _id index specification. Specification: ${show(given.all)}`,
     );
+  if (given.flag('unique') && [...key.values()].includes('hashed'))
+    throw new MongoError(
+      16_764,
+      'Currently hashed indexes cannot guarantee uniqueness. Use a regular index.',
+    );
   return docOf({
     v: int(2),
     key,
@@ -57,16 +63,18 @@ export function specOf(given: Fields, usualCollation: Value | undefined): Doc {
     ...Object.fromEntries(given.all),
     unique: given.flag('unique') || undefined,
     sparse: given.flag('sparse') || undefined,
-    collation: completed(given.doc('collation') ?? (usualCollation as Doc | undefined)),
+    collation,
     ...([...key.values()].includes('text') && fieldsForText(given, key)),
     ...([...key.values()].includes('2dsphere') && { '2dsphereIndexVersion': int(3) }),
   });
 }
 
-function problemOf(given: Fields, key: Doc): string | undefined {
+function problemOf(given: Fields, key: Doc, hasCollation: boolean): string | undefined {
   const isKind = (kind: Value): boolean =>
     typeof kind === 'string' ? kinds.includes(kind) : Boolean(numberOf(kind));
   if (key.size === 0 || ![...key.values()].every(isKind)) return 'bad index key pattern';
+  if (hasCollation && [...key.values()].some((kind) => kind === 'text' || kind === '2d'))
+    return 'this type of index does not support collation';
   const seconds = given.get('expireAfterSeconds');
   if (seconds !== undefined && !((numberOf(seconds) ?? -1) >= 0))
     return "TTL index 'expireAfterSeconds' option must be numeric, and cannot be less than 0";

@@ -36,8 +36,12 @@ function start(request: Request): Doc {
       `Give mongodb() its password: users: { ${JSON.stringify(user)}: '…' }. Or leave user and password out of the address.`,
     );
   const challenge = `r=${attribute(first, 'r')}${randomBytes(24).toString('base64')},s=${SALT.toString('base64')},i=${ITERATIONS}`;
-  client.login = (last) =>
-    verdict(password, `${first},${challenge},${last.replace(/,p=[^,]*$/, '')}`, attribute(last, 'p'));
+  client.login = (last) => {
+    const exchange = `${first},${challenge},${last.replace(/,p=[^,]*$/, '')}`;
+    const reply = verdict(password, exchange, attribute(last, 'p'));
+    client.user = user;
+    return reply;
+  };
   return replyOf(challenge, false);
 }
 

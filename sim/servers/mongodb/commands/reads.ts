@@ -1,6 +1,6 @@
 /** The commands that read documents. */
 import { MongoError, Unsupported } from '../errors.ts';
-import { compilePipeline, compileProjection } from '../language/index.ts';
+import { compilePipeline, compileProjection, stagesIn } from '../language/index.ts';
 import { numberOf } from '../values/numbers.ts';
 import { compare } from '../values/order.ts';
 import { noElements, valuesAt } from '../values/paths.ts';
@@ -17,13 +17,19 @@ export const reads: Commands = {
   count: { run: count },
   getMore: {
     inTransactions: true,
-    run({ fields, server }) {
+    run(request) {
+      const { fields, server } = request;
       fields.required('collection');
-      return server.cursors.more(fields.long('getMore'), fields.count('batchSize') || Infinity);
+      const size = fields.count('batchSize') || Infinity;
+      return server.cursors.more(fields.long('getMore'), size, transactionIn(request));
     },
   },
   killCursors: { inTransactions: true, run: killCursors },
 };
+
+function transactionIn({ inTransaction, fields }: Request): number | undefined {
+  return inTransaction ? fields.count('txnNumber') : undefined;
+}
 
 function select(request: Request, filter: Doc = NOTHING, sort?: Doc) {
   const { fields } = request;
@@ -48,7 +54,8 @@ function find(request: Request): Doc {
     }
   }
   const [size, limit] = [fields.count('batchSize'), fields.count('limit')];
-  return server.cursors.open(namespace, docs(), { size, limit, isSingle: fields.flag('singleBatch') });
+  const [isSingle, transaction] = [fields.flag('singleBatch'), transactionIn(request)];
+  return server.cursors.open(namespace, docs(), { size, limit, isSingle, transaction });
 }
 
 /** The fields that a projection has left as they are. */
@@ -69,11 +76,19 @@ function aggregate(request: Request): Doc {
       "The 'cursor' option is required, except for aggregate with the explain argument",
     );
   fields.required('pipeline');
-  const stages = fields.list('pipeline');
-  // A first `$match` may use an index.
-  const first = isDoc(stages[0]) && stages[0].size === 1 ? stages[0].get('$match') : undefined;
-  const { namespace, context, selection } = select(request, isDoc(first) ? first : NOTHING);
-  const pipeline = compilePipeline(stages.slice(isDoc(first) ? 1 : 0), context);
+  const stages = stagesIn(fields.list('pipeline'));
+  // The first stages may use an index.
+  const take = (name: string): Doc | undefined => {
+    const spec = stages[0]?.get(name);
+    if (!isDoc(spec) || spec.size === 0 || spec.has('$natural')) return undefined;
+    stages.shift();
+    return spec;
+  };
+  const filters: Doc[] = [];
+  for (let one = take('$match'); one !== undefined; one = take('$match')) filters.push(one);
+  const filter = filters.length > 1 ? docOf({ $and: filters }) : filters[0];
+  const { namespace, context, selection } = select(request, filter, take('$sort'));
+  const pipeline = compilePipeline(stages, context);
   function* docs(): Generator<Doc> {
     for (const doc of selection.docs()) {
       request.watcher?.used(namespace, doc);
@@ -82,6 +97,7 @@ function aggregate(request: Request): Doc {
   }
   return server.cursors.open(namespace, pipeline(docs()), {
     size: fields.inner('cursor').count('batchSize'),
+    transaction: transactionIn(request),
   });
 }
 

@@ -2,11 +2,23 @@
 import { simulator } from '../../simulator.ts';
 import { MongoError, Unsupported } from '../errors.ts';
 
+/** From `listCommands` of a real server, without those that only other servers send. */
 const commands = `
-  collMod collStats compact configureFailPoint convertToCapped createRole createSearchIndexes createUser
-  currentOp dataSize dbHash dbStats dropUser explain fsync getLog grantRolesToUser hostInfo killOp mapReduce
-  profile replSetGetConfig replSetGetStatus replSetReconfig replSetStepDown shutdown top updateUser usersInfo
-  validate`;
+  analyzeShardKey appendOplogNote applyOps authenticate autoCompact checkShardingIndex cleanupOrphaned
+  cleanupStructuredEncryptionData cloneCollectionAsCapped collMod collStats collstats compact
+  compactStructuredEncryptionData configureFailPoint configureQueryAnalyzer connPoolStats convertToCapped
+  createRole createSearchIndexes createUser currentOp dataSize dbCheck dbHash dbStats dbstats deleteIndexes
+  dropAllRolesFromDatabase dropAllUsersFromDatabase dropConnections dropRole dropSearchIndex dropUser explain
+  features filemd5 flushRouterConfig fsync fsyncUnlock getClusterParameter getDefaultRWConcern
+  getDiagnosticData getLog grantPrivilegesToRole grantRolesToRole grantRolesToUser hostInfo
+  invalidateUserCache killAllSessionsByPattern killOp killSessions listCommands listSearchIndexes lockInfo
+  logRotate logout mapReduce mapreduce planCacheClear planCacheClearFilters planCacheListFilters
+  planCacheSetFilter profile reIndex refreshSessions removeQuerySettings replSetFreeze replSetGetConfig
+  replSetGetStatus replSetMaintenance replSetReconfig replSetResizeOplog replSetStepDown replSetStepUp
+  replSetSyncFrom revokePrivilegesFromRole revokeRolesFromRole revokeRolesFromUser rolesInfo
+  rotateCertificates setClusterParameter setDefaultRWConcern setFeatureCompatibilityVersion
+  setIndexCommitQuorum setQuerySettings setUserWriteBlockMode shardingState shutdown splitVector startSession
+  top updateRole updateSearchIndex updateUser usersInfo validate validateDBMetadata whatsmyuri`;
 
 export function isUnsupportedCommand(name: string): boolean {
   return commands.trim().split(/\s+/).includes(name);

@@ -11,6 +11,8 @@ import type { Doc } from '../values/value.ts';
 /** A connection keeps this between its commands. */
 export interface Client {
   readonly id: number;
+  /** Set after a login. */
+  user?: string;
   /** The next step of a login that has begun. */
   login: ((message: string) => string) | null;
 }

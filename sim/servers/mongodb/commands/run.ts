@@ -18,6 +18,7 @@ import { reads } from './reads.ts';
 import { asReply, isUnsupportedCommand, noteIfUnsupported } from './refusals.ts';
 import type { Command, Request } from './request.ts';
 import { NOTHING } from './request.ts';
+import { checkStable } from './stable-api.ts';
 import { sessionOf, transactionOf, transactions } from './transactions.ts';
 import { writes } from './writes.ts';
 
@@ -27,7 +28,7 @@ const commands = new Map(
   ),
 );
 const MEMBERS_MAX = 50;
-const transient = ['WriteConflict', 'NoSuchTransaction'];
+const transient = ['WriteConflict', 'NoSuchTransaction', 'LockTimeout'];
 const levels = ['local', 'available', 'majority', 'linearizable', 'snapshot'];
 const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
 
@@ -95,6 +96,7 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
   const { store } = caller.server;
   const name = nameOf(fields.all);
   const command = commandNamed(name);
+  if (fields.flag('apiStrict')) checkStable(name, fields);
   const inTransaction = session !== null && fields.get('autocommit') === false;
   const transaction = inTransaction ? transactionOf(session, name, fields, store) : null;
   if (inTransaction && command.inTransactions !== true)
@@ -107,6 +109,8 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
   const level = levelOf(fields.inner('readConcern'));
   if (level === 'snapshot' && !inTransaction)
     throw new Unsupported('a read from a snapshot outside a transaction');
+  if (inTransaction && (level === 'available' || level === 'linearizable'))
+    throw new MongoError('InvalidOptions', `The readConcern level '${level}' cannot run in a transaction`);
   const access = transaction ?? directAccess(store);
   const reply = await command.run({
     ...caller,

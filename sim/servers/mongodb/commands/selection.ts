@@ -2,13 +2,14 @@
 import { MongoError } from '../errors.ts';
 import type { Fields } from '../fields.ts';
 import type { Context, Filter, Match } from '../language/index.ts';
-import { compileFilter, compileSort, constantOf } from '../language/index.ts';
+import { compileFilter, compileSort, constantOf, variableName } from '../language/index.ts';
 import type { Collection } from '../storage/collection.ts';
 import type { Query } from '../storage/plan.ts';
 import { planOf } from '../storage/plan.ts';
 import { collatorOf } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
 import { isDoc } from '../values/value.ts';
+import { anyOrderOf } from './any-order.ts';
 import type { Request } from './request.ts';
 import { NOTHING } from './request.ts';
 
@@ -27,10 +28,14 @@ export function contextOf(request: Request, namespace: string, options: Fields):
     variables: NOTHING,
     now: new Date(),
     random: Math.random,
+    inAnyOrder: anyOrderOf(request),
     find: (name, filter) => new Selection(request, `${database}.${name}`, plain, { filter }).docs(),
   };
   const given = [...(request.fields.doc('let') ?? [])];
-  return { ...plain, variables: new Map(given.map(([name, value]) => [name, constantOf(value, plain)])) };
+  return {
+    ...plain,
+    variables: new Map(given.map(([name, value]) => [variableName(name), constantOf(value, plain)])),
+  };
 }
 
 export class Selection {
@@ -38,6 +43,7 @@ export class Selection {
   readonly #request: Request;
   readonly #namespace: string;
   readonly #query: Query;
+  readonly #context: Context;
   readonly #sort: ((docs: Iterable<Doc>) => Doc[]) | null;
 
   /** @throws MongoError */
@@ -47,6 +53,7 @@ export class Selection {
       throw new MongoError('FailedToParse', 'Hint must be a string or an object');
     this.matches = compileFilter(query.filter, context);
     this.#request = request;
+    this.#context = context;
     this.#namespace = namespace;
     this.#query = { ...query, sort, collator: context.collator };
     this.#sort = sort === undefined || sort.has('$natural') ? null : compileSort(sort, context);
@@ -65,7 +72,8 @@ export class Selection {
     const matching = this.#matching(collection, access.scan(collection, plan));
     if (this.#sort === null || (plan.isSorted && access.keepsOrder)) return yield* matching;
     const byDoc = new Map([...matching].map((one) => [one.doc, one]));
-    for (const doc of this.#sort(byDoc.keys())) yield byDoc.get(doc)!;
+    const docs = plan.isSorted ? byDoc.keys() : this.#context.inAnyOrder([...byDoc.keys()]);
+    for (const doc of this.#sort(docs)) yield byDoc.get(doc)!;
   }
 
   *docs(): Generator<Doc> {

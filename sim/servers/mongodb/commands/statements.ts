@@ -113,6 +113,14 @@ function withId(doc: Doc): Doc {
   return new Map([['_id', id], ...doc]);
 }
 
+function hasExpression(filter: Value): boolean {
+  if (isArray(filter)) return filter.some(hasExpression);
+  return (
+    isDoc(filter) &&
+    (filter.has('$expr') || ['$and', '$or', '$nor'].some((name) => hasExpression(filter.get(name) ?? null)))
+  );
+}
+
 class Changing {
   readonly #request: Request;
   readonly #statement: Change;
@@ -131,6 +139,11 @@ class Changing {
       hint: options.get('hint'),
     });
     this.#update = update === undefined ? null : compileUpdate(update, arrayFilters, context);
+    if (options.flag('upsert') && hasExpression(filter))
+      throw new MongoError(
+        'QueryFeatureNotAllowed',
+        '$expr is not allowed in the query predicate for an upsert',
+      );
     if (isMulti && this.#update?.isReplacement === true)
       throw new MongoError('FailedToParse', 'multi update is not supported for replacement-style update');
   }

@@ -178,7 +178,7 @@ async function runEach(
   return outcomes;
 }
 
-const endsCommand = ['WriteConflict', 'NoSuchTransaction', 'MaxTimeMSExpired'];
+const endsCommand = ['WriteConflict', 'NoSuchTransaction', 'LockTimeout', 'MaxTimeMSExpired'];
 
 function replyOf(outcomes: readonly Outcome[]): Doc {
   const errors = outcomes.flatMap((one, index) =>

@@ -27,6 +27,7 @@ export function contextOf(others: readonly Doc[] = [], collation?: object): Cont
     variables: new Map(),
     now: new Date(0),
     random: () => 0.5,
+    inAnyOrder: (items) => [...items],
     find: (_, filter) => others.filter(compileFilter(filter, context)),
   };
   return context;

@@ -3,9 +3,10 @@
  * All of them throw MongoError or Unsupported.
  */
 export { constantOf } from './expressions/compile.ts';
+export { variableName } from './expressions/loops.ts';
 export { compileFilter } from './filter/filter.ts';
 export { compileProjection } from './projection.ts';
 export { compileSort } from './sort.ts';
-export { compilePipeline } from './stages/pipeline.ts';
+export { compilePipeline, stagesIn } from './stages/pipeline.ts';
 export type { Context, Filter, Match, Update } from './types.ts';
 export { compileUpdate } from './update/update.ts';

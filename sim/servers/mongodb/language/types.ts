@@ -9,6 +9,8 @@ export interface Context {
   readonly now: Date;
   /** From 0 to below 1. */
   random(): number;
+  /** For ties and groups, whose order the real server does not promise. */
+  inAnyOrder<T>(items: readonly T[]): T[];
   /** The documents of another collection of the same database that match, for `$lookup` and its kind. */
   find(collection: string, filter: Doc): Iterable<Doc>;
 }

@@ -51,5 +51,8 @@ export function directAccess(store: Store): Access {
 
 /** A change of a collection itself waits for the transactions that use it. @throws Locked */
 export function demandUnused({ transactions }: Store, collection: Collection): void {
-  for (const one of transactions) if (one.uses(collection)) throw new Locked(one.ended);
+  const user = [...transactions].find((one) => one.uses(collection));
+  if (user === undefined) return;
+  user.holdsUp.add(collection);
+  throw new Locked(user.ended);
 }

@@ -65,12 +65,15 @@ export class Collection {
 
   duplicateError({ index, key }: Duplicate): MongoError {
     const keyValue = new Map(index.paths.map((path, i) => [path, key[i]!]));
+    // The real server has only ICU's sort key of such a text, and shows that in hex. This hex is another one.
+    const inHex = (value: Value): Value =>
+      typeof value === 'string' && index.collator !== null ? Buffer.from(value).toString('hex') : value;
     return new MongoError(
       'DuplicateKey',
       `E11000 duplicate key error collection: ${this.name} index: ${index.name} dup key: ${show(keyValue)}`,
       new Map<string, Value>([
         ['keyPattern', index.spec.get('key')!],
-        ['keyValue', keyValue],
+        ['keyValue', new Map([...keyValue].map(([path, value]) => [path, inHex(value)]))],
       ]),
     );
   }

@@ -11,18 +11,28 @@ export type Key = readonly Value[];
 export function keysIn(doc: Doc, paths: readonly string[], isSparse: boolean) {
   const found = paths.map((path) => valuesAt(doc, path));
   const withArrays = paths.filter((_, i) => found[i]!.hasArray);
-  const arrays = [...new Set(withArrays.map(rootOf))];
-  if (arrays.length > 1)
-    throw new MongoError(
-      'CannotIndexParallelArrays',
-      `cannot index parallel arrays [${arrays.reverse().join('] [')}]`,
-    );
+  if (withArrays.length > 1) refuseParallel(doc, withArrays);
   const isLeftOut = isSparse && found.every(({ values }) => values.length === 0);
   const parts = withArrays.length > 1 ? byElement(doc, withArrays) : [doc];
   const keys = parts.flatMap((part) =>
     combinations(part === doc ? found : paths.map((path) => valuesAt(part, path))),
   );
-  return { keys: isLeftOut ? [] : keys, hasArray: arrays.length > 0 };
+  return { keys: isLeftOut ? [] : keys, hasArray: withArrays.length > 0 };
+}
+
+/** All paths that meet an array within this value must go through the same one. */
+function refuseParallel(value: Value | undefined, paths: readonly string[]): void {
+  if (isArray(value)) for (const element of value) refuseParallel(element, paths);
+  if (!isDoc(value)) return;
+  const withArrays = paths.filter((path) => valuesAt(value, path).hasArray);
+  const [name, ...others] = new Set(withArrays.map(rootOf));
+  if (others.length > 0)
+    throw new MongoError(
+      'CannotIndexParallelArrays',
+      `cannot index parallel arrays [${others[0]!}] [${name!}]`,
+    );
+  const rests = withArrays.filter((path) => path !== name).map((path) => path.slice(name!.length + 1));
+  if (rests.length > 1) refuseParallel(value.get(name!), rests);
 }
 
 export function rootOf(path: string): string {

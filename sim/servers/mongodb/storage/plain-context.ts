@@ -3,5 +3,12 @@ import type { Collator } from '../values/order.ts';
 
 /** For a filter that belongs to no command. */
 export function plainContext(collator: Collator | null): Context {
-  return { collator, variables: new Map(), now: new Date(), random: Math.random, find: () => [] };
+  return {
+    collator,
+    variables: new Map(),
+    now: new Date(),
+    random: Math.random,
+    inAnyOrder: (items) => [...items],
+    find: () => [],
+  };
 }

@@ -5,6 +5,7 @@ import { numberOf } from '../values/numbers.ts';
 import type { Collator } from '../values/order.ts';
 import { collatorOf, compare } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
+import { checkIndexable } from './index-checks.ts';
 import type { Key } from './index-keys.ts';
 import { keysIn } from './index-keys.ts';
 import { plainContext } from './plain-context.ts';
@@ -55,9 +56,11 @@ export class SortedIndex {
     );
   }
 
-  /** @throws MongoError if two of its fields are different arrays */
+  /** @throws MongoError if it cannot take the document */
   keysOf(doc: Doc): Key[] {
-    if (this.isInert || this.#partial?.(doc) === null) return [];
+    if (this.#partial?.(doc) === null) return [];
+    checkIndexable(doc, this.spec);
+    if (this.isInert) return [];
     const { keys, hasArray } = keysIn(doc, this.paths, this.isSparse);
     this.isMultikey ||= hasArray;
     keys.sort((a, b) => this.compare(a, b));

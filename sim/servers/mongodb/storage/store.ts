@@ -38,12 +38,15 @@ export class Store {
     const collation = options.get('collation');
     const ofIds = docOf({ v: int(2), key: docOf({ _id: int(1) }), name: '_id_', collation });
     this.#change({ create: name, options, indexes: [ofIds] });
-    return this.collections.get(name)!;
+    const collection = this.collections.get(name)!;
+    for (const transaction of this.transactions) transaction.noteChangeOf(collection);
+    return collection;
   }
 
   /** @throws MongoError if the documents do not fit a new index */
-  setIndexes({ name }: Collection, indexes: readonly Doc[]): void {
-    this.#change({ of: name, indexes });
+  setIndexes(collection: Collection, indexes: readonly Doc[]): void {
+    this.#change({ of: collection.name, indexes });
+    for (const transaction of this.transactions) transaction.noteChangeOf(collection);
   }
 
   drop({ name }: Collection): void {

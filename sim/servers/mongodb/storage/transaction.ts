@@ -32,7 +32,13 @@ export class Transaction implements Access {
   readonly #own = new Map<Collection, Own>();
   /** The documents that others have changed since it began, as they were then. */
   readonly #before = new Map<Collection, Versions>();
-  readonly #created: Collection[] = [];
+  readonly #created = new Set<Collection>();
+  /** The collections that others have created, or whose indexes have changed, since it began. */
+  readonly #changed = new Set<Collection>();
+  /** Another transaction has created one of its new collections, and has committed first. */
+  #hasLostRace = false;
+  /** A change of these collections waits for its end. No other transaction may begin to use them. */
+  readonly holdsUp = new Set<Collection>();
   readonly #onCommit: (() => void)[] = [];
   readonly #timer = setTimeout(() => this.abort(), LIFETIME_MS);
   #resolve!: () => void;
@@ -45,11 +51,26 @@ export class Transaction implements Access {
 
   target(name: string): Collection {
     const known = this.#store.collections.get(name);
-    if (known === undefined) this.#created.push(this.#store.create(name));
-    return known ?? this.#created.at(-1)!;
+    const collection = known ?? this.#store.create(name);
+    const isNew = known === undefined || this.#others.some((one) => one.#created.has(collection));
+    if (isNew) this.#created.add(collection);
+    return collection;
   }
 
   *scan(collection: Collection, plan: Plan): Generator<readonly [number, Doc]> {
+    const { index, isBackwards } = plan;
+    const isCommitted = this.#ownIn(collection).written.size === 0 && !this.#before.has(collection);
+    if (index === null || isCommitted) return yield* this.#candidates(collection, plan);
+    const found = [...this.#candidates(collection, plan)]
+      .map(([id, doc]) => ({ id, key: index.keysOf(doc).at(isBackwards ? -1 : 0) ?? [] }))
+      .sort((a, b) => (index.compare(a.key, b.key) || a.id - b.id) * (isBackwards ? -1 : 1));
+    for (const { id } of found) {
+      const doc = this.read(collection, id);
+      if (doc !== null) yield [id, doc];
+    }
+  }
+
+  *#candidates(collection: Collection, plan: Plan): Generator<readonly [number, Doc]> {
     const { written } = this.#ownIn(collection);
     const seen = new Set<number>();
     // The index knows only the newest committed version of each document.
@@ -73,17 +94,13 @@ export class Transaction implements Access {
     const { collection, id, doc } = write;
     if (this.state !== 'open') throw new MongoError('NoSuchTransaction', 'Transaction has been aborted.');
     const { written, indexed } = this.#ownIn(collection);
+    if (this.#changed.has(collection) && !this.#created.has(collection))
+      throw writeConflict(`Unable to write to collection '${collection.name}' due to catalog changes`);
     const committed =
       doc === null ? [] : collection.duplicatesOf(id, doc).filter((one) => !written.has(one.id));
     const isChanged = [write, ...committed].some((one) => this.#before.get(collection)?.has(one.id));
-    if (
-      isChanged ||
-      [...this.#store.transactions].some((one) => one !== this && one.blocks(write, committed))
-    )
-      throw new MongoError(
-        'WriteConflict',
-        'Caused by :: Write conflict during plan execution and yielding is disabled. :: Please retry your operation or multi-document transaction.',
-      );
+    if (isChanged || this.#others.some((one) => one.blocks(write, committed)))
+      throw writeConflict('Write conflict during plan execution and yielding is disabled.');
     const [duplicate] = [...committed, ...(doc === null ? [] : indexed.duplicatesOf(id, doc))];
     if (duplicate !== undefined) throw collection.duplicateError(duplicate);
     written.set(id, doc);
@@ -105,7 +122,7 @@ export class Transaction implements Access {
 
   /** Whether it has created the collection, and nobody has used it since. */
   hasFresh(collection: Collection): boolean {
-    return this.#created.includes(collection) && collection.lastId === 0 && !this.uses(collection);
+    return this.#created.has(collection) && collection.lastId === 0 && !this.uses(collection);
   }
 
   /** Call it before another one's write takes effect. */
@@ -115,7 +132,14 @@ export class Transaction implements Access {
     if (!versions.has(id)) versions.set(id, collection.docs.get(id) ?? null);
   }
 
+  noteChangeOf(collection: Collection): void {
+    this.#changed.add(collection);
+  }
+
   commit(receipt: Doc): void {
+    if (this.#hasLostRace) throw writeConflict('Collection namespace is already in use.');
+    for (const other of this.#others)
+      other.#hasLostRace ||= [...this.#created].some((one) => other.#created.has(one));
     this.#end('committed');
     const writes = [...this.#own].flatMap(([collection, { written }]) =>
       [...written].map(([id, doc]) => ({ collection, id, doc })),
@@ -132,7 +156,11 @@ export class Transaction implements Access {
       collection.docs.size === 0 &&
       collection.indexes.length === 1 &&
       ![...this.#store.transactions].some((one) => one.uses(collection));
-    for (const collection of this.#created.filter(isUnused)) this.#store.drop(collection);
+    for (const collection of [...this.#created].filter(isUnused)) this.#store.drop(collection);
+  }
+
+  get #others(): Transaction[] {
+    return [...this.#store.transactions].filter((one) => one !== this);
   }
 
   #end(state: Transaction['state']): void {
@@ -144,6 +172,11 @@ export class Transaction implements Access {
 
   #ownIn(collection: Collection): Own {
     const { name, options, specs } = collection;
+    if (!this.uses(collection) && this.#others.some(({ holdsUp }) => holdsUp.has(collection)))
+      throw new MongoError(
+        'LockTimeout',
+        `Unable to acquire IX lock on '{Collection : ${name}}' within 5ms.`,
+      );
     const own = this.#own.get(collection) ?? {
       written: new Map(),
       indexed: new Collection(name, options, specs),
@@ -151,4 +184,9 @@ export class Transaction implements Access {
     this.#own.set(collection, own);
     return own;
   }
+}
+
+function writeConflict(cause: string): MongoError {
+  const text = `Caused by :: ${cause} :: Please retry your operation or multi-document transaction.`;
+  return new MongoError('WriteConflict', text);
 }

@@ -40,7 +40,170 @@ async function sendRaw(length, body, { op = 2013, flags = 0, then = [] } = {}) {
   return BSON.deserialize(doc, { allowObjectSmallerThanBufferSize: true }).code ?? 'ok';
 }
 
+const each = async (list, run) => {
+  const results = [];
+  for (const one of list) results.push(await run(one));
+  return results;
+};
+const point = (...coordinates) => ({ type: 'Point', coordinates });
+
 const cases = {
+  async lateMatch() {
+    await things.insertMany([
+      { _id: 1, n: 2, o: { a: 1 } },
+      { _id: 2, n: 0, o: { a: 0 } },
+    ]);
+    const r = { $divide: [1, '$n'] };
+    const [set, match] = [{ $set: { r } }, { $match: { n: { $gt: 0 } } }];
+    const lookUp = { $lookup: { from: 'none', localField: 'a', foreignField: 'b', as: 'z' } };
+    const pipelines = [
+      [set, match],
+      [{ $project: { n: 1, r } }, match],
+      [{ $project: { m: '$n', r } }, { $match: { m: { $gt: 0 } } }],
+      [set, { $match: { r: { $gt: 0 }, n: { $gt: 0 } } }],
+      [set, { $sort: { r: 1 } }, lookUp, { $unset: 'o' }, match],
+      [set, { $limit: 5 }, match],
+      [set, { $match: { $expr: { $gt: ['$n', 0] } } }],
+      [{ $set: { 'o.r': r } }, { $match: { 'o.a': 1 } }],
+      [match, { $match: { $expr: r } }],
+      // These must not move.
+      [set, { $match: { $or: [{ n: 2 }, { r: 7 }] } }],
+      [{ $set: { n: 5 } }, match],
+      [{ $set: { o: { a: 5 } } }, { $match: { 'o.a': 5 } }],
+      [{ $project: { o: 1 } }, match],
+      [{ $project: { n: 0 } }, match],
+      [{ $sort: { n: 1 } }, { $limit: 1 }, match],
+      [{ $set: { n: '$_id', m: '$n' } }, { $match: { n: 2, m: 0 } }],
+    ];
+    return each(pipelines, (pipeline) =>
+      things
+        .aggregate(pipeline)
+        .toArray()
+        .then(
+          ({ length }) => length,
+          ({ code }) => `error ${code}`,
+        ),
+    );
+  },
+  async ties() {
+    await things.insertMany(numbered(60).map((doc) => ({ ...doc, rank: 1, indexed: 1 })));
+    await things.createIndex({ indexed: 1 });
+    const isComplete = async (read) =>
+      new Set((await each([0, 10, 20, 30, 40, 50], read)).flat().map(({ n }) => n)).size === 60;
+    const found = (sort) => (skip) => things.find({}, { sort, skip, limit: 10 }).toArray();
+    const piped = ($sort) => ($skip) => things.aggregate([{ $sort }, { $skip }, { $limit: 10 }]).toArray();
+    const sorts = [{ rank: -1 }, { indexed: 1 }, { rank: -1, _id: 1 }];
+    const isSorted = (list) => list.every((one, i) => one === i);
+    const groups = await things.aggregate([{ $sort: { n: 1 } }, { $group: { _id: '$n' } }]).toArray();
+    const set = await things.aggregate([{ $group: { _id: 0, all: { $addToSet: '$n' } } }]).next();
+    const [once, again] = await each([10, 10], found({ rank: -1 }));
+    return [
+      await each(sorts, (sort) => isComplete(found(sort))),
+      await each(sorts, (sort) => isComplete(piped(sort))),
+      [isSorted(groups.map(({ _id }) => _id)), isSorted(set.all)],
+      JSON.stringify(once) === JSON.stringify(again),
+    ].join('; ');
+  },
+  async indexChecks() {
+    for (const key of [
+      { at: '2dsphere' },
+      { flat: '2d' },
+      { title: 'text' },
+      { 'h.h': 'hashed' },
+      { 'a.x': 1, 'a.y': 1 },
+    ])
+      await things.createIndex(key);
+    const ring = [
+      [0, 0],
+      [1, 0],
+      [1, 1],
+    ];
+    const polygon = (last) => ({ type: 'Polygon', coordinates: [[...ring, last]] });
+    const groups = [
+      [point(), point(37, -122), point('1', '2'), { coordinates: [] }, 'x', [1], polygon([0, 1])].map(
+        (at) => ({ at }),
+      ),
+      [null, [], {}, point(1, 2, 3), [1, 2], { lng: 1, lat: 2 }, polygon([0, 0])].map((at) => ({ at })),
+      [[1, 200], [1], [1, 2], 'x'].map((flat) => ({ flat })),
+      ['en-US', null, 'EN', 'none'].map((language) => ({ language })),
+      [{ h: [] }, [{ h: 1 }], { h: { a: [1] } }].map((h) => ({ h })),
+      [{ x: [1], y: [] }, [{ x: [1], y: [2] }], [{ x: [1] }, { y: [2] }]].map((a) => ({ a })),
+    ];
+    const english = await db.createCollection('english', { collation: { locale: 'en' } });
+    const specs = [
+      [{ t: 'text' }],
+      [{ t: 'text' }, { collation: { locale: 'simple' } }],
+      [{ u: 'hashed' }, { unique: true }],
+    ];
+    return [
+      ...(await each(groups, (docs) => each(docs, (doc) => outcome(things.insertOne(doc))))),
+      await each(specs, (spec) => outcome(english.createIndex(...spec))),
+    ].join('; ');
+  },
+  async catalogue() {
+    const fresh = db.collection('fresh');
+    const [first, second] = [transaction(), transaction()];
+    for (const own of [first, second]) await fresh.insertOne({}, own);
+    await things.insertMany([{ n: 3 }, { n: 9 }]);
+    const results = await each([first, second], ({ session }) => outcome(session.commitTransaction()));
+    const within = async (work) => {
+      const own = transaction();
+      results.push(await work(own));
+      if (own.session.inTransaction()) await own.session.abortTransaction();
+    };
+    await within(async (own) => {
+      await fresh.findOne({}, own);
+      await things.createIndex({ n: 1 });
+      return outcome(things.insertOne({}, own));
+    });
+    let building;
+    await within(async (own) => {
+      await things.updateOne({ n: 9 }, { $set: { n: 1 } }, own);
+      building = things.createIndex({ z: 1 });
+      await sleep(1_000);
+      await within((late) => outcome(things.insertOne({}, late)));
+      return (await things.findOne({ n: { $gt: 0 } }, own)).n;
+    });
+    await building;
+    await within(async (own) => {
+      const cursor = things.find({}, { ...own, batchSize: 1 });
+      await cursor.next();
+      await own.session.commitTransaction();
+      return outcome(cursor.toArray());
+    });
+    await within((own) => outcome(db.createCollection('things', own)));
+    const session = client.startSession();
+    session.startTransaction({ readConcern: { level: 'linearizable' } });
+    return [...results, await outcome(things.findOne({}, { session }))].join('; ');
+  },
+  async notAllowed() {
+    const strictly = (command) => outcome(db.command({ ...command, apiVersion: '1', apiStrict: true }));
+    await things.createIndex({ e: 1 }, { unique: true, collation: { locale: 'en', strength: 2 } });
+    await things.insertOne({ e: 'A', s: 'x'.repeat(1e5) });
+    const large = { $project: { all: { $map: { input: { $range: [0, 180] }, in: '$s' } } } };
+    const lookUp = { $lookup: { from: 'none', let: { Id: '$_id' }, pipeline: [], as: 'all' } };
+    return [
+      await outcome(things.updateOne({ $and: [{ $expr: true }] }, { $inc: { n: 1 } }, { upsert: true })),
+      await outcome(things.aggregate([large]).toArray()),
+      await outcome(things.aggregate([lookUp]).toArray()),
+      await outcome(things.findOne({}, { let: { Id: 1 } })),
+      await strictly({ distinct: 'things', key: 'n' }),
+      await strictly({ createIndexes: 'things', indexes: [{ key: { t: 'text' }, name: 't' }] }),
+      await strictly({ count: 'things' }),
+      await things.insertOne({ e: 'a' }).catch(({ keyValue }) => /^([\da-f]{2})+$/.test(keyValue.e)),
+    ];
+  },
+  async aboutServer() {
+    const ask = (command) => db.admin().command(command);
+    return [
+      (await ask({ connectionStatus: 1 })).authInfo.authenticatedUsers.length,
+      (await ask({ getParameter: 1, featureCompatibilityVersion: 1 })).featureCompatibilityVersion.version >=
+        '8.0',
+      (await ask({ getCmdLineOpts: 1 })).parsed.replication.replSet,
+      await outcome(ask({ replSetInitiate: {} })),
+      (await ask({ serverStatus: 1 })).connections.current > 0,
+    ];
+  },
   async upserts() {
     const upsert = (into, filter) => outcome(into.updateOne(filter, { $inc: { n: 1 } }, { upsert: true }));
     const eightTimes = (into, filter) => Promise.all(Array.from({ length: 8 }, () => upsert(into, filter)));

@@ -29,4 +29,12 @@ export const answers = {
   wrongFields: '40415,40415,ok,9,40415,9,14,40415,9,14,197,ok,40415,ok,2',
   nullInIndex: '21,213,12,123,12,123',
   badCommands: '40414,9,14,40414,2,2,72,67,52,0',
+  lateMatch: '1,1,1,1,1,1,1,1,1,error 2,2,2,0,0,0,1',
+  ties: 'false,true,true; false,true,true; false,false; true',
+  indexChecks:
+    '16755,16755,16755,16755,16755,16755,16755; ok,ok,ok,ok,ok,ok,ok; 13027,13068,ok,ok; 17262,17261,ok,ok; 16766,16766,ok; 171,171,ok; 67,ok,16764',
+  catalogue:
+    'ok; 112 TransientTransactionError; 112 TransientTransactionError; 24 TransientTransactionError; 1; 50740; 48; 72',
+  notAllowed: '224,10334,9,9,323,323,ok,true',
+  aboutServer: '0,true,rs0,23,true',
 };

@@ -68,7 +68,7 @@ export const reducers: Readonly<Record<string, Reducer>> = {
   $first: (values) => values[0] ?? null,
   $last: (values) => values.at(-1) ?? null,
   $push: present,
-  $addToSet: (values, context) => distinct(present(values), context),
+  $addToSet: (values, context) => context.inAnyOrder(distinct(present(values), context)),
   $concatArrays: (values) => joined(values, '$concatArrays'),
   $setUnion: (values, context) => distinct(joined(values, '$setUnion'), context),
 };

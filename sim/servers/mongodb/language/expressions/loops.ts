@@ -7,7 +7,8 @@ import { fail, isTrue } from '../fields.ts';
 import type { Operators, Site } from './operator.ts';
 import { argumentsOf, asArray, asInteger, asText } from './operator.ts';
 
-function checked(name: string): string {
+/** @throws MongoError unless a variable may have this name */
+export function variableName(name: string): string {
   if (!/^[a-z\P{ASCII}][\w\P{ASCII}]*$/u.test(name))
     fail('FailedToParse', `'${name}' is not a valid name for a user variable`);
   return name;
@@ -16,7 +17,7 @@ function checked(name: string): string {
 function loopOf(operand: Value, site: Site, names: string): { spec: Doc; name: string } {
   const spec = argumentsOf(operand, site.name, `input as? arrayIndexAs? ${names}`);
   if (spec.has('arrayIndexAs')) throw new Unsupported(`arrayIndexAs of ${site.name}`);
-  return { spec, name: checked(asText(spec.get('as') ?? 'this', site, 9)) };
+  return { spec, name: variableName(asText(spec.get('as') ?? 'this', site, 9)) };
 }
 
 export const loops: Operators = {
@@ -24,7 +25,7 @@ export const loops: Operators = {
     const spec = argumentsOf(operand, site.name, 'vars in');
     const given = spec.get('vars');
     if (!isDoc(given)) fail(10_065, 'invalid parameter: expected an object (vars)');
-    const variables = [...given].map(([name, value]) => [checked(name), site.compile(value)] as const);
+    const variables = [...given].map(([name, value]) => [variableName(name), site.compile(value)] as const);
     const body = site.compile(spec.get('in'), [...given.keys()]);
     return (root, locals) => {
       const inner = new Map(locals);

@@ -60,10 +60,12 @@ function grouping(idOf: (doc: Doc) => Value, output: Doc, context: Context): (do
       if (!found.has(key)) found.set(key, { id, members: [] });
       found.get(key)!.members.push(doc);
     }
-    return [...found.values()].map(
-      ({ id, members }) =>
-        new Map([['_id', id], ...fields.map(([name, accumulate]) => [name, accumulate(members)] as const)]),
-    );
+    return context
+      .inAnyOrder([...found.values()])
+      .map(
+        ({ id, members }) =>
+          new Map([['_id', id], ...fields.map(([name, accumulate]) => [name, accumulate(members)] as const)]),
+      );
   };
 }
 

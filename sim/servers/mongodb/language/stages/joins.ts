@@ -6,11 +6,12 @@ import { noElements, valuesAt } from '../../values/paths.ts';
 import type { Doc, Value } from '../../values/value.ts';
 import { docOf, isArray, isDoc } from '../../values/value.ts';
 import { compileExpression } from '../expressions/compile.ts';
+import { variableName } from '../expressions/loops.ts';
 import { argumentsOf } from '../expressions/operator.ts';
 import type { Maybe } from '../fields.ts';
 import { fail, isOperator, partsOf, withField } from '../fields.ts';
 import { compileFilter } from '../filter/filter.ts';
-import type { Pipeline } from '../types.ts';
+import type { Context, Pipeline } from '../types.ts';
 import type { Stages } from './stage.ts';
 import { mapping, specOf, textIn } from './stage.ts';
 
@@ -23,6 +24,11 @@ function equalToAny(path: string, values: readonly Value[]): Doc {
   if (values.some((value) => value instanceof BSONRegExp || isOperator(value)))
     return docOf({ $or: values.map(equalTo) });
   return new Map([[path, docOf({ $in: values })]]);
+}
+
+/** On the real server, an index of the other collection may order the ties of a sort. */
+function keepingOrder(context: Context): Context {
+  return { ...context, inAnyOrder: (items) => [...items] };
 }
 
 function keysAt(doc: Doc, path: string): Value[] {
@@ -43,12 +49,15 @@ export const joins: Stages = {
     const spec = argumentsOf(given, '$lookup', 'from? as localField? foreignField? let? pipeline?');
     const stages = spec.get('pipeline') ?? [];
     const variables = [...specOf(spec.get('let') ?? everything, 'let', 9)].map(
-      ([name, value]) => [name, compileExpression(value, context)] as const,
+      ([name, value]) => [variableName(name), compileExpression(value, context)] as const,
     );
 
     function pipelineFor(valueOf: (variable: (doc: Doc) => Maybe) => Maybe): Pipeline {
       const own = variables.map(([name, variable]) => [name, valueOf(variable)] as const);
-      return compile(stages, { ...context, variables: new Map([...context.variables, ...own]) });
+      return compile(stages, {
+        ...keepingOrder(context),
+        variables: new Map([...context.variables, ...own]),
+      });
     }
 
     // A mistake in the pipeline is an error also if no document comes.
@@ -61,7 +70,7 @@ export const joins: Stages = {
   },
   $unionWith(given, context, compile) {
     const spec = argumentsOf(isDoc(given) ? given : docOf({ coll: given }), '$unionWith', 'coll? pipeline?');
-    const pipeline = compile(spec.get('pipeline') ?? [], context);
+    const pipeline = compile(spec.get('pipeline') ?? [], keepingOrder(context));
     const collection = textIn(spec, 'coll');
     return function* (source) {
       yield* source;

@@ -1,6 +1,7 @@
 /** Pipelines, and the stages that only choose or order documents. */
 import { integerOf, numberOf } from '../../values/numbers.ts';
 import { show } from '../../values/text.ts';
+import type { Doc } from '../../values/value.ts';
 import { isArray, isDoc } from '../../values/value.ts';
 import type { Maybe } from '../fields.ts';
 import { entryOf, fail, firstName } from '../fields.ts';
@@ -10,6 +11,7 @@ import { compileSort } from '../sort.ts';
 import type { Context, Pipeline } from '../types.ts';
 import { groups } from './groups.ts';
 import { joins } from './joins.ts';
+import { reordered } from './reorder.ts';
 import { shapes } from './shapes.ts';
 import type { Stages } from './stage.ts';
 import { blocking, specOf } from './stage.ts';
@@ -27,7 +29,8 @@ const stages: Stages = {
   $sort(spec, context) {
     const keys = specOf(spec, '$sort', 15_973);
     if (keys.size === 0) fail(15_976, '$sort stage must have at least one sort key');
-    return blocking(compileSort(keys, context));
+    const sort = compileSort(keys, context);
+    return blocking((docs) => sort(context.inAnyOrder(docs)));
   },
   $skip(spec) {
     const count = integerOf(spec) ?? -1;
@@ -72,12 +75,17 @@ const stages: Stages = {
   },
 };
 
-export function compilePipeline(specs: Maybe, context: Context): Pipeline {
+/** The stages in the order in which they run. */
+export function stagesIn(specs: Maybe): Doc[] {
   if (!isArray(specs) || !specs.every(isDoc))
     fail('TypeMismatch', "Each element of the 'pipeline' array must be an object");
-  const all = specs.map((spec) => {
-    if (spec.size !== 1)
-      fail(40_323, 'A pipeline stage specification object must contain exactly one field.');
+  if (specs.some(({ size }) => size !== 1))
+    fail(40_323, 'A pipeline stage specification object must contain exactly one field.');
+  return reordered(specs);
+}
+
+export function compilePipeline(specs: Maybe, context: Context): Pipeline {
+  const all = stagesIn(specs).map((spec) => {
     const name = firstName(spec);
     refuseIfReal('stage', name);
     const stage = entryOf(stages, name) ?? fail(40_324, `Unrecognized pipeline stage name: '${name}'`);
