@@ -1,6 +1,6 @@
 /**
  * Moves filters and limits towards the start of a pipeline, as the real server does ("Aggregation Pipeline
- * Optimization" in its manual). A stage then never sees the documents that they drop, and cannot fail on them.
+ * Optimization" in its manual). So no stage fails on a document that they drop.
  */
 import { numberOf } from '../../values/numbers.ts';
 import type { Doc, Value } from '../../values/value.ts';
