@@ -3,6 +3,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { prepare } from '../../../sim/servers/postgres/package.ts';
+import type { Settings } from '../../../sim/servers/postgres/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
@@ -13,6 +14,11 @@ import type { Service } from '../services/services.ts';
 export interface PostgresOptions {
   /** Files with SQL for a new database, in their order, relative to the file that calls `postgres()`. */
   readonly schema?: string | readonly string[];
+  /**
+   * Settings of the server, as after `postgres -c`: `{ default_transaction_isolation: 'serializable' }`.
+   * Those for the memory, files, logs and background processes of a real machine have no effect.
+   */
+  readonly settings?: { readonly [name: string]: string | number | boolean };
 }
 
 /**
@@ -22,19 +28,45 @@ export interface PostgresOptions {
  * @throws ScenarioError if the package or the schema is missing; CannotRun if PostgreSQL cannot be prepared
  */
 export function postgres(options: PostgresOptions = {}): Service {
-  checkNames('options of postgres()', options, { schema: true });
+  checkNames('options of postgres()', options, { schema: true, settings: true });
   try {
     prepare();
   } catch (error) {
     if (error instanceof CannotRun) throw error;
     throw new ScenarioError((error as Error).message, 'Then run the command again.');
   }
-  const run = serverProgram('postgres');
-  if (options.schema === undefined) return { run };
-  const files = [options.schema].flat().map((path) => fileOfCaller(postgres, path));
+  const files = [options.schema ?? []].flat().map((path) => fileOfCaller(postgres, path));
   const schema = files.map((file) => ({
     text: readSource(file).replace(/^\uFEFF/, ''),
     file: shownPath(file),
   }));
-  return { run, env: { SCHEMA: JSON.stringify(schema) } };
+  const env = {
+    ...(options.schema !== undefined && { SCHEMA: JSON.stringify(schema) }),
+    ...(options.settings !== undefined && { SETTINGS: JSON.stringify(checked(options.settings)) }),
+  };
+  return { run: serverProgram('postgres'), ...(Object.keys(env).length > 0 && { env }) };
+}
+
+function checked(settings: unknown): Settings {
+  if (typeof settings !== 'object' || settings === null || Array.isArray(settings))
+    throw new ScenarioError(
+      `The settings of postgres() must be an object, not ${JSON.stringify(settings)}.`,
+      "Write settings: { statement_timeout: '5s' }.",
+    );
+  const entries = Object.entries(settings).map(([given, value]): [string, string] => {
+    // PostgreSQL reads names so (`ParseLongOption` in guc.c).
+    const name = given.toLowerCase().replaceAll('-', '_');
+    if (!['string', 'number', 'boolean'].includes(typeof value))
+      throw new ScenarioError(
+        `The setting ${given} of postgres() is ${JSON.stringify(value)}.`,
+        'Give it a text, a number, true or false.',
+      );
+    if (name === 'config_file')
+      throw new ScenarioError(
+        `postgres() cannot read the config_file ${String(value)}.`,
+        'Copy the settings of that file into the option settings.',
+      );
+    return [name, String(value)];
+  });
+  return Object.fromEntries(entries);
 }

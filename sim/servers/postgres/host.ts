@@ -18,13 +18,14 @@ import type { Surroundings } from './processes/clock.ts';
 import type { Cluster, Step } from './processes/kernel.ts';
 import { Kernel } from './processes/kernel.ts';
 import type { Names } from './processes/login.ts';
-import { CONNECTIONS } from './processes/postmaster.ts';
 import type { Pause, Process } from './processes/process.ts';
 import { Signal } from './processes/process.ts';
 import { rowsIn } from './rows.ts';
 import { SavedPages } from './saving/saved-pages.ts';
 import type { Schema } from './schema.ts';
 import { checkSchema } from './schema.ts';
+import type { Settings } from './settings.ts';
+import { argumentsOf, connectionsOf } from './settings.ts';
 import { endWithRun } from '../run-scope.ts';
 
 export type { Pause, Step };
@@ -53,7 +54,7 @@ export interface Server {
 
 export interface Host {
   /** @param schema for a new server. @throws CannotRun */
-  open(schema: readonly Schema[]): Promise<Server>;
+  open(schema: readonly Schema[], settings: Settings): Promise<Server>;
 }
 
 /** A host keeps this across its boots. */
@@ -74,8 +75,8 @@ export function makePostgresHost(guest: Guest): Host {
   const below = (bound: number): number => random.below(bound);
   const here = (): Surroundings => ({ wallMs: guest.wallMs(), monotonicMs: guest.clockUs / 1_000, below });
   return {
-    async open(schema) {
-      const kernel = await kernelFor(schema, guest.program.setUp);
+    async open(schema, settings) {
+      const kernel = await kernelFor(schema, argumentsOf(settings), guest.program.setUp);
       const kept = keptByHost.get(random) ?? created(kernel);
       keptByHost.set(random, kept);
       const { cluster } = kept;
@@ -96,7 +97,7 @@ export function makePostgresHost(guest: Guest): Host {
         held: statements,
         store: kept.store,
         connect(names) {
-          if (cluster.processes.size >= CONNECTIONS) return null;
+          if (cluster.processes.size >= connectionsOf(settings)) return null;
           const process = kernel.connect(cluster, (kept.lastPid += 1), names);
           return backendOf(process, () => kernel.run(cluster, process, here()));
         },
@@ -137,21 +138,31 @@ function endBackends(kernel: Kernel, cluster: Cluster, at: Surroundings): void {
   while (processes.size > 0) for (const process of processes.values()) kernel.run(cluster, process, at);
 }
 
-async function kernelFor(schema: readonly Schema[], setUp: SetUpData | undefined): Promise<Kernel> {
-  const key = setUp?.id ?? JSON.stringify(schema.map(({ text }) => text));
+async function kernelFor(
+  schema: readonly Schema[],
+  settings: readonly string[],
+  setUp: SetUpData | undefined,
+): Promise<Kernel> {
+  const key = JSON.stringify([settings, setUp?.id ?? schema.map(({ text }) => text)]);
   const known = started.get(key);
   if (known !== undefined && !(await known).isBroken) return known;
   // The set-up has run on the schema.
   const starting =
-    setUp === undefined ? start(dataDirectory, schema) : start(() => setUp.read() as SavedFiles, []);
+    setUp === undefined
+      ? start(dataDirectory, settings, schema)
+      : start(() => setUp.read() as SavedFiles, settings, []);
   started.set(key, starting);
   starting.catch(() => started.delete(key));
   return starting;
 }
 
-async function start(data: () => SavedFiles, schema: readonly Schema[]): Promise<Kernel> {
+async function start(
+  data: () => SavedFiles,
+  settings: readonly string[],
+  schema: readonly Schema[],
+): Promise<Kernel> {
   try {
-    return await Kernel.start(data(), (kernel, cluster) => {
+    return await Kernel.start(data(), settings, (kernel, cluster) => {
       heartbeat();
       inOwnSession(kernel, cluster, {}, (run) => {
         for (const file of schema) checkSchema(file, run(file.text));

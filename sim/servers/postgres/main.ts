@@ -7,9 +7,11 @@ import { accept } from './greeting.ts';
 import type { Host } from './host.ts';
 import type { Schema } from './schema.ts';
 import type { ServerState } from './session.ts';
+import type { Settings } from './settings.ts';
 import { Turns } from './turns.ts';
 
-const PORT = 5432;
+const settings = JSON.parse(process.env['SETTINGS'] ?? '{}') as Settings;
+const PORT = Number(settings['port'] ?? 5432);
 const FOLDER = '/var/lib/postgresql';
 const record = Buffer.alloc(64);
 
@@ -25,7 +27,7 @@ console.log('database system is ready to accept connections');
 
 async function start(): Promise<ServerState> {
   const host = simulator()!.host as Host;
-  const server = await host.open(JSON.parse(process.env['SCHEMA'] ?? '[]') as readonly Schema[]);
+  const server = await host.open(JSON.parse(process.env['SCHEMA'] ?? '[]') as readonly Schema[], settings);
   await mkdir(FOLDER, { recursive: true });
   const log = await open(`${FOLDER}/wal`, 'a');
   simulator()!.offerStore(server.store);

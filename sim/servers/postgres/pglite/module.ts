@@ -70,8 +70,9 @@ export class PostgresModule<Wait> {
   stacks!: Stacks<Wait>;
   /** The libraries of extensions, which a backend loads when it needs them. */
   libraries!: Libraries;
-  /** The last line of PostgreSQL's log. */
+  /** The last line of PostgreSQL's log, and the message of the last fatal error in it. */
   lastLogged = '';
+  lastFatal = '';
   readonly #system: System;
   readonly #patched: Patched;
   #emscripten!: Emscripten;
@@ -106,7 +107,10 @@ export class PostgresModule<Wait> {
       initdbWasmModule: {},
       fsBundle: blobOf(readFileSync(join(folder, 'dist/pglite.data'))),
       noInitDb: true,
-      onStderr: (line: string) => void (module.lastLogged = line),
+      onStderr: (line: string) => {
+        module.lastLogged = line;
+        module.lastFatal = /FATAL: +(.*)/.exec(line)?.[1] ?? module.lastFatal;
+      },
     });
     await db.waitReady;
     module.#emscripten = db.Module;

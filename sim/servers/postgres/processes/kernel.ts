@@ -13,10 +13,10 @@ import { Clock, noWorld } from './clock.ts';
 import { Copies } from './copies.ts';
 import { Heaps } from './heaps.ts';
 import type { Names } from './login.ts';
-import type { Saved, SavedProcess } from './memory.ts';
+import type { Saved } from './memory.ts';
 import { Memory } from './memory.ts';
 import { Postmaster } from './postmaster.ts';
-import type { Module, Task, Wait } from './process.ts';
+import type { Inherited, Module, Task, Wait } from './process.ts';
 import { Process, Signal } from './process.ts';
 import { Waits } from './waits.ts';
 
@@ -70,7 +70,7 @@ export class Kernel {
   #postmaster!: Postmaster;
   #memory!: Memory;
   #heaps!: Heaps;
-  #forked!: { readonly saved: SavedProcess; readonly files: readonly (OpenFile | null)[] };
+  #forked!: Inherited;
   /** New clusters are copies of this. It is null until the first one has ended. */
   #template: { readonly shared: Saved; readonly files: DataFiles } | null = null;
   /** The cluster that is in memory now, and at most one of its processes. */
@@ -78,12 +78,20 @@ export class Kernel {
   #process: Process | null = null;
   #hasSynced = false;
 
-  /** @param prepare changes the first cluster, of which the others are copies. @throws Error */
-  static async start(data: SavedFiles, prepare: (kernel: Kernel, first: Cluster) => void): Promise<Kernel> {
+  /**
+   * @param settings as `-c name=value`
+   * @param prepare changes the first cluster, of which the others are copies
+   * @throws Error
+   */
+  static async start(
+    data: SavedFiles,
+    settings: readonly string[],
+    prepare: (kernel: Kernel, first: Cluster) => void,
+  ): Promise<Kernel> {
     const kernel = new Kernel();
     const module = (kernel.#module = await PostgresModule.load<Wait>(kernel.#system()));
     restoreFiles(module.files, data);
-    const first = kernel.#boot(module);
+    const first = kernel.#boot(module, settings);
     const recovery = kernel.#fork(first, PROCESS, (self) => kernel.#postmaster.recover(self));
     kernel.#resume(first, recovery);
     prepare(kernel, first);
@@ -169,21 +177,25 @@ export class Kernel {
     return saveFiles(this.#module.files);
   }
 
-  #boot(module: Module): Cluster {
+  #boot(module: Module, settings: readonly string[]): Cluster {
     const running = (): Process => this.#process!;
     new Waits(module, this.#clock, running);
-    this.#postmaster = new Postmaster(module, this.#clock, running);
+    this.#postmaster = new Postmaster(module, this.#clock, running, settings);
     this.#memory = new Memory(module, this.#copies);
     this.#heaps = new Heaps(module, this.#memory.end, this.#copies);
     module.hook('sbrk', (bytes) => this.#sbrk(bytes));
     module.hook('kill', (pid, signal) => this.#kill(Math.abs(pid), signal));
-    this.#forked = { saved: this.#memory.saveProcess(), files: [...module.files.streams] as OpenFile[] };
+    this.#forked = {
+      saved: this.#memory.saveProcess(),
+      files: [...module.files.streams] as OpenFile[],
+      libraries: module.libraries.used,
+    };
     const files = DataFiles.here(module.files);
     return (this.#cluster = { shared: null, files, processes: new Map(), taken: new Set() });
   }
 
   #fork(cluster: Cluster, pid: number, life: (self: Process) => Task): Process {
-    const process = new Process(pid, life, this.#forked.saved, this.#forked.files);
+    const process = new Process(pid, life, this.#forked);
     cluster.processes.set(pid, process);
     return process;
   }

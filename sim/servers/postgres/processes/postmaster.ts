@@ -3,33 +3,13 @@
  * then stands for the postmaster: each process continues from a copy of it, as after `fork`.
  */
 import { PLACE } from '../pglite/files.ts';
+import { refusalOfSettings } from '../settings.ts';
 import { GO_ON } from '../wasm/hooks.ts';
 import type { Stack } from '../wasm/stacks.ts';
 import type { Clock } from './clock.ts';
 import type { Names } from './login.ts';
 import { DEFAULT_NAME, HBA_CONF, Login } from './login.ts';
 import type { Module, Process, Task } from './process.ts';
-
-/** The default of PostgreSQL. */
-export const CONNECTIONS = 100;
-
-const settings = Object.entries({
-  // Small, because each world has a copy. But a backend that waits keeps up to ten buffers pinned.
-  shared_buffers: '8MB',
-  min_dynamic_shared_memory: '4MB',
-  max_connections: CONNECTIONS,
-  max_wal_senders: 0,
-  max_prepared_transactions: 10,
-  // There are no processes but backends.
-  autovacuum: 'off',
-  io_method: 'sync',
-  max_worker_processes: 0,
-  max_parallel_workers: 0,
-  max_parallel_workers_per_gather: 0,
-  max_parallel_maintenance_workers: 0,
-  log_checkpoints: 'off',
-  log_startup_progress_interval: 0,
-}).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 
 /** The offset of `Latch.owner_pid`. */
 const LATCH_OWNER = 12;
@@ -42,16 +22,17 @@ export class Postmaster {
   readonly #clock: Clock;
   readonly #stack: Stack;
 
-  /** @param running the process that is in place. @throws Error */
-  constructor(module: Module, clock: Clock, running: () => Process) {
+  /** @param running the process that is in place. @param settings as `-c name=value`. @throws Error */
+  constructor(module: Module, clock: Clock, running: () => Process, settings: readonly string[]) {
     this.#module = module;
     this.#clock = clock;
     module.files.writeFile(`${PLACE}/pg_hba.conf`, Buffer.from(HBA_CONF));
     module.exports['pgl_set_popen_fn']!(module.pointerTo(() => module.fail(ENOTSUP, 0), 'iii'));
     module.hook('InitProcess', () => module.stacks.suspend(this.#nothing()));
-    this.#stack = module.stacks.capture(() =>
-      module.callMain(['--single', ...settings, '-D', PLACE, DEFAULT_NAME]),
-    );
+    this.#stack = module.stacks.capture(() => {
+      module.callMain(['--single', ...settings, '-D', PLACE, DEFAULT_NAME]);
+      if (module.lastFatal !== '') throw refusalOfSettings(module.lastFatal);
+    });
     // A process that ends must not take the server with it (`on_exit_reset` in ipc.c).
     module.setWord(module.addressOf('on_shmem_exit_index'), 0);
     // This hook is called only at a deep stack, which a suspension moves out of the small one of the engine.

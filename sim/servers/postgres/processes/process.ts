@@ -30,6 +30,14 @@ export type Task<Result = void> = Generator<Wait, Result>;
 
 export const Signal = { reload: 1, cancel: 2, terminate: 15 } as const;
 
+/** What a process gets from the postmaster. */
+export interface Inherited {
+  readonly saved: SavedProcess;
+  readonly files: readonly (OpenFile | null)[];
+  /** Those of `shared_preload_libraries`. */
+  readonly libraries: readonly Range[];
+}
+
 export class Process {
   readonly pid: number;
   readonly life: Task;
@@ -50,18 +58,19 @@ export class Process {
   saved: SavedProcess | null;
   /** The open files and libraries, while the process is not in place. */
   files: readonly (OpenFile | null)[];
-  libraries: readonly Range[] = [];
+  libraries: readonly Range[];
   readonly heap: Chunk[] = [];
   /** Whether `sbrk` has been called in it. */
   hasAskedForMemory = false;
   /** Hooks that only its start needs. */
   starting: Starting | null = null;
 
-  constructor(pid: number, life: (self: Process) => Task, saved: SavedProcess, files: Process['files']) {
+  constructor(pid: number, life: (self: Process) => Task, { saved, files, libraries }: Inherited) {
     this.pid = pid;
     this.life = life(this);
     this.saved = saved;
     this.files = files;
+    this.libraries = libraries;
   }
 }
 

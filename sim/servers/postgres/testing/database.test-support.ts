@@ -1,13 +1,17 @@
 import type { Host } from '../../../guest/harness.test-support.ts';
 import { attachServer, serverProgram } from '../../index.ts';
 import { prepare } from '../package.ts';
+import type { Settings } from '../settings.ts';
 
 /** A host with PostgreSQL, for `runHosts`. @param schema the SQL for its new database */
-export function database(schema = ''): Host {
+export function database(schema = '', settings: Settings = {}): Host {
   prepare();
   return {
     file: serverProgram('postgres'),
     prepare: attachServer,
-    env: { SCHEMA: JSON.stringify([{ text: schema, file: 'schema.sql' }]) },
+    env: {
+      SCHEMA: JSON.stringify([{ text: schema, file: 'schema.sql' }]),
+      SETTINGS: JSON.stringify(settings),
+    },
   };
 }

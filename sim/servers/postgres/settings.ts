@@ -1,0 +1,61 @@
+/** The command line of the server: the settings of the user, and those that the simulation needs. */
+import { CannotRun } from '../../cannot-run.ts';
+
+/** By their names in lower case. */
+export type Settings = { readonly [name: string]: string };
+
+/** The default of PostgreSQL. */
+const CONNECTIONS = 100;
+/** Each one needs shared memory, of which each world has a copy. */
+const CONNECTIONS_MAX = 500;
+
+const fixed = {
+  // Small, because each world has a copy. But a backend that waits keeps up to ten buffers pinned.
+  shared_buffers: '8MB',
+  min_dynamic_shared_memory: '4MB',
+  max_wal_senders: 0,
+  // There are no processes but backends.
+  autovacuum: 'off',
+  io_method: 'sync',
+  max_worker_processes: 0,
+  max_parallel_workers: 0,
+  max_parallel_workers_per_gather: 0,
+  max_parallel_maintenance_workers: 0,
+  log_checkpoints: 'off',
+  log_startup_progress_interval: 0,
+};
+
+/** These describe the machine of a real server: its addresses, files, logs and memory. */
+const OF_THE_MACHINE =
+  /^(listen_addresses|port|unix_socket_|ssl|hba_file|ident_file|data_directory|external_pid_file|log|syslog_|archive_|huge_page|wal_buffers|(min|max)_wal_size|(dynamic_)?shared_memory_type|effective_io_concurrency|maintenance_io_concurrency)/;
+
+export function connectionsOf(settings: Settings): number {
+  return Math.min(Number(settings['max_connections'] ?? CONNECTIONS), CONNECTIONS_MAX);
+}
+
+export function argumentsOf(settings: Settings): string[] {
+  const given = Object.entries(settings).filter(([name]) => !OF_THE_MACHINE.test(name));
+  const all = {
+    max_prepared_transactions: 10,
+    ...Object.fromEntries(given),
+    max_connections: connectionsOf(settings) || settings['max_connections']!,
+    ...fixed,
+  };
+  return Object.entries(all).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
+}
+
+/** @param reason why PostgreSQL has ended at its start */
+export function refusalOfSettings(reason: string): CannotRun {
+  const [, library] = /^could not access file "(.*)"/.exec(reason) ?? [];
+  return library === undefined
+    ? new CannotRun(
+        'BAD_SETUP',
+        `PostgreSQL refuses its settings: ${reason}.`,
+        'Correct the option settings of postgres().',
+      )
+    : new CannotRun(
+        'UNSUPPORTED',
+        `The simulated PostgreSQL does not have the library ${library}.`,
+        'Remove it from the option settings of postgres().',
+      );
+}
