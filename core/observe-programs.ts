@@ -140,8 +140,13 @@ export type ProgramObservation =
       afterSigterm?: boolean;
       restarts?: boolean;
     }
-  /** A deployment sent SIGTERM. */
-  | { kind: 'sigterm'; graceUs: number }
+  /**
+   * A deployment sent SIGTERM, or `signal` in its place. `isIgnored`: the program is process 1, and has no
+   * listener.
+   */
+  | { kind: 'sigterm'; graceUs: number; signal?: string; isIgnored?: boolean }
+  /** A replica refused a request of this balancer, which sends to it for `lateUs` after its SIGTERM. */
+  | { kind: 'closedEarly'; replica: number; request: string; lateUs: number }
   /**
    * The program still ran after its grace time, and is killed. `peers`: the hosts of its open connections.
    */

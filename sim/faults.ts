@@ -29,6 +29,8 @@ export interface ServiceFacts {
   readonly hasFixedAddress?: boolean;
   /** The service's `run` and its `versions`, as the scenario spells them. */
   readonly versions?: readonly string[];
+  /** The service's own time from SIGTERM to SIGKILL. */
+  readonly graceMs?: number;
   /** The first file of a user's program, from the folder of its project: `src/shop.ts`. @internal */
   readonly entry?: string;
 }

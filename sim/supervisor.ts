@@ -50,6 +50,12 @@ export class Rollout {
   }
 }
 
+/**
+ * A replica, as a balancer treats it. `drained`: it gets no new requests. `late`: it has got SIGTERM, and
+ * still gets them. `gone`: the same, but that program has ended.
+ */
+export type Stage = 'serving' | 'drained' | 'late' | 'gone';
+
 export class Supervisor {
   readonly fleet: Fleet;
   version = 0;
@@ -62,6 +68,7 @@ export class Supervisor {
   listening = (): readonly number[] => [];
   /** Gives the kernel an event. */
   wake = (): void => {};
+  #sigtermAtUs = -Infinity;
 
   constructor(fleet: Fleet) {
     this.fleet = fleet;
@@ -71,6 +78,24 @@ export class Supervisor {
     this.rollout = rollout;
     this.phase = 'draining';
     this.wake();
+  }
+
+  /** The program gets SIGTERM now. */
+  stop(): void {
+    this.phase = 'stopping';
+    this.#sigtermAtUs = this.fleet.nowUs();
+  }
+
+  /**
+   * @param lateUs Kubernetes removes an endpoint while it sends SIGTERM, so a balancer may learn of it this
+   *   much later. 0: the balancer is told first
+   */
+  stage(lateUs: number): Stage {
+    const { phase, rollout } = this;
+    if (this.fleet.nowUs() < this.#sigtermAtUs + lateUs) return phase === 'stopping' ? 'late' : 'gone';
+    // Without time to drain, requests come until SIGTERM.
+    const isUntold = phase === 'draining' && (lateUs > 0 || rollout!.deployment.drainUs === 0);
+    return phase === 'serving' || isUntold ? 'serving' : 'drained';
   }
 
   /** The old program is gone, for whatever reason. */
@@ -91,19 +116,16 @@ export class Supervisor {
 export class Fleet {
   readonly #all: readonly Supervisor[];
 
-  constructor(hosts: number) {
+  /** The time of the world. */
+  readonly nowUs: () => number;
+
+  constructor(hosts: number, nowUs = () => 0) {
+    this.nowUs = nowUs;
     this.#all = Array.from({ length: hosts }, () => new Supervisor(this));
   }
 
   of(host: number): Supervisor {
     return this.#all[host]!;
-  }
-
-  /** Whether a balancer should send no new request to this host. */
-  isDraining(host: number): boolean {
-    const { phase = 'serving', rollout } = this.#all[host] ?? {};
-    // Without time to drain, requests come until SIGTERM.
-    return phase !== 'serving' && !(phase === 'draining' && rollout!.deployment.drainUs === 0);
   }
 
   get isDeploying(): boolean {

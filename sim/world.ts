@@ -270,7 +270,7 @@ export class World {
     const servers: number[] = [];
     for (let id = 0; id < plan.servers; id += 1) if (!this.isAbsent(id)) servers.push(id);
     this.servers = servers;
-    const fleet = new Fleet(count);
+    const fleet = new Fleet(count, () => this.now);
     for (let id = 0; id < count; id += 1) this.hosts.push(this.makeHost(id, fleet));
     this.effects = new Effects(plan, this.hosts, this.network, this.lan, {
       nowUs: () => this.now,

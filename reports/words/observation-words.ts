@@ -157,7 +157,8 @@ const programs = {
       ? 'ended'
       : `ended with code ${o.code}${o.message === '' ? '' : `: ${oneLine(o.message)}`}`;
   },
-  sigterm: (o) => `got SIGTERM, with ${preciseDuration(o.graceUs)} to end`,
+  sigterm: (o) => `got ${o.signal ?? 'SIGTERM'}, with ${preciseDuration(o.graceUs)} to end`,
+  closedEarly: (o, name) => `could not pass ${oneLine(o.request)} to ${name(o.replica)}, which had shut down`,
   graceOutlasted: (o, name) =>
     `still ran ${preciseDuration(o.graceUs)} after SIGTERM${o.peers.length === 0 ? '' : `, connected to ${o.peers.map(name).join(', ')}`}`,
   deployed: (o) => `started anew with ${oneLine(o.file)}`,

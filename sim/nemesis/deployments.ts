@@ -45,7 +45,7 @@ export interface DeploymentOptions {
   readonly only?: Only;
   /** The time from the start of one deployment to that of the next (default 3–8 s). */
   readonly everyMs?: Span;
-  /** From SIGTERM to SIGKILL (default 30 s, as in Kubernetes). */
+  /** From SIGTERM to SIGKILL (default: `graceMs` of the service, or 30 s as in Kubernetes). */
   readonly graceMs?: Span;
   /** How long before SIGTERM `balancer()` stops sending requests to a replica (default 500 ms). */
   readonly drainMs?: Span;
@@ -120,7 +120,7 @@ function draftDeployment(
   { random }: DrawContext,
   atUs: number,
   service: ServiceFacts,
-  { graceMs = defaults.graceMs, drainMs = defaults.drainMs, to }: DeploymentOptions,
+  { graceMs = service.graceMs ?? defaults.graceMs, drainMs = defaults.drainMs, to }: DeploymentOptions,
   nth: number,
 ): EpisodeDraft {
   const { versions = [] } = service;

@@ -5,7 +5,6 @@ import { makeTracer, markAsBuiltIn, noteSimulatorError } from '../guest/index.ts
 import { HeldStatements } from '../held-statements.ts';
 import type { HostPorts } from '../host.ts';
 import type { Store } from '../store.ts';
-import { supervisorOf } from '../supervisor.ts';
 import { definitionOf } from './definitions.ts';
 import { kindOf } from './programs.ts';
 import type { Simulator } from './simulator.ts';
@@ -19,7 +18,6 @@ export function attachServer(guest: Guest): void {
   const name = kindOf(guest.program);
   const { protocol, isProxy = false, makeHost } = definitionOf(name) ?? {};
   if (!isProxy) markAsBuiltIn(guest);
-  const fleet = supervisorOf(guest.ports)?.fleet;
   const { random, statements: held = new HeldStatements() } = guest.ports as HostPorts;
   const value: Simulator = {
     tracer: protocol === undefined ? null : makeTracer(guest, { name, protocol }),
@@ -35,7 +33,6 @@ export function attachServer(guest: Guest): void {
     },
     setUpData: () => guest.program.setUp?.read(),
     saveData: (save) => void (guest.machine.saveData = save),
-    isDraining: (address) => guest.hostsOf(address).some((host) => fleet?.isDraining(host)),
     noteRefusal(answer, instead) {
       const message = `${guest.program.name} answered: ${answer}.`;
       noteSimulatorError(answer, new CannotRun('UNSUPPORTED', message, instead));

@@ -38,12 +38,6 @@ export interface Simulator {
    * @param instead what to do, as a sentence
    */
   noteRefusal(answer: string, instead: string): void;
-  /**
-   * Whether a deployment has taken a replica out of service: from before its SIGTERM until its successor
-   * listens.
-   * @param address its address or its name
-   */
-  isDraining(address: string): boolean;
 }
 
 /**

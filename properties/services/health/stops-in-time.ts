@@ -4,6 +4,7 @@ import { evidence, side, type Evidence } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
+import { closesEarly } from './closes-early.ts';
 import { Weather } from './weather.ts';
 import { entryOf } from '../service-at.ts';
 
@@ -19,24 +20,32 @@ export function stopsInTime(options: Exceptions): Property {
       const weather = Weather.of(context);
       /** The SIGTERM that each host got. */
       const sigterms = new Map<number, Evidence>();
+      const signals = new Map<number, ObservationOf<'sigterm'>>();
       return {
         on: {
-          sigterm: (o, e) => sigterms.set(e.node, evidence(o, e, 'got SIGTERM')),
+          ...closesEarly(context, sigterms, isExcepted),
+          sigterm(o, e) {
+            signals.set(e.node, o);
+            sigterms.set(e.node, evidence(o, e, `got ${o.signal ?? 'SIGTERM'}`));
+          },
           graceOutlasted(o, e) {
             const [sigterm, service] = [sigterms.get(e.node), serviceOf(context, e.node)];
             if (sigterm === undefined || isExcepted(service)) return;
             if (weather.hasHeldUp(sigterm.at, e.node, o.peers)) return context.count('excused', service);
             const grace = wholeSeconds(o.graceUs);
+            const { signal = 'SIGTERM', isIgnored = false } = signals.get(e.node)!;
             context.fail({
               rule: 'outlasts-grace',
               topic: service,
               ...entryOf(context, e.node),
-              message: `${namesOf(context)(e.node)} still ran ${grace} after SIGTERM, and was killed.`,
+              message: `${namesOf(context)(e.node)} still ran ${grace} after ${signal}, and was killed.`,
               expected: side(`it ends within ${grace}`, 'No other fault held it up.'),
               observed: side('it went on', whatIsOpen(o, context)),
               evidence: [sigterm, evidence(o, e, `still ran after ${grace}, and was killed`)],
               details: [
-                'try: close idle connections, clear intervals, and exit after a timeout',
+                isIgnored
+                  ? `try: listen for ${signal}, because process 1 ignores it otherwise; or run an init process`
+                  : 'try: close idle connections, clear intervals, and exit after a timeout',
                 ...howToAllow('shutdown', service),
               ],
             });

@@ -30,12 +30,24 @@ export interface BalancerOptions {
   readonly healthPath?: string;
   /** The time between health checks (default 5,000). A replica that fails two in a row gets no requests. */
   readonly healthEveryMs?: number;
+  /**
+   * If a replica closes the connection or is silent, the next one gets the request, unless it is a POST,
+   * PATCH or LOCK (default true, as in nginx). An Application Load Balancer never sends a request twice.
+   */
+  readonly resend?: boolean;
+  /** If no replica is healthy, all get requests, as in an Application Load Balancer (default: false). */
+  readonly failOpen?: boolean;
+  /**
+   * How long a replica still gets new requests after SIGTERM, as in Kubernetes without a `preStop` hook. If
+   * it refuses one, the client gets a 502. Default 0: it is drained before the signal.
+   */
+  readonly afterSigtermMs?: number;
 }
 
 /**
  * An HTTP load balancer on port 80, like nginx or an Application Load Balancer:
  * `services({ front: balancer({ to: 'shop' }), shop: { run: './shop.ts', replicas: 2 } })`. The healthy
- * replicas get requests in turn. It never sends a request twice.
+ * replicas get requests in turn.
  * @throws ScenarioError if `to` is missing, or if an option is out of range
  */
 export function balancer(options: BalancerOptions): Service {
@@ -50,6 +62,9 @@ export function balancer(options: BalancerOptions): Service {
     timeoutMs: true,
     healthPath: true,
     healthEveryMs: true,
+    resend: true,
+    failOpen: true,
+    afterSigtermMs: true,
   });
   if (healthPath !== null && (typeof healthPath !== 'string' || !/^\/[!-~]*$/.test(healthPath)))
     refuse(`healthPath must be a path; got ${inspect(healthPath)}`, "Write healthPath: '/health'.");
@@ -59,6 +74,11 @@ export function balancer(options: BalancerOptions): Service {
     const what = `${name} must be a whole number from ${least} to ${most}; got ${inspect(value)}`;
     return refuse(what, `Write ${name}: ${usual}.`);
   };
+  const flag = (name: 'resend' | 'failOpen', usual: boolean): boolean => {
+    const value = options[name] ?? usual;
+    if (typeof value === 'boolean') return value;
+    return refuse(`${name} must be true or false; got ${inspect(value)}`, `Write ${name}: ${!usual}.`);
+  };
   const settings: BalancerSettings = {
     to,
     port: whole('port', 80, 1, 65_535),
@@ -67,6 +87,9 @@ export function balancer(options: BalancerOptions): Service {
     timeoutMs: whole('timeoutMs', 60_000),
     healthPath,
     healthEveryMs: whole('healthEveryMs', 5_000),
+    resend: flag('resend', true),
+    failOpen: flag('failOpen', false),
+    afterSigtermMs: whole('afterSigtermMs', 0, 0),
   };
   return { run: serverProgram('balancer'), env: { BALANCER: JSON.stringify(settings) } };
 }

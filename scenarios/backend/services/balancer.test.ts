@@ -3,7 +3,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import type { BalancerOptions } from '../../index.ts';
-import { atEnd, balancer, newAddresses, scenario, services } from '../../index.ts';
+import { atEnd, balancer, calls, newAddresses, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
@@ -22,6 +22,32 @@ test('a recorded run follows requests through the balancer, and leaves out its h
   for (const { cause, text } of passed) expect(requests.find(({ id }) => id === cause)?.text).toBe(text);
   expect((await inMacrotask(() => runSeed(one, 1))).hash).toBe(hash);
   expect(requests.filter(({ text }) => text.includes('health'))).toEqual([]);
+});
+
+test('a recorded run follows a request that the balancer sends again', async () => {
+  const flaky = `import { createServer } from 'node:http';
+    let count = 0;
+    createServer((request, response) => (++count % 3 === 0 ? request.socket.destroy() : response.end())).listen(80);`;
+  const client = "export const read = ({ id }) => fetch('http://front/' + id).then((one) => one.text());";
+  const one = scenario({
+    name: 'flaky',
+    durationMs: 2_000,
+    clients: 1,
+    process: services(
+      { front: balancer({ to: 'shop' }), shop: { run: './flaky.mjs', replicas: 2 } },
+      { client: './client.mjs', from: folderWith({ 'flaky.mjs': flaky, 'client.mjs': client }) },
+    ),
+    workload: calls({ read: ({ unique }) => ({ id: unique() }) }, { thinkMs: 100 }),
+    faults: [],
+    properties: [],
+  });
+  const { world } = one.plan(1);
+  const recorder = recorderOf(one, one.plan(1));
+  await inMacrotask(() => runSeed(one, 1, { recorder }));
+  const requests = requestsOf(recorder.record('flaky', 1, world));
+  const passed = requests.filter(({ server }) => hostName(server, world) !== 'front');
+  expect(passed.length).toBeGreaterThan(requests.length / 2);
+  for (const { cause, text } of passed) expect(requests.find(({ id }) => id === cause)?.text).toBe(text);
 });
 
 test('the balancer follows a replica to its new address', async () => {

@@ -43,11 +43,12 @@ export function serveExports(guest: Guest): void {
 }
 
 /** The server is ours, so it must neither keep the program alive, nor drop its calls. */
-function closeAtSigterm({ globals }: Guest, server: Http.Server): void {
+function closeAtSigterm({ globals, program }: Guest, server: Http.Server): void {
   const { process, setTimeout } = globals as unknown as typeof globalThis;
-  process.prependOnceListener('SIGTERM', () => {
-    const isHandled = process.listenerCount('SIGTERM') > 0;
-    server.close(() => isHandled || process.kill(process.pid, 'SIGTERM'));
+  const { stopSignal = 'SIGTERM' } = program;
+  process.prependOnceListener(stopSignal, () => {
+    const isHandled = process.listenerCount(stopSignal) > 0;
+    server.close(() => isHandled || process.kill(process.pid, stopSignal));
     setTimeout(() => server.closeAllConnections(), DRAIN_MS).unref();
   });
 }

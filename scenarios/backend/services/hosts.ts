@@ -27,6 +27,7 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
     const { name, replicas = 1, env = {}, restartMs = null, exports = false } = service;
     const files = filesOf(name, service, from);
     const prepare = isOwnCode(files.entry) ? attachServer : exports ? serveExports : undefined;
+    const stopping = { isPid1: service.pid1, stopSignal: service.stopSignal as Program['stopSignal'] };
     const hosts: number[] = [];
     for (let replica = 1; replica <= replicas; replica += 1) {
       const own = replicas === 1 ? name : `${name}-${replica}`;
@@ -36,7 +37,16 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
       names.set(own, [host]);
       const environment = typeof env === 'function' ? env(replica) : env;
       checkZone(own, environment);
-      programs.push({ ...files, ...common, name: own, names, env: environment, restartMs, prepare });
+      programs.push({
+        ...files,
+        ...common,
+        ...stopping,
+        name: own,
+        names,
+        env: environment,
+        restartMs,
+        prepare,
+      });
     }
     names.set(name, hosts);
   }

@@ -23,6 +23,15 @@ export interface Service {
   readonly restartMs?: number;
   /** Files of later versions of the program, oldest first, which `deployments()` brings. Default: none. */
   readonly versions?: readonly string[];
+  /** The signal with which a deployment stops it (default `'SIGTERM'`). */
+  readonly stopSignal?: string;
+  /** The time from that signal to SIGKILL (default 30,000). */
+  readonly graceMs?: number;
+  /**
+   * It is process 1 of a container, as after `CMD ["node", …]` without an init process. So it ignores a
+   * signal for which it has no listener. Default: false.
+   */
+  readonly pid1?: boolean;
   /**
    * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that
    * runs in its place, or null for a command that is not installed. Other commands than `node` are refused.
@@ -66,6 +75,8 @@ type ProgramFiles = Pick<Program, 'entry' | 'versions' | 'argv' | 'commands' | '
 
 /** Most hosts of a system: the limit of servers in a scenario. */
 export const HOSTS_MAX = 64;
+export const GRACE_MAX_MS = 3_600_000;
+export const stopSignals = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH'];
 export const EXAMPLE = "Write services({ shop: './shop.ts' }).";
 
 export function refuse(what: string, next: string): never {
@@ -84,6 +95,9 @@ export function checkService(name: string, given: string | Service): Service {
     args: true,
     restartMs: true,
     versions: true,
+    stopSignal: true,
+    graceMs: true,
+    pid1: true,
     commands: true,
     modules: true,
     addons: true,
@@ -92,11 +106,19 @@ export function checkService(name: string, given: string | Service): Service {
   } as const;
   checkNames(`service "${name}"`, service, names);
   if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);
-  const { versions = [], ready = false, exports = false } = service;
+  const { versions = [], ready = false, stopSignal = 'SIGTERM' } = service;
   if (typeof ready !== 'boolean' && !(typeof ready === 'string' && ready.startsWith('/')))
     refuse(`ready of "${name}" must be true or a path; got ${inspect(ready)}`, "Write ready: '/health'.");
-  if (typeof exports !== 'boolean')
-    refuse(`exports of "${name}" must be true or false; got ${inspect(exports)}`, 'Write exports: true.');
+  for (const field of ['exports', 'pid1'] as const) {
+    const { [field]: value = false } = service;
+    if (typeof value !== 'boolean')
+      refuse(`${field} of "${name}" must be true or false; got ${inspect(value)}`, `Write ${field}: true.`);
+  }
+  if (!stopSignals.includes(stopSignal))
+    refuse(
+      `stopSignal of "${name}" must be one of ${stopSignals.join(', ')}; got ${inspect(stopSignal)}`,
+      "Write stopSignal: 'SIGINT'.",
+    );
   if (!Array.isArray(versions) || versions.some((one) => typeof one !== 'string'))
     refuse(
       `versions of "${name}" must be a list of files; got ${inspect(versions)}`,
@@ -105,6 +127,7 @@ export function checkService(name: string, given: string | Service): Service {
   for (const [field, least, most] of [
     ['replicas', 1, HOSTS_MAX],
     ['restartMs', 1, 86_400_000],
+    ['graceMs', 1, GRACE_MAX_MS],
   ] as const) {
     const value = service[field] ?? least;
     if (Number.isInteger(value) && value >= least && value <= most) continue;

@@ -95,12 +95,13 @@ export function services(
     addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
-    services: all.map(({ name, run, versions = [] }) => {
+    services: all.map(({ name, run, versions = [], graceMs }) => {
       const own = names.get(name)!;
       const kind = kinds[own[0]!]!;
       const fixed = hasFixedAddress(kind, kinds) && { hasFixedAddress: true };
       const entry = kind === 'program' && { entry: inItsProject(programs[own[0]!]!.entry) };
-      return { name, hosts: own, kind, versions: [run, ...versions], ...fixed, ...entry };
+      const grace = graceMs !== undefined && { graceMs };
+      return { name, hosts: own, kind, versions: [run, ...versions], ...fixed, ...entry, ...grace };
     }),
     folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],
     codec: machineCodec(protocols),

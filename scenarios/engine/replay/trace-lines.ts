@@ -92,7 +92,7 @@ export class TraceLines {
       case 'exited':
         return { kind: 'exited', text: `with code ${o.code}` };
       case 'sigterm':
-        return { kind: 'signal', text: 'SIGTERM' };
+        return { kind: 'signal', text: o.signal ?? 'SIGTERM' };
       case 'graceOutlasted':
         return { kind: 'signal', text: 'SIGKILL: its grace time is over' };
       case 'deployed':

@@ -274,7 +274,7 @@ export class Kernel implements Process, ProgramHost {
     const { service, ports } = this;
     const main = mainOf({ ...this.#program, entry: service.program.entry });
     const stops = this.#stops;
-    const pid = PIDS + ports.boot;
+    const pid = this.#program.isPid1 === true ? 1 : PIDS + ports.boot;
     const process = {
       pid,
       group: pid,

@@ -8,7 +8,7 @@ import { isSegment } from '../../streams/segment.ts';
 import type { Rollout, Supervisor } from '../../supervisor.ts';
 import { KILLED, signals } from '../linux/numbers.ts';
 import type { MachineNetwork } from '../network/machine-network.ts';
-import { signalFirst } from '../node/process/signals.ts';
+import { listensForSignal, signalFirst } from '../node/process/signals.ts';
 import type { RunningProgram } from './running-program.ts';
 
 /** How long SIGTERM waits for a request. */
@@ -84,10 +84,12 @@ export class Replacement {
   #terminate(): void {
     const { ports, service } = this.#kernel;
     const { graceUs } = this.#rollout!.deployment;
-    this.#supervisor.phase = 'stopping';
+    const { stopSignal: signal, isPid1 = false } = service.program;
+    const isIgnored = isPid1 && !listensForSignal(service, signal ?? 'SIGTERM');
+    this.#supervisor.stop();
     this.#rollout!.touch();
-    ports.emit({ kind: 'sigterm', graceUs });
-    signalFirst(service, 'SIGTERM');
+    ports.emit({ kind: 'sigterm', graceUs, ...(signal && { signal }), ...(isIgnored && { isIgnored }) });
+    signalFirst(service, signal ?? 'SIGTERM');
     this.#then(graceUs, () => this.#kill(graceUs));
   }
 

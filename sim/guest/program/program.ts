@@ -33,6 +33,10 @@ export interface Program {
   readonly restartMs: number | null;
   /** The program stays down after `process.exit(0)`, unless it listened on a port. */
   readonly restartsOnlyOnFailure?: boolean;
+  /** The service's program is process 1 of its container, so a signal without a listener does nothing. */
+  readonly isPid1?: boolean | undefined;
+  /** What a deployment sends in place of SIGTERM. */
+  readonly stopSignal?: NodeJS.Signals | undefined;
   /** The program's functions are called from outside, so it does not end when it has nothing left to do. */
   readonly staysAlive?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */

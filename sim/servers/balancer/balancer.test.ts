@@ -3,6 +3,7 @@ import type { PlannedFault } from '../../guest/harness.test-support.ts';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
 import { crash } from '../../nemesis/crashes.ts';
 import { attachServer, serverProgram } from '../index.ts';
+import { clientOf, linesOf, oneReplica, REPLICA, twoReplicas } from './resending.test-support.ts';
 import type { BalancerSettings } from './settings.ts';
 
 const SHOP = `
@@ -71,21 +72,32 @@ const TOOLS = `
 
 interface Options extends Partial<BalancerSettings> {
   readonly replicas?: number;
+  /** Programs in place of the usual ones. */
+  readonly files?: { readonly [name: string]: string };
   readonly env?: { readonly [name: string]: string };
   readonly faults?: readonly PlannedFault[];
 }
 
 /** @returns what each host has printed */
-async function run(client: string, { replicas = 1, env = {}, faults = [], ...given }: Options = {}) {
+async function run(client: string, options: Options = {}) {
+  const { replicas = 1, files = {}, env = {}, faults = [], ...given } = options;
+  const platform = { resend: true, failOpen: false, afterSigtermMs: 0 };
   const times = { idleMs: 60_000, clientIdleMs: 60_000, timeoutMs: 60_000, healthEveryMs: 5_000 };
-  const BALANCER = JSON.stringify({ to: 'shop', port: 80, healthPath: null, ...times, ...given });
+  const BALANCER = JSON.stringify({
+    to: 'shop',
+    port: 80,
+    healthPath: null,
+    ...times,
+    ...platform,
+    ...given,
+  });
   const shop = { file: 'shop.mjs', env };
   const hosts = {
     front: { file: serverProgram('balancer'), prepare: attachServer, env: { BALANCER } },
     ...(replicas === 1 ? { shop } : { 'shop-1': shop, 'shop-2': shop }),
-    client: 'client.mjs',
+    client: { file: 'client.mjs', env },
   };
-  const folder = projectWith({ 'shop.mjs': SHOP, 'client.mjs': TOOLS + client });
+  const folder = projectWith({ 'shop.mjs': SHOP, 'client.mjs': TOOLS + client, ...files });
   return (await runHosts(folder, hosts, { durationMs: 70_000, faults })).linesByHost;
 }
 
@@ -131,10 +143,19 @@ test('an idle connection of a client is closed, but not one that waits for its a
   expect(client).toEqual(['3', '3', '13']);
 });
 
-test('a failure of a replica is a 502 or a 504, and the request is not sent again', async () => {
+test.each([
+  [2, twoReplicas],
+  [1, oneReplica],
+])('it sends requests again to %i replicas, as nginx does', async (replicas, cases) => {
+  const files = { 'shop.mjs': REPLICA, 'client.mjs': clientOf(cases) };
+  const env = { PORT: '80', FRONT: 'http://front', CLIENT: 'http://client' };
+  expect((await run('', { replicas, files, env, timeoutMs: 3_000 }))['client']).toEqual(linesOf(cases));
+});
+
+test('without resend, a failure of a replica is a 502 or a 504', async () => {
   const lines = await run(
     `for (const path of ['break', 'nonsense', 'hang', 'half']) log(await ask(path).catch(() => 'cut off'));`,
-    { replicas: 2, timeoutMs: 2_000 },
+    { replicas: 2, timeoutMs: 2_000, resend: false },
   );
   expect(lines['client']).toEqual(['502 Bad Gateway', '502 Bad Gateway', '504 Gateway Timeout', 'cut off']);
   expect([lines['shop-1'], lines['shop-2']]).toEqual([['taken', 'aborted'], []]);

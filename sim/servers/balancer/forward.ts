@@ -1,29 +1,35 @@
 /** Passes one request to a replica, and its answer back. */
 /* eslint-disable no-console -- what it prints is told in stories */
+import { AsyncResource } from 'node:async_hooks';
 import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
 import { request as send, STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
+import type { Exchange } from './exchange.ts';
 import { answerHeaders, headOf, requestHeaders } from './headers.ts';
 import type { Replica } from './replica.ts';
 
 /** An Application Load Balancer waits this long for a connection. */
 const CONNECT_MS = 10_000;
 
-export interface Exchange {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  /** Whether the client asks for another protocol. */
-  readonly isUpgrade: boolean;
-  /** How long nothing may pass between the balancer and the replica. */
-  readonly timeoutMs: number;
-}
-
-/** @param replicas in the order in which to try them. The next one only gets a request that was not sent */
-export function forward(exchange: Exchange, replicas: readonly Replica[]): void {
+/**
+ * Tries the replicas as nginx does. Each gets the request once, but a single one gets it again if its
+ * keep-alive connection has failed.
+ * @param replicas in the order in which to try them
+ */
+export function forward(
+  exchange: Exchange,
+  replicas: readonly Replica[],
+  isSingle = replicas.length === 1,
+): void {
   const { request, response, isUpgrade, timeoutMs } = exchange;
   const [replica, ...others] = replicas;
   if (replica === undefined) return refuse(exchange, 503, 'no replica is healthy');
   const { name, agent } = replica;
+  const line = `${request.method} ${request.url}`;
+  if (replica.stage === 'gone') {
+    replica.noteRefused(line);
+    return refuse(exchange, 502, `${name} has ended`);
+  }
   const headers = requestHeaders(request, isUpgrade);
   const onward = send({ host: name, agent, method: request.method, path: request.url, headers });
   let isSent = false;
@@ -32,26 +38,40 @@ export function forward(exchange: Exchange, replicas: readonly Replica[]): void 
   const abort = (): void => {
     isOver = true;
     onward.destroy();
-    // The rest of the body would block the client's next request.
-    if (isSent && !isUpgrade) request.unpipe(onward).resume();
+    exchange.dropBody();
   };
-  const fail = (status: 502 | 504, why: string): void => {
-    if (isOver) return;
-    abort();
-    response.off('close', abort);
-    const rest = isSent ? [] : others.filter((one) => one.currentHealth() === 'healthy');
+  const whoIsNext = (status: 502 | 504): readonly Replica[] => {
     // The pool may hand out a connection whose end it has just seen.
-    if (!isSent && onward.reusedSocket) forward(exchange, replicas);
-    else if (rest.length > 0) forward(exchange, rest);
-    else refuse(exchange, status, why);
+    if (!isSent && onward.reusedSocket) return replicas;
+    if (isSent && !exchange.mayBeResent) return [];
+    if (isSingle && onward.reusedSocket && status === 502) return replicas;
+    // Behind a Service of Kubernetes, nobody tries another replica for a request that comes too late.
+    return replica.isLate && !isSent ? [] : others.filter((one) => one.getsRequests);
+  };
+  // The events of a pooled socket do not belong to this request.
+  const fail = AsyncResource.bind((status: 502 | 504, why: string): void => {
+    if (isOver) return;
+    isOver = true;
+    onward.destroy();
+    response.off('close', abort);
+    const next = whoIsNext(status);
+    if (next[0] === undefined) return refuse(exchange, status, why);
+    if (isSent) {
+      request.unpipe(onward);
+      console.log(`sends ${line} again, to ${next[0].name}: ${why}`);
+    }
+    forward(exchange, next, isSingle);
+  });
+  const failForGood = (why: string): void => {
+    if (!isOver) exchange.stopResending();
+    fail(502, why);
   };
   const begin = (): void => {
     isSent = true;
     onward.socket!.setTimeout(timeoutMs);
     // Here, tracing still knows which request this is.
     onward.flushHeaders();
-    if (isUpgrade) onward.end();
-    else request.pipe(onward);
+    exchange.sendBody(onward);
   };
 
   // After a whole exchange, this leaves the connection in the pool.
@@ -65,14 +85,20 @@ export function forward(exchange: Exchange, replicas: readonly Replica[]): void 
     else if (socket.writable) begin();
     else fail(502, `${name} closed the connection`);
   });
-  onward.on('error', (error) => fail(502, problemOf(name, onward, error)));
+  onward.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code?.startsWith('HPE_') === true)
+      return failForGood(`the response of ${name} is not valid HTTP`);
+    if (error.code === 'ECONNREFUSED' && replica.isLate) replica.noteRefused(line);
+    fail(502, problemOf(name, onward, error));
+  });
   onward.on('response', (answer) => {
-    if (answer.statusCode! < 200) return fail(502, `${name} sent the status ${answer.statusCode}`);
+    if (answer.statusCode! < 200) return failForGood(`${name} sent the status ${answer.statusCode}`);
+    exchange.stopResending();
     answer.on('error', () => fail(502, `${name} closed the connection`));
     passAnswer(answer, response);
   });
   onward.on('upgrade', (answer, socket, head) => {
-    if (!isUpgrade) return fail(502, `${name} changed the protocol unasked`);
+    if (!isUpgrade) return failForGood(`${name} changed the protocol unasked`);
     isOver = true;
     request.socket.write(Buffer.concat([Buffer.from(headOf(answer), 'latin1'), head]));
     tunnel(request.socket, socket, timeoutMs);
@@ -100,7 +126,9 @@ function tunnel(client: Socket, server: Socket, timeoutMs: number): void {
 }
 
 /** If a part of the answer has left already, only the end of the connection can tell the client. */
-function refuse({ request, response }: Exchange, status: number, why: string): void {
+function refuse(exchange: Exchange, status: number, why: string): void {
+  const { request, response } = exchange;
+  exchange.dropBody();
   const what = response.headersSent ? 'cut off the response to' : `${status} for`;
   console.warn(`${what} ${request.method} ${request.url}: ${why}`);
   if (response.headersSent) return void response.destroy();
@@ -116,7 +144,6 @@ function connectionHeader({ shouldKeepAlive }: ServerResponse): string[] {
 
 function problemOf(name: string, { reusedSocket }: ClientRequest, { code }: NodeJS.ErrnoException): string {
   if (code === 'ECONNREFUSED') return `${name} refused the connection`;
-  if (code?.startsWith('HPE_') === true) return `the response of ${name} is not valid HTTP`;
   if (code !== 'ECONNRESET' && code !== 'EPIPE') return `the connection to ${name} failed with ${code}`;
   return `${name} closed ${reusedSocket ? 'a keep-alive' : 'the'} connection without a response`;
 }

@@ -20,13 +20,13 @@ export async function watch(
   passed: () => void,
 ): Promise<never> {
   for (; ; await pause(replica, settings.healthEveryMs)) {
-    if (replica.isDraining) continue;
+    if (replica.stage !== 'serving') continue;
     // While the name server fails, the last address stays.
     const found = await lookup(replica.name, 4).catch(() => null);
     if (found !== null) replica.isAt(found.address);
     const problem =
       replica.address === null ? 'its name was not found' : await check(replica.address, settings);
-    if (replica.isDraining) continue;
+    if (replica.stage !== 'serving') continue;
     if (problem !== null) replica.failedCheck(problem);
     else {
       replica.passedCheck();

@@ -4,7 +4,7 @@ import { createServer, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import process from 'node:process';
 import { simulator } from '../simulator.ts';
-import type { Exchange } from './forward.ts';
+import { Exchange } from './exchange.ts';
 import { forward } from './forward.ts';
 import { watch } from './health.ts';
 import type { BalancerHost } from './host.ts';
@@ -15,8 +15,9 @@ const WAIT_MS = 100;
 
 const settings = JSON.parse(process.env['BALANCER']!) as BalancerSettings;
 const { to, clientIdleMs, timeoutMs } = settings;
-const { replicasOf, untraced } = simulator()!.host as BalancerHost;
-const replicas = replicasOf(to).map((name) => new Replica(name, settings));
+const platform = simulator()!.host as BalancerHost;
+const { replicasOf, untraced } = platform;
+const replicas = replicasOf(to).map((name) => new Replica(name, settings, platform));
 let turn = 0;
 
 // Node's own limits are off: its keep-alive limit has a buffer that depends on its version.
@@ -27,7 +28,7 @@ server.on('request', (request, response) => {
   // While a request is under way, the time limit towards the replica counts.
   request.socket.setTimeout(0);
   response.on('finish', () => request.socket.setTimeout(clientIdleMs));
-  dispatch({ request, response, isUpgrade: false, timeoutMs });
+  dispatch(new Exchange(request, response, false, settings));
 });
 
 server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
@@ -39,7 +40,7 @@ server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>
   response.shouldKeepAlive = false;
   response.assignSocket(socket);
   response.on('finish', () => socket.destroySoon());
-  dispatch({ request, response, isUpgrade: true, timeoutMs });
+  dispatch(new Exchange(request, response, true, settings));
 });
 
 /** A platform keeps an old replica until a new one is ready. Here the request waits for the new one. */
@@ -49,8 +50,9 @@ function dispatch(exchange: Exchange, waitedMs = 0): void {
   const ready = having('healthy');
   if (ready.length === 0 && having('starting').length > 0 && waitedMs < timeoutMs)
     return void setTimeout(() => dispatch(exchange, waitedMs + WAIT_MS), WAIT_MS);
-  const first = turn++ % ready.length;
-  forward(exchange, [...ready.slice(first), ...ready.slice(0, first)]);
+  const chosen = ready.length > 0 ? ready : replicas.filter((one) => one.getsRequests);
+  const first = turn++ % chosen.length;
+  forward(exchange, [...chosen.slice(first), ...chosen.slice(0, first)]);
 }
 
 // Nobody sends traffic to a system that has never been ready. A 503 at the start would accuse the service.

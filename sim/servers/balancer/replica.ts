@@ -3,7 +3,8 @@
 import { Agent } from 'node:http';
 import type { Socket } from 'node:net';
 import { connect } from 'node:net';
-import { simulator } from '../simulator.ts';
+import type { Stage } from '../../supervisor.ts';
+import type { BalancerHost } from './host.ts';
 import type { BalancerSettings } from './settings.ts';
 
 /** Failed health checks in a row that take a replica out. */
@@ -20,9 +21,16 @@ export class Replica {
   address: string | null = null;
   #health: Health = 'starting';
   #failures = 0;
+  /** Whether its health is still that of a process that has got SIGTERM. */
+  #wasLate = false;
+  readonly #settings: BalancerSettings;
+  readonly #platform: BalancerHost;
 
-  constructor(name: string, { port, idleMs }: BalancerSettings) {
+  constructor(name: string, settings: BalancerSettings, platform: BalancerHost) {
+    const { port, idleMs } = settings;
     this.name = name;
+    this.#settings = settings;
+    this.#platform = platform;
     this.agent = Object.assign(new Agent({ keepAlive: true, maxFreeSockets: Infinity }), {
       // Node's own would send keep-alive probes.
       createConnection: () => connect({ host: this.address!, port, noDelay: true }),
@@ -34,15 +42,34 @@ export class Replica {
     });
   }
 
-  /** Whether a deployment is about to stop it, or has stopped it. Its connections stay open. */
-  get isDraining(): boolean {
-    return simulator()!.isDraining(this.name);
+  /** How far its deployment has come. Its connections stay open at each stage. */
+  get stage(): Stage {
+    return this.#platform.stageOf(this.name, this.#settings.afterSigtermMs);
   }
 
-  /** Only a healthy one gets requests. */
+  /** Whether it has got SIGTERM, and the balancer does not know that yet. */
+  get isLate(): boolean {
+    return this.stage === 'late' || this.stage === 'gone';
+  }
+
   currentHealth(): Health {
-    if (this.isDraining) [this.#health, this.#failures] = ['starting', 0];
+    const { stage, isLate } = this;
+    if (stage === 'drained' || (this.#wasLate && !isLate)) [this.#health, this.#failures] = ['starting', 0];
+    this.#wasLate = isLate;
     return this.#health;
+  }
+
+  /** Whether it may get a request for which no better replica is left. */
+  get getsRequests(): boolean {
+    const health = this.currentHealth();
+    return (
+      health === 'healthy' || (health === 'unhealthy' && this.#settings.failOpen && this.address !== null)
+    );
+  }
+
+  /** It no longer listens, although it still gets requests after its SIGTERM. */
+  noteRefused(request: string): void {
+    this.#platform.noteClosedEarly(this.name, request, this.#settings.afterSigtermMs);
   }
 
   isAt(address: string): void {
@@ -60,7 +87,8 @@ export class Replica {
   failedCheck(why: string): void {
     this.#failures += 1;
     if (this.#failures < failuresMax[this.#health]) return;
-    console.warn(`${this.name} is unhealthy, and gets no requests: ${why}`);
+    const unless = this.#settings.failOpen ? ' while another one is healthy' : '';
+    console.warn(`${this.name} is unhealthy, and gets no requests${unless}: ${why}`);
     this.#health = 'unhealthy';
     this.#closeIdle();
   }

@@ -7,4 +7,7 @@ export interface BalancerSettings {
   readonly timeoutMs: number;
   readonly healthPath: string | null;
   readonly healthEveryMs: number;
+  readonly resend: boolean;
+  readonly failOpen: boolean;
+  readonly afterSigtermMs: number;
 }

@@ -94,7 +94,7 @@ export function makeProcess(guest: Guest): object {
     execPath: '/usr/bin/node',
     title: 'node',
     pid,
-    ppid: 1,
+    ppid: pid === 1 ? 0 : 1,
     arch: 'x64',
     platform: 'linux',
     exitCode: undefined,

@@ -62,6 +62,8 @@ export function signalFirst(guest: Guest, name: string): void {
   const number = numbers[name]!;
   guest.io(process, () => {
     const isHandled = name !== 'SIGKILL' && process.emit(name, name, number);
-    if (!isHandled && !isHarmless(name)) guest.life.exit(KILLED + number, name);
+    // Linux takes no default action for process 1 of a namespace: pid_namespaces(7).
+    if (!isHandled && !isHarmless(name) && guest.program.isPid1 !== true)
+      guest.life.exit(KILLED + number, name);
   });
 }
