@@ -5,8 +5,12 @@ import { database } from './testing/database.test-support.ts';
 
 const env = { PGHOST: 'db', PGUSER: 'postgres' };
 
-export async function linesOf(text: string, argv: readonly string[] = []): Promise<readonly string[]> {
-  const hosts = { program: { file: 'program.mjs', argv, env }, db: database() };
+export async function linesOf(
+  text: string,
+  argv: readonly string[] = [],
+  db = database(),
+): Promise<readonly string[]> {
+  const hosts = { program: { file: 'program.mjs', argv, env }, db };
   return (await runHosts(projectWith({ 'program.mjs': text }), hosts)).linesByHost['program']!;
 }
 

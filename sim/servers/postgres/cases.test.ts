@@ -3,11 +3,14 @@ import { linesOf, testCases } from './cases.test-support.ts';
 
 testCases('sample');
 
-test('a user and a database that do not exist stand for postgres', async () => {
+test('a user and a database that do not exist come into being', async () => {
   const program = `import pg from 'pg';
     const pool = new pg.Pool({ user: 'shop', password: 'any', database: 'orders' });
+    await pool.query('CREATE TABLE t (); GRANT ALL ON t TO shop; ALTER DATABASE orders OWNER TO shop');
+    const other = new pg.Pool({ database: 'more' });
+    await other.query("TABLE t; ALTER DATABASE more SET work_mem = '5MB'");
     console.log(...Object.values((await pool.query('SELECT current_user, current_database()')).rows[0]));`;
-  expect(await linesOf(program)).toEqual(['postgres postgres']);
+  expect(await linesOf(program)).toEqual(['shop orders']);
 });
 
 test('a connection for replication is refused by name', async () => {

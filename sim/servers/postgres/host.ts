@@ -7,9 +7,12 @@ import type { Guest, SetUpData } from '../../guest/index.ts';
 import { heartbeat } from '../../heartbeat.ts';
 import { HeldStatements } from '../../held-statements.ts';
 import type { HostPorts } from '../../host.ts';
+import { streamOf } from '../../random.ts';
 import type { Store } from '../../store.ts';
 import type { Trial } from '../trial.ts';
 import { trialHere } from '../trial.ts';
+import { Names } from './names.ts';
+import type { InDatabase } from './own-session.ts';
 import { inOwnSession, OWN_PID } from './own-session.ts';
 import { dataDirectory } from './package.ts';
 import { Pauses } from './pauses.ts';
@@ -17,13 +20,14 @@ import type { SavedFiles } from './pglite/files.ts';
 import type { Surroundings } from './processes/clock.ts';
 import type { Cluster, Step } from './processes/kernel.ts';
 import { Kernel } from './processes/kernel.ts';
-import type { Names } from './processes/login.ts';
+import type { Asked } from './processes/login.ts';
+import { DEFAULT_NAME } from './processes/login.ts';
 import type { Pause, Process } from './processes/process.ts';
 import { Signal } from './processes/process.ts';
 import { rowsIn } from './rows.ts';
 import { SavedPages } from './saving/saved-pages.ts';
-import type { Schema } from './schema.ts';
-import { checkSchema } from './schema.ts';
+import type { Schema } from './schema/load.ts';
+import { loadSchema } from './schema/load.ts';
 import type { Settings } from './settings.ts';
 import { argumentsOf, connectionsOf } from './settings.ts';
 import { endWithRun } from '../run-scope.ts';
@@ -46,7 +50,7 @@ export interface Backend {
 export interface Server {
   readonly trial: Trial;
   /** Starts a backend, which waits for the start message. @returns null at the limit of connections */
-  connect(names: Names): Backend | null;
+  connect(asked: Asked): Backend | null;
   readonly pauses: Pauses;
   readonly held: HeldStatements;
   readonly store: Store;
@@ -80,25 +84,28 @@ export function makePostgresHost(guest: Guest): Host {
       const kept = keptByHost.get(random) ?? created(kernel);
       keptByHost.set(random, kept);
       const { cluster } = kept;
+      const inDatabase: InDatabase = (database, work) =>
+        inOwnSession(kernel, cluster, { database, at: here() }, work);
+      const names = new Names(cluster, inDatabase);
       // The monotonic clock begins anew with each boot.
       cluster.reachedMs = 0;
       kept.store?.releaseAll();
-      kept.store = new SavedPages(kernel, cluster, here);
+      kept.store = new SavedPages(kernel, cluster, here, names);
       endBackends(kernel, cluster, here());
       guest.machine.saveData = () => {
-        inOwnSession(kernel, cluster, { at: here() }, (run) => run('CHECKPOINT'));
+        inDatabase(DEFAULT_NAME, (run) => run('CHECKPOINT'));
         return kernel.saveFiles(cluster);
       };
-      guest.machine.listData = (isWanted) =>
-        rowsIn((database, work) => inOwnSession(kernel, cluster, { database, at: here() }, work), isWanted);
+      guest.machine.listData = (isWanted) => rowsIn(inDatabase, isWanted);
       return {
         trial: trialHere(),
         pauses: new Pauses(below(2 ** 30)),
         held: statements,
         store: kept.store,
-        connect(names) {
+        connect(asked) {
           if (cluster.processes.size >= connectionsOf(settings)) return null;
-          const process = kernel.connect(cluster, (kept.lastPid += 1), names);
+          names.addLogin(asked.user, asked.database);
+          const process = kernel.connect(cluster, (kept.lastPid += 1), asked);
           return backendOf(process, () => kernel.run(cluster, process, here()));
         },
       };
@@ -164,9 +171,12 @@ async function start(
   try {
     return await Kernel.start(data(), settings, (kernel, cluster) => {
       heartbeat();
-      inOwnSession(kernel, cluster, {}, (run) => {
-        for (const file of schema) checkSchema(file, run(file.text));
-      });
+      // The schema is the same in all runs, and so are its random values.
+      const random = streamOf(0, 'postgres/schema');
+      const below = (bound: number): number => random.below(bound);
+      const inDatabase: InDatabase = (database, work) =>
+        inOwnSession(kernel, cluster, { database, below }, work);
+      loadSchema(schema, inDatabase, new Names(cluster, inDatabase));
       // A backend that starts after the schema writes the caches from which later ones start.
       inOwnSession(kernel, cluster, {}, (run) => run('CHECKPOINT'));
     });

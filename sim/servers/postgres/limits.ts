@@ -1,7 +1,12 @@
 /** The errors that PostgreSQL gives only here. A violation after one may be no mistake of its client. */
-import { simulator } from '../simulator.ts';
 import type { Message } from './protocol.ts';
 import { errorField } from './protocol.ts';
+
+export interface Limit {
+  readonly error: string;
+  /** What to do, as a sentence. */
+  readonly instead: string;
+}
 
 const limits = [
   [/^no unpinned buffers available/, 'Let fewer connections wait for a lock at once.'],
@@ -9,8 +14,8 @@ const limits = [
   [/^could not execute command .*: Not supported$/s, 'Copy from STDIN, or to STDOUT.'],
 ] as const;
 
-export function noteLimits(answer: readonly Message[]): void {
+export function limitIn(answer: readonly Message[]): Limit | null {
   const error = errorField(answer, 'M');
-  const [, instead] = limits.find(([pattern]) => pattern.test(error)) ?? [];
-  if (instead !== undefined) simulator()?.noteRefusal(error, instead);
+  const [, instead] = (error !== '' && limits.find(([pattern]) => pattern.test(error))) || [];
+  return instead === undefined ? null : { error, instead };
 }

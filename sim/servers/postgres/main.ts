@@ -5,7 +5,7 @@ import process from 'node:process';
 import { simulator } from '../simulator.ts';
 import { accept } from './greeting.ts';
 import type { Host } from './host.ts';
-import type { Schema } from './schema.ts';
+import type { Schema } from './schema/load.ts';
 import type { ServerState } from './session.ts';
 import type { Settings } from './settings.ts';
 import { Turns } from './turns.ts';

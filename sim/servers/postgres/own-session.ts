@@ -4,31 +4,41 @@ import { noWorld } from './processes/clock.ts';
 import type { Cluster, Kernel } from './processes/kernel.ts';
 import { DEFAULT_NAME } from './processes/login.ts';
 import { Signal } from './processes/process.ts';
-import { copyFailure, messagesOf, query, startMessage } from './protocol.ts';
+import { copyFailure, copyRows, messagesOf, query, startMessage } from './protocol.ts';
 
-/** This id is below the ids of the clients' backends, and does not change them. */
+/** This id is below the ids of the clients' backends, and does not change them. Inner sessions count down. */
 export const OWN_PID = 41;
 
-export type Query = (text: string) => Uint8Array;
+/** @param rows for `COPY … FROM STDIN` */
+export type Query = (text: string, rows?: string) => Uint8Array;
+export type InDatabase = <T>(database: string, work: (run: Query) => T) => T;
 
-/** @param at the time of its host */
+interface Options {
+  readonly database?: string;
+  /** The time of its host. */
+  readonly at?: Surroundings;
+  /** It must not use up the random numbers of the host. Without its own, it gets a constant. */
+  readonly below?: Surroundings['below'];
+}
+
 export function inOwnSession<T>(
   kernel: Kernel,
   cluster: Cluster,
-  { database = DEFAULT_NAME, at = noWorld }: { readonly database?: string; readonly at?: Surroundings },
+  { database = DEFAULT_NAME, at = noWorld, below = noWorld.below }: Options,
   work: (run: Query) => T,
 ): T {
   const names = { user: DEFAULT_NAME, database };
-  const backend = kernel.connect(cluster, OWN_PID, names);
+  let pid = OWN_PID;
+  while (cluster.processes.has(pid)) pid -= 1;
+  const backend = kernel.connect(cluster, pid, names);
   backend.isTrusted = true;
   let { wallMs, monotonicMs } = at;
   const exchange = (message: Uint8Array | null): Buffer => {
     if (message === null) backend.isHungUp = true;
     else backend.input.push(message);
     const answer: Buffer[] = [];
-    while (cluster.processes.has(OWN_PID)) {
-      // This session must not use up the random numbers of the host.
-      const { bytes, wait, timeoutMs } = kernel.run(cluster, backend, { ...noWorld, wallMs, monotonicMs });
+    while (cluster.processes.has(pid)) {
+      const { bytes, wait, timeoutMs } = kernel.run(cluster, backend, { below, wallMs, monotonicMs });
       answer.push(bytes);
       if (wait?.kind === 'client') break;
       // No other process runs meanwhile.
@@ -39,11 +49,13 @@ export function inOwnSession<T>(
   };
   const greeting = exchange(startMessage(names));
   try {
-    return work((text) => {
+    return work((text, rows) => {
       if (backend.wait === null) return greeting;
       const answer = exchange(query(text));
       const wantsRows = messagesOf(answer).at(-1)?.type === 'G';
-      return wantsRows ? Buffer.concat([answer, exchange(copyFailure('there are no rows to copy'))]) : answer;
+      if (!wantsRows) return answer;
+      const end = rows === undefined ? copyFailure('there are no rows to copy') : copyRows(rows);
+      return Buffer.concat([answer, exchange(end)]);
     });
   } finally {
     if (!kernel.isBroken) exchange(null);

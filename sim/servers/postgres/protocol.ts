@@ -57,6 +57,8 @@ function framed(type: string, body: Buffer): Buffer {
 export const query = (text: string): Buffer => message('Q', text);
 const sync = message('S');
 export const copyFailure = (reason: string): Buffer => message('f', reason);
+export const copyRows = (rows: string): Buffer =>
+  Buffer.concat([framed('d', Buffer.from(rows)), message('c')]);
 
 export function startMessage(settings: { readonly [name: string]: string }): Buffer {
   const version = Buffer.of(0, 3, 0, 0);

@@ -1,5 +1,5 @@
 /** The newest rows of each table, for people who look into a run. */
-import type { Query } from './own-session.ts';
+import type { InDatabase, Query } from './own-session.ts';
 import { DEFAULT_NAME } from './processes/login.ts';
 import { errorField, messagesOf, rowsOf } from './protocol.ts';
 
@@ -9,8 +9,6 @@ const WANTED_ROWS_MAX = 1_000;
 
 /** The simulator's session cancels a query that meets a lock. */
 const [CANCELLED, LOCKED] = ['57014', 'a transaction has locked this table'];
-
-type InDatabase = <T>(database: string, work: (run: Query) => T) => T;
 
 /** The tables of other databases than the default have the name of theirs in front. */
 export function rowsIn(inDatabase: InDatabase, isWanted?: (table: string) => boolean): readonly string[] {

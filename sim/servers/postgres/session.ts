@@ -4,9 +4,10 @@
  */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { simulator } from '../simulator.ts';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Backend, Pause, Server, Step } from './host.ts';
-import { noteLimits } from './limits.ts';
+import { limitIn } from './limits.ts';
 import type { Message } from './protocol.ts';
 import { messagesOf, stateAfter } from './protocol.ts';
 import { Trace } from './trace.ts';
@@ -156,7 +157,8 @@ export class Session {
   #take({ bytes, wait, timeoutMs }: Step): () => void {
     const [working, trace, messages] = [this.#working, this.#trace, messagesOf(bytes)];
     const wokenBy = working === null ? this.#wokenBy : null;
-    noteLimits(messages);
+    const limit = limitIn(messages);
+    if (limit !== null) simulator()?.noteRefusal(limit.error, limit.instead);
     this.#wokenBy = null;
     this.#state = wait === null ? 'I' : stateAfter(messages, this.#state);
     this.#key ??= messages.find(({ type }) => type === 'K')?.bytes.subarray(5) ?? null;

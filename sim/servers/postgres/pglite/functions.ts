@@ -64,6 +64,7 @@ function hookedIn(finder: Finder) {
     pgstat_before_server_shutdown: finder.named('pgstat_write_statsfile', 2),
     WaitEventSetWait: finder.named('WaitEventSetWaitBlock', 5),
     get_role_oid: finder.exported('get_role_oid'),
+    get_database_oid: finder.named('get_database_oid', 2),
     check_stack_depth: finder.exported('check_stack_depth'),
     pg_usleep: finder.exported('pg_usleep'),
     standard_ExecutorRun: finder.exported('standard_ExecutorRun'),

@@ -150,6 +150,11 @@ export class PostgresModule<Wait> {
     return result;
   }
 
+  textAt(at: number): string {
+    const { memory } = this;
+    return Buffer.from(memory.buffer, at, memory.indexOf(0, at) - at).toString();
+  }
+
   /** Allocates it in the heap of the running process. */
   newText(text: string): number {
     return this.#emscripten.stringToNewUTF8(text);

@@ -5,7 +5,7 @@ export interface Surroundings {
   /** Milliseconds since the epoch. */
   readonly wallMs: number;
   readonly monotonicMs: number;
-  below(bound: number): number;
+  readonly below: (bound: number) => number;
 }
 
 /** While no run uses the server. */

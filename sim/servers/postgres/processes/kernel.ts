@@ -12,7 +12,8 @@ import type { Surroundings } from './clock.ts';
 import { Clock, noWorld } from './clock.ts';
 import { Copies } from './copies.ts';
 import { Heaps } from './heaps.ts';
-import type { Names } from './login.ts';
+import type { Asked } from './login.ts';
+import { resolveAliases } from './login.ts';
 import type { Saved } from './memory.ts';
 import { Memory } from './memory.ts';
 import { Postmaster } from './postmaster.ts';
@@ -29,6 +30,8 @@ export interface Cluster {
   readonly processes: Map<number, Process>;
   /** The chunks of their heaps. */
   readonly taken: Set<number>;
+  /** Statements may call the default database by these names, too. */
+  aliases?: ReadonlySet<string>;
   /** Whether `pg_reload_conf()` was called. New backends then read the configuration, too. */
   hasReloaded?: boolean;
   /** The monotonic time to which a client's statement has last driven its clock ahead. */
@@ -123,7 +126,7 @@ export class Kernel {
   }
 
   /** The backend reads the start message of its client from its `input`. */
-  connect(cluster: Cluster, pid: number, names: Names): Process {
+  connect(cluster: Cluster, pid: number, names: Asked): Process {
     return this.#fork(cluster, pid, (self) =>
       this.#postmaster.serve(self, names, cluster.hasReloaded === true),
     );
@@ -183,6 +186,7 @@ export class Kernel {
     this.#postmaster = new Postmaster(module, this.#clock, running, settings);
     this.#memory = new Memory(module, this.#copies);
     this.#heaps = new Heaps(module, this.#memory.end, this.#copies);
+    resolveAliases(module, (name) => this.#cluster!.aliases?.has(name) === true);
     module.hook('sbrk', (bytes) => this.#sbrk(bytes));
     module.hook('kill', (pid, signal) => this.#kill(Math.abs(pid), signal));
     this.#forked = {

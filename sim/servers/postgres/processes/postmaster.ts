@@ -7,7 +7,7 @@ import { refusalOfSettings } from '../settings.ts';
 import { GO_ON } from '../wasm/hooks.ts';
 import type { Stack } from '../wasm/stacks.ts';
 import type { Clock } from './clock.ts';
-import type { Names } from './login.ts';
+import type { Asked } from './login.ts';
 import { DEFAULT_NAME, HBA_CONF, Login } from './login.ts';
 import type { Module, Process, Task } from './process.ts';
 
@@ -59,13 +59,13 @@ export class Postmaster {
   }
 
   /** A backend, from the start message of its client to the end of the session. */
-  *serve(self: Process, names: Names, reloads: boolean): Task {
+  *serve(self: Process, names: Asked, reloads: boolean): Task {
     this.#becomeProcess(self.pid);
     this.#module.setWord(this.#module.addressOf('ConfigReloadPending'), Number(reloads));
     yield* exitOf(this.#backend(self, names));
   }
 
-  *#backend(self: Process, names: Names): Task {
+  *#backend(self: Process, names: Asked): Task {
     const module = this.#module;
     const { exports, stacks } = module;
     exports['pgl_startPGlite']!();

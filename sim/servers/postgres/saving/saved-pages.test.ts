@@ -168,6 +168,20 @@ test('other schemas and databases have their names in front', async () => {
   });
 });
 
+test('the role and the database of a later login stay after a restore', async () => {
+  await withPostgres(({ ask, store }) => {
+    const state = store.save();
+    ask(`(globalThis.late = new pg.Client({ host: 'server', user: 'late' })).connect().then(() => 0)`);
+    for (const _ of [1, 2]) {
+      ask(`sql('DELETE FROM users', late)`);
+      state.restore();
+      const rows = ask(`sql('SELECT current_user u, current_database() d, count(*) FROM users', late)`);
+      expect(rows).toEqual([{ u: 'late', d: 'late', count: '5' }]);
+      expect(state.changes()).toEqual([]);
+    }
+  });
+});
+
 test('what cannot be saved is named; an open transaction is not listed', async () => {
   await withPostgres(({ ask, store, sql }) => {
     const state = store.save();

@@ -5,11 +5,12 @@
 import type { Change, SavedState, Store } from '../../../store.ts';
 import type { Row } from '../../changes.ts';
 import { changesBetween } from '../../changes.ts';
+import type { Names } from '../names.ts';
 import type { Query } from '../own-session.ts';
 import { inOwnSession, OWN_PID } from '../own-session.ts';
 import type { Surroundings } from '../processes/clock.ts';
 import type { Cluster, Kernel, Machine } from '../processes/kernel.ts';
-import { DEFAULT_NAME } from '../processes/login.ts';
+import { DEFAULT_NAME, DEFAULT_OID } from '../processes/login.ts';
 import type { Saved } from '../processes/memory.ts';
 import type { Module } from '../processes/process.ts';
 import { dropCachedSequenceValues, isInTransaction, temporarySchemaOf } from './backend-state.ts';
@@ -31,15 +32,18 @@ import {
 /** The files of relations, and the maps and caches that describe them. */
 const DATA_FILE = /^(base\/\d+|global)\/(?!pg_control)/;
 const TEMPORARY_FILE = /^t\d+_/;
-/** `PostgresDbOid` */
-const DEFAULT_OID = '5';
 
 /** The tuples that may differ, by the path of their file. */
 type Suspects = ReadonlyMap<string, readonly string[]>;
 
-interface State {
+interface Pages {
   readonly buffers: Saved;
   readonly files: FileHistory;
+  /** How many names of roles and databases the logins had added. */
+  readonly nameCount: number;
+}
+
+interface State extends Pages {
   /** The OIDs of the databases. */
   readonly databases: readonly string[];
   /** By the ids of the backends. */
@@ -55,10 +59,12 @@ export class SavedPages implements Store {
   readonly #kernel: Kernel;
   readonly #cluster: Cluster;
   readonly #here: () => Surroundings;
+  readonly #names: Names;
   readonly #states = new Set<State>();
   #sharedState: SharedState | undefined;
 
-  constructor(kernel: Kernel, cluster: Cluster, here: () => Surroundings) {
+  constructor(kernel: Kernel, cluster: Cluster, here: () => Surroundings, names: Names) {
+    this.#names = names;
     this.#kernel = kernel;
     this.#cluster = cluster;
     this.#here = here;
@@ -83,10 +89,8 @@ export class SavedPages implements Store {
   }
 
   save(): SavedState {
-    const { module, memory } = this.#machine;
     const state: State = {
-      buffers: memory.save(this.#shared.dataRanges),
-      files: new FileHistory(module.files, DATA_FILE),
+      ...this.#savePages(),
       databases: this.#databases(),
       temporarySchemas: this.#temporarySchemas(),
       tables: new Map(),
@@ -116,10 +120,23 @@ export class SavedPages implements Store {
     for (const state of this.#states) this.#release(state);
   }
 
+  #savePages(): Pages {
+    const { module, memory } = this.#machine;
+    return {
+      buffers: memory.save(this.#shared.dataRanges),
+      files: new FileHistory(module.files, DATA_FILE),
+      nameCount: this.#names.count,
+    };
+  }
+
   #release(state: State): void {
     this.#states.delete(state);
-    state.files.end();
-    if (this.#cluster.hasEnded !== true) this.#machine.memory.free(state.buffers);
+    this.#free(state);
+  }
+
+  #free({ files, buffers }: Pages): void {
+    files.end();
+    if (this.#cluster.hasEnded !== true) this.#machine.memory.free(buffers);
   }
 
   /** Another server of this thread may have run meanwhile, so each use puts this one in place. */
@@ -169,6 +186,11 @@ export class SavedPages implements Store {
     this.#putBack(state);
     if (!keepsCaches) this.#shared.resetCaches(this.#cluster.processes.keys());
     this.#inBackends(dropCachedSequenceValues);
+    if (state.nameCount === this.#names.count) return;
+    // The sessions of later logins stay, so their names become a part of the state.
+    this.#names.addAgainAfter(state.nameCount);
+    this.#free(state);
+    Object.assign(state, this.#savePages());
   }
 
   /** All that a read does to the buffers is undone by the restore, so this needs no copy of them. */
@@ -232,7 +254,9 @@ export class SavedPages implements Store {
   /** Lets PostgreSQL itself decide which of the tuples are rows, now and in the saved state. */
   #read(state: State, oid: string, suspects: Suspects): { before: Row[]; after: Row[] } {
     const database =
-      oid === DEFAULT_OID ? DEFAULT_NAME : this.#apart(DEFAULT_NAME, (run) => nameOfDatabase(run, oid));
+      oid === String(DEFAULT_OID)
+        ? DEFAULT_NAME
+        : this.#apart(DEFAULT_NAME, (run) => nameOfDatabase(run, oid));
     state.names.set(oid, database);
     const goBack = (): void => {
       this.#putBack(state);
