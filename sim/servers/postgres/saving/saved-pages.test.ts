@@ -6,8 +6,8 @@ import { database } from '../testing/database.test-support.ts';
 
 const begin = `import pg from 'pg';
   let one, other;
-  async function connect(database = 'postgres') {
-    const client = new pg.Client({ host: 'server', user: 'postgres', database }).on('error', () => undefined);
+  async function connect(database = 'postgres', user = 'postgres') {
+    const client = new pg.Client({ host: 'server', user, database }).on('error', () => undefined);
     await client.connect();
     return client;
   }
@@ -171,7 +171,7 @@ test('other schemas and databases have their names in front', async () => {
 test('the role and the database of a later login stay after a restore', async () => {
   await withPostgres(({ ask, store }) => {
     const state = store.save();
-    ask(`(globalThis.late = new pg.Client({ host: 'server', user: 'late' })).connect().then(() => 0)`);
+    ask(`connect('late', 'late').then((client) => void (globalThis.late = client))`);
     for (const _ of [1, 2]) {
       ask(`sql('DELETE FROM users', late)`);
       state.restore();
