@@ -11,16 +11,8 @@ import type { Replica } from './replica.ts';
 /** An Application Load Balancer waits this long for a connection. */
 const CONNECT_MS = 10_000;
 
-/**
- * Tries the replicas as nginx does. Each gets the request once, but a single one gets it again if its
- * keep-alive connection has failed.
- * @param replicas in the order in which to try them
- */
-export function forward(
-  exchange: Exchange,
-  replicas: readonly Replica[],
-  isSingle = replicas.length === 1,
-): void {
+/** @param replicas in the order in which to try them */
+export function forward(exchange: Exchange, replicas: readonly Replica[]): void {
   const { request, response, isUpgrade, timeoutMs } = exchange;
   const [replica, ...others] = replicas;
   if (replica === undefined) return refuse(exchange, 503, 'no replica is healthy');
@@ -44,9 +36,11 @@ export function forward(
     // The pool may hand out a connection whose end it has just seen.
     if (!isSent && onward.reusedSocket) return replicas;
     if (isSent && !exchange.mayBeResent) return [];
-    if (isSingle && onward.reusedSocket && status === 502) return replicas;
     // Behind a Service of Kubernetes, nobody tries another replica for a request that comes too late.
-    return replica.isLate && !isSent ? [] : others.filter((one) => one.getsRequests);
+    if (replica.isLate && !isSent) return [];
+    const rest = others.filter((one) => one.getsRequests);
+    // A keep-alive connection that fails does not count as a try (`ngx_http_upstream_next`).
+    return onward.reusedSocket && status === 502 && rest.length === 0 ? [replica] : rest;
   };
   // The events of a pooled socket do not belong to this request.
   const fail = AsyncResource.bind((status: 502 | 504, why: string): void => {
@@ -60,7 +54,7 @@ export function forward(
       request.unpipe(onward);
       console.log(`sends ${line} again, to ${next[0].name}: ${why}`);
     }
-    forward(exchange, next, isSingle);
+    forward(exchange, next);
   });
   const failForGood = (why: string): void => {
     if (!isOver) exchange.stopResending();

@@ -19,6 +19,8 @@ export const REPLICA = `
 type Cases = { readonly [request: string]: string };
 
 export const twoReplicas: Cases = {
+  // No connection is kept yet. With kept ones, balancer() tries once more, and nginx does not.
+  'PUT close close': '502 after 2',
   'GET close': '200 after 2',
   'HEAD close': '200 after 2',
   'PUT close': '200 after 2',
@@ -27,7 +29,6 @@ export const twoReplicas: Cases = {
   'POST close': '502 after 1',
   'PATCH close': '502 after 1',
   'LOCK close': '502 after 1',
-  'PUT close close': '502 after 2',
   'GET hang': '200 after 2',
   'GET hang hang': '504 after 2',
   'POST hang': '504 after 1',
