@@ -17,7 +17,8 @@ import type { Episode, WorldPlan } from '../plan.ts';
 import { ProcessFailure } from '../runtime.ts';
 import { protocols } from '../servers/index.ts';
 import { World } from '../world.ts';
-import { inUtc, Kernel, machineCodec, takeSimulatorError, withPrograms } from './index.ts';
+import { CannotRun } from '../cannot-run.ts';
+import { inUtc, Kernel, machineCodec, takeRefusals, withPrograms } from './index.ts';
 import type { Program } from './index.ts';
 
 /** The contents of files, by path. */
@@ -152,7 +153,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
     }
   };
   // An earlier run that was cut short may have left one.
-  takeSimulatorError();
+  takeRefusals();
   const world = new World({
     plan: planOf(hosts, options),
     factory: (ports) => new Kernel(ports, programs[ports.node]!),
@@ -164,7 +165,8 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
   world.run();
   // A kernel reports the errors of its programs as `ProcessFailure`, so any other is its own.
   if (thrown !== null && !(thrown instanceof ProcessFailure)) throw thrown;
-  const error = takeSimulatorError() ?? thrown;
+  const refusal = takeRefusals().find(({ met, isOfServer }) => met !== 'start' || isOfServer);
+  const error = refusal === undefined ? thrown : new CannotRun(refusal.code, refusal.message, refusal.next);
   if (error !== null && options.mayFail !== true) throw error;
   return { lines, linesByHost, exits, error, hash: world.hash };
 }

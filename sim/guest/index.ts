@@ -48,7 +48,8 @@ export {
   caughtRefusals,
   internalError,
   noteSimulatorError,
-  takeSimulatorError,
+  type Refusal,
+  takeRefusals,
 } from './errors/simulator-errors.ts';
 export { framesIn, realStack } from './errors/stack.ts';
 

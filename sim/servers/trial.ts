@@ -27,10 +27,11 @@ export function trialHere(): Trial {
 }
 
 export function inTrial<T>(trial: Trial, work: () => T): T {
+  const outer = current;
   current = trial;
   try {
     return work();
   } finally {
-    current = {};
+    current = outer;
   }
 }

@@ -10,6 +10,7 @@ import { calls } from './calls.ts';
 import { redis } from '../servers/redis.ts';
 import { services } from './services.ts';
 import type { Service, ServicesOptions } from './services.ts';
+import { smtp } from '../servers/smtp.ts';
 import { stub } from '../servers/stub.ts';
 
 interface Case {
@@ -81,19 +82,35 @@ test('a refusal in a child or in a client is no violation', async () => {
   expect(await outcomeOf(serving(''), { files: asking })).toMatch(/^UNSUPPORTED client-1 \(client\.mjs:1\)/);
 });
 
-test('a silent probe at the start hides no bug, and a refusal without a violation changes nothing', async () => {
-  expect(await outcomeOf(`try { ${vm} } catch {} ${serving(bug)}`)).toBe('answers');
-  expect(await outcomeOf(`try { ${vm} } catch {} ${bug}`)).toBe('process-alive');
+test('a refusal at the start is named with the failure, and without a failure it changes nothing', async () => {
+  expect(await outcomeOf(`try { ${vm} } catch {} ${serving(bug)}`)).toContain(refused);
+  expect(await outcomeOf(`try { ${vm} } catch {} ${bug}`)).toMatch(/^UNSUPPORTED .*measureMemory.*\n.*a bug/);
   expect(await outcomeOf(serving(`try { ${vm} } catch {}`))).toBe('held');
   // Nothing of it is left for the next run.
   expect(await outcomeOf(serving(bug))).toBe('answers');
 });
 
-test('a command that the simulated Redis refuses is no violation', async () => {
-  const text = `const redis = new (require('ioredis'))('redis://redis'); ${serving(`await redis.pfadd('a', 'b')`)}`;
-  expect(await outcomeOf(text, { hosts: () => ({ redis: redis() }) })).toMatch(
-    /^UNSUPPORTED redis answered: ERR PFADD is not supported .* violated answers, which may follow from that/,
-  );
+test.each([
+  [
+    `redis.pfadd('a', 'b')`,
+    /^UNSUPPORTED redis answered: ERR PFADD is not supported .* violated answers, which may/,
+  ],
+  [`redis.call('JSON.GET', 'a')`, /^UNSUPPORTED [^]*JSON.GET needs a module/],
+  [`redis.eval("return redis.call('httl', 'a')", 0)`, /^UNSUPPORTED [^]*HTTL needs a later Redis/],
+  [`redis.eval('return math.atan(1)', 0)`, /^UNSUPPORTED .*math.atan is not supported/],
+  [`redis.config('SET', 'maxmemory', '1mb')`, /^UNSUPPORTED .*'maxmemory'/],
+  [`require('tls').connect(6379, 'redis').on('error', () => {}).nothing()`, /^UNSUPPORTED .*TLS/],
+  [`redis.call('GTE', 'a')`, /^answers$/],
+])('what the simulated Redis lacks is no violation, but a mistake is: %s', async (call, outcome) => {
+  const text = `const redis = new (require('ioredis'))('redis://redis'); ${serving(`await ${call}`)}`;
+  expect(await outcomeOf(text, { hosts: () => ({ redis: redis() }) })).toMatch(outcome);
+});
+
+test('TLS towards the simulated mail server is no violation', async () => {
+  const text = `const socket = require('net').connect(25, 'mail');
+    socket.once('data', () => socket.write('STARTTLS\\r\\n')); ${serving(bug)}`;
+  const hosts = () => ({ mail: smtp({ port: 25 }) });
+  expect(await outcomeOf(text, { hosts })).toMatch(/^UNSUPPORTED mail answered: TLS is not simulated/);
 });
 
 test('a package that finds no native addon for the simulated machine is no violation', async () => {

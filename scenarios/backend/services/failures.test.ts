@@ -147,11 +147,10 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
   // Neither a restart nor the variable would help.
   'looks-in-vain.mjs': [
     `import { connect } from 'node:net';
-     try { process.getBuiltinModule('vm').measureMemory(process.env.DEBUG); } catch {}
+     void process.env.DEBUG;
      connect(27017, 'mongodb').on('error', () => connect(6379).on('error', () => process.exit(1)));`,
     'ended itself with exit code 1.',
     'at <anonymous> (looks-in-vain.mjs:3)',
-    'Earlier, a refusal was caught in shop (looks-in-vain.mjs:2): node:vm.measureMemory cannot be simulated. If the program needs that: Leave it out in simulated runs.',
     '"mongodb" is not a host here; the hosts are shop.',
     'It found nothing that listens at localhost:6379. Each service has its own host; the hosts are shop.',
   ],

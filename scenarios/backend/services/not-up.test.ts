@@ -64,13 +64,11 @@ test('a program that exits until its database is up is healthy', async () => {
   expect((await run(api(text, { restartMs: 100 }, { properties: healthy() }))).findings).toEqual([]);
 });
 
-test('a violation names the refusals that programs caught while they started', async () => {
-  const text = `require('msgpackr'); let status = 200; try { require('bcrypt'); } catch { status = 500; } ${serve('status')}`;
-  const [finding] = (await run(api(text, {}, { properties: [atEnd('ask')] }))).findings;
-  expect(finding!.details!.join('\n')).toMatch(
-    /refusal was caught in api .*addon of bcrypt .*addons: \['bcrypt'\]/,
-  );
-  // msgpackr, which BullMQ uses, is made to work without its addon.
+test('a failure after a refused addon is no violation, unless the package is made to work without it', async () => {
+  const failing = (start: string) => run(api(`${start} ${serve('500')}`, {}, { properties: [atEnd('ask')] }));
+  await expect(failing("try { require('bcrypt'); } catch {}")).rejects.toThrow('addon of bcrypt');
+  // BullMQ uses msgpackr.
+  const [finding] = (await failing("require('msgpackr');")).findings;
   expect(finding!.details!.join()).not.toContain('msgpackr');
 });
 

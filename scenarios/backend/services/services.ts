@@ -90,7 +90,11 @@ export function services(
     runtime:
       setUp === null
         ? programRuntime
-        : { ...programRuntime, aroundRun: (work) => (setUp.ensure(), programRuntime.aroundRun(work)) },
+        : {
+            ...programRuntime,
+            aroundRun: (work) => (setUp.ensure(), programRuntime.aroundRun(work)),
+            refusalsBefore: () => setUp.refusals,
+          },
     runsPrograms: true,
     addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
     servers: programs.length,

@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Program, SetUpData } from '../../../sim/guest/index.ts';
+import type { Program, Refusal, SetUpData } from '../../../sim/guest/index.ts';
 import { cacheFolder } from '../../../sim/guest/index.ts';
 import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { withLock } from '../../../sim/platform/once.ts';
@@ -40,8 +40,8 @@ export interface SetUpOrder {
 
 export type SetUpOutcome =
   | { readonly problem: Pick<CannotRun, 'code' | 'message' | 'next'> }
-  /** `data`: by the name of a host, serialized and compressed. */
-  | { readonly data: ReadonlyMap<string, Uint8Array> };
+  /** `data`: by the name of a host, serialized and compressed. `refusals`: the jobs went on after these. */
+  | { readonly data: ReadonlyMap<string, Uint8Array>; readonly refusals: readonly Refusal[] };
 
 /** The content of a cache file. */
 export type SetUpResult = SetUpOutcome & {
@@ -60,6 +60,8 @@ const main = fileURLToPath(new URL('dist/scenarios/backend/set-up/main.js', pack
 export class SetUp {
   readonly #order: SetUpOrder;
   #data: ReadonlyMap<string, SetUpData> | CannotRun | null = null;
+  /** Empty until `ensure` has returned. */
+  refusals: readonly Refusal[] = [];
 
   constructor(order: SetUpOrder) {
     this.#order = order;
@@ -72,7 +74,11 @@ export class SetUp {
 
   /** Call it before each run. Only the first call does any work. @throws CannotRun */
   ensure(): void {
-    this.#data ??= dataIn(resultOf(this.#order));
+    if (this.#data === null) {
+      const result = resultOf(this.#order);
+      this.#data = dataIn(result);
+      if ('refusals' in result) this.refusals = result.refusals;
+    }
     if (this.#data instanceof CannotRun) throw this.#data;
   }
 

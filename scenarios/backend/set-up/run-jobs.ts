@@ -3,9 +3,11 @@ import { serialize } from 'node:v8';
 import { gzipSync } from 'node:zlib';
 import type { Finding } from '../../../properties/finding.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
+import type { Refusal } from '../../../sim/guest/index.ts';
 import { definitionOf } from '../../../sim/servers/index.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { EndlessError, orSayWhere } from '../../engine/run/endless.ts';
+import { leavingRefusals, noVerdict } from '../../engine/run/refusals.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { SetUpOrder, SetUpOutcome } from '../services/set-up.ts';
 import { JobHosts } from './job-hosts.ts';
@@ -21,8 +23,9 @@ const MEND = 'Correct the job, or its entry in `setup`.';
 export function runJobs(order: SetUpOrder): SetUpOutcome {
   try {
     for (const { kind } of order.servers) definitionOf(kind)?.prepare?.();
-    const data = orSayWhere((eachSecond) => dataAfter(order, eachSecond), PATIENCE_MS);
-    return { data: new Map([...data].map(([host, one]) => [host, gzipSync(serialize(one), { level: 1 })])) };
+    const { data, refusals } = orSayWhere((eachSecond) => dataAfter(order, eachSecond), PATIENCE_MS);
+    const packed = [...data].map(([host, one]) => [host, gzipSync(serialize(one), { level: 1 })] as const);
+    return { data: new Map(packed), refusals };
   } catch (error) {
     if (error instanceof EndlessError)
       return { problem: { code: 'BAD_SETUP', message: error.message, next: MEND } };
@@ -31,7 +34,12 @@ export function runJobs(order: SetUpOrder): SetUpOutcome {
   }
 }
 
-function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): ReadonlyMap<string, unknown> {
+interface Done {
+  readonly data: ReadonlyMap<string, unknown>;
+  readonly refusals: readonly Refusal[];
+}
+
+function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
   const hosts = new JobHosts(order);
   const network = { lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
   const world = scenario({
@@ -53,10 +61,15 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Readonl
     if (wasDone) data = hosts.save();
   };
   const plan = { ...drawn, world: { ...drawn.world, clocks } };
-  const [finding] = runSeed(world, SEED, { plan, eachSecond, tellStory: false }).findings;
-  if (finding !== undefined) throw failed(hosts, finding);
+  const result = leavingRefusals(() => runSeed(world, SEED, { plan, eachSecond, tellStory: false }));
+  const {
+    findings: [finding],
+    refusals = [],
+  } = result;
+  if (finding !== undefined) throw refusals.length > 0 ? noVerdict(refusals, result) : failed(hosts, finding);
   if (data === null) throw unfinished(hosts);
-  return data;
+  // For the runs, all that the jobs have met was at the start.
+  return { data, refusals: refusals.map((one) => ({ ...one, met: 'start' })) };
 }
 
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {

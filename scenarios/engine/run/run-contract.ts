@@ -1,4 +1,5 @@
 /** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
+import type { Refusal } from '../../../sim/guest/index.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { CountData, EventData, SeedOutcome } from '../../../reports/result/tally.ts';
@@ -100,6 +101,8 @@ export interface SeedResult extends SeedOutcome {
   readonly runs?: readonly OwnRun[];
   /** The checks with other findings than the one that the plan seeks. @internal */
   readonly wentPast?: readonly string[];
+  /** What the programs asked for, and the simulator refused. @internal */
+  readonly refusals?: readonly Refusal[];
 }
 
 /** A run with one finding. Its plan is the repro of that. */

@@ -23,6 +23,7 @@ import { makeWorldAndLoad } from './make-world.ts';
 import { noteCounter } from './note-counter.ts';
 import { programsPlanOf } from './programs-plan.ts';
 import { propertiesFor } from './properties-for.ts';
+import { checkRefusals } from './refusals.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
@@ -53,8 +54,23 @@ export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   // Drawing a plan may take a run of its own.
   const plan = options.plan ?? scenario.plan(seed);
-  if (plan.trials !== undefined) return runTrials(scenario, seed, plan, options);
-  return aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options));
+  const result =
+    plan.trials === undefined
+      ? aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options))
+      : runTrials(scenario, seed, plan, options);
+  const isWhole = options.until === undefined && options.untilUs === undefined;
+  checkRefusals(scenario, result, isWhole, (calm) => runCalm(scenario, calm, options));
+  return result;
+}
+
+/** Of a plan with `trials`, this makes only the first run. That shows whether the calls work. */
+function runCalm(scenario: Scenario, plan: ScenarioPlan, options: RunOptions): SeedResult {
+  const own = { ...signsOfLife(options), tellStory: false };
+  return aroundPlan(scenario, plan, () => runAndJudge(scenario, plan.world.seed, plan, own));
+}
+
+function signsOfLife({ onProgress, eachSecond }: RunOptions): RunOptions {
+  return { ...(onProgress && { onProgress }), ...(eachSecond && { eachSecond }) };
 }
 
 /** Runs a plan with `trials` once, and leaves the judging to the caller. */
@@ -74,12 +90,18 @@ function runTrials(scenario: Scenario, seed: number, plan: ScenarioPlan, options
   const startedAt = performance.now();
   const first = runSteered(scenario, seed, plan, options);
   if (options.until !== undefined) return first.result;
-  const { onProgress, eachSecond } = options;
-  const plain = { ...(onProgress && { onProgress }), ...(eachSecond && { eachSecond }) };
-  const judged = steererOf(scenario)!.judge(scenario, plan, first, (other) =>
-    runSteered(scenario, seed, other, plain),
-  );
-  const result = { ...withoutIgnored(judged, plan.ignore), elapsedMs: performance.now() - startedAt };
+  const refusals = [...(first.result.refusals ?? [])];
+  const judged = steererOf(scenario)!.judge(scenario, plan, first, (other) => {
+    const run = runSteered(scenario, seed, other, signsOfLife(options));
+    refusals.push(...(run.result.refusals ?? []));
+    return run;
+  });
+  const elapsedMs = performance.now() - startedAt;
+  const result = {
+    ...withoutIgnored(judged, plan.ignore),
+    elapsedMs,
+    ...(refusals.length > 0 && { refusals }),
+  };
   const [finding] = result.findings;
   if (finding === undefined || result.runs !== undefined || options.tellStory === false) return result;
   return { ...result, ...explainSeed(scenario, seed, finding, { ...options, plan, findIsolation: false }) };
@@ -201,7 +223,12 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     all?.findings ?? watchers.findings.map((one) => (plan.seeks === undefined ? one : withId(scenario, one)));
   for (const one of counting) one.end?.(world.nowUs, found.length > 0);
   const succeeded = tally.counts.ok;
-  const { findings, undecided, unserved } = review.end({
+  const {
+    findings,
+    undecided,
+    unserved,
+    refusals = [],
+  } = review.end({
     world,
     plan,
     findings: found,
@@ -240,6 +267,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     measures: measured.taken(),
     resolutions: world.resolutions,
     ...(unserved !== null && { unserved }),
+    ...(refusals.length > 0 && { refusals }),
     ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
     inForce: first === undefined ? [] : inForceAt(first),
     lastEvents: led?.lastEvents ?? [],

@@ -1,7 +1,5 @@
-/** Withdraws the violations of programs that the simulator itself may have caused. */
-import type { Finding } from '../../../properties/finding.ts';
-import { CannotRun } from '../../../sim/cannot-run.ts';
-import { internalError, takeSimulatorError } from '../../../sim/guest/index.ts';
+/** Tells a failure of the simulator from one of a program. */
+import { internalError } from '../../../sim/guest/index.ts';
 import { ProcessFailure } from '../../../sim/runtime.ts';
 
 /**
@@ -9,11 +7,7 @@ import { ProcessFailure } from '../../../sim/runtime.ts';
  *   `ProcessFailure`, so any other is its own
  * @throws CannotRun if the run has no verdict
  */
-export function checkBlame([first]: readonly Finding[], thrown: unknown): void {
-  const trouble = takeSimulatorError();
+export function checkBlame(thrown: unknown): void {
   if (thrown instanceof Error && !(thrown instanceof ProcessFailure))
     throw Object.assign(internalError(`Stormglass failed: ${String(thrown)}`), { stack: thrown.stack });
-  if (first === undefined || trouble === null) return;
-  const message = `${trouble.message} The run went on and violated ${first.property}, which may follow from that.`;
-  throw new CannotRun(trouble.code, message, trouble.next);
 }

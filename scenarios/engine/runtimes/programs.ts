@@ -6,7 +6,7 @@ import {
   inUtc,
   outside,
   placingEmitters,
-  takeSimulatorError,
+  takeRefusals,
   undoLatePatches,
   withPrograms,
 } from '../../../sim/guest/index.ts';
@@ -50,7 +50,7 @@ export const programRuntime: SystemRuntime = {
 
 function beginWorld(listener: Handlers | undefined): WorldReview {
   // Errors of an earlier world do not count.
-  takeSimulatorError();
+  takeRefusals();
   const later = listener === undefined ? null : new LaterListener(listener);
   return {
     listener: later?.on,
@@ -62,8 +62,8 @@ function beginWorld(listener: Handlers | undefined): WorldReview {
 }
 
 function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed {
-  const refusals = caughtRefusals();
-  checkBlame(findings, world.thrown);
+  const refusals = takeRefusals();
+  checkBlame(world.thrown);
   const hosts = plan.world.servers + plan.world.clients;
   const states = statesOf(world, hosts);
   const unserved = succeeded === 0 ? whyUnserved(states) : null;
@@ -76,9 +76,14 @@ function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed
       if (state?.noLogin !== undefined)
         count('in-vain', `a client was locked out at the end: ${state.noLogin}`);
   const undecided = doubtsOf(findings, hosts, undoLatePatches());
-  if (undecided.length > 0) return { findings: [], undecided, unserved };
+  if (undecided.length > 0) return { findings: [], undecided, unserved, refusals };
   const explained = findings.map((found) =>
-    withDetails(unserved === null ? found : withReason(found, unserved), refusals),
+    withDetails(unserved === null ? found : withReason(found, unserved), caughtRefusals(refusals)),
   );
-  return { findings: explained.map((found) => withValueInSentence(found, plan)), undecided, unserved };
+  return {
+    findings: explained.map((found) => withValueInSentence(found, plan)),
+    undecided,
+    unserved,
+    refusals,
+  };
 }

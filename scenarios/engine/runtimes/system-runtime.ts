@@ -6,6 +6,7 @@ import type { Count } from '../../../properties/counters.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { SeedOutcome } from '../../../reports/result/tally.ts';
+import type { Refusal } from '../../../sim/guest/index.ts';
 import type { DiskPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { World } from '../../../sim/world.ts';
 
@@ -31,6 +32,8 @@ export interface SystemRuntime {
   observer<A extends unknown[]>(call: (...args: A) => void): (...args: A) => void;
   /** Call it before each world that is judged. @param listener the user's */
   beginWorld(listener: Handlers | undefined): WorldReview;
+  /** The refusals that came before all runs, in the jobs of a set-up. Call it after a run. */
+  refusalsBefore?(): readonly Refusal[];
   /** Undoes what earlier worlds have left in the thread. @returns whether that may have disturbed a world */
   reset(): boolean;
 }
@@ -78,4 +81,6 @@ export interface Reviewed {
   readonly undecided: SeedOutcome['undecided'];
   /** Why no operation succeeded; null: one did, or the reason is unknown. */
   readonly unserved: string | null;
+  /** What the programs asked for, and the simulator refused. */
+  readonly refusals?: readonly Refusal[];
 }

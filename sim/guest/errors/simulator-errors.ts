@@ -1,37 +1,48 @@
 /**
  * The errors of the current run for which the simulator is to blame. A program may catch such an error, and
- * go wrong because of it: a handler answers with status 500, and a check fails. So after one, a violation
- * gets no verdict.
- *
- * Probes are the exception. While it starts, a package may try a native addon or a command, and silently do
- * without it.
+ * go wrong because of it: a handler answers with status 500, and a check fails. So a run that fails after one
+ * may get no verdict (scenarios/engine/run/refusals.ts).
  */
 import { CannotRun } from '../../cannot-run.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 
+/** One such error, as plain data. */
+export interface Refusal extends Pick<CannotRun, 'code' | 'message' | 'next'> {
+  /** The message of the error that the program got. */
+  readonly text: string;
+  /**
+   * `start`: it came only while programs started, when a package may try a feature and do without it.
+   * `printed`: a program printed it, and so did not take it for such a probe.
+   */
+  readonly met: 'start' | 'later' | 'printed';
+  /** A built-in server has refused, and not Node's API. */
+  readonly isOfServer: boolean;
+}
+
 /** How long the start of a program lasts, unless it listens earlier. */
 const STARTS_IN_MS = 1_000;
+/** A server does not know when its clients start. By this time they have usually connected. */
+const CLIENTS_START_IN_MS = 2_000;
 /** Reports name at most so many refusals. */
 const KEPT_MAX = 8;
 
 /** By the text of the error, because programs wrap errors, and send their texts to others. */
 const errors = new Map<string, CannotRun>();
-const refusalsOfRun = new Map<string, CannotRun>();
-/** The first one that was no probe. */
-let serious: CannotRun | null = null;
+const refusalsOfRun = new Map<string, Refusal>();
 
 /** @param text the message of the error that the program gets */
-export function noteSimulatorError(text: string, cause: CannotRun): void {
+export function noteSimulatorError(text: string, cause: CannotRun, isOfServer = false): void {
   const guest = currentGuest();
   if (guest === null) return;
   const { refusals } = guest.machine.setbacks;
-  const told = withEarlier(cause, refusals);
-  if (!errors.has(text)) errors.set(text, told);
-  if (!isStarting(guest)) serious ??= told;
-  if (cause.code !== 'UNSUPPORTED' || refusals.size >= KEPT_MAX) return;
-  refusals.set(text, cause);
-  if (!refusalsOfRun.has(text)) refusalsOfRun.set(text, cause);
+  const told = errors.get(text) ?? withEarlier(cause, refusals);
+  errors.set(text, told);
+  const isEarly = isOfServer ? guest.loopMs() < CLIENTS_START_IN_MS : isStarting(guest);
+  const { code, message, next } = told;
+  if ((refusalsOfRun.get(text)?.met ?? 'start') === 'start')
+    refusalsOfRun.set(text, { code, message, next, text, met: isEarly ? 'start' : 'later', isOfServer });
+  if (cause.code === 'UNSUPPORTED' && refusals.size < KEPT_MAX) refusals.set(text, cause);
 }
 
 /** A package that was refused its addon may try a download next. Then the first refusal matters. */
@@ -53,20 +64,15 @@ function packageIn({ message }: CannotRun): string | undefined {
 }
 
 /** Sentences about a refusal after which a program went on. */
-export function caughtRefusal({ message, next }: CannotRun): string {
+export function caughtRefusal({ message, next }: Pick<CannotRun, 'message' | 'next'>): string {
   // The file of a package is of no use to its user.
   const short = message.replace(/ \([^)]*\/node_modules\/[^)]*\):/, ':');
   return `Earlier, a refusal was caught in ${short} If the program needs that: ${next}`;
 }
 
-/** The program is made to work without what was refused, so a later violation need not name it. */
+/** The program is made to work without what was refused, so a later violation does not follow from it. */
 export function noteHarmless(text: string): void {
   refusalsOfRun.delete(text);
-}
-
-/** Lists the refusals of all programs, as `caughtRefusal` tells them. */
-export function caughtRefusals(): readonly string[] {
-  return [...refusalsOfRun.values()].slice(0, KEPT_MAX).map(caughtRefusal);
 }
 
 /** The one that an error or a printed line quotes. */
@@ -75,18 +81,23 @@ export function simulatorErrorIn(text: string): CannotRun | null {
   return null;
 }
 
-/** A program that prints the error does not take it for a probe. */
 export function notePrinted(text: string): void {
-  serious ??= simulatorErrorIn(text);
+  for (const [known, refusal] of refusalsOfRun)
+    if (text.includes(known)) refusalsOfRun.set(known, { ...refusal, met: 'printed' });
 }
 
-/** Forgets all of them. @returns the first one that may have changed the outcome of the run */
-export function takeSimulatorError(): CannotRun | null {
-  const first = serious;
+/** Returns those of the run, oldest first, and forgets them. */
+export function takeRefusals(): readonly Refusal[] {
+  const all = [...refusalsOfRun.values()];
   errors.clear();
   refusalsOfRun.clear();
-  serious = null;
-  return first;
+  return all;
+}
+
+/** Sentences for a violation that stands, although these came before it. */
+export function caughtRefusals(refusals: readonly Refusal[]): readonly string[] {
+  const shown = refusals.filter(({ code }) => code === 'UNSUPPORTED').slice(0, KEPT_MAX);
+  return shown.map(caughtRefusal);
 }
 
 function isStarting(guest: Guest): boolean {

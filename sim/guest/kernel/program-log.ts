@@ -4,7 +4,7 @@ import { notePrinted } from '../errors/simulator-errors.ts';
 import { redirects } from '../node/child-process/stdio.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Machine } from '../program/machine.ts';
-import { printsFor } from '../trace/tracing.ts';
+import { isBuiltIn, printsFor } from '../trace/tracing.ts';
 
 const LINE_MAX = 500;
 const LAST_LINES = 5;
@@ -14,7 +14,7 @@ const frame = /^\s+at .*(:\d+\)?|<anonymous>\)?)( \{)?$/;
 const errorMessage = /(Error|Exception)( \[\w+\])?: |\berror: |\b(ERROR|FATAL)\b/;
 
 export function printLines(guest: Guest, level: 'log' | 'warn' | 'error', text: string): void {
-  notePrinted(text);
+  if (!isBuiltIn(guest)) notePrinted(text);
   if (guest.program.process !== undefined && redirects(guest, level, text)) return;
   printsFor(guest);
   const { printed } = guest.machine;

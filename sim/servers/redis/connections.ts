@@ -5,6 +5,7 @@ import type { Client } from './client.ts';
 import { RedisError } from './errors.ts';
 import { ProtocolError, Requests } from './requests.ts';
 import type { Server } from './server.ts';
+import { noteTls } from './unsupported.ts';
 
 interface Connection {
   readonly socket: Socket;
@@ -52,6 +53,7 @@ export class Connections {
       const requests = new Requests();
       this.#all.set(client, { socket, requests });
       socket.setEncoding('latin1');
+      socket.once('data', noteTls);
       socket.on('data', (text: string) => {
         requests.add(text);
         this.#work(client);

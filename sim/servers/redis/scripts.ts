@@ -16,6 +16,7 @@ import { refusalOf, refusalOfScript } from './refusals.ts';
 import type { Protocol, Reply } from './reply.ts';
 import { readFlags } from './script-flags.ts';
 import type { Server } from './server.ts';
+import { noteUnknown } from './unsupported.ts';
 import { VERSION } from './version.ts';
 import { isWrite } from './writes.ts';
 
@@ -203,7 +204,11 @@ ${compile(code, new Set([...names, 'KEYS', 'ARGV']))}
       else return new RedisError('ERR Lua redis lib command arguments must be strings or integers');
     }
     const command = this.#server.find(words);
-    if (command === undefined) return new RedisError('ERR Unknown Redis command called from script');
+    if (command === undefined) {
+      const answer = 'ERR Unknown Redis command called from script';
+      noteUnknown(words[0]!.toLowerCase(), answer);
+      return new RedisError(answer);
+    }
     if (!fits(command, words))
       return new RedisError('ERR Wrong number of args calling Redis command from script');
     if (command.noScript) return new RedisError('ERR This Redis command is not allowed from script');

@@ -20,6 +20,7 @@ import type { Settings } from './settings.ts';
 import type { Snapshots } from './snapshots.ts';
 import { Subscriptions } from './subscriptions.ts';
 import { Trace } from './trace.ts';
+import { noteUnknown } from './unsupported.ts';
 import { WaitingClients } from './waiting-clients.ts';
 
 /** Stores changes: the append-only file. */
@@ -176,8 +177,11 @@ export class Server implements KeyEvents {
     const command = this.find(words);
     if (!client.authenticated && !forAll.has(name)) return noAuth;
     if (command === undefined) {
-      if (Object.hasOwn(this.#commands, name) && !name.includes('|'))
+      if (Object.hasOwn(this.#commands, name) && !name.includes('|')) {
+        noteUnknown(subcommand(words), `ERR unknown subcommand '${words[1]}'`);
         return new RedisError(`ERR unknown subcommand '${words[1]}'. Try ${name.toUpperCase()} HELP.`);
+      }
+      noteUnknown(name, `ERR unknown command '${words[0].slice(0, 128)}'`);
       // Written in C, where a string ends at its first zero.
       const args = words.slice(1).map((word) => `'${word.split('\0')[0]!.slice(0, 128)}' `);
       return new RedisError(

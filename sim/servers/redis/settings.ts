@@ -9,6 +9,7 @@ import { defaultLimits } from './data/compact.ts';
 import { RedisError } from './errors.ts';
 import { matcher } from './glob.ts';
 import { inOrder } from './notifications.ts';
+import { refusedSetting } from './unsupported.ts';
 
 export const PORT = 6379;
 
@@ -55,6 +56,9 @@ const constants: { readonly [name: string]: string } = {
   'cluster-enabled': 'no',
   'proto-max-bulk-len': '536870912',
 };
+
+/** Those of these two kinds that a real Redis changes while it runs. */
+const changeableInRedis = /^(appendonly|port|bind|max.*|timeout|proto-.*)$/;
 
 /** Limits have had another name, and so have replicas. */
 function nameOf(given: string): string {
@@ -147,13 +151,12 @@ export class Settings {
     for (let i = 0; i < pairs.length; i += 2) {
       const name = nameOf(pairs[i]!);
       if (!Object.hasOwn(known, name) && !Object.hasOwn(constants, name))
-        throw new RedisError(`ERR Unknown option or number of arguments for CONFIG SET - '${pairs[i]}'`);
+        throw refusedSetting(`ERR Unknown option or number of arguments for CONFIG SET - '${pairs[i]}'`);
       const isRepeated = pairs.slice(0, i).some((other, j) => j % 2 === 0 && nameOf(other) === name);
       const problem = isRepeated ? 'duplicate parameter' : this.#problemOfChange(name, pairs[i + 1]!);
-      if (problem !== null)
-        throw new RedisError(
-          `ERR CONFIG SET failed (possibly related to argument '${pairs[i]}') - ${problem}`,
-        );
+      if (problem === null) continue;
+      const answer = `ERR CONFIG SET failed (possibly related to argument '${pairs[i]}') - ${problem}`;
+      throw !isRepeated && changeableInRedis.test(name) ? refusedSetting(answer) : new RedisError(answer);
     }
     for (let i = 0; i < pairs.length; i += 2) {
       const name = nameOf(pairs[i]!);

@@ -11,7 +11,7 @@ import { infoOf } from '../redis/info.ts';
 import { integer } from '../redis/numbers.ts';
 import type { Reply } from '../redis/reply.ts';
 import { noList, OK, Status } from '../redis/reply.ts';
-import { refuse } from '../redis/unsupported.ts';
+import { refuse, refusedSetting } from '../redis/unsupported.ts';
 import { VERSION } from '../redis/version.ts';
 import { vote } from './agreement.ts';
 import { describe } from './describe.ts';
@@ -37,7 +37,7 @@ export function commandsOf(of: () => Sentinel): Commands {
     ...families('sentinel'),
     ...refuse('Leave it out in simulated runs.', [
       ...['acl', 'command', 'shutdown', 'sentinel|config', 'sentinel|debug', 'sentinel|info-cache'],
-      'sentinel|simulate-failure',
+      ...['sentinel|simulate-failure', 'client|pause', 'client|unpause', 'client|tracking', 'client|caching'],
     ]),
     publish: command(3, (_, [, channel, message]) => {
       if (channel !== CHANNEL)
@@ -141,8 +141,9 @@ const changeable = /^(down-after-milliseconds|failover-timeout|parallel-syncs|au
 function set(sentinel: Sentinel, master: Master, words: Words): Reply {
   for (let i = 3; i < words.length; i += 2) {
     const [name, value] = [words[i]!, words[i + 1]];
-    if (!changeable.test(name) || value === undefined)
-      throw new RedisError(`ERR Unknown option or number of arguments for SENTINEL SET '${name}'`);
+    const unknown = `ERR Unknown option or number of arguments for SENTINEL SET '${name}'`;
+    if (value === undefined) throw new RedisError(unknown);
+    if (!changeable.test(name)) throw refusedSetting(unknown);
     if (!/^auth-pass$/i.test(name) && !/^[1-9]\d*$/.test(value))
       throw new RedisError(`ERR Invalid argument '${value}' for SENTINEL SET '${name}'`);
     change(sentinel, master, name.toLowerCase(), [value]);

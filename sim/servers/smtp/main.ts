@@ -1,6 +1,7 @@
 /** The program of a mail server. It takes every mail, delivers none, and lists them over HTTP. */
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
+import type { Socket } from 'node:net';
 import process from 'node:process';
 import { buffer } from 'node:stream/consumers';
 import type PostalMime from 'postal-mime';
@@ -11,6 +12,7 @@ import type { Mail } from './mail.ts';
 
 const { SMTP_PORTS = '', SMTP_SERVER = '', MAIL_PARSER = '' } = process.env;
 const { SMTPServer } = createRequire(SMTP_SERVER)(SMTP_SERVER) as typeof Smtp;
+const TLS_HANDSHAKE = 0x16;
 const mails: Mail[] = [];
 
 simulator()?.showData(() => mails.map(({ to, subject }) => `${to.join(', ')}: ${subject}`));
@@ -35,6 +37,8 @@ for (const port of SMTP_PORTS.split(' ')) {
         .then(() => done(), done);
     },
   });
+  // A listener that came before the server's own would take data away from it.
+  server.server.on('connection', (socket: Socket) => socket.once('resume', () => socket.on('data', noteTls)));
   // Faults break its connections.
   server.on('error', () => {}).listen(Number(port));
 }
@@ -46,6 +50,15 @@ createServer((request, response) => {
   const wanted = mails.filter((mail) => to === null || mail.to.includes(to));
   response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(wanted));
 }).listen(80);
+
+/** A client begins TLS with a command, or at once. */
+function noteTls(data: Buffer): void {
+  if (data[0] === TLS_HANDSHAKE || /^STARTTLS\r\n$/i.test(data.toString('latin1', 0, 11)))
+    simulator()?.noteRefusal(
+      'TLS is not simulated for SMTP',
+      'Turn off secure and requireTLS in the mailer.',
+    );
+}
 
 async function keep(from: string, to: readonly string[], bytes: Uint8Array): Promise<void> {
   const parser = createRequire(MAIL_PARSER)(MAIL_PARSER) as typeof PostalMime;

@@ -18,27 +18,33 @@ function locked(library: Library): Table {
   return Object.assign(tableOf(library), { isReadonly: true });
 }
 
-const coroutines = ['create', 'resume', 'running', 'status', 'wrap', 'yield'];
-function noCoroutines(): never {
-  const answer = 'coroutines are not supported by this server, which is simulated';
-  simulator()?.noteRefusal(answer, 'Write the script without them.');
-  return fail(answer);
+/** Functions that the Lua of Redis has, and this one lacks. @param prefix of their library: `math.` */
+function refused(prefix: string, names: readonly string[]): Library {
+  const refuse = (name: string) => (): never => {
+    const answer = `${prefix}${name} is not supported by this server, which is simulated`;
+    simulator()?.noteRefusal(answer, 'Write the script without it.');
+    return fail(answer);
+  };
+  return Object.fromEntries(names.map((name) => [name, refuse(name)]));
 }
+
+const rareMath = ['acos', 'asin', 'atan', 'atan2', 'cosh', 'deg', 'frexp', 'ldexp', 'rad', 'sinh', 'tanh'];
 
 /** @param redis the functions that call the server. @param load compiles a text */
 export function globalsOf(redis: Library, load: (text: string) => Value): Library {
-  strings.methods = locked(stringLibrary);
+  strings.methods = locked({ ...stringLibrary, ...refused('string.', ['gfind']) });
   strings.metatable = locked({ __index: strings.methods });
   const globals: { [name: string]: Value } = {
     ...baseLibrary,
+    ...refused('', ['load']),
     string: strings.methods,
-    table: locked(tableLibrary),
-    math: locked({ ...mathLibrary, ...randomLibrary() }),
+    table: locked({ ...tableLibrary, ...refused('table.', ['foreach', 'foreachi', 'setn']) }),
+    math: locked({ ...mathLibrary, ...randomLibrary(), ...refused('math.', rareMath) }),
     cjson: locked(jsonLibrary()),
     cmsgpack: locked(messagePackLibrary),
     bit: locked(bitLibrary),
     struct: locked(structLibrary),
-    coroutine: locked(Object.fromEntries(coroutines.map((name) => [name, noCoroutines]))),
+    coroutine: locked(refused('coroutine.', ['create', 'resume', 'running', 'status', 'wrap', 'yield'])),
     redis: locked(redis),
     loadstring: (source: Value) => load(text(source, 1, 'loadstring')),
   };

@@ -1,0 +1,79 @@
+/** A program may try a feature at its start, and do well without it. Its bugs are still found. */
+import { expect, test } from 'vitest';
+import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { inMacrotask } from '../../engine/run/macrotask.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import type { ScenarioSpec } from '../../index.ts';
+import { calls, crashes, redis, scenario, services } from '../../index.ts';
+
+const ofNode = "try { require('vm').measureMemory(); } catch {}";
+const ofServer = "require('net').connect(6379, 'redis').on('error', () => {}).resume().end('COMMAND\\r\\n');";
+
+/** It forgets its counter in a crash. */
+const counter = (atStart: string, atRequest = ''): string => `${atStart}
+  let last = 0;
+  require('http').createServer((_, response) => {
+    ${atRequest}
+    response.end(String(++last));
+  }).listen(80);`;
+
+const CLIENT = `import assert from 'node:assert';
+  let last = 0;
+  export async function take() {
+    const number = Number(await (await fetch('http://app/')).text());
+    assert(number > last, 'a number came twice');
+    last = number;
+  }`;
+
+/** The details of the violation, or the code and the message of the error. */
+function outcomeOf(app: string, spec: Partial<ScenarioSpec> = {}, job?: string): Promise<string> {
+  const from = folderWith({ 'app.cjs': app, 'client.mjs': CLIENT, 'job.cjs': job ?? '' });
+  const setup = job === undefined ? [] : ['./job.cjs'];
+  const world = scenario({
+    name: 'probes',
+    clients: 1,
+    durationMs: 4_000,
+    process: services({ app: './app.cjs', redis: redis() }, { client: './client.mjs', from, setup }),
+    workload: calls({ take: {} }, { thinkMs: 100 }),
+    faults: [crashes({ only: 'app', everyMs: 3_000, downMs: 100 })],
+    properties: [],
+    ...spec,
+  });
+  return inMacrotask(() => runSeed(world, 1, { tellStory: false })).then(
+    ({ findings: [found] }) => `${found?.message} ${found?.details?.join(' ')}`,
+    ({ code, message }) => `${code} ${message}`,
+  );
+}
+
+test.each([ofNode, ofServer])('a bug that needs a fault stands after the probe %s', async (probe) => {
+  expect(await outcomeOf(counter(probe))).toMatch(/^client-1 failed .* twice .*a refusal was caught/);
+});
+
+test.each([ofNode, ofServer])('it is no probe if requests need it: %s', async (use) => {
+  expect(await outcomeOf(counter('', use))).toMatch(/^UNSUPPORTED /);
+});
+
+test('it is no probe if the program prints it', async () => {
+  const prints = ofNode.replace('catch {}', 'catch (error) { console.warn(error.message); }');
+  expect(await outcomeOf(counter(prints))).toMatch(/^UNSUPPORTED /);
+});
+
+test('a refusal is named if no call succeeds', async () => {
+  expect(await outcomeOf(ofNode, { faults: [] })).toMatch(/^UNSUPPORTED .*measureMemory.* no call succeeded/);
+});
+
+test('a race stands after a probe, if a single client does well', async () => {
+  const racy = `${ofNode} let busy = 0;
+    require('http').createServer((_, response) => {
+      require('assert')(++busy === 1, 'two at once');
+      setTimeout(() => (busy--, response.end(String(Date.now()))), 50);
+    }).listen(80);`;
+  expect(await outcomeOf(racy, { clients: 3, faults: [] })).toMatch(
+    /^app threw: .*two at once .*a refusal was caught/,
+  );
+});
+
+test('a refusal that a job of the set-up has caught counts in the runs', async () => {
+  const broken = "require('http').createServer((_, response) => response.end('0')).listen(80);";
+  expect(await outcomeOf(broken, {}, ofServer)).toMatch(/^UNSUPPORTED redis answered: ERR COMMAND/);
+});

@@ -1,0 +1,98 @@
+/**
+ * A program may catch a refusal of the simulator, and fail later for want of that feature. So a run that
+ * fails after a refusal gets no verdict.
+ *
+ * Probes are the exception: a package tries a feature while it starts, and silently does without it. A run
+ * without faults tells the two apart. If it meets the same refusal at its start, and all goes well, then the
+ * programs do not need the feature.
+ */
+import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
+import { CannotRun } from '../../../sim/cannot-run.ts';
+import type { Refusal } from '../../../sim/guest/index.ts';
+import { inTrial } from '../../../sim/servers/index.ts';
+import { withWorld } from '../author/plan-parts.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import type { SeedResult } from './run-contract.ts';
+
+/** The seed of those runs is fixed, so that all workers, and all steps of shrinking, decide alike. */
+const SEED = 1;
+
+/** The texts of the probes. */
+const probesByScenario = new WeakMap<Scenario, ReadonlySet<string>>();
+let isChecking = true;
+
+/** The runs within `work` keep their verdicts. Their results list the refusals. */
+export function leavingRefusals<T>(work: () => T): T {
+  const outer = isChecking;
+  isChecking = false;
+  try {
+    return work();
+  } finally {
+    isChecking = outer;
+  }
+}
+
+/**
+ * @param isWhole the run was not cut short
+ * @param run makes a run of the scenario
+ * @throws CannotRun if the run has failed, and that may follow from a refusal
+ */
+export function checkRefusals(
+  scenario: Scenario,
+  result: SeedResult,
+  isWhole: boolean,
+  run: (plan: ScenarioPlan) => SeedResult,
+): void {
+  const refusals = refusalsOf(scenario, result);
+  const hasFailed = result.findings.length > 0 || (isWhole && whyNoCall(result) !== null);
+  if (!isChecking || refusals.length === 0 || !hasFailed) return;
+  const probes =
+    probesByScenario.get(scenario) ?? leavingRefusals(() => inTrial({}, () => probesOf(scenario, run)));
+  probesByScenario.set(scenario, probes);
+  const needed = refusals.filter(({ text, met }) => met === 'printed' || !probes.has(text));
+  if (needed.length > 0) throw noVerdict(needed, result);
+}
+
+/** @param refusals at least one */
+export function noVerdict(refusals: readonly Refusal[], result: SeedResult): CannotRun {
+  const chief = refusals.find(({ met }) => met !== 'start') ?? refusals[0]!;
+  const [finding] = result.findings;
+  const what = finding === undefined ? 'no call succeeded' : `violated ${finding.property}`;
+  // The failure may have another cause, which these lines show.
+  const facts =
+    finding === undefined ? [`${whyNoCall(result)}.`] : [finding.message, ...(finding.details ?? [])];
+  const others = facts.filter((line) => !line.includes(chief.next));
+  const message = `${chief.message} The run went on and ${what}, which may follow from that.`;
+  return new CannotRun(chief.code, [message, ...others].join('\n  '), chief.next);
+}
+
+function refusalsOf({ system }: Scenario, { refusals = [] }: SeedResult): readonly Refusal[] {
+  return [...(runtimeOf(system).refusalsBefore?.() ?? []), ...refusals];
+}
+
+/** Null if a call has succeeded, or the reason is unknown. */
+function whyNoCall({ counts, unserved, counters }: SeedResult): string | null {
+  return counts.operationsOk > 0 ? null : (unserved ?? whyCallsFailed(counters) ?? null);
+}
+
+function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): ReadonlySet<string> {
+  const drawn = scenario.plan(SEED);
+  const network = { ...drawn.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+  const calm = withWorld({ ...drawn, decisions: [] }, { episodes: [], network });
+  // A race needs no fault, but it mostly needs a second client.
+  const clients = calm.clients.map((one, i) => (i === 0 ? one : { ...one, operations: [] }));
+  for (const plan of clients.length > 1 ? [calm, { ...calm, clients }] : [calm]) {
+    const result = run(plan);
+    if (!wentWell(result)) continue;
+    return new Set(refusalsOf(scenario, result).flatMap(({ text, met }) => (met === 'start' ? [text] : [])));
+  }
+  return new Set();
+}
+
+/** Nothing was violated, and no function has only failed. */
+function wentWell(result: SeedResult): boolean {
+  const calls = Object.keys(result.counters?.['calls'] ?? {});
+  const eachWorked = calls.every((key) => calls.includes(key.replace(/^\S+/, 'ok')));
+  return result.findings.length === 0 && whyNoCall(result) === null && eachWorked;
+}
