@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { RunOptions } from '../../guest/harness.test-support.ts';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
+import { connectionReset } from '../../nemesis/connections.ts';
 import { crash } from '../../nemesis/crashes.ts';
 import { attachServer, serverProgram } from '../index.ts';
-import { answers, casesText } from './testing/cases.test-support.ts';
+import { answers, casesText, featuresText } from './testing/cases.test-support.ts';
 
 const env = { MONGODB: JSON.stringify({ users: { ann: 'right' } }) };
 const mongo = { file: serverProgram('mongodb'), prepare: attachServer, env };
@@ -14,7 +15,8 @@ const begin = `import { setTimeout as sleep } from 'node:timers/promises';
 
 async function linesOf(text: string, argv: readonly string[] = [], options: RunOptions = {}) {
   const hosts = { mongo, program: { file: 'program.mjs', argv } };
-  return (await runHosts(projectWith({ 'program.mjs': text }), hosts, options)).linesByHost['program']!;
+  return (await runHosts(projectWith({ 'program.mjs': text, 'features.mjs': featuresText }), hosts, options))
+    .linesByHost['program']!;
 }
 
 // The cases share a world, because each world loads the driver anew.
@@ -39,6 +41,29 @@ test('a crash loses a write with w: 1, and keeps the others with their indexes a
     await things.insertOne({ key: 1 }).catch(({ code }) => console.log(code));`;
   const faults = [{ fault: crash, hosts: ['mongo'], atMs: 1_000, forMs: 500 }];
   expect(await linesOf(program, [], { faults })).toEqual(['majority,one', 'majority 1', '11000']);
+});
+
+test('a change stream resumes after resets and a crash, and gives each lasting write once', async () => {
+  const program = `${begin}
+    const [seen, commands] = [[], []];
+    const client = new MongoClient('mongodb://mongo/shop', { monitorCommands: true });
+    client.on('commandStarted', ({ commandName }) => commands.push(commandName));
+    client.db().collection('things').watch().on('change', ({ documentKey }) => seen.push(documentKey._id));
+    await sleep(300);
+    for (let _id = 0; _id < 60; _id += 1) {
+      await things.insertOne({ _id }, { writeConcern: { w: 1 } }).catch(() => {});
+      await sleep(30);
+    }
+    await sleep(1_000);
+    const count = (name) => commands.filter((one) => one === name).length;
+    const before = count('getMore');
+    await sleep(10_000);
+    console.log(String(seen) === (await names()), seen.length < 60, count('aggregate') > 2, count('getMore') - before);`;
+  const faults = [
+    ...[500, 600, 700, 800].map((atMs) => ({ fault: connectionReset, hosts: ['mongo'], atMs, forMs: 1 })),
+    { fault: crash, hosts: ['mongo'], atMs: 1_500, forMs: 500 },
+  ];
+  expect(await linesOf(program, [], { faults, durationMs: 30_000 })).toEqual(['true true true 10']);
 });
 
 test('an expired document stays until the next round, and a transaction ends after a minute', async () => {
@@ -67,7 +92,7 @@ test('a user needs the right password, and an unknown one is refused with advice
 });
 
 test.each([
-  ['for await (const _ of things.watch());', '$changeStream'],
+  ['await things.watch([], { showExpandedEvents: true }).next();', 'the option showExpandedEvents'],
   ['await things.find().explain();', 'explain'],
   [`await things.db.createCollection('log', { capped: true, size: 1 });`, 'the option capped of create'],
 ])('what is not simulated is refused by name: %s', async (statement, name) => {

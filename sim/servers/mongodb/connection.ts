@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import type { Client } from './commands/request.ts';
 import { failed, isGreeting, nameOf, replyTo } from './commands/run.ts';
+import { awaitsChanges } from './commands/watch.ts';
 import { MongoError } from './errors.ts';
 import type { Message } from './messages.ts';
 import { commandIn, MessageReader, removedRead, replyBytes } from './messages.ts';
@@ -32,7 +33,10 @@ export class Connection {
       let left = messages.reduce((sum, { bytes }) => sum + bytes.length, reader.left);
       for (const message of messages) {
         const command = parsed(message);
-        const trace = command instanceof MongoError ? null : Trace.of(command, socket, left);
+        const trace =
+          command instanceof MongoError
+            ? null
+            : Trace.of(command, awaitsChanges(command, server), socket, left);
         left -= message.bytes.length;
         answered = answered.then(() => this.#answer(message, command, trace));
       }

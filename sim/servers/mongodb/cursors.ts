@@ -4,8 +4,8 @@ import { sizeOf } from './values/codec.ts';
 import type { Doc } from './values/value.ts';
 import { docOf } from './values/value.ts';
 
-const FIRST_BATCH = 101;
-const BATCH_BYTES_MAX = 16 << 20;
+export const FIRST_BATCH = 101;
+export const BATCH_BYTES_MAX = 16 << 20;
 /** `BSONObjMaxInternalSize` */
 const RESULT_BYTES_MAX = BATCH_BYTES_MAX + (16 << 10);
 /** `cursorTimeoutMillis` */
@@ -34,6 +34,10 @@ export class Cursors {
   /** Ids of an earlier boot must be unknown. */
   #lastId = BigInt(Date.now()) << 20n;
 
+  newId(): bigint {
+    return (this.#lastId += 1n);
+  }
+
   /** @returns the fields of the reply */
   open(
     namespace: string,
@@ -41,7 +45,7 @@ export class Cursors {
     { size = FIRST_BATCH, limit, isSingle = false, transaction }: Batching = {},
   ): Doc {
     const left = Math.min(limit || Infinity, isSingle ? size : Infinity);
-    const id = (this.#lastId += 1n);
+    const id = this.newId();
     return this.#batch(
       { id, namespace, transaction, docs: docs[Symbol.iterator](), ahead: undefined, left, usedAtMs: 0 },
       size,

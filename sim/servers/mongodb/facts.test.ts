@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeCommand } from './facts.ts';
+import { describeCommand, describeResult } from './facts.ts';
 import type { Doc, Value } from './values/value.ts';
-import { parseCommand } from './words.ts';
+import { parseCommand, parseWait } from './words.ts';
 
 function valueOf(json: unknown): Value {
   if (Array.isArray(json)) return json.map(valueOf);
@@ -40,4 +40,28 @@ test('a command whose text is cut keeps its facts', () => {
 test('its shape has the names of fields, and no values', () => {
   expect(factsOf(upsert).shape).toBe('a.b.updateOne({path: ?,n: {$gt: ?}}, {$set: {k1: [?]}}, {upsert: ?})');
   expect(factsOf({ insert: 'jobs', documents: [{ a: 1 }, { b: 2 }] }).shape).toBe('jobs.insertMany(?)');
+});
+
+test('$merge writes to its target', () => {
+  const merge = { aggregate: 'orders', pipeline: [{ $merge: { into: { db: 'shop', coll: 'sums' } } }] };
+  expect(factsOf(merge)).toMatchObject({
+    effect: 'writes',
+    touches: [
+      { name: 'orders', replaces: false },
+      { name: 'sums', replaces: true },
+    ],
+  });
+  expect(describeResult(parsed(merge), 'CHANGED 2').writes).toMatchObject([
+    { target: 'sums', hasChanged: true },
+  ]);
+});
+
+test('the getMore of a change stream waits for data', () => {
+  const wait = parseWait(valueOf({ getMore: 7n, collection: 'orders' }) as Doc);
+  expect(describeCommand(wait).facts).toMatchObject({
+    shape: 'orders.watch().next()',
+    effect: 'reads',
+    blocks: true,
+  });
+  expect(describeResult(wait, 'NOTHING').isEmpty).toBe(true);
 });

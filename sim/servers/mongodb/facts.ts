@@ -21,6 +21,10 @@ export interface ParsedCommand {
   readonly isUpsert: boolean;
   /** The command sets fields, or replaces a whole document. */
   readonly replaces: boolean;
+  /** The command reads its own collection, and writes to this one. */
+  readonly merge?: { readonly into: string; readonly replaces: boolean } | undefined;
+  /** The command waits for the events of a change stream. */
+  readonly waits?: boolean;
 }
 
 const ROUTINE = ['create', 'createIndexes', 'listIndexes', 'listCollections', 'killCursors'];
@@ -44,7 +48,7 @@ const UPSERT_PAUSES = pauseWords('found no document', 'found no document, and th
 const OTHER_PAUSES = pauseWords('was half done', 'and then, between two documents');
 
 export function describeCommand(command: ParsedCommand): DescribedRequest {
-  const { text, collection, method, where, isWrite, isUpsert, replaces } = command;
+  const { text, collection, method, where, isWrite, isUpsert, replaces, merge, waits } = command;
   const transaction = ENDS.get(method);
   const facts: RequestFacts = {
     kind: 'statement',
@@ -52,12 +56,16 @@ export function describeCommand(command: ParsedCommand): DescribedRequest {
     shape: shortShape(shapeOf(text)),
     effect: isWrite ? 'writes' : 'reads',
     syntax: 'call',
-    touches: collection === null ? [] : [{ name: collection, where, replaces }],
+    touches: [
+      ...(collection === null ? [] : [{ name: collection, where, replaces }]),
+      ...(merge === undefined ? [] : [{ name: merge.into, where: {}, replaces: merge.replaces }]),
+    ],
     // The writes of a transaction are noted at its commit, so those that were rolled back do not count.
     notesChanges: true,
-    readsThenWrites: isUpsert,
+    readsThenWrites: isUpsert || merge !== undefined,
     pauseWords: isUpsert ? UPSERT_PAUSES : OTHER_PAUSES,
     ...(transaction !== undefined && { transaction }),
+    ...(waits === true && { blocks: true, mayPoll: true, mayTakeJob: true }),
     ...(ROUTINE.includes(method) && { routine: 'required' }),
   };
   return { text, facts };
@@ -80,15 +88,19 @@ const STATUSES = new Map<string, ResultFacts['status']>([
   ['ROLLBACK', 'rolled-back'],
 ]);
 
-/** @param done `FOUND`, `CHANGED 1`, `COMMIT`, `ROLLBACK`, or empty. @param places at which it could pause */
-export function describeResult({ collection, method }: ParsedCommand, done: string, places = 0): ResultFacts {
+/**
+ * @param done `FOUND`, `CHANGED 1`, `COMMIT`, `ROLLBACK`, `NOTHING` for a wait without events, or empty
+ * @param places at which it could pause
+ */
+export function describeResult(command: ParsedCommand, done: string, places = 0): ResultFacts {
+  const { collection, method, merge } = command;
   const hasWritten = done.startsWith('CHANGED');
-  const isEmpty = done === 'CHANGED 0';
+  const isEmpty = done === 'CHANGED 0' || done === 'NOTHING';
   const hasChanged = hasWritten && !isEmpty;
+  const target = merge?.into ?? collection;
+  const label = merge === undefined ? `${collection}.${method}` : `$merge into ${merge.into}`;
   const writes =
-    hasWritten && collection !== null
-      ? [{ kind: kindOfWrite(method), target: collection, label: `${collection}.${method}`, hasChanged }]
-      : [];
+    hasWritten && target !== null ? [{ kind: kindOfWrite(method), target, label, hasChanged }] : [];
   // A read never pauses, so stories need not know that it was a query.
   return { status: STATUSES.get(done) ?? 'done', hasChanged, isEmpty, isQuery: false, stops: places, writes };
 }

@@ -50,6 +50,15 @@ export class Fields {
     return typeof value === 'string' ? value : this.#wrong(name, 'string');
   }
 
+  /** Undefined if it is missing. */
+  oneOf<T extends string>(name: string, choices: readonly T[]): T | undefined {
+    if (this.get(name) === undefined) return undefined;
+    const choice = this.text(name) as T;
+    if (choices.includes(choice)) return choice;
+    const text = `Enumeration value '${choice}' for field '${this.#path}.${name}' is not a valid value.`;
+    throw new MongoError('BadValue', text);
+  }
+
   doc(name: string): Doc | undefined {
     const value = this.get(name);
     return value === undefined || isDoc(value) ? value : this.#wrong(name, 'object');

@@ -20,9 +20,14 @@ const record = Buffer.alloc(64);
 const host = simulator();
 const { PORT: port = '27017', MONGODB: given = '{}' } = process.env;
 const settings: Settings = { replicaSet: 'rs0', users: {}, ...(JSON.parse(given) as Partial<Settings>) };
-const durable = host?.kept(() => [...((host.setUpData() as Uint8Array[] | undefined) ?? [])]) ?? [];
+const atFirstBoot = (): { durable: Uint8Array[]; orderSeed: number } => ({
+  durable: [...((host?.setUpData() as Uint8Array[] | undefined) ?? [])],
+  orderSeed: Math.random(),
+});
+const { durable, orderSeed } = host?.kept(atFirstBoot) ?? atFirstBoot();
 const journal = new Journal(durable, sync);
-const server = new Server(settings, `${host === undefined ? '127.0.0.1' : hostname()}:${port}`, journal);
+const address = `${host === undefined ? '127.0.0.1' : hostname()}:${port}`;
+const server = new Server(settings, address, journal, orderSeed);
 let file: ReturnType<typeof open> | undefined;
 let isStopping = false;
 const sockets = new Set<Socket>();

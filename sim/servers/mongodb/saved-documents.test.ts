@@ -13,10 +13,10 @@ const begin = `import mongodb from 'mongodb';
   await a.createIndex({ n: 1 });
   async function dump() {
     const [rows, rest] = [[], []];
-    for (const { name } of await db.listCollections().toArray()) {
+    for (const { name, options } of await db.listCollections().toArray()) {
       const collection = db.collection(name);
       for (const value of await collection.find().toArray()) rows.push({ place: 'shop.' + name, key: value._id, value });
-      rest.push(name, await collection.indexes(), await collection.estimatedDocumentCount());
+      rest.push(name, options, await collection.indexes(), await collection.estimatedDocumentCount());
       rest.push(await collection.find({ n: { $gte: 0 } }).toArray());
     }
     return { rows, rest };
@@ -34,6 +34,7 @@ const templates: ((c: string, id: number, n: number) => string)[] = [
   (c, _, n) => `${c}.deleteMany({ n: { $lt: ${n} } })`,
   (c, _, n) => `${c}.createIndex({ n: 1 }, { unique: ${n % 2 === 0} })`,
   (c) => `${c}.dropIndexes()`,
+  (c, _, n) => `db.command({ collMod: '${c}', validator: { n: { $ne: ${n} } } }).then(() => 0)`,
   (c, id) =>
     [`${c}.drop()`, `${c}.rename('b', { dropTarget: true }).then(() => 0)`, 'db.dropDatabase()'][id] ?? '0',
   (c, id, n) => `client.withSession((session) => session.withTransaction(async () => {
@@ -90,6 +91,21 @@ test('unique keys, cursors and types survive; an open transaction is refused, bu
     state.restore();
     expect(ask('cursor.toArray().then((docs) => docs.map(({ _id }) => _id))')).toEqual([1, 2]);
     expect(ask(`b.insertOne({ mail: 'x' })`).error).toMatch(/^E11000/);
+  });
+});
+
+test('a waiting change stream is no obstacle, and a restore removes the events that it undoes', async () => {
+  await withMongo(({ ask, store }) => {
+    ask(
+      `(globalThis.seen = [], void a.watch().on('change', ({ documentKey }) => seen.push(documentKey._id)))`,
+    );
+    ask(`(globalThis.other = a.watch()).tryNext().then(() => (globalThis.token = other.resumeToken))`);
+    const state = store.save();
+    ask(`a.insertOne({ _id: 'undone' })`);
+    state.restore();
+    ask(`a.insertOne({ _id: 'later' })`);
+    expect(ask(`a.watch([], { resumeAfter: token }).next()`).documentKey).toEqual({ _id: 'later' });
+    expect(ask('seen')).toEqual(['undone', 'later']);
   });
 });
 

@@ -13,6 +13,7 @@ import type { Doc } from './values/value.ts';
 
 interface SavedCollection {
   readonly name: string;
+  readonly options: Doc;
   readonly specs: readonly Doc[];
   /** An index that has had an array gives other plans, and so another order of results. */
   readonly wereMultikey: readonly boolean[];
@@ -41,6 +42,7 @@ export class SavedDocuments implements Store {
     const { store } = this.#server;
     const state: State = new Map([...store.collections.values()].map((one) => [one, savedOf(one)]));
     const mark = store.journal.mark();
+    const history = [...store.history.changes];
     this.#states.add(state);
     store.beforeWrite = (collection, id, doc) => this.#keep(collection, id, doc);
     return {
@@ -48,6 +50,7 @@ export class SavedDocuments implements Store {
       obstacle: () => this.obstacle(),
       restore: () => {
         this.#restore(state);
+        store.history.changes = [...history];
         store.journal.returnTo(mark);
       },
       release: () => {
@@ -95,9 +98,10 @@ export class SavedDocuments implements Store {
     const { store } = this.#server;
     for (const collection of store.collections.values()) collection.isDropped = true;
     store.collections.clear();
-    for (const [collection, { name, specs, wereMultikey, replaced }] of state) {
+    for (const [collection, { name, options, specs, wereMultikey, replaced }] of state) {
       store.collections.set(name, collection);
       collection.name = name;
+      collection.options = options;
       collection.isDropped = false;
       // A later index may refuse the saved documents, and an earlier one the present ones.
       collection.indexes = collection.indexes.filter(({ spec }) => specs.includes(spec));
@@ -105,13 +109,12 @@ export class SavedDocuments implements Store {
       collection.setIndexes(specs);
       for (const [i, index] of collection.indexes.entries()) index.isMultikey = wereMultikey[i]!;
     }
-    store.version += 1;
   }
 }
 
-function savedOf({ name, specs, indexes }: Collection): SavedCollection {
+function savedOf({ name, options, specs, indexes }: Collection): SavedCollection {
   const wereMultikey = indexes.map(({ isMultikey }) => isMultikey);
-  return { name, specs, wereMultikey, replaced: new Map() };
+  return { name, options, specs, wereMultikey, replaced: new Map() };
 }
 
 function rowOf(place: string, doc: Doc): Row {

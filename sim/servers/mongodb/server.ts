@@ -1,5 +1,6 @@
 /** The state of one boot of the server. */
 import { ObjectId } from 'bson';
+import type { ChangeStream } from './change-stream.ts';
 import { Cursors } from './cursors.ts';
 import { Sessions } from './sessions.ts';
 import { removeExpired } from './storage/expiry.ts';
@@ -20,15 +21,20 @@ export class Server {
   /** `host:port`, as clients reach it. */
   readonly address: string;
   readonly processId = new ObjectId();
+  /** Decides the order of ties and groups. */
+  readonly orderSeed: number;
   readonly sessions = new Sessions();
   readonly cursors = new Cursors();
+  /** By the ids of their cursors. */
+  readonly streams = new Map<bigint, ChangeStream>();
   readonly store: Store;
   readonly connections = { open: 0, created: 0 };
-  /** The commands that have begun and not ended. A greeting that waits does not count. */
+  /** The commands that have begun and not ended. Greetings and change streams, which wait, do not count. */
   runningCommands = 0;
   #expiry: NodeJS.Timeout | undefined;
 
-  constructor(settings: Settings, address: string, journal: Journal) {
+  constructor(settings: Settings, address: string, journal: Journal, orderSeed = 0) {
+    this.orderSeed = orderSeed;
     this.settings = settings;
     this.address = address;
     this.store = new Store(journal, (receipt) => this.sessions.restore(receipt));

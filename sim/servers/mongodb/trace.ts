@@ -5,7 +5,7 @@ import type { Watcher } from './commands/request.ts';
 import type { ParsedCommand } from './facts.ts';
 import { toJson } from './values/text.ts';
 import type { Doc } from './values/value.ts';
-import { cut, parseCommand, replyWords } from './words.ts';
+import { cut, parseCommand, parseWait, replyWords } from './words.ts';
 
 /** Drivers send these for themselves. */
 const OF_DRIVER = /^(hello|ismaster|ping|buildinfo|sasl\w+|endSessions)$/i;
@@ -21,29 +21,29 @@ export class Trace implements Watcher {
   readonly #socket: object;
   readonly #command: Doc;
   readonly #name: string;
-  readonly #isWrite: boolean;
+  readonly #parsed: ParsedCommand;
   #reads = 0;
   /** A retry that gets its first result again has none. */
   #changes = 0;
 
   /**
    * Null if the run is not recorded, or the command is not worth it.
+   * @param waits whether it waits for the events of a change stream
    * @param left the number of bytes that have arrived since the beginning of its message
    */
-  static of(command: Doc, socket: object, left: number): Trace | null {
+  static of(command: Doc, waits: boolean, socket: object, left: number): Trace | null {
     const tracer = simulator()?.tracer;
     const [name = ''] = command.keys();
     if (!tracer || OF_DRIVER.test(name)) return null;
-    return new Trace(tracer, socket, command, name, left);
+    return new Trace(tracer, socket, command, waits ? parseWait(command) : parseCommand(command), left);
   }
 
-  private constructor(tracer: Tracer, socket: object, command: Doc, name: string, left: number) {
+  private constructor(tracer: Tracer, socket: object, command: Doc, parsed: ParsedCommand, left: number) {
     this.#tracer = tracer;
     this.#socket = socket;
     this.#command = command;
-    this.#name = name;
-    const parsed = parseCommand(command);
-    this.#isWrite = parsed.isWrite;
+    [this.#name = ''] = command.keys();
+    this.#parsed = parsed;
     this.id = this.#tracer.take(socket, parsed, left);
   }
 
@@ -101,7 +101,8 @@ export class Trace implements Watcher {
     const words = replyWords(this.#name, reply);
     if (words.startsWith('error ') && (inTransaction || this.#changes === 0)) return '';
     if (words === 'COMMIT' || words === 'ROLLBACK') return words;
-    return this.#isWrite ? `CHANGED ${this.#changes}` : 'FOUND';
+    if (this.#parsed.waits === true && words === 'nothing') return 'NOTHING';
+    return this.#parsed.isWrite ? `CHANGED ${this.#changes}` : 'FOUND';
   }
 }
 

@@ -24,6 +24,7 @@ export function parseCommand(command: Doc): ParsedCommand {
     const collection = typeof subject === 'string' ? subject : null;
     const call = `${method}(${args.map(toJson).join(', ')})`;
     const [filter, update, options] = given;
+    const merge = name === 'aggregate' ? mergeIn(command) : undefined;
     return {
       text: cut(collection === null ? call.replace(/\(\)$/, '') : `${collection}.${call}`),
       collection,
@@ -32,6 +33,7 @@ export function parseCommand(command: Doc): ParsedCommand {
       isWrite,
       isUpsert: isDoc(options) && options.get('upsert') === true,
       replaces: /replace/i.test(method) || [update].flat().some((one) => isDoc(one) && one.has('$set')),
+      ...(merge !== undefined && { merge, isWrite: true }),
     };
   } catch (error) {
     if (!(error instanceof MongoError)) throw error;
@@ -45,6 +47,22 @@ export function parseCommand(command: Doc): ParsedCommand {
       replaces: false,
     };
   }
+}
+
+/** For the `getMore` of a change stream. */
+export function parseWait(command: Doc): ParsedCommand {
+  const name = command.get('collection');
+  const collection = typeof name === 'string' && !name.startsWith('$') ? name : null;
+  const text = `${collection === null ? '' : `${collection}.`}watch().next()`;
+  return { ...parseCommand(command), text, collection, method: 'watch', waits: true };
+}
+
+function mergeIn(command: Doc): ParsedCommand['merge'] {
+  const spec = new Fields(command, 'aggregate').each('pipeline').at(-1)?.get('$merge');
+  const [target, whenMatched = 'merge'] = isDoc(spec) ? [spec.get('into'), spec.get('whenMatched')] : [spec];
+  const into = isDoc(target) ? target.get('coll') : target;
+  if (typeof into !== 'string') return undefined;
+  return { into, replaces: whenMatched === 'merge' || whenMatched === 'replace' };
 }
 
 function plainValuesOf(filter: Value | undefined): ParsedCommand['where'] {

@@ -7,14 +7,14 @@ import { isArray, isDoc } from '../values/value.ts';
 import type { Request } from './request.ts';
 
 /**
- * The same query on the same data gets the same order in one boot, so trials can be compared. Another page
+ * The same query on the same data gets the same order in one run, so trials can be compared. Another page
  * gets another order, because the real server sorts only as many documents as the page needs.
  */
 export function anyOrderOf({ fields, server }: Request): Context['inAnyOrder'] {
   return (items) => {
     const shuffled = [...items];
     if (shuffled.length < 2) return shuffled;
-    const seed = `${server.processId.toHexString()} ${pagingIn(fields.all).join()}`;
+    const seed = `${server.orderSeed} ${pagingIn(fields.all).join()}`;
     const draws = createHash('shake128', { outputLength: 4 * shuffled.length })
       .update(seed)
       .digest();

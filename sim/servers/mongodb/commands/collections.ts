@@ -1,26 +1,32 @@
-/** The commands that create, list and remove collections and databases. */
+/** The commands that create, change, list and remove collections and databases. */
 import { MongoError } from '../errors.ts';
+import type { Fields } from '../fields.ts';
 import { compileFilter } from '../language/index.ts';
 import { demandUnused } from '../storage/access.ts';
 import type { Collection } from '../storage/collection.ts';
 import { plainContext } from '../storage/plain-context.ts';
+import { sizeOf } from '../values/codec.ts';
 import { completed } from '../values/collation.ts';
 import { compare } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
 import { docOf, int } from '../values/value.ts';
+import { withChangedIndex } from './index-spec.ts';
 import type { Commands, Request } from './request.ts';
 import { fullNameIn, namespaceOf, NOTHING, whenUnlocked } from './request.ts';
+import { validationIn } from './validation.ts';
+
+const [PAGE_BYTES, DISK_BYTES] = [4_096, 100e9];
 
 export const collections: Commands = {
   create: { writes: true, inTransactions: true, run: create },
   drop: { writes: true, run: (request) => whenUnlocked(request, () => drop(request)) },
-  dropDatabase: {
-    writes: true,
-    run: (request) => whenUnlocked(request, () => dropAll(request, inDatabase(request))),
-  },
+  collMod: { writes: true, run: (request) => whenUnlocked(request, () => modify(request)) },
+  dropDatabase: { writes: true, run: (request) => whenUnlocked(request, () => dropDatabase(request)) },
   renameCollection: { writes: true, run: (request) => whenUnlocked(request, () => rename(request)) },
   listCollections: { run: listCollections },
   listDatabases: { run: listDatabases },
+  dbStats: { run: statistics },
+  dbstats: { run: statistics },
 };
 
 /** @throws MongoError if there is none */
@@ -32,9 +38,9 @@ export function existing({ server }: Request, namespace: string): Collection {
 
 function create(request: Request): Doc {
   const { fields, server, access } = request;
-  fields.refuse('capped', 'validator', 'viewOn', 'timeseries', 'clusteredIndex', 'encryptedFields');
+  fields.refuse('capped', 'viewOn', 'timeseries', 'clusteredIndex', 'encryptedFields');
   const namespace = namespaceOf(request);
-  const options = docOf({ collation: completed(fields.doc('collation')) });
+  const options = withOptions(docOf({ collation: completed(fields.doc('collation')) }), fields);
   const known = server.store.collections.get(namespace);
   if (known !== undefined && request.inTransaction)
     throw new MongoError('NamespaceExists', `Collection ${namespace} already exists.`);
@@ -43,22 +49,58 @@ function create(request: Request): Doc {
       'NamespaceExists',
       `namespace ${namespace} already exists, but with different options`,
     );
-  if (known === undefined && options.size > 0) server.store.create(namespace, options);
-  else access.target(namespace);
+  access.target(namespace, options);
   return NOTHING;
+}
+
+/** Adds the options that `collMod` can change, too. One that is switched off is left out. */
+function withOptions(before: Doc, fields: Fields): Doc {
+  const images = fields.doc('changeStreamPreAndPostImages');
+  const options = new Map([
+    ...before,
+    ...docOf({ changeStreamPreAndPostImages: images, ...validationIn(fields) }),
+  ]);
+  if (fields.doc('validator')?.size === 0) options.delete('validator');
+  if (images?.get('enabled') === false) options.delete('changeStreamPreAndPostImages');
+  return options;
+}
+
+function modify(request: Request): Doc {
+  const { fields, server } = request;
+  fields.refuse(
+    'viewOn',
+    'pipeline',
+    'timeseries',
+    'expireAfterSeconds',
+    'cappedSize',
+    'cappedMax',
+    'dryRun',
+  );
+  const collection = existing(request, namespaceOf(request));
+  const options = withOptions(collection.options, fields);
+  const usual = docOf({ validationLevel: 'strict', validationAction: 'error' });
+  const isValidated = ['validator', ...usual.keys()].some((name) => fields.get(name) !== undefined);
+  const missing = isValidated ? [...usual].filter(([name]) => !options.has(name)) : [];
+  const { specs, reply } = withChangedIndex(collection.specs, fields);
+  demandUnused(server.store, collection);
+  server.store.redefine(collection, specs, new Map([...options, ...missing]));
+  return reply;
 }
 
 function drop(request: Request): Doc {
   const ns = namespaceOf(request);
   const collection = request.server.store.collections.get(ns);
   if (collection === undefined) return NOTHING;
-  dropAll(request, [collection]);
+  demandUnused(request.server.store, collection);
+  request.server.store.drop(collection);
   return docOf({ nIndexesWas: int(collection.indexes.length), ns });
 }
 
-function dropAll({ server: { store } }: Request, all: readonly Collection[]): Doc {
+function dropDatabase(request: Request): Doc {
+  const [{ store }, all] = [request.server, inDatabase(request)];
   for (const collection of all) demandUnused(store, collection);
   for (const collection of all) store.drop(collection);
+  if (all.length > 0) store.noteDropOf(request.database);
   return NOTHING;
 }
 
@@ -71,7 +113,7 @@ function rename(request: Request): Doc {
   if (target !== undefined && !fields.flag('dropTarget'))
     throw new MongoError('NamespaceExists', 'target namespace exists');
   demandUnused(server.store, collection);
-  dropAll(request, target === undefined ? [] : [target]);
+  if (target !== undefined) demandUnused(server.store, target);
   server.store.rename(collection, to);
   return NOTHING;
 }
@@ -101,6 +143,32 @@ function listDatabases(request: Request): Doc {
       names.map((name) => docOf({ name, ...more })),
     ),
     totalSize: 0n,
+  });
+}
+
+/** The counts and the size of the documents are exact. The sizes on disk are made up. */
+function statistics(request: Request): Doc {
+  const all = inDatabase(request);
+  const scale = request.fields.count('scale') ?? 1;
+  if (scale < 1) throw new MongoError('BadValue', 'Scale factor must be greater than zero');
+  const sizes = all.flatMap(({ docs }) => [...docs].map(([, doc]) => sizeOf(doc)));
+  const bytes = sizes.reduce((sum, size) => sum + size, 0);
+  const indexes = all.flatMap(({ specs }) => specs).length;
+  const [stored, indexed] = [bytes + all.length * PAGE_BYTES, indexes * PAGE_BYTES];
+  return docOf({
+    db: request.database,
+    collections: BigInt(all.length),
+    views: 0n,
+    objects: BigInt(sizes.length),
+    avgObjSize: bytes / (sizes.length || 1),
+    dataSize: bytes / scale,
+    storageSize: stored / scale,
+    indexes: BigInt(indexes),
+    indexSize: indexed / scale,
+    totalSize: (stored + indexed) / scale,
+    scaleFactor: BigInt(scale),
+    fsUsedSize: (stored + indexed) / scale,
+    fsTotalSize: DISK_BYTES / scale,
   });
 }
 

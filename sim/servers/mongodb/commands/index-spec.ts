@@ -3,6 +3,7 @@ import { MongoError } from '../errors.ts';
 import type { Fields } from '../fields.ts';
 import { completed } from '../values/collation.ts';
 import { numberOf } from '../values/numbers.ts';
+import { compare } from '../values/order.ts';
 import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
 import { docOf, int, isArray, isDoc } from '../values/value.ts';
@@ -67,6 +68,53 @@ export function specOf(given: Fields, usualCollation: Value | undefined): Doc {
     ...([...key.values()].includes('text') && fieldsForText(given, key)),
     ...([...key.values()].includes('2dsphere') && { '2dsphereIndexVersion': int(3) }),
   });
+}
+
+export function namedBy(nameOrKey: Value, specs: readonly Doc[]): Doc {
+  const isName = typeof nameOrKey === 'string';
+  const spec = specs.find((one) => compare(one.get(isName ? 'name' : 'key')!, nameOrKey) === 0);
+  if (spec !== undefined) return spec;
+  throw new MongoError(
+    'IndexNotFound',
+    isName ? `index not found with name [${nameOrKey}]` : `can't find index with key: ${show(nameOrKey)}`,
+  );
+}
+
+/** For the option `index` of `collMod`. The reply has the old and the new value of each change. */
+export function withChangedIndex(
+  specs: readonly Doc[],
+  command: Fields,
+): { specs: readonly Doc[]; reply: Doc } {
+  const reply = new Map<string, Value>();
+  if (command.get('index') === undefined) return { specs, reply };
+  const given = command.inner('index');
+  given.refuse('unique', 'prepareUnique', 'forceNonUnique');
+  const [wanted, seconds] = [given.get('name') ?? given.get('keyPattern'), given.get('expireAfterSeconds')];
+  if (wanted === undefined)
+    throw new MongoError('InvalidOptions', 'Must specify either index name or key pattern.');
+  if ((seconds ?? given.get('hidden')) === undefined)
+    throw new MongoError('InvalidOptions', 'no expireAfterSeconds, hidden, unique, or prepareUnique field');
+  const old = namedBy(wanted, specs);
+  if (old === specs[0])
+    throw new MongoError(seconds === undefined ? 'BadValue' : 'InvalidOptions', "can't change the _id index");
+  if (seconds !== undefined && (numberOf(seconds)! < 0 || (old.get('key') as Doc).size > 1))
+    throw new MongoError(
+      'InvalidOptions',
+      "A TTL index has one field, and 'expireAfterSeconds' of at least 0",
+    );
+  const spec = new Map(old);
+  for (const [name, usual] of [
+    ['expireAfterSeconds', undefined],
+    ['hidden', false],
+  ] as const) {
+    const [before, after] = [old.get(name) ?? usual, given.get(name)];
+    if (after === undefined || compare(before, after) === 0) continue;
+    if (after === false) spec.delete(name);
+    else spec.set(name, after);
+    if (before !== undefined) reply.set(`${name}_old`, before);
+    reply.set(`${name}_new`, after);
+  }
+  return { specs: specs.map((one) => (one === old ? spec : one)), reply };
 }
 
 function problemOf(given: Fields, key: Doc, hasCollation: boolean): string | undefined {

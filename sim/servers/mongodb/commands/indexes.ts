@@ -3,10 +3,10 @@ import { MongoError } from '../errors.ts';
 import { demandUnused } from '../storage/access.ts';
 import { compare } from '../values/order.ts';
 import { show } from '../values/text.ts';
-import type { Doc, Value } from '../values/value.ts';
+import type { Doc } from '../values/value.ts';
 import { docOf, int, isArray } from '../values/value.ts';
 import { existing } from './collections.ts';
-import { checkOptions, specOf } from './index-spec.ts';
+import { checkOptions, namedBy, specOf } from './index-spec.ts';
 import type { Commands, Request } from './request.ts';
 import { namespaceOf, whenUnlocked } from './request.ts';
 
@@ -51,7 +51,7 @@ function create(request: Request): Doc {
       `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`,
     );
   demandUnused(server.store, collection);
-  server.store.setIndexes(collection, specs);
+  server.store.redefine(collection, specs);
   return docOf({ ...counts, createdCollectionAutomatically: isNew });
 }
 
@@ -91,19 +91,9 @@ function drop(request: Request): Doc {
     wanted === '*' ? specs.slice(1) : (isArray(wanted) ? wanted : [wanted]).map((one) => namedBy(one, specs));
   if (dropped.includes(specs[0]!)) throw new MongoError('InvalidOptions', 'cannot drop _id index');
   demandUnused(server.store, collection);
-  server.store.setIndexes(
+  server.store.redefine(
     collection,
     specs.filter((spec) => !dropped.includes(spec)),
   );
   return docOf({ nIndexesWas: int(specs.length) });
-}
-
-function namedBy(nameOrKey: Value, specs: readonly Doc[]): Doc {
-  const isName = typeof nameOrKey === 'string';
-  const spec = specs.find((one) => compare(one.get(isName ? 'name' : 'key')!, nameOrKey) === 0);
-  if (spec !== undefined) return spec;
-  throw new MongoError(
-    'IndexNotFound',
-    isName ? `index not found with name [${nameOrKey}]` : `can't find index with key: ${show(nameOrKey)}`,
-  );
 }

@@ -3,6 +3,7 @@
  * sources of the official driver. Like that server, `hello` and a few other commands accept any field.
  */
 import { MongoError } from '../errors.ts';
+import { Fields } from '../fields.ts';
 import type { Type } from '../values/types.ts';
 import { typeOf } from '../values/types.ts';
 import type { Doc, Value } from '../values/value.ts';
@@ -18,6 +19,7 @@ const kinds = {
   object: ['object'],
   array: ['array'],
   binData: ['binData'],
+  timestamp: ['timestamp'],
   index: ['string', 'object', 'array'],
 } satisfies Record<string, readonly Type[]>;
 
@@ -110,6 +112,21 @@ const shapes = new Map(
       array: 'pipeline',
       any: 'clusteredIndex',
     }),
+    collMod: shape(
+      {
+        string: 'validationLevel validationAction',
+        object: 'validator changeStreamPreAndPostImages',
+        any: 'viewOn pipeline timeseries expireAfterSeconds cappedSize cappedMax dryRun collectionUUID',
+      },
+      {
+        index: shape({
+          string: 'name',
+          object: 'keyPattern',
+          number: 'expireAfterSeconds',
+          flag: 'hidden unique prepareUnique forceNonUnique',
+        }),
+      },
+    ),
     drop: shape({ any: 'collectionUUID' }),
     dropDatabase: shape({}),
     renameCollection: shape({ bool: 'stayTemp', string: 'to', any: 'dropTarget collectionUUID' }),
@@ -130,6 +147,22 @@ const shapes = new Map(
     ping: shape({}),
   }).map(([name, own]): [string, Shape] => [name, new Map([...ofEveryCommand, ...own, [name, 'any']])]),
 );
+
+const ofStages = {
+  $changeStream: shape({
+    bool: 'allChangesForCluster showExpandedEvents showSystemEvents showRawUpdateDescription',
+    string: 'fullDocument fullDocumentBeforeChange',
+    object: 'resumeAfter startAfter',
+    timestamp: 'startAtOperationTime',
+  }),
+  $merge: shape({ string: 'whenNotMatched', object: 'let', any: 'into on whenMatched' }),
+};
+
+/** The options of a stage that a command runs by itself. @throws MongoError */
+export function fieldsOfStage(name: keyof typeof ofStages, spec: Value): Fields {
+  check(spec, ofStages[name], name);
+  return new Fields(spec as Doc, name);
+}
 
 /** @throws MongoError if the command has an unknown field, or one of a wrong type */
 export function checkFields(name: string, command: Doc): void {

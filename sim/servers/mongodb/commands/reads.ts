@@ -1,10 +1,11 @@
 /** The commands that read documents. */
 import { MongoError, Unsupported } from '../errors.ts';
+import type { Context } from '../language/index.ts';
 import { compilePipeline, compileProjection, stagesIn } from '../language/index.ts';
 import { numberOf } from '../values/numbers.ts';
 import { compare } from '../values/order.ts';
 import { noElements, valuesAt } from '../values/paths.ts';
-import type { Doc } from '../values/value.ts';
+import type { Doc, Value } from '../values/value.ts';
 import { docOf, int, isDoc } from '../values/value.ts';
 import type { Commands, Request } from './request.ts';
 import { namespaceOf, NOTHING } from './request.ts';
@@ -65,6 +66,17 @@ export function wholeFields(shown: Doc, doc: Doc): string[] {
 
 function aggregate(request: Request): Doc {
   const { fields, server } = request;
+  const { namespace, docs } = runPipeline(request, fields.list('pipeline'));
+  const size = fields.inner('cursor').count('batchSize');
+  return server.cursors.open(namespace, docs, { size, transaction: transactionIn(request) });
+}
+
+/** The results of these stages of an `aggregate`. They are computed when they are asked for. */
+export function runPipeline(
+  request: Request,
+  given: readonly Value[],
+): { namespace: string; context: Context; docs: Iterable<Doc> } {
+  const { fields } = request;
   fields.refuse('explain');
   const number = numberOf(fields.get('aggregate'));
   if (number === 1) throw new Unsupported('a pipeline without a collection');
@@ -76,7 +88,7 @@ function aggregate(request: Request): Doc {
       "The 'cursor' option is required, except for aggregate with the explain argument",
     );
   fields.required('pipeline');
-  const stages = stagesIn(fields.list('pipeline'));
+  const stages = stagesIn(given);
   // The first stages may use an index.
   const take = (name: string): Doc | undefined => {
     const spec = stages[0]?.get(name);
@@ -95,10 +107,7 @@ function aggregate(request: Request): Doc {
       yield doc;
     }
   }
-  return server.cursors.open(namespace, pipeline(docs()), {
-    size: fields.inner('cursor').count('batchSize'),
-    transaction: transactionIn(request),
-  });
+  return { namespace, context, docs: pipeline(docs()) };
 }
 
 function count(request: Request): Doc {
@@ -129,7 +138,8 @@ function killCursors(request: Request): Doc {
   if (typeof fields.get('killCursors') !== 'string') namespaceOf(request);
   fields.required('cursors');
   const ids = fields.list('cursors') as readonly bigint[];
-  const cursorsKilled = ids.filter((id) => server.cursors.kill(id));
+  for (const id of ids) server.streams.get(id)?.kill();
+  const cursorsKilled = ids.filter((id) => server.cursors.kill(id) || server.streams.delete(id));
   const cursorsNotFound = ids.filter((id) => !cursorsKilled.includes(id));
   return docOf({ cursorsKilled, cursorsNotFound, cursorsAlive: [], cursorsUnknown: [] });
 }

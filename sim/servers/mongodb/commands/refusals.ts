@@ -5,9 +5,9 @@ import { MongoError, Unsupported } from '../errors.ts';
 /** From `listCommands` of a real server, without those that only other servers send. */
 const commands = `
   analyzeShardKey appendOplogNote applyOps authenticate autoCompact checkShardingIndex cleanupOrphaned
-  cleanupStructuredEncryptionData cloneCollectionAsCapped collMod collStats collstats compact
+  cleanupStructuredEncryptionData cloneCollectionAsCapped collStats collstats compact
   compactStructuredEncryptionData configureFailPoint configureQueryAnalyzer connPoolStats convertToCapped
-  createRole createSearchIndexes createUser currentOp dataSize dbCheck dbHash dbStats dbstats deleteIndexes
+  createRole createSearchIndexes createUser currentOp dataSize dbCheck dbHash deleteIndexes
   dropAllRolesFromDatabase dropAllUsersFromDatabase dropConnections dropRole dropSearchIndex dropUser explain
   features filemd5 flushRouterConfig fsync fsyncUnlock getClusterParameter getDefaultRWConcern
   getDiagnosticData getLog grantPrivilegesToRole grantRolesToRole grantRolesToUser hostInfo

@@ -65,17 +65,17 @@ export const NOTHING: Doc = new Map();
 /** The collection that a field names, with its database: `shop.orders`. */
 export function namespaceOf({ fields, database, name }: Request, field = name): string {
   const collection = fields.get(field);
-  if (typeof collection === 'string') return checked(database, collection);
+  if (typeof collection === 'string') return checkedName(database, collection);
   throw new MongoError('InvalidNamespace', `collection name has invalid type ${typeOf(collection)}`);
 }
 
 /** For a field that names the database too. */
 export function fullNameIn(fields: Fields, field: string): string {
   const [database, ...rest] = fields.text(field).split('.');
-  return checked(database!, rest.join('.'));
+  return checkedName(database!, rest.join('.'));
 }
 
-function checked(database: string, collection: string): string {
+export function checkedName(database: string, collection: string): string {
   const name = `${database}.${collection}`;
   if (/^[^$.\0][^$\0]*$/.test(collection) && /^[^/\\. "$\0]{1,63}$/.test(database)) return name;
   throw new MongoError('InvalidNamespace', `Invalid namespace specified '${name}'`);

@@ -14,12 +14,14 @@ import { aboutServer, greetings } from './hello.ts';
 import { indexes } from './indexes.ts';
 import { checkFields } from './known-fields.ts';
 import { logins } from './login.ts';
+import { merge } from './merge.ts';
 import { reads } from './reads.ts';
 import { asReply, isUnsupportedCommand, noteIfUnsupported } from './refusals.ts';
 import type { Command, Request } from './request.ts';
 import { NOTHING } from './request.ts';
 import { checkStable } from './stable-api.ts';
 import { sessionOf, transactionOf, transactions } from './transactions.ts';
+import { awaitsChanges, moreChanges, watch } from './watch.ts';
 import { writes } from './writes.ts';
 
 const commands = new Map(
@@ -47,14 +49,15 @@ export function isGreeting(command: Doc): boolean {
 export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
   const fields = new Fields(command, nameOf(command));
   const { server } = caller;
-  const isCounted = !isGreeting(command);
+  const isCounted = !isGreeting(command) && !awaitsChanges(command, server);
   if (isCounted) server.runningCommands += 1;
   try {
     checkFields(nameOf(command), command);
     const session = sessionOf(fields, server);
     const reply = await (session?.inTurn(() => runInSession(fields, caller, session)) ??
       run(fields, caller, null));
-    return new Map([...reply, ['ok', 1], ...timesOf(server)]);
+    // A write has the time at which it took effect.
+    return new Map([...reply, ['ok', 1], ...timesOf(server), ...reply]);
   } catch (thrown) {
     const error = asReply(thrown, nameOf(command));
     const isTransient = fields.get('autocommit') === false && transient.includes(error.codeName);
@@ -77,7 +80,7 @@ export function failed(error: MongoError): Doc {
 }
 
 function timesOf({ store }: Server): Doc {
-  const clusterTime = new Timestamp({ t: Math.floor(Date.now() / 1_000), i: store.version });
+  const clusterTime = new Timestamp(store.history.now);
   return docOf({ $clusterTime: docOf({ clusterTime, signature }), operationTime: clusterTime });
 }
 
@@ -95,7 +98,7 @@ async function runInSession(fields: Fields, caller: Caller, session: Session): P
 async function run(fields: Fields, caller: Caller, session: Session | null): Promise<Doc> {
   const { store } = caller.server;
   const name = nameOf(fields.all);
-  const command = commandNamed(name);
+  const command = commandFor(fields, caller.server);
   if (fields.flag('apiStrict')) checkStable(name, fields);
   const inTransaction = session !== null && fields.get('autocommit') === false;
   const transaction = inTransaction ? transactionOf(session, name, fields, store) : null;
@@ -106,7 +109,7 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
     );
   fields.milliseconds('maxTimeMS');
   if (command.writes) checkMembers(fields.inner('writeConcern').get('w'));
-  const level = levelOf(fields.inner('readConcern'));
+  const level = fields.inner('readConcern').oneOf('level', levels);
   if (level === 'snapshot' && !inTransaction)
     throw new Unsupported('a read from a snapshot outside a transaction');
   if (inTransaction && (level === 'available' || level === 'linearizable'))
@@ -123,27 +126,25 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
   });
   caller.watcher?.ran(reply);
   if (transaction?.state === 'open') return reply;
+  const operationTime = new Timestamp(store.history.now);
   // The result of such a read must survive a crash.
   if (level === 'majority' || level === 'linearizable') await store.journal.flush();
-  return command.writes
-    ? new Map([...reply, ...(await awaitWriteConcern(fields.inner('writeConcern'), caller.server))])
-    : reply;
+  if (!command.writes) return reply;
+  const concern = await awaitWriteConcern(fields.inner('writeConcern'), caller.server);
+  return new Map([...reply, ...concern, ['operationTime', operationTime]]);
 }
 
-function commandNamed(name: string): Command {
+function commandFor(fields: Fields, server: Server): Command {
+  const name = nameOf(fields.all);
+  const stages = name === 'aggregate' ? fields.list('pipeline') : [];
+  const is = (stage: Value | undefined, wanted: string): boolean => isDoc(stage) && nameOf(stage) === wanted;
+  if (is(stages[0], '$changeStream')) return watch;
+  if (is(stages.at(-1), '$merge')) return merge;
+  if (name === 'getMore' && awaitsChanges(fields.all, server)) return moreChanges;
   const command = commands.get(name === 'findandmodify' ? 'findAndModify' : name);
   if (command !== undefined) return command;
   if (isUnsupportedCommand(name)) throw new Unsupported(`the command ${name}`);
   throw new MongoError('CommandNotFound', `no such command: '${name}'`);
-}
-
-function levelOf(concern: Fields): string {
-  const level = concern.get('level') === undefined ? 'local' : concern.text('level');
-  if (levels.includes(level)) return level;
-  throw new MongoError(
-    'BadValue',
-    `Enumeration value '${level}' for field 'readConcern.level' is not a valid value.`,
-  );
 }
 
 function checkMembers(w: Value = 'majority'): void {

@@ -72,7 +72,7 @@ export class Selection {
     const matching = this.#matching(collection, access.scan(collection, plan));
     if (this.#sort === null || (plan.isSorted && access.keepsOrder)) return yield* matching;
     const byDoc = new Map([...matching].map((one) => [one.doc, one]));
-    const docs = plan.isSorted ? byDoc.keys() : this.#context.inAnyOrder([...byDoc.keys()]);
+    const docs = plan.ordersTies ? byDoc.keys() : this.#context.inAnyOrder([...byDoc.keys()]);
     for (const doc of this.#sort(docs)) yield byDoc.get(doc)!;
   }
 

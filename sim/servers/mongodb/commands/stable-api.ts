@@ -3,9 +3,10 @@ import { MongoError } from '../errors.ts';
 import type { Fields } from '../fields.ts';
 
 /** From `listCommands` of a real server. */
-const stable = `abortTransaction aggregate bulkWrite commitTransaction count create createIndexes delete drop
-  dropDatabase dropIndexes endSessions find findAndModify getMore hello insert killCursors listCollections
-  listDatabases listIndexes ping renameCollection saslContinue saslStart update`.split(/\s+/);
+const stable = `abortTransaction aggregate bulkWrite collMod commitTransaction count create createIndexes
+  delete drop dropDatabase dropIndexes endSessions find findAndModify getMore hello insert killCursors
+  listCollections listDatabases listIndexes ping renameCollection saslContinue saslStart
+  update`.split(/\s+/);
 
 /** @throws MongoError */
 export function checkStable(name: string, fields: Fields): void {

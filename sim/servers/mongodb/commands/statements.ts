@@ -5,7 +5,7 @@
 import { BSONRegExp, ObjectId } from 'bson';
 import { MongoError } from '../errors.ts';
 import type { Fields } from '../fields.ts';
-import type { Update } from '../language/index.ts';
+import type { Context, Update } from '../language/index.ts';
 import { compileUpdate } from '../language/index.ts';
 import type { Write } from '../storage/store.ts';
 import { boundsOf } from '../storage/plan.ts';
@@ -16,6 +16,7 @@ import type { Request } from './request.ts';
 import { NOTHING, whenUnlocked } from './request.ts';
 import type { Found } from './selection.ts';
 import { contextOf, Selection } from './selection.ts';
+import { checkValid } from './validation.ts';
 
 export const DOC_BYTES_MAX = 16 << 20;
 const DEPTH_MAX = 180;
@@ -36,6 +37,10 @@ export interface Change extends Statement {
   readonly options: Fields;
   /** Whether its result has the document. */
   readonly returnsDoc?: true;
+  /** Its pipeline knows these besides those of the command. */
+  readonly variables?: Context['variables'];
+  /** An upsert inserts this as it is. */
+  readonly newDoc?: Doc | undefined;
 }
 
 export type Result = {
@@ -77,7 +82,7 @@ function add(request: Request, statement: Statement, doc: Doc, result: Result): 
 }
 
 function write(
-  { access, session, inTransaction, watcher }: Request,
+  { fields, access, session, inTransaction, watcher }: Request,
   { index }: Statement,
   one: Write,
   result: Result,
@@ -89,6 +94,8 @@ function write(
     );
   if (one.doc !== null && depthOf(one.doc) > DEPTH_MAX)
     throw new MongoError('Overflow', `Document exceeds maximum nesting depth of ${DEPTH_MAX}`);
+  if (one.doc !== null && !fields.flag('bypassDocumentValidation'))
+    checkValid(one.collection.options, access.read(one.collection, one.id), one.doc);
   const retryable = inTransaction ? null : session;
   access.write(one, retryable?.receiptOf(index, docOf(result)));
   watcher?.changed();
@@ -128,8 +135,9 @@ class Changing {
   readonly #update: Update | null;
 
   constructor(request: Request, statement: Change) {
-    const { namespace, options, filter, update, isMulti } = statement;
-    const context = contextOf(request, namespace, options);
+    const { namespace, options, filter, update, isMulti, variables = [] } = statement;
+    const usual = contextOf(request, namespace, options);
+    const context = { ...usual, variables: new Map([...usual.variables, ...variables]) };
     const arrayFilters = options.each('arrayFilters').map(({ all }) => all);
     this.#request = request;
     this.#statement = statement;
@@ -186,12 +194,13 @@ class Changing {
     // An update that changes nothing locks nothing, also in a transaction.
     if (doc === before) return { n: 1, modified: 0, ...docs };
     const collection = this.#selection.collection!;
+    const updateDescription = doc === null ? undefined : this.#update!.describe(before, doc, match);
     const onCommit = () =>
       this.#request.watcher?.wrote(collection.name, before, doc, this.#overwritten(before));
     return write(
       this.#request,
       this.#statement,
-      { collection, id, doc, onCommit },
+      { collection, id, doc, updateDescription, onCommit },
       { n: 1, modified: 1, ...docs },
     );
   }
@@ -207,7 +216,7 @@ class Changing {
   }
 
   #upsert(update: Update): Result {
-    const doc = withId(update.insert(this.#statement.filter));
+    const doc = withId(this.#statement.newDoc ?? update.insert(this.#statement.filter));
     const result = { n: 1, modified: 0, upserted: doc.get('_id'), after: this.#statement.returnsDoc && doc };
     return add(this.#request, this.#statement, doc, result);
   }

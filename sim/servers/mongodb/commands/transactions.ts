@@ -8,6 +8,7 @@ import type { Store } from '../storage/store.ts';
 import { Transaction } from '../storage/transaction.ts';
 import { toJson } from '../values/text.ts';
 import type { Doc } from '../values/value.ts';
+import { docOf } from '../values/value.ts';
 import type { Commands, Request } from './request.ts';
 import { NOTHING } from './request.ts';
 
@@ -79,7 +80,8 @@ function ownSession({ name, session, inTransaction }: Request): Session {
 
 function commit(request: Request): Doc {
   const session = ownSession(request);
-  if (!session.results.has(COMMIT)) session.transaction!.commit(session.receiptOf(COMMIT, NOTHING));
+  const identity = docOf({ txnNumber: session.number, lsid: request.fields.get('lsid') });
+  if (!session.results.has(COMMIT)) session.transaction!.commit(session.receiptOf(COMMIT, NOTHING), identity);
   session.results.set(COMMIT, NOTHING);
   return NOTHING;
 }

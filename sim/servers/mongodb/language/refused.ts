@@ -4,16 +4,15 @@ import { Unsupported } from '../errors.ts';
 const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/).map((name) => `$${name}`));
 
 const refused = {
-  'query operator': names(`text where jsonSchema near nearSphere geoNear geoWithin geoIntersects within
+  'query operator': names(`text where near nearSphere geoNear geoWithin geoIntersects within
     maxDistance minDistance`),
-  expression:
-    names(`function meta exp ln log log10 sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh
+  expression: names(`function meta sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh
     atanh degreesToRadians radiansToDegrees median percentile bitAnd bitOr bitXor bitNot tsSecond tsIncrement
     toHashedIndexKey toUUID toArray toObject createUUID createObjectId currentDate sigmoid subtype hash hexHash
     serializeEJSON deserializeEJSON similarityCosine similarityDotProduct similarityEuclidean top topN bottom
     bottomN`),
   accumulator: names('accumulator median percentile'),
-  stage: names(`changeStream changeStreamSplitLargeEvent out merge setWindowFields densify fill bucketAuto
+  stage: names(`changeStreamSplitLargeEvent out setWindowFields densify fill bucketAuto
     redact geoNear documents search searchMeta vectorSearch rankFusion scoreFusion score listSearchIndexes
     collStats indexStats planCacheStats currentOp listSessions listLocalSessions listCatalog listClusterCatalog
     listSampledQueries querySettings queryStats shardedDataDistribution`),

@@ -27,6 +27,8 @@ export interface Update {
   readonly isReplacement: boolean;
   /** @returns `doc` itself if nothing has changed */
   apply(doc: Doc, match: Match): Doc;
+  /** The `updateDescription` of its change event; undefined if that is a `replace`. */
+  describe(before: Doc, after: Doc, match: Match): Doc | undefined;
   /** The document that an upsert inserts. If it has an `_id`, that is its first field. */
   insert(filter: Doc): Doc;
   /** The paths that get a given value, whatever they had (`$set`, `$unset`); null: all, by a replacement. */

@@ -8,8 +8,8 @@ import type { Store, Write } from './store.ts';
 export interface Access {
   /** Whether `scan` has the order of its plan. */
   readonly keepsOrder: boolean;
-  /** The collection for a write. It is created if there is none. */
-  target(name: string): Collection;
+  /** The collection for a write. If there is none, it is created with these options. */
+  target(name: string, options?: Doc): Collection;
   scan(collection: Collection, plan: Plan): Iterable<readonly [id: number, doc: Doc]>;
   read(collection: Collection, id: number): Doc | null;
   /** @throws MongoError or Locked. Nothing has changed then */
@@ -29,7 +29,7 @@ export class Locked extends Error {
 export function directAccess(store: Store): Access {
   return {
     keepsOrder: true,
-    target: (name) => store.collections.get(name) ?? store.create(name),
+    target: (name, options) => store.collections.get(name) ?? store.create(name, options),
     read: ({ docs }, id) => docs.get(id) ?? null,
     *scan(collection, plan) {
       for (const id of idsOf(collection, plan)) {

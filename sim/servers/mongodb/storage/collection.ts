@@ -1,5 +1,6 @@
 /** Documents and their indexes. It checks nothing: `access.ts` decides whether a change is allowed. */
 import { MongoError } from '../errors.ts';
+import { compare } from '../values/order.ts';
 import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
 import { Documents } from './documents.ts';
@@ -16,7 +17,7 @@ export interface Duplicate {
 export class Collection {
   /** With its database: `shop.orders`. */
   name: string;
-  readonly options: Doc;
+  options: Doc;
   /** By ids that only the server knows. */
   readonly docs = new Documents();
   indexes: readonly SortedIndex[] = [];
@@ -37,7 +38,7 @@ export class Collection {
   /** @throws MongoError if the documents do not fit a new index. Nothing has changed then */
   setIndexes(specs: readonly Doc[]): void {
     this.indexes = specs.map(
-      (spec) => this.indexes.find(({ name }) => name === spec.get('name')) ?? this.#built(spec),
+      (spec) => this.indexes.find((index) => compare(index.spec, spec) === 0) ?? this.#built(spec),
     );
   }
 

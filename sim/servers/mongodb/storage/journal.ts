@@ -15,6 +15,8 @@ export interface Mark {
 }
 
 export class Journal {
+  /** Hears of the newest entry that has become durable. */
+  onDurable: ((entry: Doc) => void) | null = null;
   readonly #durable: Uint8Array[];
   readonly #sync: () => Promise<void>;
   readonly #pending: Doc[] = [];
@@ -90,5 +92,6 @@ export class Journal {
 
   #store(entries: readonly Doc[]): void {
     for (const entry of entries) this.#durable.push(encode(entry));
+    if (entries.length > 0) this.onDurable?.(entries.at(-1)!);
   }
 }

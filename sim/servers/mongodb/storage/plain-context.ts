@@ -6,7 +6,9 @@ export function plainContext(collator: Collator | null): Context {
   return {
     collator,
     variables: new Map(),
-    now: new Date(),
+    get now() {
+      return new Date();
+    },
     random: Math.random,
     inAnyOrder: (items) => [...items],
     find: () => [],

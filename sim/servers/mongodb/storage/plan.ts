@@ -1,6 +1,7 @@
 /** Chooses the index for a query. A plan finds at least all that match; the filter does the rest. */
 import { BSONRegExp, MaxKey, MinKey } from 'bson';
 import { MongoError } from '../errors.ts';
+import { firstName } from '../language/fields.ts';
 import { compileFilter } from '../language/index.ts';
 import { isNumeric, numberOf } from '../values/numbers.ts';
 import type { Collator } from '../values/order.ts';
@@ -27,6 +28,8 @@ export interface Plan {
   readonly isBackwards: boolean;
   /** Whether it finds them in the order that the query asks for. */
   readonly isSorted: boolean;
+  /** Whether each range has that order. The real server merges them, so ties come in the same order. */
+  readonly ordersTies: boolean;
   /** For `$or`: it finds what these find, one after the other. */
   readonly branches?: readonly Plan[];
 }
@@ -43,11 +46,11 @@ const RANGES_MAX = 10_000;
 
 /** @throws MongoError if the hint names no index */
 export function planOf(collection: Collection, query: Query): Plan {
-  const { indexes } = collection;
+  const indexes = collection.indexes.filter(({ spec }) => spec.get('hidden') !== true);
   const { hint, sort } = query;
   const natural = numberOf((isDoc(hint) ? hint.get('$natural') : undefined) ?? sort?.get('$natural'));
   const isSorted = sort === undefined || sort.has('$natural');
-  const scan = { index: null, ranges: [], isBackwards: natural === -1, isSorted };
+  const scan = { index: null, ranges: [], isBackwards: natural === -1, isSorted, ordersTies: isSorted };
   if (natural !== undefined) return scan;
   const bounds = boundsOf(query.filter);
   const withNull = boundsOf(query.filter, (value) => value === null || isExact(value));
@@ -58,14 +61,18 @@ export function planOf(collection: Collection, query: Query): Plan {
     const isComplete = (plan.score >= 1 || !index.isSparse) && covers(index, bounds, query);
     return !index.isInert && (isHinted || (plan.score > 0 && isComplete)) ? [plan] : [];
   });
-  return plans.sort((a, b) => b.score - a.score)[0] ?? { ...scan, ...branchesOf(collection, query) };
+  const best = plans.sort((a, b) => b.score - a.score)[0] ?? { ...scan, ...branchesOf(collection, query) };
+  // The real server tries the plans, and one that needs no sort often wins.
+  return { ...best, ordersTies: [best, ...plans].some(({ ordersTies }) => ordersTies) };
 }
 
 /** Null unless each branch of an `$or` has an index. */
-function branchesOf(collection: Collection, { filter, collator }: Query): Pick<Plan, 'branches'> | null {
+function branchesOf(collection: Collection, query: Query): Pick<Plan, 'branches' | 'ordersTies'> | null {
+  const { filter, sort, collator } = query;
   const filters = filter.get('$or') as readonly Doc[] | undefined;
-  const branches = filters?.map((one) => planOf(collection, { filter: one, collator }));
-  return branches?.every(({ index }) => index !== null) ? { branches } : null;
+  const branches = filters?.map((one) => planOf(collection, { filter: one, sort, collator }));
+  if (!branches?.every(({ index }) => index !== null)) return null;
+  return { branches, ordersTies: branches.every(({ ordersTies }) => ordersTies) };
 }
 
 /** By path. By default, it leaves out values that match more than their equals: null, arrays and patterns. */
@@ -155,8 +162,8 @@ function planWith(
   const ranges = prefixes
     .filter((prefix, i) => i === 0 || index.compare(prefixes[i - 1]!, prefix) !== 0)
     .map((prefix) => ({ first: [...prefix, ...first!], last: [...prefix, ...last!] }));
-  const canSort = query.sort !== undefined && !hasOwnOrder && !index.isMultikey && ranges.length === 1;
-  const direction = canSort ? directionFor(index, fixed, query.sort) : 0;
+  const inRange = query.sort === undefined || hasOwnOrder ? 0 : directionFor(index, fixed, query.sort);
+  const direction = !index.isMultikey && ranges.length === 1 ? inRange : 0;
   const isLookup = index.isUnique && fixed === index.paths.length;
   const score = (isLookup ? 100 : 2 * fixed) + Number((low ?? high) !== undefined) + Math.abs(direction) / 2;
   return {
@@ -164,15 +171,19 @@ function planWith(
     ranges,
     isBackwards: direction < 0,
     isSorted: query.sort === undefined || direction !== 0,
+    ordersTies: query.sort === undefined || inRange !== 0,
     score,
   };
 }
 
-/** @returns 1 or -1 if the fields after the fixed ones have that order, or its reverse; else 0 */
+/** @returns 1 or -1 if the keys with the same fixed fields have that order, or its reverse; else 0 */
 function directionFor({ paths, directions }: SortedIndex, fixed: number, sort: Doc): number {
-  const signs = [...sort].map(([path, order], i) =>
-    paths[fixed + i] === path ? (numberOf(order) ?? 0) * directions[fixed + i]! : 0,
-  );
+  const signFrom = (first: number, fields: readonly (readonly [string, Value])[]): number[] =>
+    fields.map(([path, order], i) =>
+      paths[first + i] === path ? (numberOf(order) ?? 0) * directions[first + i]! : 0,
+    );
+  const free = [...sort].filter(([path]) => !paths.slice(0, fixed).includes(path));
+  const signs = free.length > 0 ? signFrom(fixed, free) : signFrom(paths.indexOf(firstName(sort)), [...sort]);
   return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
 }
 

@@ -39,7 +39,8 @@ export class Transaction implements Access {
   #hasLostRace = false;
   /** A change of these collections waits for its end. No other transaction may begin to use them. */
   readonly holdsUp = new Set<Collection>();
-  readonly #onCommit: (() => void)[] = [];
+  /** In their order, because each is an event of change streams. */
+  readonly #writes: Write[] = [];
   readonly #timer = setTimeout(() => this.abort(), LIFETIME_MS);
   #resolve!: () => void;
 
@@ -49,9 +50,9 @@ export class Transaction implements Access {
     store.transactions.add(this);
   }
 
-  target(name: string): Collection {
+  target(name: string, options?: Doc): Collection {
     const known = this.#store.collections.get(name);
-    const collection = known ?? this.#store.create(name);
+    const collection = known ?? this.#store.create(name, options);
     const isNew = known === undefined || this.#others.some((one) => one.#created.has(collection));
     if (isNew) this.#created.add(collection);
     return collection;
@@ -105,7 +106,7 @@ export class Transaction implements Access {
     if (duplicate !== undefined) throw collection.duplicateError(duplicate);
     written.set(id, doc);
     indexed.put(id, doc);
-    if (write.onCommit !== undefined) this.#onCommit.push(write.onCommit);
+    this.#writes.push(write);
   }
 
   /** Whether it has written that document, one of these, or one with the same unique key. */
@@ -136,16 +137,14 @@ export class Transaction implements Access {
     this.#changed.add(collection);
   }
 
-  commit(receipt: Doc): void {
+  /** @param identity as in `Change.transaction` */
+  commit(receipt: Doc, identity: Doc): void {
     if (this.#hasLostRace) throw writeConflict('Collection namespace is already in use.');
     for (const other of this.#others)
       other.#hasLostRace ||= [...this.#created].some((one) => other.#created.has(one));
     this.#end('committed');
-    const writes = [...this.#own].flatMap(([collection, { written }]) =>
-      [...written].map(([id, doc]) => ({ collection, id, doc })),
-    );
-    this.#store.commit(writes, receipt);
-    for (const tell of this.#onCommit) tell();
+    this.#store.commit(this.#writes, receipt, identity);
+    for (const { onCommit } of this.#writes) onCommit?.();
   }
 
   abort(): void {
@@ -156,7 +155,7 @@ export class Transaction implements Access {
       collection.docs.size === 0 &&
       collection.indexes.length === 1 &&
       ![...this.#store.transactions].some((one) => one.uses(collection));
-    for (const collection of [...this.#created].filter(isUnused)) this.#store.drop(collection);
+    for (const collection of [...this.#created].filter(isUnused)) this.#store.discard(collection);
   }
 
   get #others(): Transaction[] {

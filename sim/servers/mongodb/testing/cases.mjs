@@ -3,6 +3,7 @@ import { connect } from 'node:net';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BSON, Long, MongoClient } from 'mongodb';
+import { features } from './features.mjs';
 
 const [address, ...names] = process.argv.slice(2);
 const client = await MongoClient.connect(`mongodb://${address}/?replicaSet=rs0`);
@@ -48,6 +49,7 @@ const each = async (list, run) => {
 const point = (...coordinates) => ({ type: 'Point', coordinates });
 
 const cases = {
+  ...features,
   async lateMatch() {
     await things.insertMany([
       { _id: 1, n: 2, o: { a: 1 } },
@@ -66,7 +68,11 @@ const cases = {
       [set, { $match: { $expr: { $gt: ['$n', 0] } } }],
       [{ $set: { 'o.r': r } }, { $match: { 'o.a': 1 } }],
       [match, { $match: { $expr: r } }],
+      [{ $group: { _id: '$n', r: { $sum: r } } }, { $match: { _id: 2 } }],
+      [{ $group: { _id: { m: '$n' }, r: { $sum: r } } }, { $match: { '_id.m': { $gt: 0 } } }],
+      [{ $project: { m: '$n', r } }, { $match: { $or: [{ m: 2 }, { $expr: { $gt: ['$m', 5] } }] } }],
       // These must not move.
+      [{ $group: { _id: '$none' } }, { $match: { _id: { $exists: true } } }],
       [set, { $match: { $or: [{ n: 2 }, { r: 7 }] } }],
       [{ $set: { n: 5 } }, match],
       [{ $set: { o: { a: 5 } } }, { $match: { 'o.a': 5 } }],
@@ -103,6 +109,28 @@ const cases = {
       [isSorted(groups.map(({ _id }) => _id)), isSorted(set.all)],
       JSON.stringify(once) === JSON.stringify(again),
     ].join('; ');
+  },
+  async tiesOfIndexes() {
+    await things.insertMany(numbered(20).map((doc) => ({ ...doc, a: doc.n % 2, b: 1, tags: ['x', 'y'] })));
+    await things.createIndexes([{ key: { a: 1, b: 1 } }, { key: { tags: 1, b: 1 } }]);
+    const lookUp = { $lookup: { from: 'none', localField: 'a', foreignField: 'b', as: 'z' } };
+    const pipelines = [
+      [{ $match: { a: 1 } }, { $sort: { a: 1, b: 1 } }],
+      [{ $match: { a: { $in: [0, 1] } } }, { $sort: { b: 1 } }],
+      [{ $match: { tags: 'x' } }, { $sort: { b: 1 } }],
+      [{ $match: {} }, lookUp, { $sort: { a: 1 } }],
+    ];
+    return each(pipelines, async (stages) => {
+      const page = ($skip) => things.aggregate([...stages, { $skip }, { $limit: 5 }]).toArray();
+      return new Set((await each([0, 5, 10, 15], page)).flat().map(({ n }) => n)).size;
+    });
+  },
+  async sameReplacement() {
+    await things.insertMany(numbered(1));
+    return each(
+      [{ n: 0 }, { _id: 0, n: 0 }],
+      async (doc) => (await things.replaceOne({}, doc)).modifiedCount,
+    );
   },
   async indexChecks() {
     for (const key of [
@@ -511,6 +539,6 @@ const cases = {
 for (const name of names) {
   db = client.db(name);
   things = await db.createCollection('things');
-  console.log(String(await cases[name]().catch((error) => error)));
+  console.log(String(await cases[name]({ client, db, things }).catch((error) => error)));
 }
 process.exit();

@@ -1,27 +1,10 @@
 /** The calendar. A local time is a date whose fields in UTC are those on the clocks of a time zone. */
-import { Unsupported } from '../../errors.ts';
-import { typeOf } from '../../values/types.ts';
-import type { Maybe } from '../fields.ts';
 import { entryOf, fail } from '../fields.ts';
 
 const day = 86_400_000;
 const lengths = { millisecond: 1, second: 1000, minute: 60_000, hour: 3_600_000, day, week: 7 * day };
 const months = { month: 1, quarter: 3, year: 12 };
 const weekdays = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'];
-
-/** Milliseconds ahead of UTC. The rules of named zones come with ICU, and change with its version. */
-export function offsetOf(zone: Maybe): number {
-  if (zone === undefined) return 0;
-  if (typeof zone !== 'string') fail(40_517, `timezone must evaluate to a string, found ${typeOf(zone)}`);
-  if (/^((Etc\/)?(UTC|GMT)|Z)$/.test(zone)) return 0;
-  const [, sign, hours, minutes = 0] = /^([-+])(\d\d):?(\d\d)?$/.exec(zone) ?? [];
-  if (!sign)
-    throw new Unsupported(
-      `the time zone "${zone}"`,
-      'Use "UTC" or an offset such as "+02:00" in simulated runs.',
-    );
-  return Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * lengths.minute;
-}
 
 /** Unlike `Date.UTC`, it takes the years before 100 as they are. */
 export function dayAt(year: number, month: number, dayOfMonth: number): number {
@@ -50,6 +33,8 @@ export const parts = {
 } satisfies Record<string, (date: Date) => number>;
 
 export interface Unit {
+  /** Hours and smaller units have the same length also when a zone changes its clocks. */
+  readonly isElapsed: boolean;
   /** How many whole units lie between the start of 2000 and the date. */
   count(date: Date): number;
   startOf(count: number): number;
@@ -65,6 +50,7 @@ export function unitOf(name: string, startOfWeek = 'sunday'): Unit {
   // The year 2000 began on a Saturday.
   const origin = dayAt(2000, 1, name === 'week' ? 1 + ((weekday + 1) % 7) : 1);
   return {
+    isElapsed: length < day,
     count: (date) => Math.floor((+date - origin) / length),
     startOf: (count) => origin + count * length,
     add: (date, amount) => +date + amount * length,
@@ -73,6 +59,7 @@ export function unitOf(name: string, startOfWeek = 'sunday'): Unit {
 
 function unitOfMonths(size: number): Unit {
   return {
+    isElapsed: false,
     count: (date) => Math.floor(((parts.year(date) - 2000) * 12 + date.getUTCMonth()) / size),
     startOf: (count) => dayAt(2000, 1 + count * size, 1),
     add(date, amount) {

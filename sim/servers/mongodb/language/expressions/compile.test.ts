@@ -369,8 +369,7 @@ test('expressions give what they give on the real server', () => {
 });
 
 test.each([
-  [{ $ln: 2 }, 'the expression $ln'],
-  [{ $hour: { date: '$t', timezone: 'Europe/Oslo' } }, 'the time zone "Europe/Oslo"'],
+  [{ $sin: 2 }, 'the expression $sin'],
   [{ $convert: { input: 'May 1, 2024', to: 'date', onError: 0 } }, 'the date "May 1, 2024"'],
 ])('%j is refused by name', (expression, name) => {
   expect(() => evaluated(expression)).toThrow(`${name} cannot be simulated`);

@@ -1,7 +1,9 @@
 /** Dates as text, and back. */
 import { Unsupported } from '../../errors.ts';
 import { entryOf, fail } from '../fields.ts';
-import { dayAt, offsetOf, parts } from './calendar.ts';
+import { dayAt, parts } from './calendar.ts';
+import type { Zone } from './zones.ts';
+import { timeAt, utc, zoneOf } from './zones.ts';
 
 const months = 'January February March April May June July August September October November December'.split(
   ' ',
@@ -21,22 +23,23 @@ const numbers: Readonly<Record<string, readonly [part: keyof typeof parts, digit
   V: ['isoWeek', 2],
   G: ['isoWeekYear', 4],
 };
-const zone = String.raw`(?<z>Z|[-+]\d\d(?::?\d\d)?)`;
+const offsetText = String.raw`(?<z>Z|[-+]\d\d(?::?\d\d)?)`;
 const iso = new RegExp(
-  String.raw`^(?<Y>\d{4})[-/](?<m>\d\d?)[-/](?<d>\d\d?)(?:[T ](?<H>\d\d?):(?<M>\d\d)(?::(?<S>\d\d)(?:\.(?<L>\d+))?)?)? ?${zone}?$`,
+  String.raw`^(?<Y>\d{4})[-/](?<m>\d\d?)[-/](?<d>\d\d?)(?:[T ](?<H>\d\d?):(?<M>\d\d)(?::(?<S>\d\d)(?:\.(?<L>\d+))?)?)? ?${offsetText}?$`,
 );
+const isoMonth = /^\d{4}-\d\d?$/;
 
 const padded = (value: number, digits: number): string => String(value).padStart(digits, '0');
 
 export function formatDate(local: Date, format: string, offset: number): string {
-  const minutes = Math.abs(offset) / 60_000;
+  const minutes = Math.trunc(Math.abs(offset) / 60_000);
   const month = months[local.getUTCMonth()]!;
   const others = {
     '%': '%',
     B: month,
     b: month.slice(0, 3),
     z: (offset < 0 ? '-' : '+') + padded(Math.floor(minutes / 60) * 100 + (minutes % 60), 4),
-    Z: String(offset / 60_000),
+    Z: String(Math.trunc(offset / 60_000)),
   };
   return format.replace(/%(.?)/g, (_, letter: string) => {
     const number = entryOf(numbers, letter);
@@ -48,7 +51,7 @@ export function formatDate(local: Date, format: string, offset: number): string 
 function patternOf(format: string): RegExp {
   const source = format.replace(/%(.?)|[$()*+.?[\\\]^{|}]/g, (sign, letter: string | undefined) => {
     if (letter === undefined) return `\\${sign}`;
-    if (letter === 'z') return zone;
+    if (letter === 'z') return offsetText;
     if (/[YmdHMSL]/.test(letter) && format.indexOf(sign) === format.lastIndexOf(sign))
       return `(?<${letter}>\\d{1,${numbers[letter]![1]}})`;
     throw new Unsupported(`"${sign}" in the format of $dateFromString`);
@@ -56,8 +59,8 @@ function patternOf(format: string): RegExp {
   return new RegExp(`^${source}$`);
 }
 
-/** @param offset of the time zone, unless the text has its own */
-export function parseDate(text: string, format?: string, offset = 0): Date {
+export function parseDate(text: string, format?: string, zone: Zone = utc): Date {
+  if (format === undefined && isoMonth.test(text)) return parseDate(`${text}-01`, format, zone);
   const found = (format === undefined ? iso : patternOf(format)).exec(text)?.groups;
   // The real server reads many other forms, all of which have digits.
   if (!found && format === undefined && /\d/.test(text))
@@ -68,5 +71,10 @@ export function parseDate(text: string, format?: string, offset = 0): Date {
   const isValid = parts.month(new Date(day)) === month && Number(H) < 24 && Number(M) < 60 && Number(S) < 60;
   if (!isValid) fail('ConversionFailure', `Error parsing date string '${text}'`);
   const time = ((Number(H) * 60 + Number(M)) * 60 + Number(S)) * 1000 + Number(L.padEnd(3, '0').slice(0, 3));
-  return new Date(day + time - (z === undefined ? offset : offsetOf(z)));
+  if (z !== undefined && zone !== utc)
+    fail(
+      'ConversionFailure',
+      `you cannot pass in a date/time string with time zone information ('${z}') together with a timezone argument`,
+    );
+  return new Date(timeAt(day + time, z === undefined || z === 'Z' ? zone : zoneOf(z)));
 }

@@ -1,10 +1,11 @@
-/** Arithmetic. Logarithms and their kind are left out: their last digit differs between versions of Node. */
+/** Arithmetic. Trigonometry is left out: its last digit differs between versions of Node. */
 import { Decimal128 } from 'bson';
 import { Unsupported } from '../../errors.ts';
 import { add, divide, isIntegral, multiply, remainder, rounded, subtract } from '../../values/arithmetic.ts';
 import type { Rounding } from '../../values/decimal.ts';
+import { exp, ln, log10, pow } from '../../values/logarithms.ts';
 import type { Numeric } from '../../values/numbers.ts';
-import { doubleOf, integerOf, isNumeric } from '../../values/numbers.ts';
+import { doubleOf, isNumeric } from '../../values/numbers.ts';
 import { typeOf } from '../../values/types.ts';
 import type { Value } from '../../values/value.ts';
 import { int } from '../../values/value.ts';
@@ -32,6 +33,18 @@ function rounding(mode: Rounding): Operator {
       fail(51_083, `cannot apply ${site.name} with precision value ${places} value must be in [-20, 100]`);
     return rounded(value!, places, mode);
   });
+}
+
+function asDouble(value: Numeric, { name }: Site): number {
+  if (value instanceof Decimal128) throw new Unsupported(`${name} of a decimal`);
+  return doubleOf(value);
+}
+
+function asPositive(value: Numeric, site: Site, code: number): number {
+  const number = asDouble(value, site);
+  return number <= 0
+    ? fail(code, `${site.name}'s argument must be a positive number, but is ${number}`)
+    : number;
 }
 
 export function dateAt(milliseconds: number): Date {
@@ -76,17 +89,24 @@ export const numbers: Operators = {
   $floor: numeric(1, 28_765, ([value]) => rounded(value!, 0, 'floor')),
   $round: rounding('even'),
   $trunc: rounding('zero'),
-  $sqrt: numeric(1, 28_765, ([value]) => {
-    if (value instanceof Decimal128) throw new Unsupported('$sqrt of a decimal');
-    if (doubleOf(value!) < 0) fail(28_714, "$sqrt's argument must be greater than or equal to 0");
+  $sqrt: numeric(1, 28_765, ([value], site) => {
+    if (asDouble(value!, site) < 0) fail(28_714, "$sqrt's argument must be greater than or equal to 0");
     return Math.sqrt(doubleOf(value!));
   }),
-  $pow: numeric(2, 28_762, ([base, given]) => {
-    const exponent = integerOf(given);
-    if (exponent === undefined || base instanceof Decimal128 || given instanceof Decimal128)
-      throw new Unsupported('$pow with a decimal, or with an exponent that is not whole,');
+  $exp: numeric(1, 28_765, ([value], site) => exp(asDouble(value!, site))),
+  $ln: numeric(1, 28_765, ([value], site) => ln(asPositive(value!, site, 28_766))),
+  $log10: numeric(1, 28_765, ([value], site) => log10(asPositive(value!, site, 28_761))),
+  $log: numeric(2, 28_756, ([value, base], site) => {
+    const [dividend, divisor] = [ln(asPositive(value!, site, 28_758)), ln(asPositive(base!, site, 28_759))];
+    return divisor === 0
+      ? fail(28_759, "$log's base must be a positive number not equal to 1")
+      : dividend / divisor;
+  }),
+  $pow: numeric(2, 28_762, ([base, given], site) => {
+    const [double, exponent] = [asDouble(base!, site), asDouble(given!, site)];
+    if (double === 0 && exponent < 0) fail(28_764, '$pow cannot take a base of 0 and a negative exponent');
+    if (!Number.isInteger(exponent)) return pow(double, exponent);
     if (exponent >= 0) return multiply(power(base!, exponent), power(given!, 0));
-    if (doubleOf(base!) === 0) fail(28_764, '$pow cannot take a base of 0 and a negative exponent');
     return divide(int(1), power(base!, -exponent));
   }),
   $rand:

@@ -9,6 +9,7 @@ import { compileExpression } from '../expressions/compile.ts';
 import type { Maybe } from '../fields.ts';
 import { entryOf, fail, firstName, isOperator, isTrue, split } from '../fields.ts';
 import { refuseIfReal } from '../refused.ts';
+import { compileSchema } from '../schema/schema.ts';
 import type { Context, Filter } from '../types.ts';
 import type { Found, Subject } from './subject.ts';
 import { some, someWhole } from './subject.ts';
@@ -86,6 +87,10 @@ const clauses: Readonly<Record<string, (operand: Value, context: Context) => Cla
   $expr(operand, context) {
     const expression = compileExpression(operand, context);
     return (doc) => isTrue(expression(doc));
+  },
+  $jsonSchema(operand) {
+    const schema = compileSchema(operand);
+    return (doc) => schema.check(doc).length === 0;
   },
   $sampleRate(operand, context) {
     const rate = numberOf(operand) ?? NaN;

@@ -51,7 +51,7 @@ function range(accepts: (order: number) => boolean): Maker {
   };
 }
 
-function typesNamed(operand: Value): readonly string[] {
+export function typesNamed(operand: Value): readonly string[] {
   if (operand === 'number') return ['int', 'long', 'double', 'decimal'];
   const name = typeof operand === 'string' ? operand : numberOf(operand);
   if (name === undefined) fail('TypeMismatch', 'type must be represented as a number or a string');

@@ -20,6 +20,9 @@ const stages: Stages = {
   ...groups,
   ...joins,
   ...shapes,
+  // In their proper places, these two have commands of their own.
+  $changeStream: () => fail(40_602, '$changeStream is only valid as the first stage in a pipeline'),
+  $merge: () => fail(40_601, '$merge can only be the final stage in the pipeline'),
   $match(spec, context) {
     const filter = compileFilter(specOf(spec, '$match', 15_959), context);
     return function* (source) {

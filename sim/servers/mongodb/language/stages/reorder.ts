@@ -1,6 +1,7 @@
 /**
- * Moves filters and limits towards the start of a pipeline, as the real server does ("Aggregation Pipeline
- * Optimization" in its manual). So no stage fails on a document that they drop.
+ * Moves filters, limits and sorts towards the start of a pipeline, as the real server does ("Aggregation
+ * Pipeline Optimization" in its manual). So no stage fails on a document that they drop, and an index can
+ * give the order.
  */
 import { numberOf } from '../../values/numbers.ts';
 import type { Doc, Value } from '../../values/value.ts';
@@ -17,17 +18,23 @@ const oneToOne = ['$addFields', '$set', '$project', '$unset', '$replaceRoot', '$
 export function reordered(stages: readonly Doc[]): Doc[] {
   const result: Doc[] = [];
   for (const stage of stages) {
-    const [name, filter] = [firstName(stage), stage.get('$match')];
+    const [name, filter, sort] = [firstName(stage), stage.get('$match'), stage.get('$sort')];
     if (name === '$limit' || name === '$skip')
       result.splice(result.findLastIndex((one) => !oneToOne.includes(firstName(one))) + 1, 0, stage);
+    else if (isDoc(sort)) result.splice(result.findLastIndex((one) => !sortPasses(sort, one)) + 1, 0, stage);
     else if (isDoc(filter)) addFilter(result, filter);
     else result.push(stage);
   }
   return result;
 }
 
+function sortPasses(sort: Doc, stage: Doc): boolean {
+  return firstName(stage) === '$lookup' && [...sort.keys()].every((path) => originIn(stage)(path) === path);
+}
+
 /** Each condition moves by itself. Those that end at one place stay together. */
 function addFilter(stages: Doc[], filter: Doc): void {
+  if (filter.size === 0) return;
   const moved = conditionsOf(filter).map((condition) => earliest(stages, condition));
   const places = [...new Set(moved.map(({ at }) => at))].sort((a, b) => b - a);
   if (places.every((at) => at === stages.length)) return void stages.push(docOf({ $match: filter }));
@@ -50,6 +57,7 @@ function earliest(stages: readonly Doc[], given: Doc): { at: number; condition: 
   let best = { at: stages.length, condition: given };
   for (let at = stages.length - 1; at >= 0; at -= 1) {
     if (firstName(stages[at]!) === '$match') continue;
+    if (firstName(stages[at]!) === '$group' && tellsMissingFromNull(best.condition)) break;
     const condition = before(best.condition, originIn(stages[at]!));
     if (condition === null) break;
     best = { at, condition };
@@ -57,34 +65,54 @@ function earliest(stages: readonly Doc[], given: Doc): { at: number; condition: 
   return best;
 }
 
+/** A group has the key null for both. */
+function tellsMissingFromNull(condition: Value): boolean {
+  if (isArray(condition)) return condition.some(tellsMissingFromNull);
+  if (!isDoc(condition)) return false;
+  return [...condition].some(
+    ([name, inner]) => /^\$(exists|type)$/.test(name) || tellsMissingFromNull(inner),
+  );
+}
+
 /** The same condition in front of a stage. Null: there is none. */
 function before(condition: Doc, origin: Origin): Doc | null {
-  const name = firstName(condition);
-  if (name.startsWith('$'))
-    return pathsIn(condition).every((path) => path !== null && origin(path) === path) ? condition : null;
-  const path = origin(name);
-  return path === null ? null : new Map([[path, condition.get(name)!]]);
+  const moved = new Map<string, Value>();
+  for (const [name, operand] of condition) {
+    const clause = clauseBefore(name, operand, origin);
+    if (clause === null || moved.has(clause[0])) return null;
+    moved.set(...clause);
+  }
+  return moved;
 }
 
-/** The paths that a filter reads. Null stands for one that is not known. */
-function pathsIn(filter: Value): (string | null)[] {
-  if (!isDoc(filter)) return [null];
-  return [...filter].flatMap(([name, value]) => {
-    if (name === '$expr') return pathsInExpression(value);
-    if (/^\$(and|or|nor)$/.test(name) && isArray(value)) return value.flatMap(pathsIn);
-    return [name.startsWith('$') ? null : name];
-  });
+function clauseBefore(name: string, operand: Value, origin: Origin): [string, Value] | null {
+  if (name === '$expr') {
+    const expression = expressionBefore(operand, origin);
+    return expression === undefined ? null : [name, expression];
+  }
+  if (/^\$(and|or|nor)$/.test(name) && isArray(operand)) {
+    const branches = operand.map((branch) => (isDoc(branch) ? before(branch, origin) : null));
+    return branches.includes(null) ? null : [name, branches];
+  }
+  const path = name.startsWith('$') ? null : origin(name);
+  return path === null ? null : [path, operand];
 }
 
-function pathsInExpression(value: Value): (string | null)[] {
-  if (isArray(value)) return value.flatMap(pathsInExpression);
-  if (isDoc(value))
-    return value.has('$rand') || value.has('$getField')
-      ? [null]
-      : [...value.values()].flatMap(pathsInExpression);
-  if (typeof value !== 'string' || !value.startsWith('$')) return [];
-  if (value.startsWith('$$')) return /^\$\$(ROOT|CURRENT)\b/.test(value) ? [null] : [];
-  return [value.slice(1)];
+/** Undefined: there is none. */
+function expressionBefore(value: Value, origin: Origin): Maybe {
+  if (isArray(value)) {
+    const elements = value.map((element) => expressionBefore(element, origin));
+    return elements.every((element) => element !== undefined) ? elements : undefined;
+  }
+  if (isDoc(value) && !value.has('$literal')) {
+    const isOpaque = value.has('$rand') || value.has('$getField');
+    const values = isOpaque ? undefined : expressionBefore([...value.values()], origin);
+    return isArray(values) ? new Map([...value.keys()].map((name, i) => [name, values[i]!])) : undefined;
+  }
+  if (typeof value !== 'string' || !value.startsWith('$')) return value;
+  if (value.startsWith('$$')) return /^\$\$(ROOT|CURRENT)\b/.test(value) ? undefined : value;
+  const path = origin(value.slice(1));
+  return path === null ? undefined : `$${path}`;
 }
 
 function originIn(stage: Doc): Origin {
@@ -98,10 +126,18 @@ function originIn(stage: Doc): Origin {
     const path = field('path') ?? spec;
     return changing([typeof path === 'string' ? path.slice(1) : null, field('includeArrayIndex') ?? '']);
   }
+  if (name === '$group') return originInGroup(field('_id') ?? null);
   if (!isDoc(spec)) return () => null;
   const leaves = leavesOf(spec);
   if (name === '$set' || name === '$addFields') return orRenamed(leaves, changing([...leaves.keys()]));
   return name === '$project' ? originInProjection(leaves) : () => null;
+}
+
+/** Only its key has a value of the documents before it. */
+function originInGroup(key: Value): Origin {
+  if (!isDoc(key)) return orRenamed(docOf({ _id: key }), () => null);
+  const inKey = orRenamed(key, () => null);
+  return (path) => (path.startsWith('_id.') && !isOperator(key) ? inKey(path.slice('_id.'.length)) : null);
 }
 
 function originInProjection(leaves: Doc): Origin {

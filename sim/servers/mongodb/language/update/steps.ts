@@ -17,6 +17,8 @@ import { isPositional } from './positions.ts';
 export interface Step {
   readonly parts: readonly string[];
   readonly change: Change;
+  /** It may add elements to the end of an array. */
+  readonly appends?: boolean;
 }
 
 const operators = { ...fieldOperators, ...arrayOperators };
@@ -42,8 +44,11 @@ export function stepsOf(update: Doc, context: Context): Step[] {
         'FailedToParse',
         `Modifiers operate on fields but we found type ${typeOf(fields)} instead. For example: {$mod: {<field>: ...}} not {${name}: ${show(fields)}}`,
       );
+    const appends = name === '$push' || name === '$addToSet';
     return [...fields].flatMap(([path, operand]) =>
-      operator ? [{ parts: partsOf(path), change: operator(operand, context, path) }] : rename(path, operand),
+      operator
+        ? [{ parts: partsOf(path), change: operator(operand, context, path), appends }]
+        : rename(path, operand),
     );
   });
 }

@@ -6,6 +6,7 @@ import { isArray, isDoc } from '../../values/value.ts';
 import { fail, firstName, isOperator } from '../fields.ts';
 import { compilePipeline } from '../stages/pipeline.ts';
 import type { Context, Match, Update } from '../types.ts';
+import { describeDifference, describeSteps } from './description.ts';
 import { isIdentical } from './edit.ts';
 import { checkPositions, compileArrayFilters, isPositional, pathsIn } from './positions.ts';
 import { applied, conflictOf, stepsOf } from './steps.ts';
@@ -51,10 +52,12 @@ function replaced(doc: Doc, replacement: Doc): Doc {
 function byReplacement(replacement: Doc): Update {
   function apply(doc: Doc): Doc {
     checkNames(replacement);
-    return replaced(doc, replacement);
+    const result = replaced(doc, replacement);
+    // The real server compares the bytes before it adds `_id`, so this counts as a change.
+    return result === doc && !replacement.has('_id') ? new Map(doc) : result;
   }
   const insert = (filter: Doc): Doc => replaced(seedOf(filter, true), replacement);
-  return { isReplacement: true, overwritten: null, apply, insert };
+  return { isReplacement: true, overwritten: null, apply, describe: () => undefined, insert };
 }
 
 function byPipeline(stages: readonly Value[], context: Context): Update {
@@ -65,7 +68,13 @@ function byPipeline(stages: readonly Value[], context: Context): Update {
     .find((name) => !stagesOfUpdates.includes(name));
   if (other) fail('InvalidOptions', `${other} is not allowed to be used within an update`);
   const apply = (doc: Doc): Doc => replaced(doc, [...pipeline([doc])][0]!);
-  return { isReplacement: false, overwritten: [], apply, insert: (filter) => apply(seedOf(filter, false)) };
+  return {
+    isReplacement: false,
+    overwritten: [],
+    apply,
+    describe: describeDifference,
+    insert: (filter) => apply(seedOf(filter, false)),
+  };
 }
 
 function byOperators(update: Doc, arrayFilters: readonly Doc[], context: Context): Update {
@@ -110,6 +119,7 @@ function byOperators(update: Doc, arrayFilters: readonly Doc[], context: Context
       ...((update.get(name) as Doc | undefined)?.keys() ?? []),
     ]),
     apply: (doc, match) => apply(doc, match),
+    describe: (before, after, match) => describeSteps(steps, before, after, match),
     insert: (filter) => withIdFirst(apply(seedOf(filter, false), { position: null }, true)),
   };
 }
