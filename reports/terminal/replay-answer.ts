@@ -31,6 +31,10 @@ export interface RunFacts {
   readonly checkpoints: readonly string[];
 }
 
+type Built = Pick<RunFacts, 'parts'>;
+
+const MADE = 'the repro was made';
+
 export type ReplayAnswer = 'same' | 'still-violates' | 'violates-another' | 'holds-now' | 'nondeterministic';
 
 /**
@@ -71,9 +75,9 @@ export function formatReplay(facts: ReplayFacts): string {
     case 'still-violates':
       return `${changed(facts)}, and it still violates: ${at} (${differs(facts)}).`;
     case 'violates-another':
-      return `${changed(facts)}: ${recorded.property} passes now, but it violates ${at} (${differs(facts)}).`;
+      return `${changed(facts)}: ${recorded.property} passes now, but it violates ${at} (${differs(facts)}).${noFix(recorded, replayed)}`;
     case 'holds-now':
-      return `${changed(facts)}, and it passes now (${differs(facts)}).`;
+      return `${changed(facts)}, and it passes now (${differs(facts)}).${noFix(recorded, replayed)}`;
     case 'nondeterministic':
       return `Not deterministic: the built files are the recorded ones, but the run is not: hash ${replayed.hash ?? 'none'}, recorded ${recorded.hash ?? 'none'} (${differs(facts)}). Recorded on node ${recorded.node}, replayed on node ${replayed.node}.`;
   }
@@ -82,12 +86,23 @@ export function formatReplay(facts: ReplayFacts): string {
 function changed({ recorded, replayed }: ReplayFacts): string {
   if (replayed.hadAddons === true && recorded.digest === replayed.digest)
     return 'The run has native addons, and differs from the recorded one';
-  const [then, now] = [recorded.parts, replayed.parts];
-  const made = 'the repro was made';
-  if (then?.stormglass === now?.stormglass)
-    return `Code changed since ${recorded.commit === 'unknown' ? made : recorded.commit}`;
-  if (then === undefined) return `Stormglass changed since ${made} (your files may have, too)`;
-  return `Stormglass${then.own === now?.own ? '' : ' and your files'} changed since ${made}`;
+  const since = recorded.commit === 'unknown' ? MADE : recorded.commit;
+  return changeOfStormglass(recorded, replayed) ?? `Code changed since ${since}`;
+}
+
+/** The start of a sentence; null if it is the build that has made the repro. */
+export function changeOfStormglass({ parts: then }: Built, { parts: now }: Built): string | null {
+  if (then?.stormglass === now?.stormglass) return null;
+  if (then === undefined) return `Stormglass changed since ${MADE} (your files may have, too)`;
+  return `Stormglass${then.own === now?.own ? '' : ' and your files'} changed since ${MADE}`;
+}
+
+/** A sentence, after a space, for a violation that is gone. Empty unless Stormglass has changed. */
+export function noFix(recorded: Built, replayed: Built): string {
+  if (changeOfStormglass(recorded, replayed) === null) return '';
+  return recorded.parts?.own === replayed.parts?.own
+    ? ' Your files are the same, so this shows no fix: a correction of Stormglass may have removed the violation.'
+    : ' The reason may be a correction of Stormglass, and not your fix.';
 }
 
 function differs({ recorded, replayed }: ReplayFacts): string {

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { hostsOf } from '../../properties/run/hosts.ts';
 import { goOnCommand, replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
-import { replayAnswer, formatReplay } from '../../reports/terminal/replay-answer.ts';
+import { changeOfStormglass, formatReplay, replayAnswer } from '../../reports/terminal/replay-answer.ts';
 import { whyCallsFailed } from '../../reports/result/call-errors.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
@@ -15,6 +15,7 @@ import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { wholeNumber } from '../engine/input/whole-number.ts';
 import type { PageRequest } from '../engine/replay/page-of-run.ts';
+import { digestsOf } from '../engine/replay/repro-file.ts';
 import { violationOf } from '../engine/replay/shrunk-repro.ts';
 import { reproWithSeed } from '../engine/replay/with-seed.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
@@ -95,7 +96,11 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   }
   const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) =>
     printRepro(replayed, repro, ref, args.what, outlet),
-  );
+  ).catch((error: unknown) => {
+    // An earlier build may have taken this refusal for a violation.
+    if (error instanceof InputError && error.problem.code === 'UNSUPPORTED') sayIfChanged(repro, ref, outlet);
+    throw error;
+  });
   if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0 || repro.plan.trials !== undefined)
     return code;
   const { replayOtherSeeds } = await import('./replay-other-seeds.ts');
@@ -221,6 +226,7 @@ function printRepro(
 ): number {
   const [open] = replayed.result.undecided;
   if (open !== undefined && repro.plan.trials !== undefined) {
+    sayIfChanged(repro, ref, outlet);
     outlet.say(wrap(`${outlet.style.warn('Undecided:')} ${open.message}.`, columns));
     return exitCodes.undecided;
   }
@@ -245,6 +251,12 @@ function printRepro(
         : [];
   outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
   return findings.length === 0 ? exitCodes.held : exitCodes.violated;
+}
+
+/** For a replay that ends without a verdict. */
+function sayIfChanged(repro: Repro, ref: ScenarioRef, outlet: Outlet): void {
+  const change = changeOfStormglass(repro, digestsOf(ref));
+  if (change !== null) outlet.say(wrap(`${change}.`, columns));
 }
 
 function formatFindings(

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Repro } from '../../reports/result/repro.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
+import { noFix } from '../../reports/terminal/replay-answer.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { shellWord } from '../../reports/words/commands.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
@@ -20,7 +21,7 @@ import { Outlet, sayProblem, standardOut } from '../engine/output/outlet.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { openRepro } from '../engine/replay/open-repro.ts';
-import { pinnedOf, reproName } from '../engine/replay/repro-file.ts';
+import { digestsOf, pinnedOf, reproName } from '../engine/replay/repro-file.ts';
 import { shrunkRepro, shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import { thoroughEventsMax } from '../engine/shrink/limits.ts';
 import { experimentRuns, wallTime } from './arguments.ts';
@@ -71,7 +72,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   );
   outlet.redraw('');
   if (outcome.answer !== 'shrunk') {
-    const code = printNotShrunk(outcome, repro, what, watchdogMs, outlet);
+    const code = printNotShrunk(outcome, repro, ref, what, watchdogMs, outlet);
     return stop.aborted ? exitCodes.interrupted : code;
   }
   const onKnown = ({ explanation }: Explained): void =>
@@ -147,6 +148,7 @@ function written(folder: string, name: string, repro: Repro): string | null {
 function printNotShrunk(
   outcome: Exclude<ShrinkOutcome, { answer: 'shrunk' }>,
   repro: Repro,
+  ref: ScenarioRef,
   what: string,
   watchdogMs: number,
   outlet: Outlet,
@@ -162,7 +164,9 @@ function printNotShrunk(
     case 'not-shown': {
       const [other] = outcome.result.findings;
       if (other === undefined) {
-        say(`Nothing to shrink: ${what} passes now. ${property} is no longer violated.`);
+        say(
+          `Nothing to shrink: ${what} passes now. ${property} is no longer violated.${noFix(repro, digestsOf(ref))}`,
+        );
         return exitCodes.held;
       }
       say(

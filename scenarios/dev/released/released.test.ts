@@ -16,6 +16,8 @@ beforeAll(() => {
   renameSync(join(folder, 'bully.ts.txt'), join(folder, 'bully.ts'));
   for (const name of ['charges', 'shop', 'bank', 'customer'])
     renameSync(join(folder, `7ea3cc63/${name}.mjs.txt`), join(folder, `7ea3cc63/${name}.mjs`));
+  for (const name of ['bal-s', 'plain', 'get-client'])
+    renameSync(join(folder, `corrected/${name}.mjs.txt`), join(folder, `corrected/${name}.mjs`));
   writeFileSync(join(folder, 'package.json'), '{"private": true}');
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -90,6 +92,14 @@ test('a replica starts from the folder of a killed one, with everything that it 
   await expect(startReplica({ id: 0, peers, folder: join(folder, 'replica-folder') })).rejects.toThrow(
     'FOLDER_DAMAGED',
   );
+});
+
+test('if a correction has removed the violation, a replay says that Stormglass has changed', async () => {
+  const { code, out } = await runCommand(join(folder, 'corrected'), ['replay', 'bal-1.shrunk.json', '--other-seeds', '0']);
+  expect(out.replace(/\s+/g, ' ')).toMatch(
+    /^Stormglass changed since the repro was made, and it passes now .* Your files are the same, so this shows no fix/,
+  );
+  expect(code).toBe(0);
 });
 
 describe('0.4.0', () => {
