@@ -52,6 +52,7 @@ export {
   takeRefusals,
 } from './errors/simulator-errors.ts';
 export { framesIn, realStack } from './errors/stack.ts';
+export { signals } from './linux/numbers.ts';
 
 /* Follow requests in a recorded run. */
 export { Census } from './trace/census.ts';

@@ -48,6 +48,16 @@ export interface Detection extends Signs {
   readonly login?: 'user' | 'one-password' | 'if-asked';
   /** The variables of its container that hold more arguments for its command. */
   readonly argumentVariables?: readonly string[];
+  /** Matches the word that starts it in a command. */
+  readonly program?: RegExp;
+  /** The option that is followed by `name=value`. */
+  readonly settingOption?: string;
+  /** Matches the options of its command that mean nothing to a run: addresses, folders, logs and logins. */
+  readonly needlessArgument?: RegExp;
+  /** Images that add something to it. `needs`: the package that brings this to a run. */
+  readonly images?: readonly { readonly image: RegExp; readonly adds: string; readonly needs?: string }[];
+  /** Matches the images of its connection pools, and says which mistakes need one to show. */
+  readonly pool?: { readonly image: RegExp; readonly hides: string };
 
   /** The URL for a run. Default: `NAME://`, then the parts in their order. */
   urlOf?(parts: UrlForRun): string;
@@ -68,9 +78,15 @@ export interface UrlForRun {
   readonly query: string;
 }
 
+/** An option of a command. Its name has its dashes. */
+export interface Argument {
+  readonly name: string;
+  readonly value: string;
+}
+
 export interface FoundSettings {
-  /** The value of an option in the command of its container. */
-  argument(option: RegExp): string | undefined;
+  /** Takes these from the command of its container. A note names those that nobody takes. */
+  take(isWanted: (argument: Argument) => boolean): readonly Argument[];
   /** Only for the login `one-password`. */
   readonly password: string | undefined;
   /** Passwords by user, if variables name one. */

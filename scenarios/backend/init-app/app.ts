@@ -4,6 +4,7 @@
  */
 import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
 import type { PackageManager } from './manifest.ts';
+import type { Stopping } from './stopping.ts';
 
 export type Values = ReadonlyMap<string, string>;
 
@@ -22,6 +23,7 @@ export interface AppProgram {
   readonly args: readonly string[];
   /** Where its variables differ from those of the application. */
   readonly env: Values;
+  readonly stopping?: Stopping['options'] | undefined;
 }
 
 /** A port of localhost, and where it leads. */

@@ -26,6 +26,10 @@ export interface Container {
   readonly command?: CommandLine;
   readonly entrypoint?: CommandLine;
   readonly healthcheck?: CommandLine;
+  readonly stopSignal?: string;
+  readonly stopGracePeriod?: string;
+  /** Whether an init process starts the command. */
+  readonly init?: boolean;
   readonly env: Variables;
   readonly ports: readonly { readonly published: string; readonly target: string }[];
   readonly mounts: readonly { readonly source: string; readonly target: string }[];
@@ -45,6 +49,9 @@ const serviceSchema = optional({
   command: line,
   entrypoint: line,
   healthcheck: optional({ test: line }),
+  stop_signal: text,
+  stop_grace_period: text,
+  init: text,
   environment: z.union([texts, z.record(text, text.optional())]),
   env_file: z.union([text, z.array(z.union([text, z.object({ path: text })]))]),
   ports: z.array(z.union([text, optional({ published: text, target: text })])),
@@ -162,6 +169,9 @@ function containerOf(project: Project, path: string, name: string, service: Serv
     ...(command !== undefined && { command }),
     ...(entrypoint !== undefined && { entrypoint }),
     ...(service.healthcheck?.test !== undefined && { healthcheck: service.healthcheck.test }),
+    ...(service.stop_signal && { stopSignal: service.stop_signal }),
+    ...(service.stop_grace_period && { stopGracePeriod: service.stop_grace_period }),
+    ...(service.init && { init: /^(true|yes|on|y)$/i.test(service.init) }),
     ...(build !== undefined && {
       build: {
         context,

@@ -10,6 +10,7 @@ export interface Image {
   readonly command?: CommandLine;
   readonly entrypoint?: CommandLine;
   readonly healthcheck?: CommandLine;
+  readonly stopSignal?: string;
   readonly port?: string;
   readonly node?: number;
 }
@@ -84,6 +85,8 @@ function changesBy(instruction: Instruction, { env }: Image, fill: (text: string
       return { entrypoint: line };
     case 'HEALTHCHECK':
       return { healthcheck: text };
+    case 'STOPSIGNAL':
+      return { stopSignal: fill(text).trim() };
     case 'EXPOSE':
       return { port: /^\d*/.exec(fill(text))![0] };
     default:

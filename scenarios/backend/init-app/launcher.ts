@@ -71,6 +71,11 @@ export class Launcher {
     this.environment = this.#environmentOf(this.#variables);
   }
 
+  /** Whether a setting holds a secret, by its name or by its value. */
+  isSecret(name: string, value: string): boolean {
+    return this.#secrets.withoutKnown(this.#secrets.concealed(name, value)) !== value;
+  }
+
   /** @param own the variables of its container */
   programOf(step: Step, own: Variables = new Map()): AppProgram {
     const { project, manifest } = this.#found;

@@ -12,6 +12,7 @@ import {
   kindHolding,
   notSimulated,
   schemeOf,
+  serverKinds,
   serverOfContainer,
   sideTool,
   unsupportedContainer,
@@ -52,13 +53,18 @@ export function notesOnServers(
   const unknown = foreign
     .filter((one) => serverOfContainer(one) === undefined && unsupportedContainer(one) === undefined)
     .filter((one) => !sideTool.test(imageName(one)) && !sideTool.test(one.name))
-    .map(
-      ({ name }) =>
-        `The service "${name}" of the compose file is left out. If the application calls it, add it as a service or as a stub().`,
-    );
+    .map(noteOnLeftOut);
   const apis = packages.filter((name) => externalApi.test(name));
   const offline = `A run has no internet, so calls through ${apis.join(', ')} fail. To answer them: ${manual}/servers/http-stubs.md`;
   return [...missing, ...unknown, ...(apis.length === 0 ? [] : [offline])];
+}
+
+function noteOnLeftOut(container: Container): string {
+  const what = `The service "${container.name}" of the compose file is left out.`;
+  const kind = serverKinds.find(({ pool }) => pool?.image.test(imageName(container)));
+  return kind === undefined
+    ? `${what} If the application calls it, add it as a service or as a stub().`
+    : `${what} Its address leads straight to ${kind.title}. So a run cannot show the mistakes that need a pool: ${kind.pool!.hides}.`;
 }
 
 /** The scenario runs TypeScript without a build. A few things exist only in the build. */

@@ -83,7 +83,13 @@ describe('workers', () => {
   web-dev: { build: . }`;
     const { workers } = appOf({ 'compose.yaml': compose, Dockerfile: 'FROM node\nCMD node src/server.js' });
     expect(workers).toEqual([
-      { host: 'mail-worker', run: 'src/server.js', args: [], env: new Map([['ROLE', 'worker']]) },
+      {
+        host: 'mail-worker',
+        run: 'src/server.js',
+        args: [],
+        stopping: {},
+        env: new Map([['ROLE', 'worker']]),
+      },
     ]);
   });
 

@@ -10,6 +10,7 @@ import type { Project } from './project.ts';
 import { serverOfContainer, sideTool, unsupportedContainer } from './server-kinds.ts';
 import { simpleCommands } from './shell.ts';
 import type { Step, StepFinder } from './steps.ts';
+import { stoppingOf, type Stopping } from './stopping.ts';
 
 export interface Start {
   readonly name: string;
@@ -17,6 +18,7 @@ export interface Start {
   /** Where the command was found. */
   readonly from: string;
   readonly container?: Container;
+  readonly stopping?: Stopping;
 }
 
 export interface Programs {
@@ -84,7 +86,21 @@ export function findPrograms(
   if (chosen === undefined) throw noEntry(project, manifest, entry);
   const lasting = chosen.steps.filter(isLasting);
   const step = lasting.findLast(({ file }) => !workerName.test(file ?? '')) ?? lasting.at(-1)!;
-  const main = { name: 'api', step, from: chosen.from, ...(container && { container }) };
+  const stopping = (one?: Container): Stopping => {
+    const command = commandOf(one, imageOf(one));
+    return stoppingOf(
+      one,
+      imageOf(one),
+      typeof command === 'string' ? /[^\s']+/.exec(command)?.[0] : command[0],
+    );
+  };
+  const main = {
+    name: 'api',
+    step,
+    from: chosen.from,
+    ...(container && { container }),
+    stopping: stopping(container),
+  };
 
   const others = own
     .filter((one) => one !== container)
@@ -98,7 +114,11 @@ export function findPrograms(
     ...others
       .filter(({ one }) => !jobName.test(one.name))
       .flatMap(({ one, steps }) =>
-        workerIn(one.name, steps, 'the compose file').map((start) => ({ ...start, container: one })),
+        workerIn(one.name, steps, 'the compose file').map((start) => ({
+          ...start,
+          container: one,
+          stopping: stopping(one),
+        })),
       ),
     ...[...procfile]
       .filter(([name]) => name !== 'web' && name !== 'release')

@@ -5,7 +5,7 @@ import { projectNode } from '../../engine/project/project-node.ts';
 import { findAddons } from './addons.ts';
 import { urlOf } from './addresses.ts';
 import { findApiDocument } from './api-document.ts';
-import type { App, AppServer } from './app.ts';
+import type { App } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
 import {
   committedVariables,
@@ -25,8 +25,8 @@ import { madeUpFor, withMadeUpAddresses } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
-import { commandWords, findServers, hostName, kindsWithClient, type Server } from './servers.ts';
-import { optionIn } from './shell.ts';
+import { packagesForImage, settingsOf } from './server-settings.ts';
+import { findServers, hostName, kindsWithClient } from './servers.ts';
 import { Sources } from './sources.ts';
 import { StepFinder } from './steps.ts';
 
@@ -86,6 +86,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const addons = findAddons(project, manifest, sources, isNext(programs));
   const needed = [
     ...servers.flatMap(({ kind }) => kind.needs ?? []),
+    ...servers.flatMap(packagesForImage),
     ...addons.packages,
     ...(upAndDown ? [upAndDown.driver] : []),
     // Logs in development often need it, and some developers have it only as a global package.
@@ -94,6 +95,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       : []),
   ];
   const ready = checkedPath(programs.main.container?.healthcheck ?? programs.image.healthcheck);
+  const settings = servers.map((server) => settingsOf(server, launcher));
   const node = nodeOf(project, programs);
   return {
     name: hostName(posix.basename(manifest.name) || 'app', new Set()),
@@ -102,13 +104,23 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       .map((file) => (project.isPrivate(file) ? `${file} (names only)` : file)),
     env: launcher.environment.values,
     open: launcher.environment.open,
-    servers: servers.map((server) =>
-      serverOf(server, launcher, server === database ? migrations!.schema : []),
-    ),
-    main: { ...launcher.programOf(programs.main.step), host: 'api', from: programs.main.from },
-    workers: programs.workers.map(({ name, step, container }) => ({
+    servers: servers.map((server, i) => ({
+      kind: server.kind.name,
+      title: server.kind.title,
+      host: server.host,
+      options: settings[i]!.options,
+      schema: server === database ? migrations!.schema : [],
+    })),
+    main: {
+      ...launcher.programOf(programs.main.step),
+      host: 'api',
+      from: programs.main.from,
+      stopping: programs.main.stopping?.options,
+    },
+    workers: programs.workers.map(({ name, step, container, stopping }) => ({
       ...launcher.programOf(step, container?.env),
       host: hostName(name, hosts),
+      stopping: stopping?.options,
     })),
     setup: jobs.map((step) => launcher.programOf(step)),
     upAndDown,
@@ -133,6 +145,8 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
         given,
         database !== undefined,
       ),
+      ...settings.flatMap(({ notes }) => notes),
+      ...[programs.main, ...programs.workers].flatMap(({ stopping }) => stopping?.notes ?? []),
       ...addons.notes,
       ...launcher.notes(),
       ...(migrations?.notes ?? []),
@@ -142,16 +156,6 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       ...notesOnNode(node),
     ],
   };
-}
-
-function serverOf(server: Server, { environment }: Launcher, schema: readonly string[]): AppServer {
-  const { kind, host } = server;
-  const options = kind.optionsOf?.({
-    argument: (option) => optionIn(commandWords(server), option),
-    password: environment.passwords.get(server),
-    users: environment.users.get(server)!,
-  });
-  return { kind: kind.name, title: kind.title, host, options: options ?? {}, schema };
 }
 
 /** The aliases of module-alias lead to the build, but a run has the sources. */

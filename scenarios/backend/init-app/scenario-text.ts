@@ -7,11 +7,12 @@ import { fields, indented, key, list, object, quote } from './literals.ts';
 export function scenarioText(app: App, folder: string): string {
   const path = (file: string): string => quote(posix.join(posix.relative(folder, '.'), file));
   const shared = [...(app.modules.size > 0 ? ['modules'] : []), ...(app.addons.length > 0 ? ['addons'] : [])];
-  const program = ({ run, args, env }: AppProgram, ...more: readonly string[]): string =>
+  const program = ({ run, args, env, stopping = {} }: AppProgram, ...more: readonly string[]): string =>
     object([
       `run: ${path(run)}`,
       ...(args.length > 0 ? [`args: ${list(args.map(quote))}`] : []),
       ...more,
+      ...fields(Object.entries(stopping)),
       env.size > 0 ? `env: ${object(['...env', ...fields(env)])}` : 'env',
       ...shared,
     ]);

@@ -19,5 +19,12 @@ export const detection: Detection = {
   urlOf: ({ address, path, query }) => `mongodb://${address}${path || '/'}${query}`,
   valueFor: (name, value) =>
     /(DB|DATABASE)(_?NAME)?$/i.test(name) && !/USER/i.test(name) && !value ? 'app' : value,
-  optionsOf: ({ users }) => (Object.keys(users).length > 0 ? { users } : {}),
+  program: /mongod$/,
+  argumentVariables: ['MONGODB_EXTRA_FLAGS'],
+  needlessArgument: /^--(bind_ip(_all)?|port|dbpath|log.*|quiet|(no)?auth|keyFile|config)$/,
+  images: [{ image: /atlas/, adds: 'Atlas Search' }],
+  optionsOf({ take, users }) {
+    const replicaSet = take(({ name, value }) => name === '--replSet' && value !== '').at(-1)?.value ?? 'rs0';
+    return { ...(replicaSet !== 'rs0' && { replicaSet }), ...(Object.keys(users).length > 0 && { users }) };
+  },
 };

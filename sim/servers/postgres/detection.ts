@@ -20,6 +20,25 @@ export const detection: Detection = {
   needs: ['@electric-sql/pglite@0.6'],
   addons: { optional: ['pg-native'] },
   login: 'user',
+  program: /(^|\/)postgres$/,
+  settingOption: '-c',
+  argumentVariables: ['POSTGRESQL_EXTRA_FLAGS'],
+  needlessArgument: /^(-[pDhk]|--config[_-]file)$/,
+  images: [
+    { image: /^pgvector$/, adds: 'the extension vector', needs: '@electric-sql/pglite-pgvector@0.1' },
+    { image: /^(postgis|timescaledb|paradedb)/, adds: 'its own extensions' },
+  ],
+  pool: {
+    image: /pgbouncer|pgcat|pgpool|supavisor|odyssey/,
+    hides: 'SET, LISTEN, advisory locks or prepared statements across transactions',
+  },
+  optionsOf({ take }) {
+    // These need a library or a file, or may hold a password.
+    const isLeftOut = /preload.libraries$|^--config.file$|conninfo$|command$/;
+    const given = take(({ name }) => /^--[a-z]/i.test(name) && !isLeftOut.test(name));
+    const settings = Object.fromEntries(given.map(({ name, value }) => [name.slice(2), value]));
+    return given.length > 0 ? { settings } : {};
+  },
   urlOf({ scheme, login, address, path, query }) {
     const user = /^[^:@]/.test(login) ? login : `app${login || '@'}`;
     const database = /^\/[\w.-]+$/.test(path) ? path : '/app';

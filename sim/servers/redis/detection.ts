@@ -17,15 +17,23 @@ export const detection: Detection = {
   addons: { optional: ['hiredis'] },
   login: 'one-password',
   argumentVariables: ['REDIS_ARGS', 'REDIS_EXTRA_FLAGS'],
+  program: /(redis|valkey|keydb)-server$/,
+  needlessArgument: /^--(requirepass|masterauth|port|bind|dir|protected-mode|log.*|daemonize)$/,
+  images: [{ image: /^redis-stack/, adds: 'modules such as JSON and search' }],
   // The simulated Redis has no other users.
   valueFor: (name, value) => (/USER(_?NAME)?$/i.test(name) ? value && 'default' : value),
-  optionsOf({ argument, password }) {
-    const appendfsync = argument(/^--appendfsync$/) ?? '';
-    const notifyKeyspaceEvents = argument(/^--notify-keyspace-events$/) ?? '';
+  optionsOf({ take, password }) {
+    const last = (option: string, valid: RegExp): string | undefined =>
+      take(({ name, value }) => name === option && valid.test(value)).at(-1)?.value;
+    const appendfsync = last('--appendfsync', /^(always|everysec|no)$/);
+    const notifyKeyspaceEvents = last('--notify-keyspace-events', /^[KEg$lshzxetmdnA]*$/);
+    // The simulated Redis never evicts.
+    last('--maxmemory-policy', /^noeviction$/);
     return {
-      ...(argument(/^--appendonly$/) === 'yes' && { appendonly: true }),
-      ...(/^(always|everysec|no)$/.test(appendfsync) && { appendfsync }),
-      ...(/^[KEg$lshzxetmdnA]+$/.test(notifyKeyspaceEvents) && { notifyKeyspaceEvents }),
+      ...(last('--appendonly', /^(yes|no)$/) === 'yes' && { appendonly: true }),
+      ...(appendfsync && { appendfsync }),
+      ...(last('--save', /^$/) === '' && { save: '' }),
+      ...(notifyKeyspaceEvents && { notifyKeyspaceEvents }),
       ...(password !== undefined && { requirepass: password }),
     };
   },
