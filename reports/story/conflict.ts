@@ -58,10 +58,8 @@ export interface StorySources {
 export function conflictOf(record: RunRecord, finding: Finding): ConflictStep[] {
   const { steps } = record;
   const byStep = new Map<number, ConflictStep>();
-  for (const evidence of finding.evidence) {
-    const one = stepOfEvidence(record, evidence, finding);
-    if (one !== null && byStep.get(one.step)?.observation == null) byStep.set(one.step, one);
-  }
+  for (const one of stepsOfEvidence(record, finding))
+    if (byStep.get(one.step)?.observation == null) byStep.set(one.step, one);
   if (byStep.size === 0) {
     const hosts = new Set(finding.nodes);
     let step = countWhile(steps.seq.length, (at) => steps.seq[at]! <= finding.seq) - 1;
@@ -69,6 +67,11 @@ export function conflictOf(record: RunRecord, finding: Finding): ConflictStep[] 
     if (step >= 0) byStep.set(step, { step, evidence: null, observation: null });
   }
   return [...byStep.values()].sort((a, b) => a.step - b.step);
+}
+
+/** Unlike `conflictOf`, it may list a step several times: a commit, and the statement that waited for it. */
+export function stepsOfEvidence(record: RunRecord, finding: Finding): ConflictStep[] {
+  return finding.evidence.flatMap((evidence) => stepOfEvidence(record, evidence, finding) ?? []);
 }
 
 /**

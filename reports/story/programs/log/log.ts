@@ -4,7 +4,7 @@ import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import { requestsOf, wholeText } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { conflictOf } from '../../conflict.ts';
+import { type ConflictStep, conflictOf, stepsOfEvidence } from '../../conflict.ts';
 import { connectionEntries } from './connections.ts';
 import { detailEntries } from './details.ts';
 import { errorEntries } from './errors.ts';
@@ -120,20 +120,23 @@ function skeletonOf({ facts, text }: Request): string {
 function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Finding): readonly Draft[] {
   const { steps, observations } = record;
   const conflict = conflictOf(record, finding);
-  const cited = new Set<Draft>();
-  const added: Draft[] = [];
-  for (const { step, evidence, observation } of conflict) {
-    const [seq, host] = [steps.seq[step]!, steps.host[step]!];
+  const entryOf = ({ step, observation }: ConflictStep): Draft | undefined => {
     const order = observations.findLastIndex((one) => one.observation === observation);
     const id = (observation as { request?: unknown } | null)?.request;
-    const own = entries.find((one) => one.order === order || (id !== undefined && isUseBy(one, id, seq)));
-    if (own !== undefined && order >= 0) cited.add(own);
-    else {
+    if (order < 0) return undefined;
+    return entries.find(
+      (one) => one.order === order || (id !== undefined && isUseBy(one, id, steps.seq[step]!)),
+    );
+  };
+  const cited = new Set(stepsOfEvidence(record, finding).map(entryOf));
+  const added = conflict
+    .filter((one) => entryOf(one) === undefined)
+    .map(({ step, evidence }): Draft => {
+      const [seq, host] = [steps.seq[step]!, steps.host[step]!];
       const text = evidence?.text ?? `was found wrong: ${finding.message}`;
       const at = evidence?.at ?? finding.at;
-      added.push({ kind: 'check', seq, at, order: Number.MAX_SAFE_INTEGER, host, text, isEvidence: true });
-    }
-  }
+      return { kind: 'check', seq, at, order: Number.MAX_SAFE_INTEGER, host, text, isEvidence: true };
+    });
   const last = conflict.at(-1);
   const lastSeq = last?.evidence == null ? finding.seq : steps.seq[last.step]!;
   // A program that ends with an error says the same as the finding.
