@@ -170,10 +170,10 @@ function initialFiles(project: Project, database?: Container): Pick<Migrations, 
   return { schema, notes: [...notes, ...passwords] };
 }
 
+/** Other files or variables of psql are not simulated. A new database would lack the tables of `schema`. */
 function isPlainSql(project: Project, file: string): boolean {
-  return (
-    file.endsWith('.sql') && !/^\\|\b(CREATE|DROP|ALTER|ON) DATABASE\b|FROM stdin/im.test(project.peek(file))
-  );
+  const needsMore = /^\\(ir?|include\w*|copy|if|gset|set(?! ON_ERROR_STOP))\s|\b(CREATE|DROP) DATABASE\b/im;
+  return file.endsWith('.sql') && !needsMore.test(project.peek(file));
 }
 
 /** The migrations of Prisma, Drizzle, dbmate and their kind, or one file with all tables. */

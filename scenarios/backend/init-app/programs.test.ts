@@ -154,7 +154,7 @@ describe('migrations', () => {
       {
         'compose.yml': 'services: { db: { image: postgres, volumes: [./sql:/docker-entrypoint-initdb.d] } }',
         'sql/1.sql': 'CREATE DATABASE a;',
-        'sql/2.sql': 'CREATE TABLE a ();',
+        'sql/2.sql': '\\restrict key\nCREATE TABLE a ();\nCOPY a FROM stdin;\n\\.',
       },
       ['sql/2.sql'],
     ],
