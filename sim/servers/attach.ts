@@ -5,6 +5,7 @@ import { makeTracer, markAsBuiltIn, noteSimulatorError } from '../guest/index.ts
 import { HeldStatements } from '../held-statements.ts';
 import type { HostPorts } from '../host.ts';
 import type { Store } from '../store.ts';
+import type { Connection } from '../streams/connection.ts';
 import { definitionOf } from './definitions.ts';
 import { kindOf } from './programs.ts';
 import type { Simulator } from './simulator.ts';
@@ -25,6 +26,8 @@ export function attachServer(guest: Guest): void {
     showData: (list) => void (guest.machine.listData = list),
     offerStore: (store) => void (guest.machine.store = restoringAsProgram(store, guest)),
     wallMs: () => Math.floor(guest.ports.clock.wallUs() / 1_000),
+    probe: (socket, probing) =>
+      (socket as { _handle?: Pick<Connection, 'probe'> | null })._handle?.probe(probing),
     held,
     below: (bound) => random.below(bound),
     kept<T extends object>(make: () => T): T {

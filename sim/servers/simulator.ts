@@ -1,8 +1,10 @@
 /** The program of a built-in server may ask the simulator for these things. `attach.ts` is the other side. */
+import type { Socket } from 'node:net';
 import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
 import type { HeldStatements } from '../held-statements.ts';
 import type { Store } from '../store.ts';
+import type { Probing } from '../streams/keep-alive.ts';
 
 export interface Simulator {
   /** Null if the run is not recorded, or the server's definition has no protocol. */
@@ -21,6 +23,8 @@ export interface Simulator {
   offerStore(store: Store): void;
   /** The host's time in milliseconds since the epoch. Unlike `Date.now()`, it never changes the run. */
   wallMs(): number;
+  /** Sets the options for keep-alive of a TCP socket, of which Node has only one. */
+  probe(socket: Socket, probing: Probing): void;
   /** The statements that faults stop and hold. */
   readonly held: HeldStatements;
   /** A random number of the host, from 0. Such numbers decide timing, apart from the program's own. */

@@ -12,7 +12,8 @@
  */
 import { Hold } from './hold.ts';
 import { Incoming } from './incoming.ts';
-import { KeepAlive } from './keep-alive.ts';
+import type { Probing } from './keep-alive.ts';
+import { KeepAlive, probingAfter } from './keep-alive.ts';
 import { Outgoing } from './outgoing.ts';
 import type { Data, Piece, Segment, SegmentType } from './segment.ts';
 
@@ -101,6 +102,9 @@ export class Connection<D extends Data = Uint8Array> {
   readonly #outgoing: Outgoing<D>;
   #resendUs = RESEND_US;
   #resends = 0;
+  /** How long the peer has acknowledged nothing, and how long it may do so; 0: the resends decide. */
+  #unansweredUs = 0;
+  #userTimeoutUs = 0;
   #resendAlarm: Alarm | null = null;
   #sameAcks = 0;
   #willFlush = false;
@@ -209,6 +213,11 @@ export class Connection<D extends Data = Uint8Array> {
 
   /** Probes a peer that has been silent for this long; null: never. */
   keepAlive(idleUs: number | null): void {
+    this.probe(idleUs === null ? null : probingAfter(idleUs));
+  }
+
+  probe(probing: Probing | null): void {
+    this.#userTimeoutUs = probing?.userTimeoutUs ?? 0;
     this.#keepAlive?.stop();
     const { isFirstVersion, nowUs, later } = this.#wire;
     const probed = {
@@ -219,7 +228,7 @@ export class Connection<D extends Data = Uint8Array> {
       ask: () => this.#send('probe'),
       giveUp: () => this.#finish('timed-out'),
     };
-    this.#keepAlive = idleUs === null || !this.isOpen ? null : new KeepAlive(probed, idleUs);
+    this.#keepAlive = probing === null || !this.isOpen ? null : new KeepAlive(probed, probing);
   }
 
   /** The program has read this much data. */
@@ -409,13 +418,15 @@ export class Connection<D extends Data = Uint8Array> {
   }
 
   #awaitAnswer(us: number): void {
-    this.#resendUs = us;
+    const leftUs = this.#userTimeoutUs === 0 ? Infinity : this.#userTimeoutUs - this.#unansweredUs;
+    this.#resendUs = Math.max(1, Math.min(us, leftUs));
     this.#resendAlarm?.cancel();
-    this.#resendAlarm = this.#wire.later(us, () => this.#unanswered());
+    this.#resendAlarm = this.#wire.later(this.#resendUs, () => this.#unanswered());
   }
 
   #stopWaiting(): void {
     this.#resends = 0;
+    this.#unansweredUs = 0;
     this.#sameAcks = 0;
     this.#resendAlarm?.cancel();
     this.#resendAlarm = null;
@@ -425,7 +436,10 @@ export class Connection<D extends Data = Uint8Array> {
     const isGreeting = this.#state === 'greeting';
     const most = isGreeting ? GREETING_RESENDS_MAX : this.#abandoned ? ABANDONED_RESENDS_MAX : RESENDS_MAX;
     this.#resends += 1;
-    if (this.#resends > most) return this.#finish('timed-out');
+    this.#unansweredUs += this.#resendUs;
+    const isOver =
+      this.#userTimeoutUs === 0 ? this.#resends > most : this.#unansweredUs >= this.#userTimeoutUs;
+    if (isOver) return this.#finish('timed-out');
     const { missed } = this.#outgoing;
     if (isGreeting) this.#send(this.#greeting);
     else if (missed === undefined) this.#send('probe');

@@ -4,9 +4,19 @@
  */
 import type { Alarm } from './connection.ts';
 
-/** The number of probes and their interval, as Node sets them. */
-const QUESTIONS_MAX = 10;
-const QUESTION_US = 1_000_000;
+/** `TCP_KEEPIDLE`, `TCP_KEEPINTVL`, `TCP_KEEPCNT` and `TCP_USER_TIMEOUT` of tcp(7). */
+export interface Probing {
+  readonly idleUs: number;
+  readonly intervalUs: number;
+  readonly probes: number;
+  /** How long data or probes may stay without an answer. It replaces their counts; 0: none. */
+  readonly userTimeoutUs: number;
+}
+
+/** As Node sets them. */
+export function probingAfter(idleUs: number): Probing {
+  return { idleUs, intervalUs: 1_000_000, probes: 10, userTimeoutUs: 0 };
+}
 
 /** The connection that is kept alive. */
 export interface Probed {
@@ -23,15 +33,15 @@ export interface Probed {
 
 export class KeepAlive {
   readonly #connection: Probed;
-  readonly #idleUs: number;
+  readonly #probing: Probing;
   #alarm: Alarm;
   /** Whether something has arrived since the last look. */
   #hasReceived = false;
   #asked = 0;
 
-  constructor(connection: Probed, idleUs: number) {
+  constructor(connection: Probed, probing: Probing) {
     this.#connection = connection;
-    this.#idleUs = idleUs;
+    this.#probing = probing;
     this.#alarm = connection.later(this.#restOfIdleUs(), () => this.#look());
   }
 
@@ -48,23 +58,30 @@ export class KeepAlive {
     const waitUs = this.#waitUs();
     this.#hasReceived = false;
     if (waitUs === 0) {
-      if (this.#asked === QUESTIONS_MAX) return this.#connection.giveUp();
+      if (this.#hasAskedEnough()) return this.#connection.giveUp();
       this.#asked += 1;
       this.#connection.ask();
     }
-    this.#alarm = this.#connection.later(waitUs > 0 ? waitUs : QUESTION_US, () => this.#look());
+    this.#alarm = this.#connection.later(waitUs > 0 ? waitUs : this.#probing.intervalUs, () => this.#look());
+  }
+
+  #hasAskedEnough(): boolean {
+    const { probes, userTimeoutUs } = this.#probing;
+    if (userTimeoutUs === 0) return this.#asked === probes;
+    return this.#asked > 0 && this.#connection.silentUs() >= userTimeoutUs;
   }
 
   /** Until the next probe. */
   #waitUs(): number {
     const connection = this.#connection;
     // Retransmission decides when such a connection ends (tcp_keepalive_timer in Linux).
-    if (!connection.isFirstVersion && connection.isSending()) return this.#idleUs;
+    if (!connection.isFirstVersion && connection.isSending()) return this.#probing.idleUs;
     return this.#hasReceived ? this.#restOfIdleUs() : 0;
   }
 
   #restOfIdleUs(): number {
     const connection = this.#connection;
-    return connection.isFirstVersion ? this.#idleUs : Math.max(0, this.#idleUs - connection.silentUs());
+    const { idleUs } = this.#probing;
+    return connection.isFirstVersion ? idleUs : Math.max(0, idleUs - connection.silentUs());
   }
 }

@@ -26,6 +26,10 @@ const sample = [
   'password',
   'hangUp',
   'lockedAtExit',
+  'order',
+  'icu',
+  'vector',
+  'tls',
 ];
 
 export function testCases(which: 'sample' | 'others'): void {

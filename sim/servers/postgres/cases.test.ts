@@ -22,7 +22,11 @@ test.each([
   ["COPY (SELECT 1) TO PROGRAM 'cat'", 'could not execute command "cat"'],
   ["COPY (SELECT 1) TO '/tmp/rows'", 'Read-only file system'],
   ["CREATE TABLESPACE more LOCATION '/tmp'", 'Read-only file system'],
-])('what would leave the server is refused by name: %s', async (statement, message) => {
+  ['CREATE EXTENSION postgis', 'extension "postgis" is not available'],
+  ["CREATE COLLATION c (provider = icu, locale = 'sv')", 'locale "sv" cannot be simulated'],
+  ["CREATE COLLATION c (locale = 'sv_SE.utf8')", 'locale "sv_SE.utf8" cannot be simulated'],
+  ["SELECT convert_to('é', 'LATIN1')", 'utf8_and_iso8859_1'],
+])('what PGlite cannot do is refused by name: %s', async (statement, message) => {
   const program = `import pg from 'pg'; await new pg.Pool().query(${JSON.stringify(statement)});`;
   await expect(linesOf(program)).rejects.toMatchObject({
     code: 'UNSUPPORTED',

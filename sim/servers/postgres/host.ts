@@ -11,6 +11,7 @@ import { streamOf } from '../../random.ts';
 import type { Store } from '../../store.ts';
 import type { Trial } from '../trial.ts';
 import { trialHere } from '../trial.ts';
+import { addLocales } from './locales/catalog.ts';
 import { Names } from './names.ts';
 import type { InDatabase } from './own-session.ts';
 import { inOwnSession, OWN_PID } from './own-session.ts';
@@ -54,6 +55,12 @@ export interface Server {
   readonly pauses: Pauses;
   readonly held: HeldStatements;
   readonly store: Store;
+  /** How long it refuses clients after a crash; 0: there was none. */
+  readonly recoveryMs: number;
+  /** Makes all commits survive a crash. */
+  flushLog(): void;
+  /** Call it if the program ends without a crash. */
+  shutDown(): void;
 }
 
 export interface Host {
@@ -67,7 +74,12 @@ interface Kept {
   lastPid: number;
   /** The store of the latest boot. */
   store?: SavedPages;
+  /** Whether the program of the latest boot has not shut the server down. */
+  isUp?: boolean;
 }
+
+/** A real server with little data needs about this long to recover. */
+const [RECOVERY_MS, RECOVERY_MS_MAX] = [100, 1_500];
 
 /** By schema or set-up. Starting PostgreSQL takes a second or more, so a thread does it once. */
 const started = new Map<string, Promise<Kernel>>();
@@ -89,9 +101,12 @@ export function makePostgresHost(guest: Guest): Host {
       const names = new Names(cluster, inDatabase);
       // The monotonic clock begins anew with each boot.
       cluster.reachedMs = 0;
+      const hasCrashed = kept.isUp === true;
+      kept.isUp = true;
       kept.store?.releaseAll();
       kept.store = new SavedPages(kernel, cluster, here, names);
-      endBackends(kernel, cluster, here());
+      if (hasCrashed && cluster.wasPutBack !== true) kernel.recover(cluster, here());
+      else endBackends(kernel, cluster, here());
       guest.machine.saveData = () => {
         inDatabase(DEFAULT_NAME, (run) => run('CHECKPOINT'));
         return kernel.saveFiles(cluster);
@@ -102,6 +117,12 @@ export function makePostgresHost(guest: Guest): Host {
         pauses: new Pauses(below(2 ** 30)),
         held: statements,
         store: kept.store,
+        recoveryMs: hasCrashed ? RECOVERY_MS + below(RECOVERY_MS_MAX - RECOVERY_MS) : 0,
+        flushLog: () => kernel.flushLog(cluster, here()),
+        shutDown() {
+          kernel.flushLog(cluster, here());
+          kept.isUp = false;
+        },
         connect(asked) {
           if (cluster.processes.size >= connectionsOf(settings)) return null;
           names.addLogin(asked.user, asked.database);
@@ -157,16 +178,17 @@ async function kernelFor(
   const starting =
     setUp === undefined
       ? start(dataDirectory, settings, schema)
-      : start(() => setUp.read() as SavedFiles, settings, []);
+      : start(() => setUp.read() as SavedFiles, settings, null);
   started.set(key, starting);
   starting.catch(() => started.delete(key));
   return starting;
 }
 
+/** @param schema null: the data is complete */
 async function start(
   data: () => SavedFiles,
   settings: readonly string[],
-  schema: readonly Schema[],
+  schema: readonly Schema[] | null,
 ): Promise<Kernel> {
   try {
     return await Kernel.start(data(), settings, (kernel, cluster) => {
@@ -176,7 +198,10 @@ async function start(
       const below = (bound: number): number => random.below(bound);
       const inDatabase: InDatabase = (database, work) =>
         inOwnSession(kernel, cluster, { database, below }, work);
-      loadSchema(schema, inDatabase, new Names(cluster, inDatabase));
+      if (schema !== null) {
+        addLocales(inDatabase);
+        loadSchema(schema, inDatabase, new Names(cluster, inDatabase));
+      }
       // A backend that starts after the schema writes the caches from which later ones start.
       inOwnSession(kernel, cluster, {}, (run) => run('CHECKPOINT'));
     });

@@ -25,6 +25,13 @@ export interface Package {
   readonly version: string;
   /** The CommonJS build, which can be loaded synchronously. */
   readonly main: string;
+  /** The folders with archives of extensions. */
+  readonly extensions: readonly string[];
+}
+
+interface Manifest {
+  readonly version: string;
+  readonly peerDependencies?: { readonly [name: string]: string };
 }
 
 /** @throws Error with the command to install it */
@@ -36,9 +43,20 @@ function search(): Package {
   const main = findOptional('@electric-sql/pglite');
   if (main === null) throw new Error(`postgres() needs PGlite, which is PostgreSQL for Node: ${INSTALL}`);
   const folder = dirname(dirname(main));
-  const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Package;
-  if (SERIES.test(version)) return { folder, version, main };
+  const { version } = manifestOf(main);
+  if (SERIES.test(version)) return { folder, version, main, extensions: [dirname(main), ...pgvector()] };
   throw new RangeError(`postgres() runs with @electric-sql/pglite 0.6, not ${version}: ${INSTALL}`);
+}
+
+/** The folder of its archive, if it is installed and was built for this series. */
+function pgvector(): string[] {
+  const main = findOptional('@electric-sql/pglite-pgvector');
+  const wanted = main && manifestOf(main).peerDependencies?.['@electric-sql/pglite'];
+  return main !== null && SERIES.test(wanted?.replace(/^\D+/, '') ?? '') ? [dirname(main)] : [];
+}
+
+function manifestOf(main: string): Manifest {
+  return JSON.parse(readFileSync(join(dirname(main), '../package.json'), 'utf8')) as Manifest;
 }
 
 const script = `

@@ -4,10 +4,12 @@
  */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Probing } from '../../streams/keep-alive.ts';
 import { simulator } from '../simulator.ts';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Backend, Pause, Server, Step } from './host.ts';
 import { limitIn } from './limits.ts';
+import type { LogWriter } from './log-writer.ts';
 import type { Message } from './protocol.ts';
 import { messagesOf, stateAfter } from './protocol.ts';
 import { Trace } from './trace.ts';
@@ -25,6 +27,16 @@ export interface ServerState {
   readonly turns: Turns;
   /** Makes committed data durable. */
   readonly commit: () => Promise<void>;
+  readonly logWriter: LogWriter;
+  readonly hasTls: boolean;
+  /** The end of its recovery, as in `performance.now()`. */
+  readonly readyAtMs: number;
+}
+
+export interface Sockets {
+  readonly tcp: Socket;
+  /** The same, or TLS over it. */
+  readonly socket: Socket;
 }
 
 /** A batch that the backend works on, and its output so far. */
@@ -43,6 +55,7 @@ interface Working {
 export class Session {
   readonly #shared: ServerState;
   readonly #socket: Socket;
+  readonly #tcp: Socket;
   readonly #backend: Backend;
   readonly #trace: Trace | null;
   readonly #isolation: HigherIsolation;
@@ -60,10 +73,13 @@ export class Session {
   /** In a recorded run, the request of another session that has woken it. */
   #wokenBy: string | null = null;
   #timer: NodeJS.Timeout | undefined;
+  /** The options of its socket, as JSON. */
+  #probing = '';
 
-  constructor(state: ServerState, socket: Socket, backend: Backend, start: Message) {
+  constructor(state: ServerState, { tcp, socket }: Sockets, backend: Backend, start: Message) {
     this.#shared = state;
     this.#socket = socket;
+    this.#tcp = tcp;
     this.#backend = backend;
     this.#batches = [[start]];
     this.#trace = Trace.here(socket);
@@ -114,15 +130,24 @@ export class Session {
       const step = this.#backend.run();
       const request = this.#working?.request;
       const write = this.#take(step);
+      this.#probe(step.probing);
+      if (step.hasUnflushedCommit) void this.#shared.logWriter.flushLater();
       if (step.busyMs >= 1) await sleep(step.busyMs);
       if (step.isDurable) await this.#shared.commit();
       write();
       for (const pid of step.woken) this.#shared.sessions.get(pid)?.wake(request ?? null);
       // The session stays at work, so nothing wakes it again.
       if (step.wait === null) return this.#end();
-      if (this.#state === 'I') this.#shared.turns.transactionEnded();
+      if (step.wait.kind === 'disk') this.#isWoken = true;
+      else if (this.#state === 'I') this.#shared.turns.transactionEnded();
     }
     this.#isAtWork = false;
+  }
+
+  #probe(probing: Probing | null): void {
+    if (probing === null || JSON.stringify(probing) === this.#probing) return;
+    this.#probing = JSON.stringify(probing);
+    simulator()?.probe(this.#tcp, probing);
   }
 
   /** The backend reads all that the client has sent before it reads the end. */

@@ -21,6 +21,10 @@ const fixed = {
   max_parallel_workers: 0,
   max_parallel_workers_per_gather: 0,
   max_parallel_maintenance_workers: 0,
+  // PGlite's ICU has no list of languages, and would warn of each one.
+  icu_validation_level: 'disabled',
+  // It would sleep with a lightweight lock.
+  commit_delay: 0,
   log_checkpoints: 'off',
   log_startup_progress_interval: 0,
 };
@@ -31,6 +35,12 @@ const OF_THE_MACHINE =
 
 export function connectionsOf(settings: Settings): number {
   return Math.min(Number(settings['max_connections'] ?? CONNECTIONS), CONNECTIONS_MAX);
+}
+
+/** `wal_writer_delay` */
+export function logDelayMs(settings: Settings): number {
+  const delay = settings['wal_writer_delay'] ?? '200ms';
+  return parseFloat(delay) * (/\d\s*s$/.test(delay) ? 1_000 : 1);
 }
 
 export function argumentsOf(settings: Settings): string[] {

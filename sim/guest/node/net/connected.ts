@@ -3,6 +3,7 @@ import { Buffer } from 'node:buffer';
 import { getSystemErrorName } from 'node:util';
 import type { Connection, ConnectionEvents } from '../../../streams/connection.ts';
 import type { ConnectOptions } from '../../../streams/endpoints.ts';
+import type { Probing } from '../../../streams/keep-alive.ts';
 import { lanOf } from '../../../streams/lan.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
@@ -198,6 +199,10 @@ export abstract class Connected extends Stream implements ActiveHandle {
   setKeepAlive(enable: boolean, seconds: number): number {
     this.#connection?.keepAlive(enable && seconds > 0 ? seconds * 1_000_000 : null);
     return 0;
+  }
+  /** For built-in servers, whose real ones set more options than Node can. */
+  probe(probing: Probing): void {
+    this.#connection?.probe(probing);
   }
 
   /* Between processes. */

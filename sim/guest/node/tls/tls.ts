@@ -8,6 +8,7 @@ import { X509Certificate } from 'node:crypto';
 import type { Binding } from '../../engine/binding.ts';
 import { handleProperty, parseX509 } from '../../engine/private-parts.ts';
 import { unsupported } from '../../errors/errors.ts';
+import { isBuiltIn } from '../../trace/tracing.ts';
 import { follow } from '../../trace/trail.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { watchOwner } from '../handles/handle.ts';
@@ -17,6 +18,8 @@ import type { VerifyError } from './certificates.ts';
 import { verifyChain } from './certificates.ts';
 import type { Context, Versions } from './secure-context.ts';
 import { nameOfVersion } from './secure-context.ts';
+import type { TrustedCertificate } from './trusted-certificate.ts';
+import { trustedCertificate } from './trusted-certificate.ts';
 
 /** The first byte of a handshake, as in the real protocol. */
 const HANDSHAKE = 0x16;
@@ -40,6 +43,8 @@ interface Answer {
   readonly version: number;
   readonly protocol: string | false;
   readonly certificates: readonly string[];
+  /** A built-in server sends this in place of a certificate. */
+  readonly trusted?: TrustedCertificate | undefined;
   /** The server wants a certificate of the client, which has none. */
   readonly isRefusal: boolean;
   /** The name of the server's sessions, and whether the client came with one of them. */
@@ -101,6 +106,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
     /** Whether both ends know the same key, and so need no certificate. */
     #usesKey = false;
     #peer: readonly X509Certificate[] = [];
+    #trusted: TrustedCertificate | undefined;
     /** Messages of the handshake that wait for an earlier write. */
     readonly #greetings: Uint8Array[] = [];
     /** These writes wait for the handshake, or for an earlier write. */
@@ -179,9 +185,10 @@ export function makeTlsWrap(around: Surroundings): Binding {
         else this.certCbDone();
       } else if ('answer' in message) {
         this.#peer = message.answer.certificates.map(fromBase64);
+        this.#trusted = message.answer.trusted;
         this.#version = message.answer.version;
         this.#protocol = message.answer.protocol;
-        this.#usesKey = this.#peer.length === 0;
+        this.#usesKey = this.#peer.length === 0 && this.#trusted === undefined;
         this.#isReused = message.answer.isReused;
         this.#say({ finished: true });
         if (!this.#isReused) this.#getsSessions(message.answer.sessions);
@@ -204,7 +211,9 @@ export function makeTlsWrap(around: Surroundings): Binding {
         this.#fails('ERR_SSL_UNSUPPORTED_PROTOCOL', 'unsupported protocol');
         return;
       }
-      if (chain.length === 0 && !this.#usesKey) {
+      const trusted =
+        chain.length === 0 && isBuiltIn(guest) ? trustedCertificate(guest, this.#hello.name) : undefined;
+      if (chain.length === 0 && !this.#usesKey && trusted === undefined) {
         this.#say({ alert: 'sslv3 alert handshake failure' });
         this.#fails('ERR_SSL_NO_SHARED_CIPHER', 'no shared cipher');
         return;
@@ -225,6 +234,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
           version: this.#version,
           protocol: this.#protocol,
           certificates,
+          trusted,
           isRefusal,
           sessions,
           isReused: this.#isReused,
@@ -338,7 +348,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
     /* What the program asks and sets. */
 
     verifyError(): VerifyError | null {
-      if (this.#usesKey) return null;
+      if (this.#usesKey || this.#trusted !== undefined) return null;
       const { trusted: own, usesRoots } = this.#context;
       return verifyChain(this.#peer, { own, usesRoots }, guest.wallMs());
     }
@@ -346,7 +356,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
       return this.#peer.length > 0;
     }
     getPeerCertificate(isDetailed: boolean): object | undefined {
-      return legacyOf(this.#peer, isDetailed);
+      return this.#trusted ?? legacyOf(this.#peer, isDetailed);
     }
     getCertificate(): object | undefined {
       return legacyOf(this.#context.chain, false);

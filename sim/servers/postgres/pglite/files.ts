@@ -43,6 +43,7 @@ export interface FileSystem {
   lookupPath(path: string): { readonly node: FileNode };
   mkdir(path: string, mode: number): FileNode;
   create(path: string, mode: number): FileNode;
+  readFile(path: string): Uint8Array;
   writeFile(path: string, bytes: Uint8Array): void;
   analyzePath(path: string): { readonly exists: boolean };
   rename(from: string, to: string): void;

@@ -11,6 +11,9 @@ import { STACK_LIMIT } from '../wasm/stacks.ts';
 /** The result of `getpid` in Emscripten. */
 export const PROCESS = 42;
 
+/** The offset of the `locale_t` in a `pg_locale_struct`. */
+export const LIBC_LOCALE = 12;
+
 const LOAD = [Op.load, 2, 0];
 const LOAD_BYTE = [Op.loadByte, 0, 0];
 const IS_BELOW = 0x49;
@@ -57,6 +60,10 @@ export function patch(bytes: Uint8Array): Patched {
 }
 
 function hookedIn(finder: Finder) {
+  // It drops its locale, and calls `strcmp`.
+  const compares = new Writer().bytes([Op.localGet, 2, Op.load, 2, LIBC_LOCALE, Op.drop, Op.localGet, 0]);
+  compares.op(Op.localGet, 1).op(Op.call, finder.exported('strcmp'));
+  const strcoll = finder.withCode('strcoll_libc', [compares.written], 3);
   return {
     InitProcess: finder.named('InitProcess', 0),
     InitPostgres: finder.named('InitPostgres', 6),
@@ -72,6 +79,14 @@ function hookedIn(finder: Finder) {
     heap_update: finder.named('heap_update', 10),
     heap_delete: finder.exported('heap_delete'),
     heap_lock_tuple: finder.exported('heap_lock_tuple'),
+    SyncRepWaitForLSN: finder.named('SyncRepWaitForLSN', 2),
+    setlocale: finder.exported('setlocale'),
+    newlocale: finder.exported('newlocale'),
+    strcoll_libc: strcoll,
+    // It is the function before that one in pg_locale_libc.c.
+    strncoll_libc: finder.withParameters('strncoll_libc', strcoll - 1, 5),
+    pg_ucol_open: finder.named('pg_ucol_open', 1),
+    strncoll_icu_utf8: finder.named('strncoll_icu_utf8', 5),
     kill: finder.withCode(
       'kill',
       [[Op.localGet, 0, Op.const, PROCESS, Op.eq, Op.if, 0x40, Op.localGet, 1]],
@@ -122,6 +137,10 @@ class Finder {
     const addresses = placesOf(this.#memory, Buffer.from(`${name}\0`));
     const uses = addresses.map((at) => new Writer().byte(Op.const).signed(at).byte(Op.call).written);
     return this.withCode(name, uses, parameters);
+  }
+
+  withParameters(name: string, func: number, parameters: number): number {
+    return this.#binary.signatureOf(func).parameters.length === parameters ? func : missing(name);
   }
 
   /** The only function with this many parameters that has one of these pieces of code. */

@@ -13,7 +13,7 @@ import { HOOKS } from '../wasm/hooks.ts';
 import type { Loaded } from '../wasm/stacks.ts';
 import { isInvoke, Stacks } from '../wasm/stacks.ts';
 import { evaluate } from './evaluate.ts';
-import { unpackExtensions } from './extensions.ts';
+import { removeUnusable, unpackExtensions } from './extensions.ts';
 import type { FileSystem } from './files.ts';
 import { writesInPlace } from './read-only.ts';
 import type { Hooked, Patched } from './functions.ts';
@@ -86,7 +86,7 @@ export class PostgresModule<Wait> {
 
   /** After loading, the data directory does not exist yet, and nothing runs. */
   static async load<Wait>(system: System): Promise<PostgresModule<Wait>> {
-    const { folder, main } = findPackage();
+    const { folder, main, extensions } = findPackage();
     patched ??= ownWork(() => patch(readFileSync(join(folder, 'dist/pglite.wasm'))));
     const module = new PostgresModule<Wait>(system, patched);
     const { PGlite, MemoryFS } = evaluate(main, () => system.fileTimeMs(), module.#wasm()) as PgliteExports;
@@ -114,7 +114,8 @@ export class PostgresModule<Wait> {
     });
     await db.waitReady;
     module.#emscripten = db.Module;
-    unpackExtensions(folder, module.files);
+    for (const archives of extensions) unpackExtensions(archives, module.files);
+    removeUnusable(module.files);
     module.libraries.reserve(module.exports['calloc']!);
     for (const name of ['random', 'urandom']) module.#drawBytesOf(`/dev/${name}`);
     return module;

@@ -3,6 +3,8 @@
  * system would. Transactions, locks, timers and logins are PostgreSQL's own.
  */
 import { CannotRun } from '../../../cannot-run.ts';
+import type { Probing } from '../../../streams/keep-alive.ts';
+import { hookLocales } from '../locales/hooks.ts';
 import type { OpenFile, SavedFiles } from '../pglite/files.ts';
 import { DataFiles, restoreFiles, saveFiles } from '../pglite/files.ts';
 import { PROCESS } from '../pglite/functions.ts';
@@ -17,9 +19,11 @@ import { resolveAliases } from './login.ts';
 import type { Saved } from './memory.ts';
 import { Memory } from './memory.ts';
 import { Postmaster } from './postmaster.ts';
+import { probingReader } from './probing.ts';
 import type { Inherited, Module, Task, Wait } from './process.ts';
 import { Process, Signal } from './process.ts';
-import { Waits } from './waits.ts';
+import { FreshMemory } from './recovery.ts';
+import { waitForDisk, Waits } from './waits.ts';
 
 /** The data and the processes of one server. */
 export interface Cluster {
@@ -36,6 +40,10 @@ export interface Cluster {
   hasReloaded?: boolean;
   /** The monotonic time to which a client's statement has last driven its clock ahead. */
   reachedMs?: number;
+  /** The end of the last commit that has not waited for the disk, as a position in the log. */
+  unflushed?: bigint | undefined;
+  /** Whether a saved state has come back. The log then no longer fits the data, and cannot recover it. */
+  wasPutBack?: boolean;
   hasEnded?: boolean;
 }
 
@@ -44,6 +52,10 @@ export interface Step {
   readonly bytes: Buffer;
   /** The process changed data, which must be on disk before its client gets the bytes. */
   readonly isDurable: boolean;
+  /** It has committed with `synchronous_commit = off`. */
+  readonly hasUnflushedCommit: boolean;
+  /** How its connection is probed. Null: it does not wait for anything that may take long. */
+  readonly probing: Probing | null;
   /** How long it has worked. That is 0, unless it has watched the clock in a loop. */
   readonly busyMs: number;
   /** Null: it has ended. */
@@ -73,6 +85,8 @@ export class Kernel {
   #postmaster!: Postmaster;
   #memory!: Memory;
   #heaps!: Heaps;
+  #fresh!: FreshMemory;
+  #readProbing!: () => Probing;
   #forked!: Inherited;
   /** New clusters are copies of this. It is null until the first one has ended. */
   #template: { readonly shared: Saved; readonly files: DataFiles } | null = null;
@@ -95,8 +109,7 @@ export class Kernel {
     const module = (kernel.#module = await PostgresModule.load<Wait>(kernel.#system()));
     restoreFiles(module.files, data);
     const first = kernel.#boot(module, settings);
-    const recovery = kernel.#fork(first, PROCESS, (self) => kernel.#postmaster.recover(self));
-    kernel.#resume(first, recovery);
+    kernel.#runAlone(first, (self) => kernel.#postmaster.recover(self));
     prepare(kernel, first);
     kernel.#putInPlace(null);
     kernel.#template = { shared: first.shared!, files: first.files };
@@ -125,6 +138,25 @@ export class Kernel {
     cluster.files.remove();
   }
 
+  /** Ends all processes as a crash does. PostgreSQL then recovers from its files. @throws CannotRun */
+  recover(cluster: Cluster, surroundings: Surroundings): void {
+    for (const process of cluster.processes.values()) this.#remove(cluster, process);
+    this.#putInPlace(cluster);
+    this.#fresh.putInPlace();
+    cluster.unflushed = undefined;
+    this.#clock.set(surroundings);
+    this.#guarded(() => this.#runAlone(cluster, (self) => this.#postmaster.recover(self)));
+  }
+
+  /** Does the work of the WAL writer. @throws CannotRun */
+  flushLog(cluster: Cluster, surroundings: Surroundings): void {
+    const { unflushed } = cluster;
+    if (unflushed === undefined) return;
+    cluster.unflushed = undefined;
+    this.#clock.set(surroundings, cluster.reachedMs);
+    this.#guarded(() => this.#runAlone(cluster, (self) => this.#postmaster.flushLog(self, unflushed)));
+  }
+
   /** The backend reads the start message of its client from its `input`. */
   connect(cluster: Cluster, pid: number, names: Asked): Process {
     return this.#fork(cluster, pid, (self) =>
@@ -136,22 +168,8 @@ export class Kernel {
   run(cluster: Cluster, process: Process, surroundings: Surroundings): Step {
     this.#clock.set(surroundings, cluster.reachedMs);
     this.#hasSynced = false;
-    try {
-      this.#resume(cluster, process);
-    } catch (error) {
-      this.isBroken = true;
-      if (error instanceof RangeError && error.message.includes('call stack'))
-        throw new CannotRun(
-          'UNSUPPORTED',
-          'A statement or its data is nested too deeply for the simulated PostgreSQL.',
-          'Nest it less deeply in simulated runs.',
-        );
-      throw new CannotRun(
-        'CANNOT_RUN',
-        `PostgreSQL has crashed: ${(error as Partial<Error>).message ?? 'no reason given'}`,
-        'Run the command again. If it happens again, leave out the statement before it.',
-      );
-    }
+    const { unflushed } = cluster;
+    this.#guarded(() => this.#resume(cluster, process));
     if (this.#clock.aheadMs > 0 && process.pid >= PROCESS) cluster.reachedMs = this.#clock.monotonicMs;
     const { wait, alarmAtMs, output } = process;
     const woken = [...cluster.processes.values()].filter(
@@ -160,6 +178,8 @@ export class Kernel {
     return {
       bytes: Buffer.concat(output.splice(0)),
       isDurable: this.#hasSynced,
+      hasUnflushedCommit: cluster.unflushed !== unflushed,
+      probing: wait === null || wait.kind === 'disk' ? null : this.#readProbing(),
       busyMs: this.#clock.aheadMs,
       wait,
       timeoutMs: Math.min(wait?.untilMs ?? Infinity, alarmAtMs) - surroundings.monotonicMs,
@@ -180,12 +200,35 @@ export class Kernel {
     return saveFiles(this.#module.files);
   }
 
+  #guarded(work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      this.isBroken = true;
+      if (error instanceof RangeError && error.message.includes('call stack'))
+        throw new CannotRun(
+          'UNSUPPORTED',
+          'A statement or its data is nested too deeply for the simulated PostgreSQL.',
+          'Nest it less deeply in simulated runs.',
+        );
+      throw new CannotRun(
+        'CANNOT_RUN',
+        `PostgreSQL has crashed: ${(error as Partial<Error>).message ?? 'no reason given'}`,
+        'Run the command again. If it happens again, leave out the statement before it.',
+      );
+    }
+  }
+
   #boot(module: Module, settings: readonly string[]): Cluster {
     const running = (): Process => this.#process!;
     new Waits(module, this.#clock, running);
+    hookLocales(module);
+    this.#readProbing = probingReader(module);
     this.#postmaster = new Postmaster(module, this.#clock, running, settings);
     this.#memory = new Memory(module, this.#copies);
     this.#heaps = new Heaps(module, this.#memory.end, this.#copies);
+    this.#fresh = new FreshMemory(module, this.#memory);
+    module.hook('SyncRepWaitForLSN', (position) => this.#committed(BigInt(position)));
     resolveAliases(module, (name) => this.#cluster!.aliases?.has(name) === true);
     module.hook('sbrk', (bytes) => this.#sbrk(bytes));
     module.hook('kill', (pid, signal) => this.#kill(Math.abs(pid), signal));
@@ -211,6 +254,22 @@ export class Kernel {
     const { done, value } = process.life.next();
     process.wait = done === true ? null : value;
     if (done === true) this.#remove(cluster, process);
+  }
+
+  /** For a process without a client. Nothing else runs until it has ended. */
+  #runAlone(cluster: Cluster, life: (self: Process) => Task): void {
+    const process = this.#fork(cluster, PROCESS, life);
+    this.#resume(cluster, process);
+    if (process.wait !== null) throw new Error('A process of the server itself waits.');
+  }
+
+  /**
+   * A backend has written its commit to the log, and others do not see it yet. It holds no lightweight lock
+   * here, where it would wait for a replica. So this is where it waits for the disk.
+   */
+  #committed(position: bigint): number {
+    if (!this.#hasSynced) this.#cluster!.unflushed = position;
+    return this.#hasSynced && !this.#process!.isTrusted ? this.#module.stacks.suspend(waitForDisk()) : 0;
   }
 
   #isWoken({ signals, wait }: Process): boolean {

@@ -8,11 +8,14 @@ import { GO_ON } from '../wasm/hooks.ts';
 import type { Stack } from '../wasm/stacks.ts';
 import type { Clock } from './clock.ts';
 import type { Asked } from './login.ts';
-import { DEFAULT_NAME, HBA_CONF, Login } from './login.ts';
+import { HBA_CONF, Login } from './login.ts';
 import type { Module, Process, Task } from './process.ts';
 
+/** The process that recovers needs a database that keeps its name. */
+const RECOVERS_IN = 'template0';
 /** The offset of `Latch.owner_pid`. */
 const LATCH_OWNER = 12;
+const PGPROC_BYTES_MAX = 2_048;
 const ENOTSUP = 138;
 const RANDOM_STATE_BYTES = 16;
 const POSTGRES_EPOCH_MS = 946_684_800_000;
@@ -30,7 +33,7 @@ export class Postmaster {
     module.exports['pgl_set_popen_fn']!(module.pointerTo(() => module.fail(ENOTSUP, 0), 'iii'));
     module.hook('InitProcess', () => module.stacks.suspend(this.#nothing()));
     this.#stack = module.stacks.capture(() => {
-      module.callMain(['--single', ...settings, '-D', PLACE, DEFAULT_NAME]);
+      module.callMain(['--single', ...settings, '-D', PLACE, RECOVERS_IN]);
       if (module.lastFatal !== '') throw refusalOfSettings(module.lastFatal);
     });
     // A process that ends must not take the server with it (`on_exit_reset` in ipc.c).
@@ -56,6 +59,15 @@ export class Postmaster {
     this.#becomeProcess(pid);
     if ((yield* exitOf(this.#module.stacks.resume(this.#stack, GO_ON))) !== 0)
       throw new Error(this.#module.lastLogged);
+  }
+
+  /** Writes the log up to this position to its files. */
+  *flushLog({ pid }: Process, position: bigint): Task {
+    const module = this.#module;
+    this.#becomeProcess(pid);
+    // It needs an entry among the processes only to wait for a lightweight lock, which nobody holds.
+    module.setWord(module.addressOf('MyProc'), module.exports['calloc']!(1, PGPROC_BYTES_MAX));
+    yield* module.stacks.call(module.exports['XLogFlush']!, position);
   }
 
   /** A backend, from the start message of its client to the end of the session. */

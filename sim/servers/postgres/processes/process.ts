@@ -7,7 +7,7 @@ import type { SavedProcess } from './memory.ts';
 
 /** A suspended process waits for this. A signal and its alarm wake it, too. */
 export interface Wait {
-  readonly kind: 'client' | 'lock' | 'pause' | 'other';
+  readonly kind: 'client' | 'disk' | 'lock' | 'pause' | 'other';
   /** On the monotonic clock. */
   readonly untilMs: number;
   /** The address of the latch with which other processes wake it; 0: none. */
@@ -46,7 +46,7 @@ export class Process {
   /** Bytes from its client that it has not read. */
   readonly input: Uint8Array[] = [];
   isHungUp = false;
-  /** Whether its client needs no password. */
+  /** Whether it is a session of the simulator. That needs no password, and does not wait for the disk. */
   isTrusted = false;
   readonly output: Uint8Array[] = [];
   readonly signals: number[] = [];

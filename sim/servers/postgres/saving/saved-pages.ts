@@ -184,6 +184,7 @@ export class SavedPages implements Store {
     // To fill their caches again costs the backends more than a whole request.
     const keepsCaches = !state.files.hasChanges && knownTablesOf(state, suspects) !== null;
     this.#putBack(state);
+    this.#cluster.wasPutBack = true;
     if (!keepsCaches) this.#shared.resetCaches(this.#cluster.processes.keys());
     this.#inBackends(dropCachedSequenceValues);
     if (state.nameCount === this.#names.count) return;

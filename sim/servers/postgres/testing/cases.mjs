@@ -366,6 +366,42 @@ const cases = {
     await sleep(200);
     return rows(a, "SELECT count(*) FROM pg_class WHERE relname = 'own'");
   },
+  async order(a) {
+    const words = 'bob,Anna,Zed,anna,Émile,_x,a-c,ab,a b,aB,a$c,a10,a-2,Ørn,Oz,ß,st,Яр,ёж';
+    await a.query('CREATE TABLE words (word text PRIMARY KEY)');
+    await a.query("INSERT INTO words SELECT string_to_table($1, ',')", [words]);
+    const by = (collation) => `string_agg(word, ',' ORDER BY word COLLATE "${collation}") AS "${collation}"`;
+    return rows(a, `SELECT ${['default', 'C', 'en-US-x-icu'].map(by)} FROM words`);
+  },
+  async icu(a) {
+    await a.query(`
+      CREATE COLLATION ci (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+      CREATE COLLATION ai (provider = icu, locale = 'de@colStrength=primary', deterministic = false);
+      CREATE COLLATION num (provider = icu, locale = 'en-US-u-kf-upper-kn-true');
+      CREATE TABLE mails (mail text COLLATE ci UNIQUE)`);
+    const same =
+      "SELECT 'é' = 'E' COLLATE ai a, 'é' = 'E' COLLATE ci b, '2' < '10' COLLATE num c, 'A' < 'a' COLLATE num d";
+    return (await rows(a, same)) + (await code(a.query("INSERT INTO mails VALUES ('ann@'), ('Ann@')")));
+  },
+  async vector(a, b) {
+    await a.query(`
+      CREATE EXTENSION vector;
+      CREATE TABLE points AS SELECT ARRAY[n, n % 7]::vector(2) AS at FROM generate_series(1, 200) n;
+      CREATE INDEX ON points USING hnsw (at vector_l2_ops)`);
+    return rows(b, "SELECT at FROM points ORDER BY at <-> '[9.2,2]' LIMIT 2");
+  },
+  async tls() {
+    const { default: postgres } = await import('postgres');
+    const url = `postgres://postgres@${process.env.PGHOST}:${process.env.PGPORT ?? 5432}/postgres`;
+    const seen = [];
+    for (const options of [{ ssl: true }, { connectionString: `${url}?sslmode=verify-full` }]) {
+      const one = await client(options);
+      seen.push(one.connection.stream.authorized, await rows(one, 'SELECT 1 n'));
+    }
+    for (const mode of ['require', 'verify-full', 'prefer'])
+      seen.push((await postgres(`${url}?sslmode=${mode}`)`SELECT ${mode}::text AS mode`)[0].mode);
+    return seen.join(' ');
+  },
   async reload(a, b) {
     await a.query("ALTER SYSTEM SET work_mem = '5MB'");
     await a.query('SELECT pg_reload_conf()');

@@ -43,5 +43,15 @@ export const answers = {
   noFuture: '[{"count":"0"}]',
   connectionCheck: 'ok',
   lockedAtExit: '[{"count":"0"}]',
+  order: JSON.stringify([
+    {
+      default: 'a$c,a10,a-2,a b,ab,aB,a-c,anna,Anna,bob,Émile,Ørn,Oz,ß,st,_x,Zed,ёж,Яр',
+      C: 'Anna,Oz,Zed,_x,a b,a$c,a-2,a-c,a10,aB,ab,anna,bob,st,Émile,Ørn,ß,Яр,ёж',
+      'en-US-x-icu': '_x,a b,a-2,a-c,a$c,a10,ab,aB,anna,Anna,bob,Émile,Ørn,Oz,ß,st,Zed,ёж,Яр',
+    },
+  ]),
+  icu: '[{"a":true,"b":false,"c":true,"d":true}]23505 duplicate key value violates unique constraint "mails_mail_key"',
+  vector: '[{"at":"[9,2]"},{"at":"[10,3]"}]',
+  tls: 'true [{"n":1}] true [{"n":1}] require verify-full prefer',
   reload: '[{"work_mem":"5MB"}][{"work_mem":"5MB"}]',
 };
