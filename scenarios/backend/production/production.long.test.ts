@@ -18,7 +18,7 @@ test('a run with short delays meets the moment in which a server closes an idle 
       name: 'idle',
       durationMs: 1_000,
       process: services(
-        { front: balancer({ to: 'shop' }), shop: { run: './plain.mjs', env: { MENDED } } },
+        { front: balancer({ to: 'shop', resend: false }), shop: { run: './plain.mjs', env: { MENDED } } },
         { client: './strict.mjs', from },
       ),
       workload: calls({ order: {} }, { thinkMs: 50 }),
