@@ -13,6 +13,13 @@ const client = `import assert from 'node:assert';
     await sleep(400);
     await pages.updateOne(filter, update);
   }
+  export async function merge() {
+    const { _id } = await pages.findOne();
+    const drafts = pages.db.collection('drafts');
+    await drafts.insertOne({ _id, n: 7 });
+    await sleep(400);
+    await drafts.aggregate([{ $merge: 'pages' }]).toArray();
+  }
   export async function isOne() {
     assert.equal(await pages.countDocuments(), 1);
   }`;
@@ -58,6 +65,11 @@ test.each([
 ])('lostUpdates() accuses only a blind write: %j, %j', async (filter, update, messages) => {
   const ops = [{ f: 'visit' }, { f: 'change', filter, update }, { f: 'visit' }];
   expect((await run([lostUpdates()], ops)).findings.map(({ message }) => message)).toEqual(messages);
+});
+
+test('lostUpdates() sees the writes of $merge', async () => {
+  const { findings } = await run([lostUpdates()], [{ f: 'visit' }, { f: 'merge' }, { f: 'visit' }]);
+  expect(findings.map(({ message }) => message)).toEqual(lost);
 });
 
 test('a full disk ends the server, which is no violation', async () => {

@@ -61,6 +61,7 @@ async function sync(): Promise<void> {
   } catch (error) {
     // eslint-disable-next-line no-console
     console.error(`The journal cannot be written: ${(error as Error).message}`);
-    process.exit(FATAL);
+    // A simulated `exit` throws. The commands that wait here would take that for a mistake of ours.
+    await new Promise(() => process.nextTick(() => process.exit(FATAL)));
   }
 }
