@@ -52,6 +52,12 @@ const files = {
     'await new Promise((resolve) => setTimeout(resolve, 200)); $&',
   ),
   'overwriting-locked.ts': clientWith('FOR UPDATE', overwriting),
+  'leaving.ts': `import pg from 'pg';
+     const client = new pg.Client({ host: 'db', user: 'bank' }).on('error', () => undefined);
+     await client.connect();
+     client.query('BEGIN; DELETE FROM entries; SELECT pg_sleep(0.2)').catch(() => undefined);
+     setTimeout(() => client.connection.stream.destroy(), 100);
+     export async function pay() {}`,
   'listening.ts': `import assert from 'node:assert';
      import pg from 'pg';
 

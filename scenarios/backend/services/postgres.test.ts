@@ -11,6 +11,7 @@ import {
   scenario,
   services,
 } from '../../index.ts';
+import type { Property } from '../../index.ts';
 import { bank, messagesOf } from './postgres.test-support.ts';
 
 test('the state of the database has its rows, the newest first', async () => {
@@ -25,6 +26,15 @@ test('the state of the database has its rows, the newest first', async () => {
 
 test('an idle listener hears a NOTIFY that writes nothing, also on the first connection', async () => {
   expect(await messagesOf(bank('listening', [], [atEnd('paymentIsHeard')]))).toEqual(['heard: paid']);
+});
+
+test('a statement whose client has gone still counts as a part of its open transaction', async () => {
+  const states: boolean[] = [];
+  const watch: Property['watch'] = () => ({
+    on: { statementRan: (ran) => void states.push(ran.inTransaction) },
+  });
+  await messagesOf(bank('leaving', [], [{ ...lostUpdates(), watch }]));
+  expect(states).toEqual([true, true, true]);
 });
 
 test('the story of a lost update has all its steps, with the lines of the program', async () => {

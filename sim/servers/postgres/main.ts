@@ -41,8 +41,9 @@ async function start(): Promise<ServerState> {
       server.shutDown();
       process.kill(process.pid, signal);
     });
+  const append = async (): Promise<void> => void (await log.write(record));
   const commit = async (): Promise<void> => {
-    await log.write(record);
+    await append();
     await log.datasync();
   };
   return {
@@ -50,6 +51,7 @@ async function start(): Promise<ServerState> {
     sessions: new Map(),
     turns: new Turns(),
     commit,
+    append,
     logWriter: new LogWriter(logDelayMs(settings), () => commit().then(() => server.flushLog())),
     hasTls: !/^(off|false|no|0)$/i.test(settings['ssl'] ?? ''),
     readyAtMs: server.recoveryMs === 0 ? 0 : performance.now() + server.recoveryMs,

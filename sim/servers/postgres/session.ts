@@ -27,6 +27,8 @@ export interface ServerState {
   readonly turns: Turns;
   /** Makes committed data durable. */
   readonly commit: () => Promise<void>;
+  /** Writes to the disk without a sync. */
+  readonly append: () => Promise<void>;
   readonly logWriter: LogWriter;
   readonly hasTls: boolean;
   /** The end of its recovery, as in `performance.now()`. */
@@ -120,6 +122,7 @@ export class Session {
 
   async #work(): Promise<void> {
     this.#isAtWork = true;
+    let hasSynced = false;
     while (this.#isWoken || (this.#working === null && this.#batches.length > 0)) {
       // The statement must follow the last look at once: another transaction may begin during any wait.
       while (this.#mustWaitForTurn()) if (!(await this.#shared.turns.next())) break;
@@ -133,12 +136,15 @@ export class Session {
       this.#probe(step.probing);
       if (step.hasUnflushedCommit) void this.#shared.logWriter.flushLater();
       if (step.busyMs >= 1) await sleep(step.busyMs);
-      if (step.isDurable) await this.#shared.commit();
+      // After a commit has synced, a crash can still come before its answer.
+      if (step.wait?.kind === 'disk' || (step.isDurable && !hasSynced)) await this.#shared.commit();
+      else if (step.isDurable) await this.#shared.append();
+      hasSynced = step.wait?.kind === 'disk';
       write();
       for (const pid of step.woken) this.#shared.sessions.get(pid)?.wake(request ?? null);
       // The session stays at work, so nothing wakes it again.
       if (step.wait === null) return this.#end();
-      if (step.wait.kind === 'disk') this.#isWoken = true;
+      if (hasSynced) this.#isWoken = true;
       else if (this.#state === 'I') this.#shared.turns.transactionEnded();
     }
     this.#isAtWork = false;
@@ -185,7 +191,8 @@ export class Session {
     const limit = limitIn(messages);
     if (limit !== null) simulator()?.noteRefusal(limit.error, limit.instead);
     this.#wokenBy = null;
-    this.#state = wait === null ? 'I' : stateAfter(messages, this.#state);
+    // A backend may answer within a transaction, and then find that its client is gone.
+    this.#state = stateAfter(messages, wait === null ? 'I' : this.#state);
     this.#key ??= messages.find(({ type }) => type === 'K')?.bytes.subarray(5) ?? null;
     clearTimeout(this.#timer);
     if (wait !== null && timeoutMs !== Infinity)

@@ -15,6 +15,7 @@ export const PROCESS = 42;
 export const LIBC_LOCALE = 12;
 
 const LOAD = [Op.load, 2, 0];
+const LOAD_LONG = [0x29, 3, 0];
 const LOAD_BYTE = [Op.loadByte, 0, 0];
 const IS_BELOW = 0x49;
 const MEMORY_SIZE = 0x3f;
@@ -48,6 +49,7 @@ export function patch(bytes: Uint8Array): Patched {
     variables: {
       my_wait_event_info: finder.loadedIn(finder.named('WaitEventSetWaitBlock', 5), storeFifthParameter),
       myTempNamespace: finder.loadedIn(finder.exported('isTempNamespace'), LOAD),
+      XactTopFullTransactionId: finder.loadedIn(finder.exported('GetTopFullTransactionId'), LOAD_LONG),
       seqhashtab: finder.tableNamed('Sequence values'),
       on_shmem_exit_index: finder.loadedIn(finder.exported('on_shmem_exit'), LOAD),
       send_ready_for_query: finder.loadedIn(
@@ -79,6 +81,8 @@ function hookedIn(finder: Finder) {
     heap_update: finder.named('heap_update', 10),
     heap_delete: finder.exported('heap_delete'),
     heap_lock_tuple: finder.exported('heap_lock_tuple'),
+    CommitTransaction: finder.named('CommitTransaction', 0),
+    LockGXact: finder.named('LockGXact', 2),
     SyncRepWaitForLSN: finder.named('SyncRepWaitForLSN', 2),
     setlocale: finder.exported('setlocale'),
     newlocale: finder.exported('newlocale'),

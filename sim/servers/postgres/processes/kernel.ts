@@ -12,6 +12,7 @@ import type { System } from '../pglite/module.ts';
 import { PostgresModule } from '../pglite/module.ts';
 import type { Surroundings } from './clock.ts';
 import { Clock, noWorld } from './clock.ts';
+import { waitAtCommits } from './commits.ts';
 import { Copies } from './copies.ts';
 import { Heaps } from './heaps.ts';
 import type { Asked } from './login.ts';
@@ -23,7 +24,7 @@ import { probingReader } from './probing.ts';
 import type { Inherited, Module, Task, Wait } from './process.ts';
 import { Process, Signal } from './process.ts';
 import { FreshMemory } from './recovery.ts';
-import { waitForDisk, Waits } from './waits.ts';
+import { Waits } from './waits.ts';
 
 /** The data and the processes of one server. */
 export interface Cluster {
@@ -222,6 +223,7 @@ export class Kernel {
   #boot(module: Module, settings: readonly string[]): Cluster {
     const running = (): Process => this.#process!;
     new Waits(module, this.#clock, running);
+    waitAtCommits(module, running);
     hookLocales(module);
     this.#readProbing = probingReader(module);
     this.#postmaster = new Postmaster(module, this.#clock, running, settings);
@@ -263,13 +265,10 @@ export class Kernel {
     if (process.wait !== null) throw new Error('A process of the server itself waits.');
   }
 
-  /**
-   * A backend has written its commit to the log, and others do not see it yet. It holds no lightweight lock
-   * here, where it would wait for a replica. So this is where it waits for the disk.
-   */
+  /** PostgreSQL calls the hook of this after each commit that it has logged. */
   #committed(position: bigint): number {
     if (!this.#hasSynced) this.#cluster!.unflushed = position;
-    return this.#hasSynced && !this.#process!.isTrusted ? this.#module.stacks.suspend(waitForDisk()) : 0;
+    return 0;
   }
 
   #isWoken({ signals, wait }: Process): boolean {

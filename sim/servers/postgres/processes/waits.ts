@@ -113,9 +113,3 @@ export class Waits {
     return this.#module.word(this.#module.addressOf(variable)) !== 0;
   }
 }
-
-/** The session lets the process go on when its disk has synced. */
-export function* waitForDisk(): Task<number> {
-  yield { kind: 'disk', untilMs: Infinity, latch: 0, blockers: [] };
-  return 0;
-}
