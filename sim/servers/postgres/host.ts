@@ -78,8 +78,11 @@ interface Kept {
   isUp?: boolean;
 }
 
-/** A real server with little data needs about this long to recover. */
-const [RECOVERY_MS, RECOVERY_MS_MAX] = [100, 1_500];
+/**
+ * A real server with little data needs about this long to recover. It must be over before the final checks of
+ * a run begin (`BOOT_US` in final-calls.ts).
+ */
+const [RECOVERY_MS, RECOVERY_MS_MAX] = [100, 800];
 
 /** By schema or set-up. Starting PostgreSQL takes a second or more, so a thread does it once. */
 const started = new Map<string, Promise<Kernel>>();
