@@ -151,6 +151,15 @@ export type ProgramObservation =
    * The program still ran after its grace time, and is killed. `peers`: the hosts of its open connections.
    */
   | { kind: 'graceOutlasted'; graceUs: number; listening: readonly number[]; peers: readonly number[] }
+  /**
+   * Comes before `graceOutlasted` in traced runs: the timers that keep the program alive, with the lines that
+   * set them, and all its resources as `process.getActiveResourcesInfo()` calls them.
+   */
+  | {
+      kind: 'keptAlive';
+      timers: readonly { repeats: boolean; place: string; within: string }[];
+      resources: readonly string[];
+    }
   /** A deployment starts this file in place of the program that has ended. */
   | { kind: 'deployed'; file: string }
   /**
@@ -257,6 +266,22 @@ export type ProgramObservation =
    * function, in all rounds so far.
    */
   | { kind: 'rested'; calls: number; restUs: number; held: readonly OpenResources[]; isLast: boolean }
+  /** The clients' calls after the faults are over, and the system has rested for this long. */
+  | { kind: 'restEnded'; restUs: number }
+  /**
+   * Comes before `restEnded`: the handler of a request on `host` has waited for a promise through the whole
+   * rest. Its lines are empty unless the run is recorded for people.
+   */
+  | { kind: 'handlerWaits'; request: string; host: number; place: string; within: string }
+  /** The program has begun to listen, for the first time since its start. */
+  | { kind: 'listened' }
+  /** The program has printed an error. Its lines are those of the printed stack, or the one that printed. */
+  | { kind: 'errorPrinted'; text: string; cause: string; place: string; within: string }
+  /** A timer ran that belongs to a loop, which the program had started by itself at this line. */
+  | { kind: 'loopRan'; place: string }
+  /** The program has begun to connect to `peer`. The next note says that its end is closed. */
+  | { kind: 'connectionOpened'; connection: string; peer: number }
+  | { kind: 'connectionClosed'; connection: string }
   /**
    * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist.
    * `how`: the program only got the value (`read`), or replaced it whatever it was (`replaced`). Missing:

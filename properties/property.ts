@@ -5,6 +5,7 @@
 import type { FaultExcuse } from '../core/fault-excuse.ts';
 import type { CustomObservation, Envelope, KnownObservation, ObservationOf } from '../core/observe.ts';
 import type { About, Evidence, SuspicionAdvice, Violation, WrongAnswer } from './finding.ts';
+import type { Baseline } from './baseline.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */
 export type Assumption = 'drift<=rho' | 'damage<=f' | 'healed-at-end';
@@ -47,6 +48,7 @@ export interface ProgramsPlan {
   /** The functions of clients that are known to work without faults. */
   readonly working: readonly string[];
   readonly rotations: readonly Rotation[];
+  readonly baseline?: Baseline | undefined;
   /** By the id of a fault: the failures that it excuses. A fault that is missing excuses all. */
   readonly excuses?: ReadonlyMap<string, FaultExcuse>;
 }

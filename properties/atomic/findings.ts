@@ -1,4 +1,5 @@
 /** Puts races and half-done requests into words. */
+import { cutApart } from '../../core/text/cut-apart.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import type { HalfDone } from './all-or-nothing.ts';
 import { common } from './areas.ts';
@@ -191,7 +192,7 @@ function tableOf(heads: readonly string[], rows: readonly Row[]): string[] {
   const more = rows.length > ROWS_MAX ? `(${rows.length - ROWS_MAX} more differ)` : '';
   const lines = [
     [more, ...heads],
-    ...rows.slice(0, ROWS_MAX).map(({ label, cells }) => [cutLabel(label), ...cutApart(cells)]),
+    ...rows.slice(0, ROWS_MAX).map(({ label, cells }) => [cutLabel(label), ...cutCells(cells)]),
   ];
   const widths = lines[0]!.map((_, i) => Math.max(...lines.map((cells) => cells[i]!.length)));
   return lines.map((cells) =>
@@ -211,14 +212,11 @@ function cutLabel(label: string): string {
     : `${short.slice(0, LABEL_MAX / 2)}…${short.slice(1 - LABEL_MAX / 2)}`;
 }
 
-/** Long values keep the place at which they begin to differ. */
-function cutApart(cells: readonly string[]): readonly string[] {
-  const long = cells.filter(({ length }) => length > CELL_MAX);
-  let same = 0;
-  while (long.length > 1 && same < long[0]!.length && long.every((cell) => cell[same] === long[0]![same]))
-    same += 1;
-  const from = same < CELL_MAX / 2 || same === long[0]?.length ? 0 : same - CELL_MAX / 2;
-  return cells.map((cell) => cut(from > 0 && long.includes(cell) ? `…${cell.slice(from)}` : cell, CELL_MAX));
+function cutCells(cells: readonly string[]): readonly string[] {
+  return cutApart(
+    cells.map((cell) => cell.replaceAll(/\s+/g, ' ')),
+    CELL_MAX,
+  );
 }
 
 function cut(text: string, max: number): string {

@@ -1,5 +1,6 @@
 /** A lost update, and how it is told: both tasks side by side. */
 import type { Envelope, Observation } from '../../core/observe.ts';
+import { cutApart } from '../../core/text/cut-apart.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import { seconds } from '../words.ts';
@@ -51,16 +52,17 @@ const VALUE_MAX = 60;
 export function reported(lost: LostUpdate): Violation {
   const { row, read, change, commit, otherRead, write } = lost;
   const name = nameOf(lost);
-  const [was, changed, written] = lost.values.map(shown) as [string, string, string];
-  const rows = Object.entries(row).map(([column, value]) => `${column} ${shown(value)}`);
+  const [was, changed, written] = cutApart(lost.values.map(whole), VALUE_MAX) as [string, string, string];
+  const rows = Object.entries(row).map(([column, value]) => `${column} ${cut(whole(value), VALUE_MAX)}`);
   const where = `${name}${rows.length === 0 ? '' : ` (${rows.join(', ')})`}`;
   const [one, other] = [read.task, change.task].map(({ by, what }) => `${by} (${what})`) as [string, string];
-  const steps: (readonly [Step, string])[] = [[read, `read ${was}`]];
-  if (otherRead !== null) steps.push([otherRead[0], `read ${shown(otherRead[1])}`]);
-  steps.push([change, `wrote ${changed}`]);
+  const cells = cutApart([...lost.values, otherRead?.[1]].map(whole), COLUMN_MAX - 'wrote '.length);
+  const steps: (readonly [Step, string])[] = [[read, `read ${cells[0]!}`]];
+  if (otherRead !== null) steps.push([otherRead[0], `read ${cells[3]!}`]);
+  steps.push([change, `wrote ${cells[1]!}`]);
   // Until then, others read the old value.
   if (commit !== null && change.at <= read.at) steps.push([commit, 'committed']);
-  steps.push([write, `wrote ${written}`]);
+  steps.push([write, `wrote ${cells[2]!}`]);
   // The rest of a key or a path is mostly an id.
   const data = lost.data.split(':', 1)[0]!.replaceAll(/[\da-f-]*\d[\da-f-]*/g, '*');
   return {
@@ -96,8 +98,8 @@ function sideBySide(one: Task, other: Task, steps: readonly (readonly [Step, str
   return [line('', one.by, other.by), line('', one.what, other.what), ...lines];
 }
 
-function shown(value: string | undefined): string {
-  return value === undefined ? 'nothing' : value === '' ? "''" : cut(value, VALUE_MAX);
+function whole(value: string | undefined): string {
+  return value === undefined ? 'nothing' : value === '' ? "''" : value;
 }
 
 function cut(text: string, length: number): string {

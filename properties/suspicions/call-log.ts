@@ -41,6 +41,8 @@ export interface Request extends IndexedRequest {
   readonly copy: number | null;
   answeredAt: number | null;
   status: number | null;
+  /** The answer of a built-in server. */
+  answer: string;
   /** The request got an error that is not its own fault, or a fault hit its answer. */
   hasFailed: boolean;
 }
@@ -66,6 +68,10 @@ export interface Trouble {
   toUs: number;
   /** The fault only delays or splits messages. */
   readonly isMild?: boolean;
+  /** The fault has hit this connection. */
+  readonly connection?: string;
+  /** The observation of its effect on the first of its hosts. */
+  readonly began?: NonNullable<Evidence['observation']>;
 }
 
 interface Uncommitted {
@@ -129,7 +135,13 @@ export class CallLog {
       if (how !== 'error') this.#carriedOut(request);
     },
     connectionHit: ({ connection, client, server }, { at }) => {
-      this.troubles.push({ hosts: [client, server], fromUs: at, toUs: at });
+      this.troubles.push({
+        hosts: [client, server],
+        fromUs: at,
+        toUs: at,
+        connection,
+        began: { kind: 'connectionHit', connection },
+      });
       const request = this.#latest.get(connection);
       if (request !== undefined) request.hasFailed = true;
     },
@@ -144,8 +156,8 @@ export class CallLog {
       const trouble = this.#faults.get(episode);
       if (trouble !== undefined) trouble.toUs = at;
     },
-    crashed: (_, e) => this.#ended(e),
-    exited: (_, e) => this.#ended(e),
+    crashed: ({ kind }, e) => this.#ended(kind, e),
+    exited: ({ kind }, e) => this.#ended(kind, e),
     childKilled: (_, { at, node }) => void this.troubles.push({ hosts: [node], fromUs: at, toUs: at }),
   };
 
@@ -165,6 +177,13 @@ export class CallLog {
       (one) =>
         one.fromUs <= toUs && one.toUs >= fromUs && (hosts?.some((host) => one.hosts.includes(host)) ?? true),
     );
+  }
+
+  /** The requests that have the id of the call, or whose answers have it. */
+  naming(call: LoggedCall): readonly Request[] {
+    const names = ({ taken, answer }: Request): boolean =>
+      this.#ids.namedIn([taken.text, ...taken.values, answer].join('\n')).includes(call);
+    return [...this.#requests.values()].filter((one) => one.at >= call.began.at && names(one));
   }
 
   #invoked({ id, op, repeats }: ObservationOf<'invoked'>, { at, node }: Envelope): void {
@@ -201,17 +220,30 @@ export class CallLog {
     const parent = this.#requests.get(taken.cause) ?? null;
     const copy = this.#index.callOf(taken.request);
     const call = this.#byId.get(copy ?? -1) ?? null;
-    const request = { ...indexed, parent, call, copy, answeredAt: null, status: null, hasFailed: false };
+    const request = {
+      ...indexed,
+      parent,
+      call,
+      copy,
+      answeredAt: null,
+      status: null,
+      answer: '',
+      hasFailed: false,
+    };
     this.#requests.set(taken.request, request);
     if (taken.via !== undefined) this.#latest.set(taken.via, request);
     if (taken.isPreparation !== true) call?.requests.push(request);
   }
 
-  #answered({ request: id, status, facts = {} }: ObservationOf<'requestAnswered'>, { at }: Envelope): void {
+  #answered(
+    { request: id, status, text = '', facts = {} }: ObservationOf<'requestAnswered'>,
+    { at }: Envelope,
+  ): void {
     const request = this.#requests.get(id);
     if (request === undefined || request.answeredAt !== null) return;
     request.answeredAt = at;
     request.status = status ?? null;
+    request.answer = text;
     const isError =
       status === undefined
         ? request.facts.kind === 'command' && facts.error !== undefined && facts.isExpected !== true
@@ -267,8 +299,8 @@ export class CallLog {
     });
   }
 
-  #ended({ at, node }: Envelope): void {
-    this.troubles.push({ hosts: [node], fromUs: at, toUs: at });
+  #ended(kind: string, { at, node }: Envelope): void {
+    this.troubles.push({ hosts: [node], fromUs: at, toUs: at, began: { kind } });
     for (const write of this.writes)
       if (write.commit.server === node && write.commit.answeredAt === null && write.kind !== 'post')
         write.isSure = false;

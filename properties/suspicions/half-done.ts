@@ -4,6 +4,7 @@ import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
+import { howItWasLost } from './lost-work.ts';
 import type { Found } from '../suspicion-rules.ts';
 
 /** A step is usual if at most one in this many calm calls lacks it. */
@@ -21,6 +22,8 @@ export interface Part {
   readonly before: readonly number[];
   /** The part may come after the end of the call, as the work of a queue does. */
   readonly isLate: boolean;
+  /** Parts with the same number belong to one request of the client. Missing in older plans. */
+  readonly request?: number;
 }
 
 export interface PartHabits {
@@ -88,6 +91,7 @@ function partsOf(log: CallLog, all: readonly LoggedCall[]): readonly Part[] {
     ).values(),
   ];
   const times = groups.map(([step]) => commitsOf(step!).map(({ at }) => at));
+  const requests = groups.map(([step]) => requestOf(calls[0]!, samples[0]!.get(step!)!));
   return groups.map((steps, i) => {
     const writes = steps.map((step) => samples[0]!.get(step)!);
     const labels = [...new Set(writes.map(({ label }) => label))];
@@ -104,8 +108,26 @@ function partsOf(log: CallLog, all: readonly LoggedCall[]): readonly Part[] {
       servers: log.serviceOf(writes[0]!.commit.server).hosts,
       before: groups.flatMap((_, j) => (times[j]!.every((at, k) => at > times[i]![k]!) ? [j] : [])),
       isLate: calls.some(({ end }, k) => times[i]![k]! > end!.at),
+      request: requests[i]!,
     };
   });
+}
+
+/**
+ * The position of the client's request that led to a write. A client that gives up never sends its later
+ * requests, so each one is judged by itself. A client that makes the writes itself is the program, and
+ * its whole call counts as one request.
+ */
+function requestOf({ requests, writes }: LoggedCall, write: Write): number {
+  const sent = requests.filter(({ parent, facts }) => parent === null && facts.kind === 'http');
+  const sentFor = ({ request }: Write): number => {
+    let first = request;
+    while (first.parent !== null) first = first.parent;
+    return first === request ? -1 : sent.indexOf(first);
+  };
+  // A worker goes on with what a request has written before.
+  const earlier = writes.slice(0, writes.indexOf(write) + 1).map(sentFor);
+  return earlier.findLast((position) => position >= 0) ?? -1;
 }
 
 function changesOf({ writes }: LoggedCall): ReadonlyMap<string, Write> {
@@ -135,6 +157,15 @@ interface Half {
 
 /** Judges the log as it stands. Later writes may finish what it finds. */
 export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): readonly Found[] {
+  return halvesIn(log, habits, nowUs).map((describe) => describe());
+}
+
+/** The same, without the cost of describing it. */
+export function isAnyHalfDone(log: CallLog, habits: PartHabits, nowUs: number): boolean {
+  return halvesIn(log, habits, nowUs).length > 0;
+}
+
+function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (() => Found)[] {
   return habits.functions.flatMap(({ name, parts, calls: calmCalls }) => {
     const halves = log.calls.flatMap((call) => (call.name === name ? (halfOf(call, parts) ?? []) : []));
     if (halves.length === 0) return [];
@@ -153,7 +184,7 @@ export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): r
         !isUndone(one, parts, strays, habits) &&
         !takesFinish(one, strays),
     );
-    return half === undefined ? [] : [foundOf(half, parts, calmCalls)];
+    return half === undefined ? [] : [() => foundOf(log, half, parts, calmCalls)];
   });
 }
 
@@ -162,13 +193,15 @@ function halfOf(call: LoggedCall, parts: readonly Part[]): Half | null {
   const [tried, changed] = [numbered(call.writes), changesOf(call)];
   const has = parts.map(({ steps }) => steps.some((step) => tried.has(step)));
   // If it went on after a part, that may have been its way to give up.
-  const missing = parts.filter(({ before }, i) => !has[i] && !before.some((later) => has[later]));
-  const written = parts.flatMap((part) => {
+  const lacking = parts.filter(({ before }, i) => !has[i] && !before.some((later) => has[later]));
+  const made = parts.flatMap((part) => {
     const write = part.steps.map((step) => changed.get(step)).find((one) => one?.isSure);
     return write === undefined ? [] : [[part, write] as const];
   });
+  const missing = lacking.filter(({ request }) => made.some(([part]) => part.request === request));
+  const written = made.filter(([part]) => missing.some(({ request }) => part.request === request));
   const isRefused = call.writes.some(({ kind, hasChanged }) => kind === 'post' && !hasChanged);
-  return missing.length === 0 || written.length === 0 || isRefused ? null : { call, written, missing };
+  return missing.length === 0 || isRefused ? null : { call, written, missing };
 }
 
 /** Whether nothing but the program itself can have left the parts out. */
@@ -233,7 +266,12 @@ function isUndone(
   );
 }
 
-function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmCalls: number): Found {
+function foundOf(
+  log: CallLog,
+  { call, written, missing }: Half,
+  parts: readonly Part[],
+  calmCalls: number,
+): Found {
   const has = listOf(written.map(([part]) => part));
   const lacks = listOf(missing);
   return {
@@ -243,7 +281,7 @@ function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmC
       rule: 'half-done',
       message: `${call.words} is half done. It led to ${has} at ${seconds(written.at(-1)![1].commit.at)}, but never to ${lacks}. Nothing finished or undid it.`,
       expected: side(
-        `${parts.length} writes, or none`,
+        `${parts.filter(({ request }) => request === missing[0]!.request).length} writes, or none`,
         `All ${calmCalls} such calls of a baseline run made them.`,
       ),
       observed: side(`${written.length} of them`, `Missing: ${lacks}.`),
@@ -252,6 +290,7 @@ function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmC
         call.began,
         ...written.map(([, { request }]) => evidenceOf(request)),
         ...(call.end === null ? [] : [call.end]),
+        ...howItWasLost(log, call, written.at(-1)![1].commit),
       ],
     },
   };

@@ -50,6 +50,13 @@ class Run {
     this.see(BANK, { kind: 'requestAnswered', request, status });
   }
 
+  /** A request of the client to the shop. @returns its id */
+  http(cause: string, text: string): string {
+    const request = this.#take(SHOP, cause, 'http', text);
+    this.see(SHOP, { kind: 'requestAnswered', request, status: 200 });
+    return request;
+  }
+
   key(cause: string, key: string, after: string | null, isTemporary?: true): void {
     const request = this.#take(DB, cause, 'redis', 'EVAL (script)');
     this.see(DB, { kind: 'dataUsed', request, key, before: 'old', after, isTemporary });
@@ -62,7 +69,7 @@ class Run {
       kind: 'requestTaken',
       request,
       cause,
-      from: SHOP,
+      from: server === SHOP ? CLIENT : SHOP,
       protocol,
       text,
       values: [],
@@ -130,6 +137,46 @@ describe('half done', () => {
         (run) => build(run, 'info'),
       ),
     ).toEqual([]);
+  });
+
+  describe('a call of several requests', () => {
+    /** @param writes how many of its three writes it makes. The second request has two of them */
+    const journey = (run: Run, n: number, writes: number): number =>
+      run.call(
+        { id: `c${n}` },
+        (cause) => {
+          run.sql(run.http(cause, `POST /carts/c${n}`), `INSERT INTO carts VALUES ('c${n}')`);
+          if (writes === 1) return;
+          const request = run.http(cause, `POST /orders/c${n}`);
+          run.sql(request, insert(`c${n}`));
+          if (writes === 3) run.post(request, `/charges {"order":"c${n}"}`);
+        },
+        writes === 3 ? 'ok' : 'info',
+      );
+    const verdict = (writes: number): readonly string[] =>
+      suspected(
+        (run, n) => journey(run, n, 3),
+        (run) => journey(run, 1, writes),
+      );
+
+    test('is not half done if its client gives up between them', () => expect(verdict(1)).toEqual([]));
+    test('is half done if one of them is', () => expect(verdict(2)).toEqual(['half-done']));
+  });
+
+  test('its evidence goes on to the step and the fault that lost its work', () => {
+    const [calm, run] = [new Run(), new Run()];
+    const accept = (one: Run, id: string): number => one.call({ id }, (cause) => one.sql(cause, insert(id)));
+    for (let n = 0; n < 10; n += 1) {
+      accept(calm, `c${n}`);
+      calm.post('boot 0.1', `/charges {"order":"c${n}"}`);
+    }
+    accept(run, 'c1');
+    run.see(SHOP, { kind: 'faultStarted', episode: 1, fault: 'crash', targets: [SHOP] });
+    run.see(SHOP, { kind: 'crashed', power: false });
+    const log = new CallLog(services);
+    for (const [observation, envelope] of run.observed) log.on[observation.kind]?.(observation, envelope);
+    const [found] = findHalfDone(log, learnHabits(services, calm.observed).parts, Infinity);
+    expect(found!.violation.evidence!.at(-1)).toMatchObject({ at: run.at, observation: { kind: 'crashed' } });
   });
 
   test('not after a rollback', () => {

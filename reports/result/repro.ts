@@ -78,6 +78,16 @@ const worldPlan = z.looseObject({
 
 const operations = z.array(z.looseObject({ waitUs: count, op: z.unknown() }));
 
+const backgroundWork = z.looseObject({
+  kind: z.enum(['poll', 'subscription', 'timer', 'connection']),
+  service: z.string(),
+  peer: z.string(),
+  request: z.string(),
+  place: z.string(),
+  periodUs: count,
+  count,
+});
+
 const clientPlan = z.looseObject({
   mode: z.enum(['closed', 'open']),
   operations,
@@ -87,6 +97,14 @@ const clientPlan = z.looseObject({
       functions: z.array(z.looseObject({ name: z.string(), works: z.boolean(), operations })),
       rotations: z.array(z.looseObject({ sender: z.string(), service: z.string() })).optional(),
       hasRounds: z.boolean(),
+      baseline: z
+        .looseObject({
+          listeners: z.array(z.string()).optional(),
+          lastingRoutes: z.array(z.string()).optional(),
+          errors: z.array(z.string()).optional(),
+          background: z.array(backgroundWork).optional(),
+        })
+        .optional(),
     })
     .optional(),
 });

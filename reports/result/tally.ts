@@ -550,11 +550,12 @@ export function whyNotBegun(tally: ScenarioTally): string | null {
 }
 
 /**
- * Whether runs that say nothing are judged. One seed, or a run that its author wrote (`exactly()`), may well
- * be short and have few operations. Clients that could not begin are judged in one seed, too.
+ * Whether runs that say nothing are judged. One seed of a protocol, or a run that its author wrote
+ * (`exactly()`), may well be short and have few operations. Users run one seed of programs to see whether
+ * they work.
  */
-export function idlenessJudged(tally: ScenarioTally): boolean {
-  return (tally.seeds > 1 || whyNotBegun(tally) !== null) && tally.about.minSeeds < Number.MAX_SAFE_INTEGER;
+export function idlenessJudged({ seeds, about }: ScenarioTally): boolean {
+  return (seeds > 1 || about.ofPrograms === true) && about.minSeeds < Number.MAX_SAFE_INTEGER;
 }
 
 /** Untried faults and reaches, and runs that judged nothing, if there were enough seeds to say so. */

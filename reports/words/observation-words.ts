@@ -3,6 +3,7 @@
  * (term 3)".
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
+import { cutApart } from '../../core/text/cut-apart.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { exact, preciseDuration } from './figures.ts';
@@ -25,8 +26,14 @@ export function oneLine(text: string): string {
 
 /** A value of anybody's, in a line of at most 40 characters. */
 export function shortValue(value: unknown): string {
-  const plain = oneLine(typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined'));
-  return plain.length <= valueMax ? plain : `${plain.slice(0, valueMax - 1)}…`;
+  return shortValues(value)[0]!;
+}
+
+/** The same for values that a reader compares. They keep the place where they differ. */
+export function shortValues(...values: readonly unknown[]): readonly string[] {
+  const plain = (value: unknown): string =>
+    oneLine(typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined'));
+  return cutApart(values.map(plain), valueMax);
 }
 
 const raft = {
@@ -190,12 +197,20 @@ const programs = {
   dataUsed: (o) =>
     o.before === o.after
       ? `read ${shortValue(o.key)}`
-      : `changed ${shortValue(o.key)} from ${shortValue(o.before)} to ${shortValue(o.after)}`,
+      : `changed ${shortValue(o.key)} from ${shortValues(o.before, o.after).join(' to ')}`,
   statementRan: (o) => `ran the statement of request ${o.request}`,
   dataExpired: (o) => `removed ${shortValue(o.key)}, which had expired ${us(o.agoUs)} before`,
   stubFailed: (o) => `${stubFailures[o.how]} request ${o.request}`,
   callRejected: (o) => `saw call ${o.id} fail with ${oneLine(o.error)}`,
   rested: (o) => `let the system rest for ${preciseDuration(o.restUs)}`,
+  restEnded: (o) => `let the system rest for ${preciseDuration(o.restUs)}`,
+  handlerWaits: (o, name) => `saw ${name(o.host)} still wait in request ${o.request}`,
+  keptAlive: () => 'still had work that kept it alive',
+  listened: () => 'began to listen',
+  errorPrinted: (o) => `printed the error ${shortValue(o.text)}`,
+  loopRan: (o) => `ran the loop of ${oneLine(o.place)}`,
+  connectionOpened: (o, name) => `began to connect to ${name(o.peer)}`,
+  connectionClosed: () => 'closed a connection',
   workedOn: (o) => `worked on request ${o.request}`,
   judging: (o) => `called ${shortValue(o.name)}()`,
   judged: (o) =>

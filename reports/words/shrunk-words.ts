@@ -46,11 +46,16 @@ export function isWhole({ before, after }: Pick<ShrunkFrom, 'before' | 'after'>)
  * contains.
  */
 export function shrunkSentence(from: ShrunkFrom): string {
-  const limit = from.isSmallest ? '' : ' A limit ended the search, so a smaller one may exist.';
+  const limit = from.isSmallest ? '' : ' The search ended early, so a smaller one may exist.';
   const { without = [] } = from;
   const missing = without.length === 0 ? '' : `, without ${new Intl.ListFormat('en').format(without)}`;
   if (!isWhole(from))
     return `This is the smallest run found with this violation: ${shareOf(from)}${missing}.${limit}`;
   const none = from.isSmallest ? 'Nothing can be left out of this run' : 'Nothing could be left out so far';
   return `${none}: ${shareOf(from)}.${limit}`;
+}
+
+/** @param signal such as `SIGINT` */
+export function interruptedSearch(signal: string): string {
+  return `Interrupted: ${signal} ended the search for the smallest run and its cause. The report shows what was found until then.`;
 }

@@ -7,7 +7,8 @@ import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/
 import type { Explained } from '../../reports/story/explanation.ts';
 import type { Search } from '../../reports/terminal/smaller-run.ts';
 import { formatHeader } from '../../reports/terminal/terminal.ts';
-import { shareOf } from '../../reports/words/shrunk-words.ts';
+import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';
+import { columns, wrap } from '../../reports/words/figures.ts';
 import type { CampaignOptions } from '../engine/campaign/campaign.ts';
 import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campaign.ts';
 import { tuneEngine } from '../engine/campaign/engine.ts';
@@ -86,6 +87,7 @@ export async function run(
   if (shrinking !== undefined && !tally.interrupted) {
     const searches = await shrinkViolations(await shrinking, tally, options, plan.out, limits, printer, stop);
     printer.shrunk(searches);
+    if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   }
   printer.end(tally);
   keepLastRun(tally, plan.out);
@@ -107,7 +109,10 @@ async function shrinkViolations(
   if (tasksOf(tally).length === 0) return new Map();
   const { outlet } = printer;
   const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  printer.shrinks(cpuMs);
+  // A run of programs takes seconds. Telling the smallest one, and the experiments, get as much time again.
+  const ofPrograms = tasksOf(tally).some(({ scenario }) => scenario.about.ofPrograms === true);
+  const totalCpuMs = ofPrograms ? 2 * cpuMs : undefined;
+  printer.shrinks({ cpuMs: totalCpuMs ?? cpuMs, experiments: ofPrograms ? experiments : 0 });
   const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);
   const onKnown = ({ told }: ViolationKind, { explanation }: Explained): void =>
@@ -115,7 +120,7 @@ async function shrinkViolations(
   const keep = (repro: Repro, found: FoundIn): string =>
     writeShrunkRepro(out, withEventLimit(repro, watchdogMs), found);
   try {
-    const options = { refs, workers, watchdogMs, cpuMs, onSmaller, experiments, onKnown, keep };
+    const options = { refs, workers, watchdogMs, cpuMs, totalCpuMs, onSmaller, experiments, onKnown, keep };
     return await shrinkKinds(tally, options, acquireWorker, stop);
   } finally {
     outlet.redraw('');

@@ -8,7 +8,7 @@ import { noFix } from '../../reports/terminal/replay-answer.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { shellWord } from '../../reports/words/commands.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
-import { shareOf } from '../../reports/words/shrunk-words.ts';
+import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
 import { explainShrunk } from '../engine/campaign/explain-violation.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../engine/campaign/shrink-violation.ts';
@@ -90,6 +90,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
     end,
   );
   outlet.redraw('');
+  if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   printShrunk(explained, repro, ref, what, out, watchdogMs, outlet);
   if (test !== null && !stop.aborted) {
     const written = await emitTest(test, ref, outcome, watchdogMs);

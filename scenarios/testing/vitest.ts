@@ -42,8 +42,9 @@ export interface ExpectHoldsOptions {
 /**
  * Runs a scenario's seeds one after the other and rejects at the first that violates a property, that leaves
  * one undecided, or, from the scenario's `minSeeds` on, where a fault class never fired or a coverage goal
- * was never reached; also where, from two seeds on, no operation of a client succeeded, or no model of
- * `linearizable()` knows what was asked. `STORMGLASS_SEED=31` in the environment runs that one seed instead.
+ * was never reached; also where no operation of a client succeeded, or no model of `linearizable()` knows
+ * what was asked. For protocols, that takes two seeds. `STORMGLASS_SEED=31` in the environment runs that one
+ * seed instead.
  * The reporter `stormglass/vitest-reporter` writes reports of all such calls of a test run.
  * @throws Error with the property, the seed, what happened and what led to it, for services its cause,
  *   and the command that replays it

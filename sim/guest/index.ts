@@ -56,6 +56,7 @@ export { signals } from './linux/numbers.ts';
 
 /* Follow requests in a recorded run. */
 export { Census } from './trace/census.ts';
+export { OpenHandlers, type WaitingHandler } from './trace/handlers.ts';
 export { countingListeners } from './trace/counted-listeners.ts';
 export { placingEmitters } from './trace/emitters.ts';
 export { errorText } from './trace/errors.ts';

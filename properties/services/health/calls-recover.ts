@@ -6,7 +6,7 @@ import { namesOf, seconds } from '../../words.ts';
 import { Calls, type EndedCall } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, judgedBy, wholeSeconds, type Exceptions } from './check.ts';
 import { Streaks } from './streaks.ts';
-import { topicOfSilence } from './hangs.ts';
+import { Hangs, topicOfSilence } from './hangs.ts';
 
 const id = 'calls-recover';
 
@@ -22,6 +22,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
       const calls = Calls.of(context);
       const nameOf = namesOf(context);
       const streaks = new Streaks(withinUs);
+      const hangs = new Hangs(context);
       const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
       let healedUs = Infinity;
       let hasHadFaults = false;
@@ -40,7 +41,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         const tried = `${nameOf(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
         const lastCall = `The last call ${last.trouble!.text}`.replace(/\.?$/, '.');
         const when = hasHadFaults ? 'After the faults were over' : 'Without any fault';
-        const { firstSilence: silence } = streaks;
+        const silence = hangs.silenceOf(last, streaks.silences);
         firstName ??= name;
         // Many programs keep a silent connection. As a kind of its own, that hides no other cause.
         const failure =
@@ -65,19 +66,24 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
           details: howToAllow('recovery', name),
         });
       };
+      const judge = (call: EndedCall): void => {
+        if (call.fromUs < healedUs || isExcepted(call.name)) return;
+        const [streak, proof] = [streaks.add(call), proofOfWork(call.name)];
+        if (call.result !== 'broken' || proof !== null) judged(1);
+        if (streak !== null && proof !== null) report(streak, proof);
+      };
       return {
         on: {
           ...streaks.on,
+          ...hangs.on,
           faultStarted: () => (hasHadFaults = true),
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;
           },
-          completed: () => {
-            const call = calls.ended;
-            if (call === null || call.fromUs < healedUs || isExcepted(call.name)) return;
-            const [streak, proof] = [streaks.add(call), proofOfWork(call.name)];
-            if (call.result !== 'broken' || proof !== null) judged(1);
-            if (streak !== null && proof !== null) report(streak, proof);
+          completed(o, e) {
+            if (calls.ended !== null) judge(calls.ended);
+            // Only now may it forget the requests of the call.
+            hangs.on.completed!(o, e);
           },
         },
         end: () => judged(0),

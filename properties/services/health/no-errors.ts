@@ -8,13 +8,9 @@ import type { Property, WatchContext } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { Calls, type EndedCall, type Trouble } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, judgedBy, type Exceptions } from './check.ts';
-import { Weather } from './weather.ts';
+import { isStarting, Weather } from './weather.ts';
 
 const id = 'no-errors';
-/** The start-up lasts until a function has worked and other replicas have had this long, … */
-const REPLICAS_US = 2_000_000;
-/** … and no longer than this. */
-const START_US = 65_000_000;
 /** One lost packet can exceed a shorter time limit. */
 const LIMIT_LEAST_US = 2_000_000;
 /** An error that comes sooner is not taken for the end of a time limit. */
@@ -46,8 +42,6 @@ export function noErrors(options: Exceptions): Property {
         context.programs?.services.flatMap(({ kind, hosts }) => (kind === 'stub' ? hosts : [])) ?? [];
       /** When servers took requests. */
       const takenUs: number[] = [];
-      const isStarting = ({ name, fromUs }: EndedCall): boolean =>
-        fromUs < Math.min(START_US, (calls.firstWorkedUs.get(name) ?? Infinity) + REPLICAS_US);
       /** Short delays add up, over the round trips of a call and of those that it queues behind. */
       const isByDelays = (call: EndedCall, { kind }: Trouble): boolean => {
         const { fromUs, toUs } = call.serverError ?? call;
@@ -63,8 +57,8 @@ export function noErrors(options: Exceptions): Property {
           },
           completed() {
             const call = calls.ended;
-            if (call === null || isStarting(call) || isExcepted(call.name) || calls.overdue.has(call.id))
-              return;
+            if (call === null || isExcepted(call.name) || calls.overdue.has(call.id)) return;
+            if (isStarting(call.fromUs, calls.firstWorkedUs.get(call.name))) return;
             const { serverError: answer } = call;
             const trouble =
               answer === null || call.trouble?.kind === 'server-error'

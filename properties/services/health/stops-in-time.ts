@@ -21,8 +21,10 @@ export function stopsInTime(options: Exceptions): Property {
       /** The SIGTERM that each host got. */
       const sigterms = new Map<number, Evidence>();
       const signals = new Map<number, ObservationOf<'sigterm'>>();
+      let alive: ObservationOf<'keptAlive'> | undefined;
       return {
         on: {
+          keptAlive: (o) => (alive = o),
           ...closesEarly(context, sigterms, isExcepted),
           sigterm(o, e) {
             signals.set(e.node, o);
@@ -34,11 +36,14 @@ export function stopsInTime(options: Exceptions): Property {
             if (weather.hasHeldUp(sigterm.at, e.node, o.peers)) return context.count('excused', service);
             const grace = wholeSeconds(o.graceUs);
             const { signal = 'SIGTERM', isIgnored = false } = signals.get(e.node)!;
+            const holders = whatKeepsAlive(o, alive, context);
+            const why = holders.length === 0 || isIgnored ? '' : ` It was kept alive by ${holders.join(', and by ')}.`;
+            const place = alive?.timers.find((timer) => timer.place !== '')?.place;
             context.fail({
               rule: 'outlasts-grace',
               topic: service,
-              ...entryOf(context, e.node),
-              message: `${namesOf(context)(e.node)} still ran ${grace} after ${signal}, and was killed.`,
+              ...(place === undefined ? entryOf(context, e.node) : { place }),
+              message: `${namesOf(context)(e.node)} still ran ${grace} after ${signal}, and was killed.${why}`,
               expected: side(`it ends within ${grace}`, 'No other fault held it up.'),
               observed: side('it went on', whatIsOpen(o, context)),
               evidence: [sigterm, evidence(o, e, `still ran after ${grace}, and was killed`)],
@@ -64,4 +69,41 @@ function whatIsOpen({ listening, peers }: ObservationOf<'graceOutlasted'>, conte
       : []),
   ];
   return open.length === 0 ? 'It had no port or connection open.' : `It still ${open.join(', and ')}.`;
+}
+
+const TIMERS_MAX = 2;
+/** By the names that Node gives them. */
+const otherResources = new Map([
+  ['ProcessWrap', 'a child process'],
+  ['Worker', 'a worker thread'],
+  ['MessagePort', 'a message port'],
+  ['FSEventWrap', 'a file watcher'],
+  ['StatWatcher', 'a file watcher'],
+  ['UDPWrap', 'a UDP socket'],
+]);
+
+/** A port or a connection counts only if the program has not called `unref()` for all of them. */
+function whatKeepsAlive(
+  { listening, peers }: ObservationOf<'graceOutlasted'>,
+  { timers, resources }: Pick<ObservationOf<'keptAlive'>, 'timers' | 'resources'> = {
+    timers: [],
+    resources: [],
+  },
+  context: WatchContext,
+): readonly string[] {
+  const set = timers.map(({ repeats, place, within }) => {
+    const lines = [place, within].filter((line) => line !== '');
+    return `${repeats ? 'an interval' : 'a timer'} set at ${lines.join(', through ')}`;
+  });
+  const hosts = [...new Set(peers)].map(namesOf(context));
+  return [
+    ...(resources.includes('TCPServerWrap') && listening.length > 0
+      ? [`its server on port ${listening.join(', ')}`]
+      : []),
+    ...(resources.includes('TCPSocketWrap') && hosts.length > 0
+      ? [`its connections with ${hosts.join(', ')}`]
+      : []),
+    ...[...new Set(set)].slice(0, TIMERS_MAX),
+    ...new Set(resources.flatMap((name) => otherResources.get(name) ?? [])),
+  ];
 }

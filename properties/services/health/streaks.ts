@@ -21,8 +21,8 @@ export class Streaks {
 
   readonly on: Handlers = collectSilences(this.#silences);
 
-  get firstSilence(): Silence | undefined {
-    return this.#silences[0];
+  get silences(): readonly Silence[] {
+    return this.#silences;
   }
 
   /** Takes each call that began after the healing. @returns its streak, once that is long enough */

@@ -10,6 +10,16 @@ const AFTER_US = 65_000_000;
 /** A network that always loses more is a fault of its own. */
 const USUAL_LOSS_PPM = 1_000;
 
+/** The start-up lasts until a call has worked and other replicas have had this long, … */
+const REPLICAS_US = 2_000_000;
+/** … and no longer than this. */
+const START_US = 65_000_000;
+
+/** Whether the system was still starting then. @param workedUs when a call first worked */
+export function isStarting(atUs: number, workedUs = Infinity): boolean {
+  return atUs < Math.min(START_US, workedUs + REPLICAS_US);
+}
+
 interface Spell {
   /** A delay that is not short counts as `long-delay`. */
   readonly kind: FaultExcuse | 'long-delay';

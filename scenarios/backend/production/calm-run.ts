@@ -2,10 +2,12 @@
  * The calm run of a scenario: its programs and calls, without any fault. It shows what the system usually
  * does. It has a fixed seed, so each worker and each shard finds the same.
  */
+import { sum } from 'd3-array';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
+import { earliestUs } from '../../../sim/targets.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import type {
   ClientPlan,
@@ -17,6 +19,7 @@ import type {
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { longerLoad } from './longer-load.ts';
+import type { Draft } from './pairs.ts';
 
 const SEED = 1;
 /** Enough calls to see each function several times. */
@@ -28,6 +31,10 @@ const CALLS_PER_CLIENT = 3;
 const CALL_US = 100_000;
 /** Time for the start, and for work that calls leave behind. */
 const REST_US = 12_000_000;
+/** Time for the last fault to meet its step, and for the recovery. */
+const AFTER_FAULT_US = 5_000_000;
+/** A recorded call is expensive, so a long run makes few. */
+const PAUSE_LEAST_US = 400_000;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
 
@@ -35,27 +42,46 @@ const records = new WeakMap<Scenario, RunRecord>();
 
 /** Makes the run at the first call, which therefore must not be inside a promise or another run. */
 export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
-  let record = records.get(scenario);
-  if (record === undefined) {
-    const plan = calmPlan(drawn(SEED), scenario.workload);
-    const recorder = recorderOf(scenario, plan);
-    const unjudged = { ...scenario, properties: [processAlive] };
-    runSeed(unjudged, SEED, { plan, recorder, tellStory: false, onProgress: heartbeat });
-    record = recorder.record(scenario.name, SEED, plan.world);
-    records.set(scenario, record);
+  if (!records.has(scenario)) {
+    const plan = drawn(SEED);
+    const clients = plan.clients.map((one, i) => ({
+      ...one,
+      operations: calmLoad(plan, i, scenario.workload),
+    }));
+    records.set(scenario, recordOf(scenario, plan, clients, []));
   }
-  return record;
+  return records.get(scenario)!;
 }
 
-function calmPlan(drawn: ScenarioPlan, workload: Workload | undefined): ScenarioPlan {
-  const { world, configuration } = drawn;
-  const clients = drawn.clients.map((client, i) => ({ ...client, operations: calmLoad(drawn, i, workload) }));
-  const weatherUs = Math.max(0, ...clients.map(lengthUs)) + REST_US;
-  return {
+/** The same with these faults, and with calls for as long as they last. */
+export function recordedRunOf({ scenario, drawn }: AmendContext, drafts: readonly Draft[]): RunRecord {
+  const [plan, { workload }] = [drawn(SEED), scenario];
+  const untilUs = Math.max(...drafts.map(({ when }) => earliestUs(when))) + AFTER_FAULT_US;
+  const isEnough = (all: readonly PlannedOperation[]): boolean =>
+    sum(all, ({ waitUs }) => Math.max(waitUs, PAUSE_LEAST_US)) >= untilUs;
+  const clients = plan.clients.map((one, i) => {
+    const isShort = workload !== undefined && !isEnough(one.operations);
+    const load = isShort ? longerLoad(workload, plan, i, isEnough) : one.operations;
+    return {
+      ...one,
+      operations: load.map((call) => ({ ...call, waitUs: Math.max(call.waitUs, PAUSE_LEAST_US) })),
+    };
+  });
+  return recordOf(scenario, plan, clients, drafts, untilUs);
+}
+
+function recordOf(
+  scenario: Scenario,
+  { world, configuration }: ScenarioPlan,
+  clients: readonly ClientPlan[],
+  drafts: readonly Draft[],
+  weatherUs = Math.max(0, ...clients.map(lengthUs)) + REST_US,
+): RunRecord {
+  const plan: ScenarioPlan = {
     world: {
       ...world,
       network: { ...world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
-      episodes: [],
+      episodes: drafts.map((draft, i) => ({ id: i + 1, ...draft })),
       phases: { ...world.phases, weatherUs, quorumUs: 0, allUs: 0 },
     },
     configuration,
@@ -63,6 +89,10 @@ function calmPlan(drawn: ScenarioPlan, workload: Workload | undefined): Scenario
     // A program that fails is started again, and its later steps count. The other runs judge it.
     ignore: [EVERY_FINDING],
   };
+  const recorder = recorderOf(scenario, plan);
+  const unjudged = { ...scenario, properties: [processAlive] };
+  runSeed(unjudged, SEED, { plan, recorder, tellStory: false, onProgress: heartbeat });
+  return recorder.record(scenario.name, SEED, plan.world);
 }
 
 /** The first calls of the client, and then those of the functions that are rare among them. */

@@ -34,7 +34,8 @@ export interface CalmStep {
   readonly waitsForEver: boolean;
 }
 
-interface Seen {
+/** A request that a server has answered. */
+export interface Seen {
   readonly taken: StepTaken;
   readonly request: Request;
   readonly atUs: number;
@@ -60,7 +61,7 @@ export function calmStepsOf(system: System, record: RunRecord): readonly CalmSte
   }));
 }
 
-function seenIn(system: System, record: RunRecord): readonly Seen[] {
+export function seenIn(system: System, record: RunRecord): readonly Seen[] {
   const steps = stepsOf(system);
   const requests = new Map(requestsOf(record).map((one) => [one.id, one]));
   const seen: Seen[] = [];
@@ -121,7 +122,7 @@ function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   return general;
 }
 
-function stepOf(
+export function stepOf(
   step: string,
   all: readonly Seen[],
   waitsForEver: (one: Seen) => boolean,

@@ -1,9 +1,12 @@
 /** The checks that need no knowledge of the programs. */
 import { inspect } from 'node:util';
 import type { Property } from '../../../properties/property.ts';
+import { backgroundResumes } from '../../../properties/services/health/background-resumes.ts';
 import { callsEnd } from '../../../properties/services/health/calls-end.ts';
 import { callsRecover } from '../../../properties/services/health/calls-recover.ts';
 import { drains } from '../../../properties/services/health/drains.ts';
+import { handlersEnd } from '../../../properties/services/health/handlers-end.ts';
+import { loggedErrors } from '../../../properties/services/health/logged-errors.ts';
 import { noCrashes } from '../../../properties/services/health/no-crashes.ts';
 import { noErrors } from '../../../properties/services/health/no-errors.ts';
 import { noLeaks } from '../../../properties/services/health/no-leaks.ts';
@@ -22,7 +25,10 @@ export type HealthCheckOption = boolean | { readonly except?: readonly string[] 
 
 /** Options of `healthy()`. Every check is on by default. */
 export interface HealthyOptions extends SuspicionOptions {
-  /** A call never ends after the faults are over. Exceptions: functions. */
+  /**
+   * A call, or the handler of a request, never ends after the faults are over. Exceptions: functions; for
+   * handlers also routes and services.
+   */
   readonly hangs?: HealthCheckOption;
   /** A function never works again after the faults are over. Exceptions: functions. */
   readonly recovery?: HealthCheckOption;
@@ -49,6 +55,18 @@ export interface HealthyOptions extends SuspicionOptions {
    * services or routes.
    */
   readonly drops?: boolean | SuspicionRules;
+  /** A warning: a server dies before it listens, and comes up after a restart. Its texts name services. */
+  readonly starts?: boolean | SuspicionRules;
+  /**
+   * A warning: a service prints an error again and again, without a fault or long after the faults. Its texts
+   * name services, errors or lines.
+   */
+  readonly logs?: boolean | SuspicionRules;
+  /**
+   * A warning: after the faults, a poll, a subscription or a timer has stopped, or a service connects again
+   * and again. Its texts name services, requests or lines.
+   */
+  readonly background?: boolean | SuspicionRules;
   /**
    * The meaning of "never": how long a call may hang, and a function may fail, after the faults are over. In
    * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
@@ -78,9 +96,24 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     errors: true,
     lostUpdates: true,
   } as const;
-  const suspected = { replicas: true, drops: true, halfDone: true, twice: true, amplified: true } as const;
+  const suspected = {
+    replicas: true,
+    drops: true,
+    starts: true,
+    logs: true,
+    background: true,
+    halfDone: true,
+    twice: true,
+    amplified: true,
+  } as const;
   checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
-  const { replicas = true, drops = true, halfDone = true, twice = true, amplified = true } = options;
+  const { halfDone = true, twice = true, amplified = true } = options;
+  const rulesOf = (name: keyof typeof suspected): SuspicionRules | false =>
+    options[name] === false ? false : checkedRules(name, options[name] ?? true);
+  const warning = (name: keyof typeof suspected, make: (rules: SuspicionRules) => Property): Property[] => {
+    const rules = rulesOf(name);
+    return rules === false ? [] : [make(rules)];
+  };
   const withinUs = checkedWithinMs(options) * 1_000;
   const check = (
     name: keyof typeof names,
@@ -90,22 +123,31 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     ...check('hangs', (exceptions) => callsEnd(exceptions, withinUs)),
     ...check('recovery', (exceptions) => callsRecover(exceptions, withinUs)),
     ...check('leaks', noLeaks),
-    ...(replicas === false ? [] : [replicasUsed(checkedRules('replicas', replicas), withinUs)]),
+    ...warning('replicas', (rules) => replicasUsed(rules, withinUs)),
+    ...check('hangs', (exceptions) => handlersEnd(exceptions, withinUs)),
+    ...warning('background', (rules) => backgroundResumes(rules, withinUs)),
   ];
   const later = {
     withinUs,
     findsLeaks: options.leaks !== false,
-    watchesReplicas: replicas !== false,
+    watchesReplicas: options.replicas !== false,
+    learns: {
+      listeners: options.crashes !== false,
+      lastingRoutes: options.hangs !== false,
+      errors: options.logs !== false,
+      background: options.background !== false,
+    },
   };
   const amender: PlanAmender = { amendPlan: (plan, context) => withLaterCalls(plan, context, later) };
   return [
     // These checks share the calls after the healing, so one of them plans for all.
     ...(first === undefined ? [] : [{ ...first, ...amender }, ...others]),
-    ...check('crashes', noCrashes),
+    ...check('crashes', (exceptions) => noCrashes(exceptions, rulesOf('starts'))),
     ...check('shutdown', stopsInTime),
     ...check('errors', noErrors),
     ...check('lostUpdates', (exceptions) => ({ ...lostUpdates(exceptions), isDefault: true })),
-    ...(drops === false ? [] : [drains(checkedRules('drops', drops))]),
+    ...warning('drops', drains),
+    ...warning('logs', (rules) => loggedErrors(rules, withinUs)),
     ...suspicions({ halfDone, twice, amplified }),
   ];
 }

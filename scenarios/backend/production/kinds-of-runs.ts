@@ -42,7 +42,7 @@ export function drawRun(seed: number, choices: Choices): Drawn {
   const { kind, turn } = turnOf(seed, isUsed('sweep') ? dealt(survey.pairs, weatherUs).length : 0);
   if (kind === 'gentle') return gentleRun(turn, choices);
   return {
-    drafts: kind === 'storm' ? stormRun(turn, choices) : sweepEpisodes(survey.pairs, turn, weatherUs, random),
+    drafts: kind === 'storm' ? stormRun(turn, choices) : sweepEpisodes(survey, turn, weatherUs, random),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
 import { group } from 'd3-array';
 import type { CustomObservation } from '../../../core/observe.ts';
+import type { Baseline } from '../../../properties/baseline.ts';
 import type { Rotation } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { Calls, functionOf } from '../../../properties/services/health/calls.ts';
@@ -10,6 +11,7 @@ import { TRIES_MAX } from '../../../properties/services/health/streaks.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { baselineOf } from './baseline.ts';
 import { calmRunOf } from './calm-run.ts';
 import { longerLoad } from './longer-load.ts';
 import { notesOf } from './notes-of-run.ts';
@@ -24,6 +26,8 @@ export interface LaterOptions {
   readonly withinUs: number;
   readonly findsLeaks: boolean;
   readonly watchesReplicas: boolean;
+  /** The parts of the baseline whose checks are on. */
+  readonly learns: { readonly [K in keyof Baseline]-?: boolean };
 }
 
 export function withLaterCalls(
@@ -34,8 +38,11 @@ export function withLaterCalls(
   const { workload } = context.scenario;
   const { phases, seed } = plan.world;
   if (workload === undefined || plan.clients.length === 0) return plan;
-  const { withinUs, findsLeaks, watchesReplicas } = options;
-  const { working, rotations } = usualIn(context);
+  const { withinUs, findsLeaks, watchesReplicas, learns } = options;
+  const { working, rotations, learnt } = usualIn(context);
+  const baseline: Baseline = Object.fromEntries(
+    Object.entries(learnt).filter(([part]) => learns[part as keyof Baseline]),
+  );
   const drawn = context.drawn(seed);
   const clients = plan.clients.map((client, i) => {
     const hasRounds = findsLeaks && i === 0 && seed % ROUNDS_EVERY === 1;
@@ -47,7 +54,7 @@ export function withLaterCalls(
     }));
     return {
       ...client,
-      afterwards: { withinUs, functions, rotations: watchesReplicas ? rotations : [], hasRounds },
+      afterwards: { withinUs, functions, rotations: watchesReplicas ? rotations : [], hasRounds, baseline },
     };
   });
   return withWorld({ ...plan, clients }, { phases: { ...phases, allUs: phases.allUs + LIMIT * withinUs } });
@@ -76,6 +83,7 @@ interface Usual {
   /** The functions that work. */
   readonly working: ReadonlySet<string>;
   readonly rotations: readonly Rotation[];
+  readonly learnt: Baseline;
 }
 
 const known = new WeakMap<RunRecord, Usual>();
@@ -90,8 +98,12 @@ function usualIn(context: AmendContext): Usual {
       calls.on[observation.kind]?.(observation, { at, node, group: 0, boot: 0, seq: 0 });
       if (note.kind === 'requestTaken') requests.push({ from: note.from, to: node });
     }
-    const rotations = rotationsIn(requests, context.scenario.system.services ?? []);
-    known.set(record, { working: new Set(calls.firstWorkedUs.keys()), rotations });
+    const { services = [] } = context.scenario.system;
+    known.set(record, {
+      working: new Set(calls.firstWorkedUs.keys()),
+      rotations: rotationsIn(requests, services),
+      learnt: baselineOf(record, services),
+    });
   }
   return known.get(record)!;
 }

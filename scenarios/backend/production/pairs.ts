@@ -17,7 +17,7 @@ export type Draft = Omit<Episode, 'id'>;
 
 export interface Pair {
   readonly step: CalmStep;
-  readonly how: 'lose' | 'hold' | 'pause' | 'leave' | 'crash' | 'stop';
+  readonly how: 'lose' | 'hold' | 'pause' | 'leave' | 'crash' | 'stop' | 'restart';
   readonly fault: Fault;
   /** The target of the fault: `MATCHED`, `SERVER` or `REQUEST`. */
   readonly select: string;
@@ -36,7 +36,15 @@ export interface Reach {
 
 /** Time for the head of an answer to arrive. */
 const HEAD_US = 2_000;
-const LASTS_US = { lose: 1_000, hold: 600_000, pause: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
+const LASTS_US = {
+  lose: 1_000,
+  hold: 600_000,
+  pause: 600_000,
+  leave: 100_000,
+  crash: 300_000,
+  stop: 1_000,
+  restart: 300_000,
+};
 /** The time from the end of a fault until the system works again. */
 const RECOVERS_US = {
   lose: 250_000,
@@ -45,6 +53,7 @@ const RECOVERS_US = {
   leave: 150_000,
   crash: 1_700_000,
   stop: 2_000_000,
+  restart: 2_700_000,
 };
 
 /** Pairs with a lower rank find more, and come first. The rank of a pair is the sum of these parts. */
@@ -52,7 +61,7 @@ const RANK = {
   routineStep: 100,
   stepOfStart: 50,
   effect: { commits: 0, writes: 1, reads: 10 },
-  how: { lose: 0, hold: 2, pause: 2, leave: 2, crash: 2, stop: 4 },
+  how: { lose: 0, hold: 2, pause: 2, leave: 2, crash: 2, stop: 4, restart: 4 },
 };
 
 /** The steps of the usual work come first, and among them the steps that write. */
@@ -111,9 +120,9 @@ export function episodeOf({ step, how, fault, select, row }: Pair, afterUs: numb
   };
 }
 
-/** The time that a pair needs for itself, once its step has come. */
-export function slotUsOf({ how }: Pair): number {
-  return LASTS_US[how] + RECOVERS_US[how];
+/** The time that a pair needs for itself, with the wait for its step. */
+export function timeOf({ how, step }: Pair): number {
+  return LASTS_US[how] + RECOVERS_US[how] + (step.gapUs ?? 0);
 }
 
 export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Draft): boolean {
@@ -129,6 +138,7 @@ export function nameOf({ step: { step, place }, how, fault, row }: Pair): string
     leave: 'the caller hangs up',
     crash: 'crash just after',
     stop: 'stop the body',
+    restart: 'restart the server just after',
   }[how];
   return `${what}: ${step}${place === '' ? '' : ` (${place})`}`;
 }

@@ -99,7 +99,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });
   const runs = [...Array(16).keys()].map((turn) =>
-    sweepEpisodes(pairs, turn, 20_000_000, streamOf(turn + 1, 'test')),
+    sweepEpisodes({ pairs, recoveries: [] }, turn, 20_000_000, streamOf(turn + 1, 'test')),
   );
   expect(pairs.length).toBe(120);
   expect(

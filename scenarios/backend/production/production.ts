@@ -1,5 +1,4 @@
 /** `production()`: all faults that a backend meets, for those who do not know where their bug is. */
-import type { Count, Counter } from '../../../properties/counters.ts';
 import type { DrawContext, Nemesis } from '../../../sim/faults.ts';
 import {
   callerLeaves,
@@ -21,10 +20,10 @@ import type { Mix, Mixed } from '../../engine/author/fault-mix.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { withBursts } from './idle-gaps.ts';
 import { drawRun, type Drawn } from './kinds-of-runs.ts';
-import { isEpisodeOf, nameOf } from './pairs.ts';
+import { pairCounter } from './pair-counter.ts';
 import { storms, type StormName } from './storms.ts';
 import { surveyOf, type Survey } from './survey.ts';
-import { dealt } from './sweep.ts';
+import { dealt, recoveryRuns } from './sweep.ts';
 import { lastSeedOfSweep } from './turns.ts';
 
 /** Options of `production()`. */
@@ -71,7 +70,8 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
   const surveys = new WeakMap<Mixed, Survey>();
   const surveyFor = (amending: AmendContext, hosts: readonly number[]): Survey => {
     const { mixed } = amending.scenario;
-    if (!surveys.has(mixed!)) surveys.set(mixed!, surveyOf(amending, hosts, isUsed('repeatedCalls')));
+    const uses = { sweep: isUsed('sweep'), repeatedCalls: isUsed('repeatedCalls') };
+    if (!surveys.has(mixed!)) surveys.set(mixed!, surveyOf(amending, hosts, uses));
     return surveys.get(mixed!)!;
   };
   const mix: Mix = {
@@ -87,11 +87,14 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     lastTurn(amending) {
       if (!isUsed('sweep')) return 0;
       const context = drawContextOf(amending.drawn(1), amending);
-      const { pairs } = surveyFor(amending, serversNamed(context, only));
-      return lastSeedOfSweep(dealt(pairs, context.weatherUs).length);
+      const survey = surveyFor(amending, serversNamed(context, only));
+      return lastSeedOfSweep(
+        dealt(survey.pairs, context.weatherUs).length,
+        recoveryRuns(survey.recoveries, context.weatherUs).length,
+      );
     },
-    counter: (scenario, plan, count) =>
-      pairCounter(isUsed('sweep') ? surveys.get(scenario.mixed!) : undefined, plan, count),
+    counter: ({ mixed }, plan, count) =>
+      pairCounter(isUsed('sweep') ? surveys.get(mixed!) : undefined, plan, count),
   };
   return [mix];
 }
@@ -144,20 +147,4 @@ function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): Scenario
     world: { ...plan.world, episodes: [...episodes, ...added], phases: { ...phases, weatherUs } },
     clients: plan.clients.map((client) => withBursts(client, bursts)),
   });
-}
-
-/** @param survey undefined if the plan comes from a repro */
-function pairCounter(survey: Survey | undefined, plan: ScenarioPlan, count: Count): Counter {
-  const { pairs = [], unswept = [] } = survey ?? {};
-  for (const name of unswept) count('unswept', name, 0);
-  for (const pair of pairs) count('pairs', nameOf(pair), 0);
-  return {
-    on: {
-      faultStarted({ episode: id }) {
-        const episode = plan.world.episodes.find((one) => one.id === id)!;
-        const pair = pairs.find((one) => isEpisodeOf(one, episode));
-        if (pair !== undefined) count('pairs', nameOf(pair), 1);
-      },
-    },
-  };
 }

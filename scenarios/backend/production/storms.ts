@@ -30,7 +30,7 @@ export interface Storm {
 const own = ({ kind }: ServiceFacts): boolean => kind === 'program';
 /** Stubs, mail and balancers stand for third parties: never crash them. */
 const mayCrash = ({ kind }: ServiceFacts): boolean => definitionOf(kind)?.faults.role !== 'third-party';
-const isDatabase = ({ kind }: ServiceFacts): boolean => definitionOf(kind)?.faults.role === 'database';
+export const isDatabase = ({ kind }: ServiceFacts): boolean => definitionOf(kind)?.faults.role === 'database';
 const movable = (service: ServiceFacts): boolean => mayCrash(service) && service.hasFixedAddress !== true;
 const any = (): boolean => true;
 

@@ -4,15 +4,19 @@ import { idOfCall } from '../../../core/text/causes.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
+import type { ServiceFacts } from '../../../sim/faults.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { calmRunOf } from './calm-run.ts';
 import { calmStepsOf } from './calm-steps.ts';
 import { idleLimitsOf } from './idle-gaps.ts';
 import { notesOf } from './notes-of-run.ts';
 import { pairsOf, type Pair } from './pairs.ts';
+import { recoveriesOf, type Recovery } from './recoveries.ts';
+import { isDatabase } from './storms.ts';
 
 export interface Survey {
   readonly pairs: readonly Pair[];
+  readonly recoveries: readonly Recovery[];
   /** The functions of the clients that led to no step. */
   readonly unswept: readonly string[];
   readonly idleLimitsUs: readonly number[];
@@ -27,18 +31,26 @@ export interface Survey {
 /** The ids of calls, by their function. */
 type CallIds = ReadonlyMap<string, readonly number[]>;
 
+interface Uses {
+  readonly sweep: boolean;
+  readonly repeatedCalls: boolean;
+}
+
 /** @param hosts those that faults may hit */
-export function surveyOf(context: AmendContext, hosts: readonly number[], repeats: boolean): Survey {
+export function surveyOf(context: AmendContext, hosts: readonly number[], uses: Uses): Survey {
   const { system, workload } = context.scenario;
   const record = calmRunOf(context);
   const calls = callIdsIn(record);
   const steps = calmStepsOf(system, record);
   const withSteps = new Set(steps.flatMap((step) => step.calls));
-  const mayRepeat = repeats && callsSpeakHttp(record, calls);
-  const own = system.services!.flatMap((one) => (one.kind === 'program' ? one.hosts : []));
-  const programs = own.filter((host) => hosts.includes(host));
+  const mayRepeat = uses.repeatedCalls && callsSpeakHttp(record, calls);
+  const hostsOf = (isWanted: (service: ServiceFacts) => boolean): number[] =>
+    system.services!.filter(isWanted).flatMap((one) => one.hosts.filter((host) => hosts.includes(host)));
+  const reach = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
+  const pairs = pairsOf(steps, reach);
   return {
-    pairs: pairsOf(steps, { hosts, programs, mayRepeat }),
+    pairs,
+    recoveries: uses.sweep ? recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }) : [],
     unswept: (workload?.functions ?? []).filter((name) => !calls.get(name)?.some((id) => withSteps.has(id))),
     idleLimitsUs: idleLimitsOf(record),
     writers: [

@@ -4,7 +4,7 @@ import { findAmplified } from '../../../properties/suspicions/amplified.ts';
 import { CallLog } from '../../../properties/suspicions/call-log.ts';
 import type { Habits, Observed } from '../../../properties/suspicions/habits.ts';
 import { learnHabits } from '../../../properties/suspicions/habits.ts';
-import { findHalfDone } from '../../../properties/suspicions/half-done.ts';
+import { findHalfDone, isAnyHalfDone } from '../../../properties/suspicions/half-done.ts';
 import type { Found, SuspicionRules } from '../../../properties/suspicion-rules.ts';
 import { reporter } from '../../../properties/suspicion-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
@@ -46,13 +46,13 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
     settleMs: 120_000,
     watch(log, { parts }, report) {
       let isHalfDone = false;
-      const look = nowAndThen((at) => (isHalfDone = findHalfDone(log, parts, at).length > 0));
+      const look = nowAndThen((at) => (isHalfDone = isAnyHalfDone(log, parts, at)));
       return {
         on: {},
         waits(at) {
           // The run must not end on an old look.
           if (isHalfDone) look(at);
-          else isHalfDone = findHalfDone(log, parts, at).length > 0;
+          else isHalfDone = isAnyHalfDone(log, parts, at);
           return isHalfDone;
         },
         end: ({ at }) => findHalfDone(log, parts, at).forEach(report),

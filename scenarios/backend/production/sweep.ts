@@ -1,10 +1,13 @@
 /**
  * Deals the pairs to runs. The first runs try each pair alone, many of them one after another, so that a run
- * pays for its start only once. Later runs combine pairs.
+ * pays for its start only once. The next ones add a second fault during each recovery. Later runs combine
+ * pairs.
  */
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../../sim/distributions.ts';
-import { episodeOf, slotUsOf, type Draft, type Pair } from './pairs.ts';
+import { episodeOf, timeOf, type Draft, type Pair } from './pairs.ts';
+import type { Recovery } from './recoveries.ts';
+import type { Survey } from './survey.ts';
 
 /** The programs start before the first pair, and the last one still has calls to meet. */
 const START_US = 1_000_000;
@@ -19,14 +22,21 @@ const COMBINED_NTH_MAX = 2;
 /** The most pairs that are combined with a first one. */
 const COMPANIONS_MAX = 2;
 
-/** @param turn from 0: the number of this run among those of the sweep */
+/** Marks the second fault of a recovery. Its value is the position of that recovery in the list. */
+export const RECOVERY = 'recovery';
+
+/** @param number from 0: the number of this run among those of the sweep */
 export function sweepEpisodes(
-  pairs: readonly Pair[],
-  turn: number,
+  { pairs, recoveries }: Pick<Survey, 'pairs' | 'recoveries'>,
+  number: number,
   weatherUs: number,
   random: Random,
 ): Draft[] {
   const runs = dealt(pairs, weatherUs);
+  const ofRecoveries = number < runs.length ? [] : recoveryRuns(recoveries, weatherUs);
+  const recovering = ofRecoveries[number - runs.length];
+  if (recovering !== undefined) return recovering;
+  const turn = number - ofRecoveries.length;
   // Every second round is one of single pairs again, so any long range of seeds tries them all.
   const isSingle = Math.floor(turn / runs.length) % 2 === 0;
   if (!isSingle) return combined(pairs, weatherUs, random);
@@ -59,13 +69,30 @@ export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (read
   return runs;
 }
 
+/** The episodes of each run that tries recoveries. Crashes come in runs of their own, as in `dealt`. */
+export function recoveryRuns(recoveries: readonly Recovery[], weatherUs: number): readonly Draft[][] {
+  const runs: Draft[][] = [];
+  const open = new Map<Pair['how'], { readonly drafts: Draft[]; atUs: number }>();
+  for (const [i, { first, second, nth }] of recoveries.entries()) {
+    const takesUs = timeOf(first) + timeOf({ ...second, step: { ...second.step, gapUs: null } });
+    let run = open.get(second.how);
+    if (run === undefined || run.atUs + takesUs > weatherUs) {
+      open.set(second.how, (run = { drafts: [], atUs: firstPairUs(weatherUs) }));
+      runs.push(run.drafts);
+    }
+    // The step of the second fault does not come before the first, so both wait from the same time on.
+    run.drafts.push(episodeOf(first, run.atUs), {
+      ...episodeOf(second, run.atUs, nth),
+      args: { [RECOVERY]: i },
+    });
+    run.atUs += takesUs;
+  }
+  return runs;
+}
+
 /** A short run spends only a quarter of its time on the start. */
 function firstPairUs(weatherUs: number): number {
   return Math.min(START_US, weatherUs >> 2);
-}
-
-function timeOf(pair: Pair): number {
-  return slotUsOf(pair) + (pair.step.gapUs ?? 0);
 }
 
 function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {

@@ -25,10 +25,14 @@ export function turnOf(seed: number, sweepRuns: number): Turn {
   return { kind, turn: before + countIn(kinds.slice(0, place)) };
 }
 
-/** The seed that makes the last of so many runs of the sweep. 0: there are none. */
-export function lastSeedOfSweep(sweepRuns: number): number {
+/**
+ * The seed that makes the last run of the sweep. 0: there are none.
+ * @param laterRuns those that follow the first `sweepRuns`
+ */
+export function lastSeedOfSweep(sweepRuns: number, laterRuns = 0): number {
   if (sweepRuns === 0) return 0;
-  const places = whilePairsAreLeft.flatMap((kind, place) => (kind === 'sweep' ? [place] : []));
-  const last = sweepRuns - 1;
-  return ROUND * Math.floor(last / places.length) + places[last % places.length]! + 1;
+  for (let seed = 1; ; seed += 1) {
+    const { kind, turn } = turnOf(seed, sweepRuns);
+    if (kind === 'sweep' && turn === sweepRuns + laterRuns - 1) return seed;
+  }
 }

@@ -12,7 +12,7 @@ import { formatShortEnd, formatUntried } from '../../../reports/terminal/short/s
 import { formatEnd, formatScenario, formatViolations } from '../../../reports/terminal/terminal.ts';
 import { formatSearch, type Search } from '../../../reports/terminal/smaller-run.ts';
 import { formatViolation } from '../../../reports/terminal/why.ts';
-import { duration } from '../../../reports/words/figures.ts';
+import { counted, duration } from '../../../reports/words/figures.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
 
@@ -79,9 +79,18 @@ export class Printer {
     );
   }
 
-  shrinks(cpuMs: number): void {
-    const limit = `up to ${duration(cpuMs * 1_000)} of processor time; --no-shrink: off`;
-    const line = `Looking for the smallest failing run (${limit})`;
+  /** @param experiments undefined: as many as the time allows */
+  shrinks({
+    cpuMs,
+    experiments,
+  }: {
+    readonly cpuMs: number;
+    readonly experiments: number | undefined;
+  }): void {
+    const time = `up to ${duration(cpuMs * 1_000)} of processor time`;
+    const more = experiments ? `, then ${counted(experiments, 'experiment')} for each finding` : '';
+    const cause = experiments === 0 ? '' : ' and its cause';
+    const line = `Looking for the smallest failing run${cause} (${time}${more}; --no-shrink: off)`;
     if (this.#isShort && this.outlet.live) this.outlet.redraw(line);
     else this.outlet.say([line, '']);
   }

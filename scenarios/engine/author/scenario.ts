@@ -5,6 +5,7 @@
 import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
+import type { Baseline } from '../../../properties/baseline.ts';
 import type { Property, Rotation } from '../../../properties/property.ts';
 import type { Habits } from '../../../properties/suspicions/habits.ts';
 import type { Counters } from '../../../reports/result/counters.ts';
@@ -159,6 +160,8 @@ export interface Afterwards {
   readonly rotations?: readonly Rotation[];
   /** Whether rounds of calls and rest follow, which show leaks. */
   readonly hasRounds: boolean;
+  /** With it, the system rests at the end until it behaves as in the baseline run. @internal */
+  readonly baseline?: Baseline | undefined;
 }
 
 /** Draws the operations of one client. */

@@ -1,7 +1,7 @@
 /**
  * Shrinks the findings of a campaign, the worst first, each in the run of its lowest seed. They share a limit
  * of processor time. A violation for which no smaller run is found in its share is told as it was found.
- * Experiments on runs of programs follow when all are shrunk, with a budget of their own.
+ * Experiments on runs of programs follow when all are shrunk, with the time that is left.
  */
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
@@ -15,6 +15,7 @@ import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { loadingFactor, orLost, unexpected } from './campaign.ts';
+import { cpuBudget } from './cpu-budget.ts';
 import { explainShrunk } from './explain-violation.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
@@ -26,9 +27,12 @@ export interface ShrinkKindsOptions {
   readonly workers: number;
   readonly watchdogMs: number;
   /**
-   * Processor time for all violations together. On a busy machine, little can be done in a given wall time.
+   * Processor time for the searches of all violations together. On a busy machine, little can be done in a
+   * given wall time.
    */
   readonly cpuMs: number;
+  /** After this processor time all ends, also in the middle of a run. It includes the experiments. */
+  readonly totalCpuMs?: number | undefined;
   /** Called with each smaller run of a violation. */
   readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
   /** The most runs of the experiments on each. Undefined: a number that suits the size of its run. */
@@ -73,38 +77,43 @@ export async function shrinkKinds(
   const tasks = tasksOf(tally);
   const searches = new Map<ViolationKind, Search>();
   const lanes = Math.min(options.workers, tasks.length);
-  const cpuLeftMs = budget(options.cpuMs);
+  const total = cpuBudget(options.totalCpuMs ?? Infinity);
+  const searchLeftMs = (): number => options.cpuMs - total.usedMs();
   const smallest = new Map<Task, ShrunkRun>();
   let ended = 0;
-  await inLanes(tasks, lanes, async (task) => {
-    if (signal.aborted || cpuLeftMs() <= 0) return;
-    const cpuMs = cpuLeftMs() / Math.min(SHARES_MAX, tasks.length - ended);
-    const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal);
-    searches.set(task.kind, search);
-    if (shrunk !== undefined) smallest.set(task, shrunk);
-    ended += 1;
-  });
-  const experimentsLeftMs = budget(options.cpuMs);
-  await inLanes(tasks, lanes, async (task) => {
-    const shrunk = smallest.get(task);
-    if (shrunk === undefined || (tasks.indexOf(task) >= SHARES_MAX && experimentsLeftMs() <= 0)) return;
-    const { refs, experiments: runsMax, watchdogMs, onKnown } = options;
-    const ref = refs.get(task.scenario.about.name)!;
-    const asked = { ref, runsMax, watchdogMs, onKnown: (known: Explained) => onKnown?.(task.kind, known) };
-    const explained = await explainShrunk(shrunk, asked, acquire, signal);
-    if (explained !== shrunk) addSmallest(task, explained, options);
-  });
+  try {
+    await inLanes(tasks, lanes, async (task) => {
+      if (signal.aborted || searchLeftMs() <= 0) return;
+      const cpuMs = searchLeftMs() / Math.min(SHARES_MAX, tasks.length - ended);
+      const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal, total.signal);
+      searches.set(task.kind, search);
+      if (shrunk !== undefined) smallest.set(task, shrunk);
+      ended += 1;
+    });
+    // A number of experiments that the user has given takes as long as it takes.
+    const end = options.experiments === undefined ? AbortSignal.any([signal, total.signal]) : signal;
+    await inLanes(
+      tasks.filter((task) => smallest.has(task)),
+      lanes,
+      async (task) => {
+        const shrunk = smallest.get(task)!;
+        const { refs, experiments: runsMax, watchdogMs, onKnown } = options;
+        const ref = refs.get(task.scenario.about.name)!;
+        const asked = {
+          ref,
+          runsMax,
+          watchdogMs,
+          onKnown: (known: Explained) => onKnown?.(task.kind, known),
+        };
+        const explained = await explainShrunk(shrunk, asked, acquire, end);
+        if (explained !== shrunk) addSmallest(task, explained, options);
+      },
+    );
+  } finally {
+    total.end();
+  }
   const untried: Search = { ended: signal.aborted ? 'interrupted' : 'time', runs: 0 };
   return new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
-}
-
-/** @returns how much of this processor time is left */
-function budget(cpuMs: number): () => number {
-  const began = process.cpuUsage();
-  return () => {
-    const { user, system } = process.cpuUsage(began);
-    return cpuMs - (user + system) / 1_000;
-  };
 }
 
 async function inLanes<T>(
@@ -124,6 +133,7 @@ async function shrinkKind(
   options: ShrinkKindsOptions,
   acquire: AcquireWorker,
   signal: AbortSignal,
+  deadline: AbortSignal,
 ): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
   const { scenario, kind } = task;
   const { refs, watchdogMs, cpuMs, onSmaller } = options;
@@ -148,6 +158,7 @@ async function shrinkKind(
       found: told.finding,
       eventsMax: standardEventsMax,
       cpuMs,
+      deadline,
       isNew: true,
       calls: told.calls,
       watchdogMs,

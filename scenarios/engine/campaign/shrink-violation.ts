@@ -17,6 +17,8 @@ interface ShrinkTask extends FoundRun {
   readonly timeMs?: number | undefined;
   /** Most processor time: on a busy machine, wall time says little. */
   readonly cpuMs?: number | undefined;
+  /** Ends all at once. Unlike the other limits, it leaves no time to tell the smallest run so far. */
+  readonly deadline?: AbortSignal;
   /** The violation has just been found by a campaign. */
   readonly isNew?: boolean;
   /** The operations of clients that its story is about. */
@@ -44,7 +46,8 @@ export async function shrinkViolation(
   acquire: AcquireWorker,
   signal?: AbortSignal,
 ): Promise<ShrinkOutcome> {
-  const { ref, pinned, found, eventsMax, timeMs, cpuMs, isNew, calls, watchdogMs, onSmaller } = task;
+  const { ref, pinned, found, eventsMax, timeMs, cpuMs, deadline, isNew, calls, watchdogMs, onSmaller } =
+    task;
   const isInterrupted = (): boolean => signal?.aborted === true;
   if (isInterrupted()) return { answer: 'none', reason: 'interrupted' };
   const worker = acquire();
@@ -58,6 +61,7 @@ export async function shrinkViolation(
   };
   const limit = timeMs === undefined ? undefined : setTimeout(end, timeMs);
   signal?.addEventListener('abort', stop, { once: true });
+  deadline?.addEventListener('abort', end, { once: true });
   try {
     const request = { type: 'shrink', ref, pinned, found, eventsMax, cpuMs, isNew, calls } as const;
     const reply = await orLost(
@@ -69,14 +73,16 @@ export async function shrinkViolation(
     );
     if (reply instanceof WorkerLost) {
       const reason = isInterrupted() ? 'interrupted' : isLate ? 'time' : 'lost';
-      if (smallest === null) return { answer: 'none', reason, lost: reply };
+      if (smallest === null || deadline?.aborted === true) return { answer: 'none', reason, lost: reply };
       const outcome = await reported(task, smallest, acquire);
       return outcome.answer === 'shrunk' ? { ...outcome, stopped: reason } : outcome;
     }
     if (reply.type !== 'shrunk') throw unexpected(reply);
     const { outcome } = reply;
     isIdle = true;
-    if (outcome.answer !== 'shrunk') return outcome;
+    // The time that is left is better spent on the cause.
+    if (outcome.answer !== 'shrunk' || (outcome.limit === 'time' && outcome.result.calls !== undefined))
+      return outcome;
     const others = { ref, pinned: outcome.smallest.run, found, watchdogMs };
     const { tried, unfinished } = await askOtherSeeds(worker, others);
     isIdle = unfinished === null;
@@ -86,6 +92,7 @@ export async function shrinkViolation(
   } finally {
     clearTimeout(limit);
     signal?.removeEventListener('abort', stop);
+    deadline?.removeEventListener('abort', end);
     if (isIdle) worker.release();
     else await worker.stop();
   }

@@ -2,6 +2,7 @@
 import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
 import { Calls } from '../../../properties/services/health/calls.ts';
+import { ErrorLog } from '../../../properties/services/health/error-log.ts';
 import { Rotations } from '../../../properties/services/health/rotations.ts';
 import { Streaks } from '../../../properties/services/health/streaks.ts';
 import { serviceAt } from '../../../properties/services/service-at.ts';
@@ -9,6 +10,7 @@ import { Census } from '../../../sim/guest/index.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { Ask, ClientProcess, ScenarioPlan, System } from '../author/scenario.ts';
 import { AFTERWARDS_TIMER } from '../runtimes/load-timer.ts';
+import { LastRest } from './last-rest.ts';
 import { LaterCalls, sleep, type Script, type Stage, type Tried } from './later-calls.ts';
 import { programsPlanOf } from './programs-plan.ts';
 
@@ -31,13 +33,17 @@ export function hasRounds({ clients }: ScenarioPlan): boolean {
 
 export class AfterwardsDriver {
   /** Null if the plan has no rounds. */
-  readonly census: Census | null;
+  readonly #census: Census | null;
   readonly #beginUs: number;
   readonly #withinUs: number;
   readonly #nowUs: () => number;
   readonly #calls = new Calls(String);
   readonly #streaks: Streaks;
   readonly #rotations: Rotations;
+  readonly #errors: ErrorLog;
+  readonly #rest: LastRest;
+  /** Whether a function that works without faults has hung, or has never worked again. */
+  #isBroken = false;
   /** The clients that have not finished, by host, and those of them that are alive. */
   readonly #unfinished = new Map<number, LaterCalls>();
   readonly #busy = new Set<number>();
@@ -63,12 +69,15 @@ export class AfterwardsDriver {
     nowUs: () => number,
   ) {
     const serviceOf = (host: number): string => serviceAt(system.services ?? [], host)?.name ?? 'a client';
-    this.census = hasRounds(plan) ? new Census(serviceOf) : null;
+    this.#census = hasRounds(plan) ? new Census(serviceOf) : null;
     this.#beginUs = beginUs;
     this.#withinUs = withinUs;
     this.#nowUs = nowUs;
     this.#streaks = new Streaks(withinUs);
-    this.#rotations = new Rotations(programsPlanOf(system, plan) ?? { services: [], rotations: [] });
+    const programs = programsPlanOf(system, plan) ?? { services: [], rotations: [] };
+    this.#rotations = new Rotations(programs);
+    this.#errors = new ErrorLog(programs);
+    this.#rest = new LastRest(programs, withinUs);
     for (const [i, { afterwards }] of plan.clients.entries())
       if (afterwards !== undefined) this.#unfinished.set(plan.world.servers + i, new LaterCalls(afterwards));
   }
@@ -77,10 +86,16 @@ export class AfterwardsDriver {
     return this.#busy.size === 0;
   }
 
+  /** Call it at each boot of any host. */
+  include(ports: Ports): void {
+    this.#census?.include(ports);
+    this.#rest.include(ports);
+  }
+
   /** Takes all observations and notes of the world. */
   observe(observation: Observation, envelope: Envelope): void {
     const { kind, id } = observation as CustomObservation;
-    for (const { on } of [this.#calls, this.#streaks, this.#rotations])
+    for (const { on } of [this.#calls, this.#streaks, this.#rotations, this.#errors, ...this.#rest.watches])
       on[kind]?.(observation as CustomObservation, envelope);
     if (kind === 'exited' || kind === 'threw') this.#busy.delete(envelope.node);
     const call = this.#calls.ended;
@@ -121,7 +136,10 @@ export class AfterwardsDriver {
       [...this.#calls.open.values()].some(({ client }) => client === caller.ports.node);
     while (isWaiting() && this.#nowUs() < this.#beginUs + this.#withinUs) yield LOOK_US;
     while (supervisorOf(caller.ports)?.fleet.isQuiet === true) yield LOOK_US;
-    yield* later.script(stage);
+    const isServed = yield* later.script(stage);
+    this.#isBroken ||= !isServed;
+    // What else is wrong with a broken system mostly follows from that.
+    if (this.#busy.size === 1 && !this.#isBroken) yield* this.#rest.script(stage, caller.ports);
   }
 
   #stageOf(caller: Caller): Stage {
@@ -129,8 +147,9 @@ export class AfterwardsDriver {
       nowUs: this.#nowUs,
       call: (op) => this.#call(caller, op),
       leavesReplicaOut: () => this.#rotations.uneven.length > 0,
+      printsErrors: () => this.#errors.goingOn(this.#nowUs()).length > 0,
       alone: () => this.#alone(),
-      census: (calls, restUs) => ({ calls, held: this.census!.take((restUs - LINGERS_US) / 1_000) }),
+      census: (calls, restUs) => ({ calls, held: this.#census!.take((restUs - LINGERS_US) / 1_000) }),
       note: (rest, restUs, isLast) => caller.ports.note?.({ kind: 'rested', ...rest, restUs, isLast }),
     };
   }
@@ -153,7 +172,7 @@ export class AfterwardsDriver {
 
   *#alone(): Script {
     while (this.#busy.size > 1) yield LOOK_US;
-    this.census!.countsAll = true;
+    this.#census!.countsAll = true;
   }
 }
 

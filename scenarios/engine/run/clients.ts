@@ -50,7 +50,7 @@ export class Clients {
   /** Call it at each boot of any host, before its process is made. */
   meet(ports: Ports): void {
     this.#fleet = supervisorOf(ports)?.fleet;
-    this.afterwards?.census?.include(ports);
+    this.afterwards?.include(ports);
   }
 
   /** The process of a client's boot. */

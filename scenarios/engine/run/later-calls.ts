@@ -36,6 +36,8 @@ export interface Stage {
   call(op: unknown): Script<Tried | null>;
   /** Whether a sender that uses replicas in turn has not used one of them since the healing. */
   leavesReplicaOut(): boolean;
+  /** Whether a service still prints an error that it does not print without faults. */
+  printsErrors(): boolean;
   /** Waits until the other clients have made their calls. */
   alone(): Script;
   /** Counts what programs hold after this rest. */
@@ -63,13 +65,21 @@ export class LaterCalls {
     this.#unused = new Map(plan.functions.map(({ name, operations }) => [name, [...operations]]));
   }
 
-  *script(stage: Stage): Script {
+  /** @returns whether the system serves all functions that it serves without faults */
+  *script(stage: Stage): Script<boolean> {
     const served = yield* this.#tryUntilServed(stage, [...this.#unused.keys()]);
-    yield* this.#reachAllReplicas(stage, served);
-    if (!this.#plan.hasRounds || served.length === 0) return;
+    const isServed = this.#plan.functions.every(({ name, works }) => !works || served.includes(name));
+    yield* this.#callWhile(
+      stage,
+      served,
+      () => stage.leavesReplicaOut() || (isServed && stage.printsErrors()),
+    );
+    if (!this.#plan.hasRounds || served.length === 0) return isServed;
     yield* stage.alone();
     // A leak may have used up a pool.
-    yield* this.#tryUntilServed(stage, yield* this.#rounds(stage, served));
+    const broken = yield* this.#rounds(stage, served);
+    const mended = yield* this.#tryUntilServed(stage, broken);
+    return isServed && mended.length === broken.length;
   }
 
   /** @returns the functions that the system serves */
@@ -88,9 +98,9 @@ export class LaterCalls {
     return served;
   }
 
-  *#reachAllReplicas(stage: Stage, names: readonly string[]): Script {
+  *#callWhile(stage: Stage, names: readonly string[], isUnsettled: () => boolean): Script {
     const untilUs = stage.nowUs() + this.#plan.withinUs;
-    for (let tries = 0; stage.leavesReplicaOut() && stage.nowUs() <= untilUs; tries += 1) {
+    for (let tries = 0; isUnsettled() && stage.nowUs() <= untilUs; tries += 1) {
       yield* sleep(stage, pauseUs(tries, this.#plan.withinUs));
       for (const name of names) {
         const planned = this.#unused.get(name)!.shift();

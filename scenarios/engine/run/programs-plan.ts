@@ -11,10 +11,13 @@ export function programsPlanOf(
   if (services === undefined) return undefined;
   const { episodes, network, absent = [] } = plan.world;
   // The calm run had all services, and a shrunk run may lack some.
-  const later = absent.length > 0 ? [] : plan.clients.flatMap(({ afterwards }) => afterwards ?? []);
+  const planned = plan.clients.flatMap(({ afterwards }) => afterwards ?? []);
+  const later = absent.length > 0 ? [] : planned;
+  const learnt = planned[0]?.baseline;
+  const baseline = learnt && absent.length > 0 ? { ...learnt, background: undefined } : learnt;
   const working = later.flatMap(({ functions }) =>
     functions.filter(({ works }) => works).map(({ name }) => name),
   );
   const excuses = new Map(faults.flatMap(({ id, excuses }) => (excuses ? [[id, excuses] as const] : [])));
-  return { services, episodes, network, working, excuses, rotations: later[0]?.rotations ?? [] };
+  return { services, episodes, network, working, excuses, baseline, rotations: later[0]?.rotations ?? [] };
 }

@@ -9,7 +9,7 @@ import type { SourceFiles } from './source-files.ts';
 const relatedChecks: readonly (readonly string[])[] = [
   ['lost-updates', 'atomic-calls'],
   ['no-crashes', 'process-alive'],
-  ['calls-end', 'calls-recover'],
+  ['calls-end', 'calls-recover', 'handlers-end'],
 ];
 
 /** Needs only the finding, so a run can tell its findings apart while it goes on. */

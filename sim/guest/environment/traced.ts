@@ -1,9 +1,10 @@
 /** In recorded runs, `http` notes which request leads to which, and timers note when they run. */
-import type { IncomingMessage, OutgoingMessage, Server } from 'node:http';
+import type { IncomingMessage, OutgoingMessage, Server, ServerResponse } from 'node:http';
 import { privateIds } from '../engine/private-modules.ts';
 import type { Guest } from '../program/guest.ts';
 import { noteCancel, noteTimerSet } from '../trace/cancelled-timers.ts';
 import { censusOf } from '../trace/census.ts';
+import { rememberTimer } from '../trace/kept-alive.ts';
 import { serve } from '../trace/requests.ts';
 import { currentSetter, tracedTimer } from '../trace/timers.ts';
 import { hasLines, isTraced, sends, sendsMore } from '../trace/tracing.ts';
@@ -50,7 +51,9 @@ function traceRequests(guest: Guest, server: Server): void {
     // The program may have replaced it meanwhile, for all emitters.
     const { emit } = Object.getPrototypeOf(server) as Server;
     const go = (): boolean => Reflect.apply(emit, this, [event, ...args]) as boolean;
-    return event === 'request' ? serve(guest, args[0] as IncomingMessage, go) : go();
+    return event === 'request'
+      ? serve(guest, args[0] as IncomingMessage, args[1] as ServerResponse, go)
+      : go();
   };
   Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
 }
@@ -71,6 +74,7 @@ function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
       super(tracedTimer(guest, callback, ms, repeats, set), ms, args, repeats, hasRef);
       if (set !== null) noteTimerSet(guest, this, set);
       censusOf(guest)?.timer(guest, this);
+      rememberTimer(guest, this, ms, repeats);
     }
   };
 }

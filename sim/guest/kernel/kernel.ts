@@ -104,6 +104,8 @@ export class Kernel implements Process, ProgramHost {
   #failure: ProgramFailure | CannotRun | null = null;
   /** Starts the program again after it has ended. */
   #restart: Alarm | null = null;
+  /** Whether a traced run has noted that the program listens, since its start. */
+  #hasListened = false;
 
   constructor(ports: HostPorts, program: Program) {
     this.ports = ports;
@@ -255,6 +257,7 @@ export class Kernel implements Process, ProgramHost {
     if (this.#supervisor.phase === 'starting')
       this.ports.emit({ kind: 'deployed', file: basename(this.#entry) });
     this.#ending = null;
+    this.#hasListened = false;
     this.endpoints.forgetMissed();
     this.service.boot();
   }
@@ -307,6 +310,7 @@ export class Kernel implements Process, ProgramHost {
       this.#ending = [`${failure.name}: ${failure.message}`, ...framesIn(failure.stack).slice(0, 1)].join(
         ', ',
       );
+    this.#noteListening();
     const { isStopping } = this.#replacement;
     if (!isStopping) this.lastEnd = howItEnded(this.service, end);
     const restartUs = restartUsAfter(end, this.service.program, isStopping);
@@ -351,11 +355,18 @@ export class Kernel implements Process, ProgramHost {
     this.ports.timers.set(TIMER, atUs);
   }
 
+  #noteListening(): void {
+    if (this.#hasListened || this.ports.note === undefined || this.endpoints.listening.length === 0) return;
+    this.#hasListened = true;
+    this.ports.note({ kind: 'listened' });
+  }
+
   /** Gives each program a turn, sends what was written, and sets the timer for the next event. */
   #endEvent(): void {
     if (!this.#standsStill) this.service.turn();
     for (const other of this.#others) if (!this.#standsStill) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
+    this.#noteListening();
     this.#replacement.look();
     this.endpoints.flush();
     let nextAt = Math.min(this.service.nextAtUs, this.networkStack.alarms.nextAtUs);

@@ -9,6 +9,7 @@ import type { Rollout, Supervisor } from '../../supervisor.ts';
 import { KILLED, signals } from '../linux/numbers.ts';
 import type { MachineNetwork } from '../network/machine-network.ts';
 import { listensForSignal, signalFirst } from '../node/process/signals.ts';
+import { noteKeptAlive } from '../trace/kept-alive.ts';
 import type { RunningProgram } from './running-program.ts';
 
 /** How long SIGTERM waits for a request. */
@@ -97,6 +98,7 @@ export class Replacement {
     const { ports, service, networkStack } = this.#kernel;
     const { listening, connections } = networkStack.endpoints;
     const peers = [...new Set(connections.map(({ address }) => address.peer))];
+    noteKeptAlive(service);
     ports.emit({ kind: 'graceOutlasted', graceUs, listening, peers });
     service.life.end({
       code: KILLED + signals['SIGKILL']!,

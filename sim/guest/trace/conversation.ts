@@ -53,6 +53,8 @@ export class Conversation {
   isFromBuiltIn = false;
   /** Whether answers have settled promises of the client. */
   usesPromises = false;
+  /** Whether the notes for checks, and those for people, have told its beginning. */
+  isOpened = false;
   isBegun = false;
   /** Whether its latest SQL statement left a transaction open. */
   isInTransaction = false;

@@ -94,8 +94,12 @@ function framesOf(guest: Guest, error: object): readonly Frame[] {
     // The program's getter needs its own world.
     return [];
   }
-  if (typeof stack !== 'string') return stackFrom(guest, stack).frames;
-  return [...realStack(stack).matchAll(/^ +at .*\((.+):(\d+)\)$/gm)].flatMap(
+  return typeof stack === 'string' ? framesInText(guest, stack) : stackFrom(guest, stack).frames;
+}
+
+/** The frames of the stacks in a text, as a program sees them. */
+export function framesInText(guest: Guest, text: string): readonly Frame[] {
+  return [...realStack(text).matchAll(/^ +at .*?\((.+?):(\d+)\)/gm)].flatMap(
     ([, file, line]) => frameAt(guest, file!, Number(line)) ?? [],
   );
 }

@@ -1,10 +1,11 @@
 /** In a recorded run, notes the requests that servers take. */
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { causeWithId, idOfCause } from '../../../core/text/causes.ts';
 import { describeHttp, isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import { formatBytes } from '../../wire/format.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Mark } from './conversation.ts';
+import { handlerBegins } from './handlers.ts';
 import type { Note } from './notes.ts';
 import { currentWriter, plainOrigin } from './origins.ts';
 import { contexts, currentRequest, isTold, note, numberOf } from './tracing.ts';
@@ -31,7 +32,7 @@ export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, 
 }
 
 /** A server has taken an HTTP request from a socket. Runs `work` as a part of it. */
-export function serve<T>(guest: Guest, message: IncomingMessage, work: () => T): T {
+export function serve<T>(guest: Guest, message: IncomingMessage, response: ServerResponse, work: () => T): T {
   const trail = trailOf(message.socket);
   if (trail?.conversation == null) return work();
   const line = `${message.method} ${message.url}`;
@@ -45,6 +46,7 @@ export function serve<T>(guest: Guest, message: IncomingMessage, work: () => T):
     ...(trail.isTold && { connection: trail.conversation.name }),
   });
   trail.answers = trail.exchange = request;
+  handlerBegins(guest, request, response);
   return contexts.run({ request }, work);
 }
 
@@ -81,6 +83,7 @@ export function takesFromStream(
     ...(trail.isTold && { connection: name }),
   });
   if (mark?.writer != null) note(guest, { kind: 'requestTraced', request, ...plainOrigin(mark.writer) });
+  handlerBegins(guest, request);
   return request;
 }
 

@@ -2,6 +2,7 @@
 import type { Guest } from '../program/guest.ts';
 import { forgetConversations } from './conversation.ts';
 import { completeErrors } from './errors.ts';
+import { stopWatchingHandlers } from './handlers.ts';
 import { stopWatchingPromises, watchPromises } from './promises.ts';
 import { contexts, hasLines } from './tracing.ts';
 
@@ -13,6 +14,7 @@ export function beginTracing(guest: Guest): void {
 /** Call it only when no world is running. */
 export function endTracing(): void {
   stopWatchingPromises();
+  stopWatchingHandlers();
   completeErrors();
   forgetConversations();
   contexts.disable();

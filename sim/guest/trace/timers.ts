@@ -2,6 +2,7 @@
 import { idOfCause, isBoot } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { placeIn, withinIn } from './lines.ts';
+import { loopOfTimer, noteRound } from './loops.ts';
 import { currentLines } from './package-lines.ts';
 import { isMonitorLine } from './protocols.ts';
 import { contexts, note, numberOf, toldCause } from './tracing.ts';
@@ -39,6 +40,7 @@ export function tracedTimer(
 ): Callback {
   const ms = typeof after === 'number' && after >= 1 ? after : 1;
   const isRoutine = set?.place === '' && isMonitorLine(set.within ?? '');
+  const loop = loopOfTimer(guest, repeats);
   return function (this: unknown, ...args) {
     const store = contexts.getStore();
     const request = store?.request ?? idOfCause({ kind: 'timer', id: numberOf(guest) });
@@ -52,6 +54,7 @@ export function tracedTimer(
         ...(isOwnWork && { work: request }),
         ...(isRoutine && { isRoutine }),
       });
+    if (loop !== '') noteRound(guest, loop, request);
     const run = (): void => Reflect.apply(callback, this, args);
     running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
     try {

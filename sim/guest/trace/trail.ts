@@ -139,6 +139,10 @@ export class Trail {
     this.#readBefore = this.peers.read;
     this.own.marks.push(...this.#early);
     this.#counted?.uses(conversation, isClient ? peer : null, this.#port);
+    if (isClient && !conversation.isOpened) {
+      conversation.isOpened = true;
+      note(this.#guest, { kind: 'connectionOpened', connection: conversation.name, peer });
+    }
     if (this.#opener === null) return;
     openTrails(this.#guest).add(this);
     if (!isClient || conversation.isBegun) return;
@@ -163,6 +167,7 @@ export class Trail {
 
   /** The program does something to its connection. */
   does(change: 'ends' | 'closes' | 'resets'): void {
+    if (change !== 'ends') this.#noteClosed();
     if (this.#opener === null || this.#isOver) return;
     const ender = change === 'ends' ? this.#ender : null;
     const timer = ender === null ? currentTimer() : this.#timer;
@@ -177,6 +182,11 @@ export class Trail {
   learns(change: Exclude<Change, 'connects' | 'ends' | 'closes' | 'resets'>): void {
     if (this.#opener !== null)
       this.#noteChange(change, { cause: bootOf(this.#guest), place: '', within: '' });
+  }
+
+  #noteClosed(): void {
+    if (this.#isClient && this.conversation !== null)
+      note(this.#guest, { kind: 'connectionClosed', connection: this.conversation.name });
   }
 
   #noteChange(change: Change, origin: Origin, more: { error?: string } & Partial<RunningTimer> = {}): void {

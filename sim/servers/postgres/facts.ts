@@ -85,6 +85,7 @@ function factsOfText(text: string): RequestFacts {
     mayPoll: /^(SELECT|UPDATE\b.*\bRETURNING)\b/is.test(text),
     ...(namesTable && { identifiers: [...new Set(text.toLowerCase().match(/"[^"]*"|[^\s"(),;=]+/g))] }),
     ...(name === 'INSERT' && { action: 'appends' }),
+    ...(name === 'LISTEN' && { action: 'subscribes' }),
     ...(name === 'NOTIFY' && { action: 'publishes' }),
     ...(LOCKS_ROWS.test(text) && { locks: 'rows' }),
     ...(LOCKS_TABLE.test(text) && { locks: 'table' }),

@@ -1,5 +1,6 @@
 /**
- * Describes what happens inside a program, where no request shows it: cancelled timers, and reads of a clock.
+ * Describes what happens inside a program, where no request shows it: cancelled timers, reads of a clock,
+ * and handlers that hang.
  */
 import type { ObservationOf } from '../../../../core/observe.ts';
 import { causeWithId } from '../../../../core/text/causes.ts';
@@ -11,7 +12,24 @@ import type { Entry } from './entry.ts';
 import { notedIn, whenAndWho, whyAndWhere } from './noted.ts';
 
 export function detailEntries(record: RunRecord): readonly Entry[] {
-  return [...clockEntries(record), ...hiccupEntries(record), ...cancelEntries(record)];
+  return [
+    ...clockEntries(record),
+    ...hiccupEntries(record),
+    ...cancelEntries(record),
+    ...handlerEntries(record),
+  ];
+}
+
+/** A client makes the note, but the step is the server's. */
+function handlerEntries(record: RunRecord): readonly Entry[] {
+  return notedIn(record, 'handlerWaits').map(({ request, host, place, within, ...moment }) => ({
+    kind: 'detail',
+    ...whenAndWho(record, moment),
+    host,
+    ...whyAndWhere({ cause: request, place, within }),
+    text: 'still waited in its handler',
+    isBad: true,
+  }));
 }
 
 function clockEntries(record: RunRecord): readonly Entry[] {

@@ -1,6 +1,6 @@
 /** Facts about a request that its text does not show. They blame nothing: only experiments find a cause. */
 import { wholeText, type DataUse, type Request } from '../../../../properties/run/requests.ts';
-import { shortValue } from '../../../words/observation-words.ts';
+import { shortValue, shortValues } from '../../../words/observation-words.ts';
 import { changesData } from '../data.ts';
 
 const changesMax = 3;
@@ -56,7 +56,8 @@ function staleWrite(
   if (use === undefined || facts.isBlind !== true) return null;
   const read = readBefore(use);
   if (read === undefined || read === use.before || use.before === null) return null;
-  return `It replaced ${shortValue(use.before)}, though the sender had last seen ${shortValue(read ?? 'nothing')}`;
+  const [replaced, seen] = shortValues(use.before, read ?? 'nothing');
+  return `It replaced ${replaced!}, though the sender had last seen ${seen!}`;
 }
 
 /** The text of a script does not say what it did. */

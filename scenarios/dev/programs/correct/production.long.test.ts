@@ -22,6 +22,7 @@ interface Report {
 test.each([
   ...['transfers', 'seats', 'parcels', 'shares', 'reservations'],
   ...['chat', 'orders', 'prices', 'notes', 'renders'],
+  ...['checkout', 'accounts', 'uploads'],
 ])(
   'no violation and no suspicion: %s',
   async (name) => {

@@ -1,5 +1,5 @@
 /** For the command line: the services under `production()` and `healthy()`. */
-import { inProduction } from './worlds.mjs';
+import { inProduction, withJourneys } from './worlds.mjs';
 
 export const transfers = inProduction('transfers');
 export const seats = inProduction('seats');
@@ -11,3 +11,6 @@ export const orders = inProduction('orders');
 export const prices = inProduction('prices');
 export const notes = inProduction('notes');
 export const renders = inProduction('renders');
+export const checkout = withJourneys('checkout');
+export const accounts = withJourneys('accounts');
+export const uploads = withJourneys('uploads');

@@ -8,6 +8,7 @@ import {
   healthy,
   lossyLinks,
   lostUpdates,
+  mongodb,
   partitions,
   pauses,
   postgres,
@@ -166,5 +167,24 @@ export function inProduction(name) {
     workload: calls(worlds[name].functions, { thinkMs: 500 }),
     faults: production(),
     properties: [...healthy(), ...parts.properties],
+  });
+}
+
+const serversOfJourneys = {
+  checkout: { db: postgres({ schema: './checkout.sql' }) },
+  accounts: { mongo: mongodb() },
+  uploads: { redis: durable },
+};
+
+/** A service whose clients make several requests in each call. */
+export function withJourneys(name) {
+  const api = { run: `./${name}.mjs`, replicas: 2, restartMs: 1_000 };
+  return scenario({
+    name,
+    durationMs: 15_000,
+    process: services({ ...serversOfJourneys[name], api }, { client: './journeys-client.mjs' }),
+    workload: calls({ [name]: ({ unique }) => ({ id: unique() }) }, { thinkMs: 1_500 }),
+    faults: production(),
+    properties: healthy(),
   });
 }

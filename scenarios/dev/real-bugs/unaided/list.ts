@@ -121,6 +121,11 @@ export const productionBugs: readonly UnaidedBug[] = [
 
 /** How those of `realBugs` show that are found without their own faults and checks. */
 const symptoms: { readonly [name: string]: RegExp } = {
+  'bullmq-outage': /worker has stopped polling redis.* for 120 s\.$/,
+  cron: /A timer of sweeper has stopped/,
+  eventsource: /subscribed to ticker twice/,
+  mqtt: /connects to broker again and again/,
+  postgres: /lost its subscription to db.*not on 1\.$/,
   ioredis: /never ends/,
   opossum: /never works again/,
   'node-fetch': /never ends/,

@@ -7,6 +7,7 @@ import type { Device } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';
 import { trackResource } from '../../program/leaks.ts';
 import { processOf } from '../../program/process-table.ts';
+import { notePrintedError } from '../../trace/printed-errors.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import { makeContentCalls } from './content.ts';
 import { makeFileHandle } from './file-handle.ts';
@@ -61,7 +62,10 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
   const trace = FileTrace.of(guest, volume);
   const files = new OpenFiles(
     volume,
-    (text) => guest.print('log', text.trimEnd()),
+    (text) => {
+      guest.print('log', text.trimEnd());
+      notePrintedError(guest, text);
+    },
     trace,
     processOf(guest).descriptors,
     () => trackResource(guest, handles),

@@ -3,6 +3,7 @@
  * in the next round of the event loop, and waits while the socket has not taken the last write.
  */
 import type { Guest } from '../../program/guest.ts';
+import { handlerResponds } from '../../trace/handlers.ts';
 import { noteAnswer } from '../../trace/tracing.ts';
 import type { Request } from '../handles/handle.ts';
 import type { Stream } from '../handles/stream.ts';
@@ -126,7 +127,10 @@ export class Transport {
     return true;
   }
   #write(socket: Stream, chunks: readonly Uint8Array[]): void {
-    for (const answer of this.#answered.splice(0)) noteAnswer(this.#owner.guest, ...answer);
+    for (const [request, status] of this.#answered.splice(0)) {
+      noteAnswer(this.#owner.guest, request, status);
+      handlerResponds(this.#owner.guest, request);
+    }
     this.#writes += 1;
     this.#isWriting = true;
     socket.bytesWritten += chunks.reduce((sum, { length }) => sum + length, 0);

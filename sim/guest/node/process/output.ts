@@ -2,6 +2,7 @@
 import { Writable } from 'node:stream';
 import type { Guest } from '../../program/guest.ts';
 import { perBoot } from '../../program/per-boot.ts';
+import { notePrintedError } from '../../trace/printed-errors.ts';
 
 /** Each prints what one stream has of an unfinished line. */
 const flushesOf = perBoot((): (() => void)[] => []);
@@ -24,6 +25,7 @@ export function makeOutput(guest: Guest, level: 'log' | 'error', fd: number): Wr
       const lines = (begun + String(chunk)).split('\n');
       begun = lines.pop()!;
       for (const line of lines) if (line !== '') guest.print(level, line);
+      notePrintedError(guest, lines.join('\n'));
       callback();
     },
     final(callback) {

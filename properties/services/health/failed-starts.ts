@@ -1,0 +1,82 @@
+/**
+ * Judges a server that dies before it listens. Most backends fail fast if a dependency is away, and their
+ * supervisor starts them again. That is only wrong if they never come up.
+ */
+import type { Violation } from '../../finding.ts';
+import type { Handlers, WatchContext } from '../../property.ts';
+import { serviceOf } from './check.ts';
+
+/** Dependencies have this long to come up after the faults. */
+const GIVES_UP_US = 30_000_000;
+
+export interface FailedStart {
+  readonly node: number;
+  /** What the first death would be, if the program had been serving. */
+  readonly violation: Violation;
+  /** The deaths in a row. */
+  readonly count: number;
+}
+
+interface Streak extends FailedStart {
+  readonly firstUs: number;
+  readonly lastUs: number;
+  /** No fault was in force since the death before the last. */
+  readonly isUnexcused: boolean;
+}
+
+export interface Verdicts {
+  cameUp(start: FailedStart): void;
+  neverUp(start: FailedStart): void;
+}
+
+export class FailedStarts {
+  readonly #context: WatchContext;
+  readonly #verdicts: Verdicts;
+  /** The hosts whose program has listened since it started. */
+  readonly #listening = new Set<number>();
+  readonly #streaks = new Map<number, Streak>();
+  readonly #inForce = new Set<number>();
+  #calmSinceUs = 0;
+
+  constructor(context: WatchContext, verdicts: Verdicts) {
+    this.#context = context;
+    this.#verdicts = verdicts;
+  }
+
+  /** Call `died` before these hear of the same end. */
+  readonly on: Handlers = {
+    faultStarted: ({ episode }) => this.#inForce.add(episode),
+    faultEnded: ({ episode }, { at }) => {
+      this.#inForce.delete(episode);
+      this.#calmSinceUs = at;
+    },
+    listened: (_, { node }) => {
+      this.#listening.add(node);
+      const streak = this.#streaks.get(node);
+      if (this.#streaks.delete(node)) this.#verdicts.cameUp(streak!);
+    },
+    exited: (_, { node }) => this.#listening.delete(node),
+    crashed: (_, { node }) => this.#listening.delete(node),
+  };
+
+  /** Whether the host runs a server that has not listened yet. */
+  isStarting(node: number): boolean {
+    const listeners = this.#context.programs?.baseline?.listeners ?? [];
+    return !this.#listening.has(node) && listeners.includes(serviceOf(this.#context, node));
+  }
+
+  died(node: number, atUs: number, violation: Violation): void {
+    const before = this.#streaks.get(node);
+    const isUnexcused =
+      before !== undefined && this.#inForce.size === 0 && this.#calmSinceUs <= before.lastUs;
+    const firstUs = before?.firstUs ?? atUs;
+    const streak = { node, violation, count: (before?.count ?? 0) + 1, firstUs, lastUs: atUs, isUnexcused };
+    this.#streaks.set(node, streak);
+    if (isUnexcused && atUs - Math.max(firstUs, this.#calmSinceUs) >= GIVES_UP_US)
+      this.#verdicts.neverUp(streak);
+  }
+
+  end(): void {
+    for (const streak of this.#streaks.values()) if (streak.isUnexcused) this.#verdicts.neverUp(streak);
+  }
+}

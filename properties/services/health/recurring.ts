@@ -1,0 +1,15 @@
+/** Something that has stopped is seen to have stopped within this time, however seldom it came. */
+const QUIET_LEAST_US = 3_000_000;
+const GAPS = 3;
+
+/**
+ * Whether something that came at these times may come again.
+ * @param quietMaxUs after so long a pause it is over
+ */
+export function keepsComing(timesUs: readonly number[], nowUs: number, quietMaxUs: number): boolean {
+  const lastUs = timesUs.at(-1);
+  // What comes in a burst comes once.
+  const beforeUs = timesUs.findLast((us) => us < lastUs! - 100_000);
+  if (lastUs === undefined || beforeUs === undefined) return false;
+  return nowUs - lastUs < Math.min(quietMaxUs, Math.max(QUIET_LEAST_US, GAPS * (lastUs - beforeUs)));
+}

@@ -1,0 +1,57 @@
+/** More of `aftermath.test.ts`. */
+import { expect, test } from 'vitest';
+import { crashes, type Nemesis } from '../../index.ts';
+import { crash } from '../../../sim/nemesis/crashes.ts';
+import { hosts } from '../../../sim/targets.ts';
+import { outage, shop, verdictOf } from './aftermath.test-support.ts';
+import { run } from './healthy.test-support.ts';
+
+test.each([
+  ['long-poll', outage, ''],
+  ['hangs', { ...outage, options: { hangs: { except: ['GET /orders/*'] } } }, ''],
+  ['hangs', { ...outage, options: { hangs: { except: ['order'] } } }, ''],
+  ['refuses', {}, ''],
+  ['complains', { options: { logs: { rule: ['shop'] } } }, '✗ logged-errors without-fault'],
+  ['complains', { options: { logs: { except: ['Error: no price*'] } } }, ''],
+  ['complains-for-ever', outage, '? logged-errors goes-on'],
+  ['complains-for-a-while', outage, ''],
+  ['stops-its-timer', outage, '? background-resumes stopped'],
+  ['stops-polling', { ...outage, options: { background: false } }, ''],
+  ['unsubscribed', outage, '? background-resumes stopped'],
+  ['subscribes-twice', outage, '? background-resumes doubled'],
+  ['subscribes', outage, ''],
+  ['reconnects', outage, '? background-resumes reconnects'],
+])('%s (case %#)', async (way, setting, expected) => {
+  expect(await verdictOf(shop(way, setting))).toBe(expected);
+});
+
+test('a warning of a printed error has its line', async () => {
+  const [warning] = (await run(shop('complains', {}))).suspicions!;
+  expect(warning!.finding.message).toMatch(
+    /^shop printed an error \d+ times without a fault: .* \(shop.mjs:26\)$/,
+  );
+  expect(warning!.subject).toBe('shop: Error: no price for article *');
+});
+
+const bothDown: Nemesis = {
+  faults: [crash],
+  drawEpisodes: () =>
+    [1_000_000, 200_000].map((durationUs, host) => ({
+      fault: crash.id,
+      when: { atUs: 1_000_000 },
+      durationUs,
+      target: hosts(host),
+      args: {},
+    })),
+};
+
+test('a server that fails fast and then comes up gets a warning', async () => {
+  expect(await verdictOf(shop('fails-fast', { faults: [bothDown] }))).toBe('? no-crashes failed-start');
+  expect(await verdictOf(shop('fails-fast', { faults: [bothDown], options: { starts: false } }))).toBe('');
+});
+
+test('one that never comes up again is a violation', async () => {
+  const faults = [crashes({ only: 'shop', everyMs: 2_500, downMs: 600, power: 0 })];
+  const { findings } = await run(shop('never-again', { faults, options: { withinMs: 120_000 } }));
+  expect(findings).toMatchObject([{ property: 'no-crashes', observed: { answer: 'it never came up' } }]);
+});

@@ -1,0 +1,24 @@
+/** The checks that look at services, and not at what their clients see. The long test has more. */
+import { expect, test } from 'vitest';
+import { inMacrotask, runSeed } from '../../index.ts';
+import { outage, shop, verdictOf } from './aftermath.test-support.ts';
+
+test('a handler that hangs is a violation with its line, although its client has a timeout', async () => {
+  const { findings, story } = await inMacrotask(() => runSeed(shop('hangs'), 2));
+  expect(findings).toMatchObject([
+    { property: 'handlers-end', rule: 'never-ends', topic: 'shop GET /orders/*' },
+  ]);
+  expect(story!.at(-1)).toMatchObject({
+    text: expect.stringContaining('still waited'),
+    place: 'shop.mjs:22',
+  });
+});
+
+test.each([
+  ['gives-up', outage, ''],
+  ['complains', {}, '? logged-errors without-fault'],
+  ['stops-polling', outage, '? background-resumes stopped'],
+  ['polls', outage, ''],
+])('%s', async (way, setting, expected) => {
+  expect(await verdictOf(shop(way, setting))).toBe(expected);
+});

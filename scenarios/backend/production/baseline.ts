@@ -1,0 +1,203 @@
+/** Learns from the calm run what services do by themselves, and which of their requests last. */
+import { group } from 'd3-array';
+import type { CustomObservation } from '../../../core/observe.ts';
+import type { Handlers, ProgramsPlan } from '../../../properties/property.ts';
+import { requestsOf, wholeText, type Request } from '../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { Activity, keyOf, requestName, type WorkName } from '../../../properties/services/health/activity.ts';
+import type { BackgroundWork, Baseline } from '../../../properties/baseline.ts';
+import { ErrorLog } from '../../../properties/services/health/error-log.ts';
+import { isStarting } from '../../../properties/services/health/weather.ts';
+import { serviceAt } from '../../../properties/services/service-at.ts';
+import { notesOf, type PlacedNote } from './notes-of-run.ts';
+
+type Services = ProgramsPlan['services'];
+
+/** A response that takes this long may be a stream or a long poll. */
+const LASTING_US = 2_000_000;
+/** The work that calls leave behind is mostly done after this time. */
+const LINGERS_US = 1_000_000;
+/** The rest of the calm run is too short to show a longer period. */
+const PERIOD_MAX_US = 6_000_000;
+
+interface Calm {
+  readonly record: RunRecord;
+  readonly services: Services;
+  readonly notes: readonly PlacedNote[];
+  readonly requests: readonly Request[];
+  /** When each response of HTTP was complete, by its request. */
+  readonly endsUs: ReadonlyMap<string, number>;
+  readonly restsFromUs: number;
+}
+
+export function baselineOf(record: RunRecord, services: Services): Required<Baseline> {
+  const notes = notesOf(record);
+  const lastCallUs = notes.findLast(({ note }) => note.kind === 'completed')?.atUs ?? 0;
+  const [requests, endsUs] = [requestsOf(record), responseEnds(notes)];
+  const calm = { record, services, notes, requests, endsUs, restsFromUs: lastCallUs + LINGERS_US };
+  const listeners = notes.flatMap(({ note, host }) => (note.kind === 'listened' ? nameOf(calm, host) : []));
+  return {
+    listeners: [...new Set(listeners)],
+    lastingRoutes: lastingRoutes(calm),
+    errors: usualErrors(calm),
+    background: backgroundWork(calm),
+  };
+}
+
+function nameOf({ services }: Calm, host: number): string {
+  return serviceAt(services, host)?.name ?? 'client';
+}
+
+function show(notes: readonly PlacedNote[], on: Handlers): void {
+  for (const { note, host: node, atUs: at } of notes)
+    on[note.kind as string]?.(note as CustomObservation, { at, node, group: 0, boot: 0, seq: 0 });
+}
+
+function responseEnds(notes: readonly PlacedNote[]): ReadonlyMap<string, number> {
+  const endsUs = new Map<string, number>();
+  /** The latest request of HTTP/1 on each connection. Of HTTP/2, notes tell only the head of a response. */
+  const latest = new Map<string, string>();
+  const ofStreams = new Set<string>();
+  for (const { note, atUs } of notes) {
+    if (note.kind === 'requestTaken' && note.stream !== undefined) ofStreams.add(note.request);
+    else if (note.kind === 'requestTaken') latest.set(note.via ?? '', note.request);
+    else if (note.kind === 'requestAnswered' && ofStreams.has(note.request)) endsUs.set(note.request, atUs);
+    else if (note.kind === 'dataSent' && !note.isClient && note.isLast === true)
+      endsUs.set(latest.get(note.connection) ?? '', atUs);
+  }
+  return endsUs;
+}
+
+function lastingRoutes(calm: Calm): readonly string[] {
+  const { record, requests, endsUs } = calm;
+  const lasting = requests.filter(
+    ({ id, facts, taken }) =>
+      facts.kind === 'http' && (endsUs.get(id) ?? record.untilUs) - record.steps.at[taken]! >= LASTING_US,
+  );
+  return [...new Set(lasting.map(({ server, facts }) => `${nameOf(calm, server)} ${facts.shape}`))];
+}
+
+function usualErrors({ services, notes }: Calm): readonly string[] {
+  const log = new ErrorLog({ services });
+  show(notes, log.on);
+  const workedUs = notes.find(({ note }) => note.kind === 'completed' && note.outcome === 'ok')?.atUs;
+  return log.kinds.flatMap((all) => (isStarting(all.at(-1)!.at, workedUs) ? [] : all[0]!.key));
+}
+
+/** Of the work of one service that has changed, a warning names the first. */
+function backgroundWork(calm: Calm): readonly BackgroundWork[] {
+  const { services, notes, requests, record } = calm;
+  const activity = new Activity({ services });
+  show(notes, activity.on);
+  const own = requests.filter(
+    ({ asker, facts, isRoutine }) =>
+      isOwn(calm, asker) && facts.kind !== 'file' && facts.routine === undefined && isRoutine !== true,
+  );
+  const atRest = own.filter(({ taken }) => record.steps.at[taken]! >= calm.restsFromUs);
+  const all = [
+    ...subscriptions(calm, own, activity),
+    ...polls(calm, atRest),
+    ...blockingPolls(calm, own, activity),
+    ...timers(calm),
+    ...keptConnections(calm, activity),
+  ];
+  return [...group(all, keyOf).values()].map(([first]) => first!);
+}
+
+/** Whether the host runs a program of the user, or a client. */
+function isOwn({ services }: Calm, host: number): boolean {
+  return (serviceAt(services, host)?.kind ?? 'program') === 'program';
+}
+
+function isBackground({ root }: Request): boolean {
+  return root.kind === 'boot' || root.kind === 'timer';
+}
+
+function workOf(calm: Calm, kind: 'poll' | 'subscription', request: Request): BackgroundWork {
+  const { asker, server, facts, place } = request;
+  const [service, peer] = [nameOf(calm, asker), nameOf(calm, server)];
+  return { kind, service, peer, request: requestName(facts, kind), place, periodUs: 0, count: 0 };
+}
+
+/** Subscriptions for calls come and go, so only those count that a program makes by itself. */
+function subscriptions(calm: Calm, requests: readonly Request[], activity: Activity): BackgroundWork[] {
+  const isStream = ({ id, facts, answered, taken }: Request): boolean =>
+    facts.kind === 'http' &&
+    answered >= 0 &&
+    !calm.endsUs.has(id) &&
+    calm.record.steps.at[taken]! < calm.restsFromUs;
+  return [...group(requests, (one) => keyOf(workOf(calm, 'subscription', one))).values()].flatMap((alike) => {
+    if (!alike.every((one) => isBackground(one) && (one.facts.action === 'subscribes' || isStream(one))))
+      return [];
+    const work = workOf(calm, 'subscription', alike[0]!);
+    const count = activity.connectionsWith(work);
+    return count === 0 ? [] : { ...work, count };
+  });
+}
+
+/** A poll has the same values each time, apart from times. The work of a backlog has not. */
+function polls(calm: Calm, atRest: readonly Request[]): BackgroundWork[] {
+  const withoutTimes = (request: Request): string =>
+    `${request.asker} ${wholeText(request).replaceAll(/\d{10,}|\d{4}-\d\d-\d\d[T ][\d:.]+/g, '#')}`;
+  return [...group(atRest.filter(isBackground), withoutTimes).values()].flatMap((alike) => {
+    const periodUs = periodOf(
+      calm,
+      alike.map(({ taken }) => calm.record.steps.at[taken]!),
+    );
+    return periodUs === null ? [] : { ...workOf(calm, 'poll', alike[0]!), periodUs };
+  });
+}
+
+function blockingPolls(calm: Calm, requests: readonly Request[], activity: Activity): BackgroundWork[] {
+  return requests
+    .filter((one) => one.facts.blocks === true && one.answered < 0 && isBackground(one))
+    .map((one) => workOf(calm, 'poll', one))
+    .filter((work) => activity.connectionsWith(work) > 0);
+}
+
+function timers(calm: Calm): BackgroundWork[] {
+  const rounds = calm.notes.flatMap(({ note, host, atUs }) =>
+    note.kind === 'loopRan' && atUs >= calm.restsFromUs && host < calm.record.servers
+      ? { name: { ...namesOf(calm, 'timer', host, null), place: note.place }, atUs }
+      : [],
+  );
+  return [...group(rounds, ({ name }) => keyOf(name)).values()].flatMap((alike) => {
+    const periodUs = periodOf(
+      calm,
+      alike.map(({ atUs }) => atUs),
+    );
+    return periodUs === null ? [] : { ...alike[0]!.name, periodUs, count: 0 };
+  });
+}
+
+function keptConnections(calm: Calm, activity: Activity): BackgroundWork[] {
+  const opened = calm.notes.flatMap(({ note, host, atUs }) =>
+    note.kind === 'connectionOpened' && isOwn(calm, host) && host < calm.record.servers
+      ? { name: namesOf(calm, 'connection', host, note.peer), atUs }
+      : [],
+  );
+  return [...group(opened, ({ name }) => keyOf(name)).values()].flatMap((alike) => {
+    const { name, atUs } = alike.at(-1)!;
+    const isKept = atUs < calm.restsFromUs && activity.connectionsWith(name) > 0;
+    return isKept ? { ...name, periodUs: 0, count: 0 } : [];
+  });
+}
+
+function namesOf(calm: Calm, kind: WorkName['kind'], host: number, peer: number | null): WorkName {
+  return {
+    kind,
+    service: nameOf(calm, host),
+    peer: peer === null ? '' : nameOf(calm, peer),
+    request: '',
+    place: '',
+  };
+}
+
+/** The longest gap in the rest; null: what came at these times does not go on to its end. */
+function periodOf({ record, restsFromUs }: Calm, timesUs: readonly number[]): number | null {
+  const all = [restsFromUs, ...timesUs, record.untilUs];
+  const gapsUs = all.slice(1).map((us, i) => us - all[i]!);
+  const periodUs = gapsUs.slice(1, -1).reduce((most, us) => Math.max(most, us), 0);
+  const isSteady = gapsUs.at(-1)! <= periodUs + LINGERS_US && gapsUs[0]! <= PERIOD_MAX_US;
+  return timesUs.length >= 2 && isSteady && periodUs <= PERIOD_MAX_US ? periodUs : null;
+}
