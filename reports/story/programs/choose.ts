@@ -81,10 +81,10 @@ export function keySteps(rows: readonly Row[], interest: Interest): ReadonlySet<
 }
 
 /** Ten steps have no room for what another step says, too. What servers did with data tells most. */
-function pointsInShort({ kind, strand, request, place }: Row, rows: readonly Row[]): number {
+function pointsInShort({ kind, strand, request, place, error }: Row, rows: readonly Row[]): number {
   const hasRequest = (one: Row): boolean => one.request !== undefined && one.strand?.call === strand?.call;
   if (kind === 'call' || kind === 'result') return rows.some(hasRequest) ? points.saidTwice : 0;
-  if (kind === 'error' && place === undefined) return points.ofPackage;
+  if (kind === 'error' && place === undefined && error?.isFatal !== true) return points.ofPackage;
   if (request?.facts.transaction === 'begin') return points.saidTwice;
   if (kind === 'expiry') return points.expiry;
   if (request === undefined) return 0;
@@ -102,6 +102,7 @@ function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {
     [differs(row), 15],
     [isBad === true, 12],
     [row.hasRaced === true, 12],
+    [row.error?.isFatal === true, 30],
     [request !== undefined && changesData(request), 10],
     [place !== undefined, 5],
     // Nothing else says why a program acts long after it has answered.

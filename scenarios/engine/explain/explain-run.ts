@@ -11,7 +11,7 @@ import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { Result } from './evidence.ts';
 import { Lab, OutOfRuns } from './lab.ts';
 import { search } from './search.ts';
-import { alsoNeeded, faultSwitches, onlyDelays, stubSwitches, type Switch } from './switches.ts';
+import { alsoNeeded, faultSwitches, onlyDelays, onlyFault, stubSwitches, type Switch } from './switches.ts';
 import { findWaits } from './waits/find-waits.ts';
 
 export interface ExplainOptions {
@@ -55,7 +55,9 @@ export function explainRun(
     lab.spend(waiting.runs);
     known.waits = waiting.waits;
     known.added = waiting.steps;
-    known.result = search(lab);
+    known.result = onlyFault(lab);
+    const searched = search(lab);
+    if (searched?.cause !== undefined || known.result === null) known.result = searched;
     known.isSearched = true;
     addFurtherNeeds(lab, known);
     known.isComplete = waiting.isComplete;

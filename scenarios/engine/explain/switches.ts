@@ -17,6 +17,7 @@ import {
   formatEvidence,
   isProved,
   isRefuted,
+  runsMin,
   variants,
 } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
@@ -116,13 +117,29 @@ export function messageSwitches({ setup, base: { record, log } }: Lab): readonly
   });
 }
 
-/** Null if the violation does not need it, or the runs do not prove that. */
-export function switchedOff(lab: Lab, { line, clause, otherwise, off }: Switch): Result | null {
+/**
+ * With a single fault, a few runs prove that the violation needs it. That stands if the search for its window
+ * finds nothing, or has no time.
+ */
+export function onlyFault(lab: Lab): Result | null {
+  const [only, ...others] = faultSwitches(lab);
+  return only === undefined || others.length > 0 ? null : switchedOff(lab, only, runsMin);
+}
+
+/**
+ * Null if the violation does not need it, or the runs do not prove that.
+ * @param variantsMax the most runs on each side
+ */
+export function switchedOff(
+  lab: Lab,
+  { line, clause, otherwise, off }: Switch,
+  variantsMax = variants,
+): Result | null {
   const trial = lab.run(off(lab.setup));
   if (trial.verdict !== 'held') return null;
   const [inside, outside, failing]: [Trial[], Trial[], Setup[]] = [[], [], []];
   const evidence = (): Evidence => ({ inside: countOf(inside), outside: countOf(outside) });
-  for (let variant = 0; variant < variants && !isRefuted(evidence()); variant += 1) {
+  for (let variant = 0; variant < variantsMax && !isRefuted(evidence()); variant += 1) {
     if (lab.runsLeft < 2 && isProved(evidence())) break;
     const setup = withOtherDelays(lab.setup, variant);
     inside.push(lab.run(setup));

@@ -53,7 +53,7 @@ export interface Entry {
   /** The program closed this `connection`. */
   readonly isClosed?: boolean;
   /** Only for the kind `error`. `isOwn`: the program's own code threw it. */
-  readonly error?: { readonly isOwn: boolean; readonly isCaught: boolean };
+  readonly error?: { readonly isOwn: boolean; readonly isCaught: boolean; readonly isFatal: boolean };
   /** The host at the other end. */
   readonly peer?: number;
   /** The line in the program's own files: `src/shop.ts:14`. */

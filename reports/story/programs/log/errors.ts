@@ -4,10 +4,10 @@ import { isBoot } from '../../../../core/text/causes.ts';
 import type { Noted } from '../../../../properties/run/connections.ts';
 import { requestsOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { instant } from '../../../words/figures.ts';
+import { instant, preciseDuration } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/observation-words.ts';
 import type { Entry } from './entry.ts';
-import { inOrder, whenAndWho, whyAndWhere } from './noted.ts';
+import { inOrder, notedIn, whenAndWho, whyAndWhere } from './noted.ts';
 import { shortText } from './shorten.ts';
 
 type Seen = Noted<ObservationOf<'errorSeen'>>;
@@ -54,18 +54,26 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
   };
   const isOwnThrow = place !== '' && within === '';
   const catcher = isUncaught ? null : catcherOf(way);
-  const fate = isUncaught ? 'nobody caught it' : (catcher ?? 'the program did not catch it');
+  const fate = isUncaught ? `nobody caught it${timerOf(record, cause, first.observed)}` : (catcher ?? 'the program did not catch it');
   return [
     {
       kind: 'error',
       ...whenAndWho(record, first),
       ...whyAndWhere({ cause, ...lines }),
       text: `${isOwnThrow ? 'threw' : 'met'} ${shortText(oneLine(text), TEXT_MAX)}; ${fate}${againOf(record, way)}`,
-      error: { isOwn: isOwnThrow, isCaught: catcher !== null },
+      error: { isOwn: isOwnThrow, isCaught: catcher !== null, isFatal: isUncaught },
       isBad: !isRoutine,
       isRoutine,
     },
   ];
+}
+
+/** The stack of an error from a query or a socket does not lead back to the timer whose work it was. */
+function timerOf(record: RunRecord, cause: string, observed: number): string {
+  const timer = notedIn(record, 'timerRan').findLast((ran) => ran.work === cause && ran.observed < observed);
+  if (timer?.ms === undefined) return '';
+  const kind = `${timer.repeats ? 'an interval' : 'a timer'} of ${preciseDuration(timer.ms * 1_000)}`;
+  return `. It was the work of ${kind}, set at ${timer.place || timer.within!}`;
 }
 
 /** A rejected promise that is kept gives the same error to everybody who awaits it. */
