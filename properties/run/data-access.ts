@@ -79,7 +79,9 @@ function accessesToKeys(request: Request): readonly Access[] {
   }));
 }
 
-function hasWritten({ facts, used, result }: Request): boolean {
+function hasWritten({ facts, used, result, inTransaction }: Request): boolean {
+  // The changes of a transaction are noted at its commit, but it holds their documents from now on.
+  if (facts.notesChanges === true && inTransaction === true) return result?.hasChanged === true;
   if (facts.notesChanges === true) return used.some(({ before, after }) => before !== after);
   // The result of a statement that is not simple may count other rows than those that it wrote.
   return facts.effect === 'writes' && (facts.rows === undefined || result?.isEmpty !== true);

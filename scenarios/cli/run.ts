@@ -55,6 +55,7 @@ import { checkUntilCovered, seedsToCover } from './until-covered.ts';
 const mainJobSeeds = 10;
 /** Processor time of the search for smaller runs. */
 const standardShrinkMs = 30_000;
+const totalPerShrinkMs = 4;
 
 /** Runs a campaign and prints it; returns the exit code. `introduce` makes the lines before the header. */
 export async function run(
@@ -109,9 +110,9 @@ async function shrinkViolations(
   if (tasksOf(tally).length === 0) return new Map();
   const { outlet } = printer;
   const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  // A run of programs takes seconds. Telling the smallest one, and the experiments, get as much time again.
+  // A run of programs takes seconds. Telling the smallest one, and the experiments, need more time than the search.
   const ofPrograms = tasksOf(tally).some(({ scenario }) => scenario.about.ofPrograms === true);
-  const totalCpuMs = ofPrograms ? 2 * cpuMs : undefined;
+  const totalCpuMs = ofPrograms ? totalPerShrinkMs * cpuMs : undefined;
   printer.shrinks({ cpuMs: totalCpuMs ?? cpuMs, experiments: ofPrograms ? experiments : 0 });
   const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);

@@ -1,6 +1,6 @@
 /** Finds the two moments whose order tells failing runs from those that hold. */
-import { commitsConnection, type Request } from '../../../properties/run/requests.ts';
-import { conflicts } from '../../../reports/story/programs/data.ts';
+import type { Request } from '../../../properties/run/requests.ts';
+import { conflicts, dataOf } from '../../../reports/story/programs/data.ts';
 import type { Line } from '../../../reports/story/programs/log/line.ts';
 import type { Moment } from '../../../reports/story/programs/moments.ts';
 import { comesBefore } from './evidence.ts';
@@ -71,10 +71,12 @@ function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): nu
     effectsOf(holding.moments.get(second.id)!, holding.log),
   ];
   const isOnData = ofFirst.some((a) => ofSecond.some((b) => conflicts(a, b)));
+  // The order of two statements about different rows cannot matter, although one server runs both.
+  const isApart = !isOnData && both.every(({ line, host }) => line.request?.server === host && dataOf(line.request).length > 0);
   const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
   let meeting = 0;
   if (isOnData) meeting += kinship.sameData;
-  if (first.host === second.host) meeting += kinship.sameHost;
+  if (first.host === second.host && !isApart) meeting += kinship.sameHost;
   return (
     meeting +
     points(({ line }) => line.request !== undefined || line.kind === 'data' || line.kind === 'expiry') +
@@ -99,7 +101,7 @@ function effectsIn(
   // A service that asks nobody else has the data itself.
   if (request.facts.kind === 'http')
     return log.some((line) => line.request?.cause === request.id) ? [] : [request];
-  if (!commitsConnection(request)) return [request];
+  if (request.facts.kind !== 'statement' || request.facts.transaction !== 'commit') return [request];
   return log.flatMap((line) =>
     line.request?.inTransaction === true && line.strand?.key === strand?.key ? [line.request] : [],
   );
