@@ -68,7 +68,7 @@ export class Watchers {
   private readonly committed = this.audienceOf('committed');
   private readonly shared = new Map<string, unknown>();
   private readonly ends: { readonly owner: number; readonly end: (envelope: Envelope) => void }[] = [];
-  private readonly waiters: { readonly owner: number; readonly waits: (nowUs: number) => boolean }[] = [];
+  private readonly waiters: { readonly owner: number; readonly waits: NonNullable<Watch['waits']> }[] = [];
   private readonly failed: boolean[];
   private shown: Observation | null = null;
   private now: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
@@ -118,10 +118,12 @@ export class Watchers {
    * Asks all watches whether they still wait.
    * @param restedUs how long ago the clients' calls were over; 0: they are not
    */
-  waits(envelope: Envelope, restedUs: number): boolean {
+  waits(envelope: Envelope, restedUs: number, isLoadOver = true): boolean {
     this.now = envelope;
     this.shown = null;
-    const waiting = this.waiters.filter(({ owner, waits }) => !this.hasFailed(owner) && waits(envelope.at));
+    const waiting = this.waiters.filter(
+      ({ owner, waits }) => !this.hasFailed(owner) && waits(envelope.at, isLoadOver),
+    );
     return waiting.some(({ owner }) => restedUs < (this.properties[owner]?.settleMs ?? 0) * 1_000);
   }
 
@@ -168,7 +170,7 @@ export class Watchers {
       audience.all.push({ owner, handle });
       if (!this.hasFailed(owner)) audience.live.push(handle);
     }
-    if (watch.waits !== undefined) this.waiters.push({ owner, waits: (nowUs) => watch.waits!(nowUs) });
+    if (watch.waits !== undefined) this.waiters.push({ owner, waits: (...now) => watch.waits!(...now) });
     if (watch.end !== undefined) this.ends.push({ owner, end: (envelope) => watch.end?.(envelope) });
   }
 

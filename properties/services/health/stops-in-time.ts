@@ -37,7 +37,8 @@ export function stopsInTime(options: Exceptions): Property {
             const grace = wholeSeconds(o.graceUs);
             const { signal = 'SIGTERM', isIgnored = false } = signals.get(e.node)!;
             const holders = whatKeepsAlive(o, alive, context);
-            const why = holders.length === 0 || isIgnored ? '' : ` It was kept alive by ${holders.join(', and by ')}.`;
+            const why =
+              holders.length === 0 || isIgnored ? '' : ` It was kept alive by ${holders.join(', and by ')}.`;
             const place = alive?.timers.find((timer) => timer.place !== '')?.place;
             context.fail({
               rule: 'outlasts-grace',

@@ -4,6 +4,7 @@
  */
 import { sum } from 'd3-array';
 import { processAlive } from '../../../properties/process-alive.ts';
+import type { Handlers, Property } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
@@ -16,6 +17,7 @@ import type {
   ScenarioPlan,
   Workload,
 } from '../../engine/author/scenario.ts';
+import type { RunOptions } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { longerLoad } from './longer-load.ts';
@@ -33,7 +35,7 @@ const CALL_US = 100_000;
 const REST_US = 12_000_000;
 /** Time for the last fault to meet its step, and for the recovery. */
 const AFTER_FAULT_US = 5_000_000;
-/** A recorded call is expensive, so a long run makes few. */
+/** A long run needs only a few calls each second. */
 const PAUSE_LEAST_US = 400_000;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
@@ -42,42 +44,69 @@ const records = new WeakMap<Scenario, RunRecord>();
 
 /** Makes the run at the first call, which therefore must not be inside a promise or another run. */
 export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
-  if (!records.has(scenario)) {
-    const plan = drawn(SEED);
-    const clients = plan.clients.map((one, i) => ({
+  let record = records.get(scenario);
+  if (record === undefined) {
+    const first = drawn(SEED);
+    const clients = first.clients.map((one, i) => ({
       ...one,
-      operations: calmLoad(plan, i, scenario.workload),
+      operations: calmLoad(first, i, scenario.workload),
     }));
-    records.set(scenario, recordOf(scenario, plan, clients, []));
+    const plan = planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
+    const recorder = recorderOf(scenario, plan);
+    runUnjudged(scenario, { plan, recorder });
+    record = recorder.record(scenario.name, SEED, plan.world);
+    records.set(scenario, record);
   }
-  return records.get(scenario)!;
+  return record;
 }
 
-/** The same with these faults, and with calls for as long as they last. */
-export function recordedRunOf({ scenario, drawn }: AmendContext, drafts: readonly Draft[]): RunRecord {
-  const [plan, { workload }] = [drawn(SEED), scenario];
+/** The same run with these faults, and with calls for as long as they last. Recording it would cost much. */
+export function runWithFaults(
+  { scenario, drawn }: AmendContext,
+  drafts: readonly Draft[],
+  listener: Handlers,
+): void {
+  const [first, { workload }] = [drawn(SEED), scenario];
   const untilUs = Math.max(...drafts.map(({ when }) => earliestUs(when))) + AFTER_FAULT_US;
+  const slowed = (call: PlannedOperation): PlannedOperation => ({
+    ...call,
+    waitUs: Math.max(call.waitUs, PAUSE_LEAST_US),
+  });
   const isEnough = (all: readonly PlannedOperation[]): boolean =>
-    sum(all, ({ waitUs }) => Math.max(waitUs, PAUSE_LEAST_US)) >= untilUs;
-  const clients = plan.clients.map((one, i) => {
+    sum(all, (call) => slowed(call).waitUs) >= untilUs;
+  const clients = first.clients.map((one, i) => {
     const isShort = workload !== undefined && !isEnough(one.operations);
-    const load = isShort ? longerLoad(workload, plan, i, isEnough) : one.operations;
     return {
       ...one,
-      operations: load.map((call) => ({ ...call, waitUs: Math.max(call.waitUs, PAUSE_LEAST_US) })),
+      operations: (isShort ? longerLoad(workload, first, i, isEnough) : one.operations).map(slowed),
     };
   });
-  return recordOf(scenario, plan, clients, drafts, untilUs);
+  const listens: Property = {
+    id: 'listener',
+    sentence: 'It only listens.',
+    assumes: [],
+    needs: 'virtual-time',
+    hearsNotes: true,
+    watch: () => ({ on: listener }),
+  };
+  runUnjudged(scenario, { plan: planWith(first, clients, drafts, untilUs) }, [listens]);
 }
 
-function recordOf(
-  scenario: Scenario,
+function runUnjudged(scenario: Scenario, options: RunOptions, listeners: readonly Property[] = []): void {
+  runSeed({ ...scenario, properties: [processAlive, ...listeners] }, SEED, {
+    ...options,
+    tellStory: false,
+    onProgress: heartbeat,
+  });
+}
+
+function planWith(
   { world, configuration }: ScenarioPlan,
   clients: readonly ClientPlan[],
   drafts: readonly Draft[],
-  weatherUs = Math.max(0, ...clients.map(lengthUs)) + REST_US,
-): RunRecord {
-  const plan: ScenarioPlan = {
+  weatherUs: number,
+): ScenarioPlan {
+  return {
     world: {
       ...world,
       network: { ...world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
@@ -89,10 +118,6 @@ function recordOf(
     // A program that fails is started again, and its later steps count. The other runs judge it.
     ignore: [EVERY_FINDING],
   };
-  const recorder = recorderOf(scenario, plan);
-  const unjudged = { ...scenario, properties: [processAlive] };
-  runSeed(unjudged, SEED, { plan, recorder, tellStory: false, onProgress: heartbeat });
-  return recorder.record(scenario.name, SEED, plan.world);
 }
 
 /** The first calls of the client, and then those of the functions that are rare among them. */

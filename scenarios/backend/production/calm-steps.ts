@@ -34,8 +34,7 @@ export interface CalmStep {
   readonly waitsForEver: boolean;
 }
 
-/** A request that a server has answered. */
-export interface Seen {
+interface Seen {
   readonly taken: StepTaken;
   readonly request: Request;
   readonly atUs: number;
@@ -61,7 +60,7 @@ export function calmStepsOf(system: System, record: RunRecord): readonly CalmSte
   }));
 }
 
-export function seenIn(system: System, record: RunRecord): readonly Seen[] {
+function seenIn(system: System, record: RunRecord): readonly Seen[] {
   const steps = stepsOf(system);
   const requests = new Map(requestsOf(record).map((one) => [one.id, one]));
   const seen: Seen[] = [];
@@ -122,7 +121,7 @@ function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   return general;
 }
 
-export function stepOf(
+function stepOf(
   step: string,
   all: readonly Seen[],
   waitsForEver: (one: Seen) => boolean,

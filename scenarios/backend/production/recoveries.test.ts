@@ -39,8 +39,8 @@ test('a retry and the work of a catch block get a second fault', async () => {
   });
   expect(Object.keys(counters!['pairs']!).filter((name) => name.includes(', in a '))).toEqual([
     'lose the answer: shop → bank: PUT /charge (shop.mjs:2), in a retry',
-    'lose the answer: shop → bank: PUT /refund (shop.mjs:2), in a recovery',
-    'crash just after: shop → bank: PUT /refund (shop.mjs:2), in a recovery',
+    'lose the answer: shop → bank: PUT /refund, in a recovery',
+    'crash just after: shop → bank: PUT /refund, in a recovery',
   ]);
   expect(findings).toMatchObject([{ property: 'no-crashes' }]);
 });

@@ -3,15 +3,14 @@
  * `catch` blocks. The calm run has none of them, so a second run loses one response after another.
  */
 import { group } from 'd3-array';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { crash } from '../../../sim/nemesis/crashes.ts';
 import { lostAnswer } from '../../../sim/nemesis/answers.ts';
 import { fitsStep } from '../../../sim/request-match.ts';
 import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
-import { recordedRunOf } from './calm-run.ts';
-import { seenIn, stepOf, type CalmStep, type Seen } from './calm-steps.ts';
-import { episodeOf, isEpisodeOf, timeOf, type Draft, type Pair, type Reach } from './pairs.ts';
+import { aftermathsOf, type Aftermath, type Answered } from './aftermaths.ts';
+import type { CalmStep } from './calm-steps.ts';
+import { episodeOf, timeOf, type Draft, type Pair, type Reach } from './pairs.ts';
 
 /** A second fault, at a step of the recovery from the first. */
 export interface Recovery {
@@ -40,14 +39,9 @@ export function recoveriesOf(context: AmendContext, survey: Sweep): readonly Rec
   const firsts = firstFaults(survey);
   const drafts = inTurn(firsts);
   if (drafts.length === 0) return [];
-  const record = recordedRunOf(context, drafts);
-  const seen = seenIn(context.scenario.system, record);
-  const all = windowsOf(record, seen).flatMap(({ episode, hit, after }) => {
-    const first = firsts.find((one) => isEpisodeOf(one, drafts[episode - 1]!))!;
-    // Drivers also send their chatter to watch a server. Only on a new connection is it a handshake.
-    const before = new Set(seen.slice(0, seen.indexOf(after[0]!)).map(({ taken }) => taken.connection));
-    const telling = after.filter(({ request, taken }) => !request.isRoutine || !before.has(taken.connection));
-    return [...retryOf(first, hit, after), ...newSteps(first, telling, survey)];
+  const all = aftermathsOf(context, drafts).flatMap((aftermath) => {
+    const first = firsts[aftermath.episode - 1]!;
+    return [...retryOf(first, aftermath), ...newSteps(first, aftermath.after, survey)];
   });
   const keyOf = ({ second: { step, how } }: Recovery): string => `${how} ${step.step}`;
   const distinct = [...group(all, keyOf).values()].map(([one]) => one!);
@@ -71,45 +65,31 @@ function firstFaults({ pairs, databases }: Sweep): readonly Pair[] {
 
 function inTurn(pairs: readonly Pair[]): readonly Draft[] {
   let atUs = START_US;
-  return pairs.map((pair) => episodeOf(pair, (atUs += timeOf(pair)) - timeOf(pair)));
+  return pairs.map((pair) => {
+    const draft = episodeOf(pair, atUs);
+    atUs += timeOf(pair);
+    return draft;
+  });
 }
 
-interface Window {
-  readonly episode: number;
-  /** The request that the fault hit. */
-  readonly hit: Seen | undefined;
-  /** The requests from then on, up to the next fault. */
-  readonly after: readonly Seen[];
-}
-
-function windowsOf({ faults }: RunRecord, seen: readonly Seen[]): readonly Window[] {
-  return faults.map(({ episode, fromUs }, i) => ({
-    episode: episode!,
-    hit: seen.findLast(({ atUs }) => atUs <= fromUs),
-    after: seen.filter(({ atUs }) => atUs > fromUs && atUs <= (faults[i + 1]?.fromUs ?? Infinity)),
-  }));
-}
-
-function retryOf(first: Pair, hit: Seen | undefined, after: readonly Seen[]): readonly Recovery[] {
-  const isSame = ({ taken, request }: Seen): boolean =>
-    taken.sender === hit?.taken.sender &&
-    taken.call?.id === hit.taken.call?.id &&
-    taken.text === hit.taken.text &&
-    request.values.join() === hit.request.values.join();
-  const next = after.find(({ taken }) => fitsStep(first.step.step, taken.step));
-  return first.how === 'lose' && next !== undefined && isSame(next) ? [{ first, second: first, nth: 2 }] : [];
+function retryOf(first: Pair, { hit, after }: Aftermath): readonly Recovery[] {
+  const next = after.find(({ step }) => fitsStep(first.step.step, step));
+  const workOf = ({ sender, call, text, values }: Answered): string =>
+    JSON.stringify([sender, call, text, values]);
+  const isRetry = next !== undefined && hit !== undefined && workOf(next) === workOf(hit);
+  return first.how === 'lose' && isRetry ? [{ first, second: first, nth: 2 }] : [];
 }
 
 function newSteps(
   first: Pair,
-  after: readonly Seen[],
+  after: readonly Answered[],
   { pairs, hosts, programs }: Sweep,
 ): readonly Recovery[] {
   const usual = pairs.flatMap(({ step }) => (isUsual(step) ? step.step : []));
-  const isNew = ({ taken: { step, sender, server } }: Seen): boolean =>
+  const isNew = ({ step, sender, server }: Answered): boolean =>
     (hosts.includes(sender) || hosts.includes(server)) && !usual.some((one) => fitsStep(one, step));
-  return [...group(after.filter(isNew), ({ taken }) => taken.step)].flatMap(([name, all]) => {
-    const step = { ...stepOf(name, all, () => false), isFirstWait: false };
+  return [...group(after.filter(isNew), ({ step }) => step).values()].flatMap((all) => {
+    const step = stepOf(all);
     const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };
     const times = first.how === 'restart' ? Math.min(NTH_MAX, all.length) : 1;
     const lost = Array.from({ length: times }, (_, i) => ({ first, second: lose, nth: i + 1 }));
@@ -117,4 +97,10 @@ function newSteps(
     if (first.how === 'restart' || step.effect === 'reads' || !programs.includes(step.sender)) return lost;
     return [...lost, { first, second: { step, how: 'crash', fault: crash, select: MATCHED }, nth: 1 }];
   });
+}
+
+function stepOf(all: readonly Answered[]): CalmStep {
+  const { step, effect, sender, server, isRoutine } = all.find((one) => one.effect === 'writes') ?? all[0]!;
+  const unknown = { place: '', rows: 0, gapUs: null, streamsUs: 0, calls: [] };
+  return { step, effect, sender, server, isRoutine, ...unknown, isFirstWait: false, waitsForEver: false };
 }

@@ -49,7 +49,8 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
       const look = nowAndThen((at) => (isHalfDone = isAnyHalfDone(log, parts, at)));
       return {
         on: {},
-        waits(at) {
+        waits(at, isLoadOver = true) {
+          if (!isLoadOver) return false;
           // The run must not end on an old look.
           if (isHalfDone) look(at);
           else isHalfDone = isAnyHalfDone(log, parts, at);

@@ -74,7 +74,7 @@ export function recoveryRuns(recoveries: readonly Recovery[], weatherUs: number)
   const runs: Draft[][] = [];
   const open = new Map<Pair['how'], { readonly drafts: Draft[]; atUs: number }>();
   for (const [i, { first, second, nth }] of recoveries.entries()) {
-    const takesUs = timeOf(first) + timeOf({ ...second, step: { ...second.step, gapUs: null } });
+    const takesUs = timeOf(first) + timeOf(second);
     let run = open.get(second.how);
     if (run === undefined || run.atUs + takesUs > weatherUs) {
       open.set(second.how, (run = { drafts: [], atUs: firstPairUs(weatherUs) }));

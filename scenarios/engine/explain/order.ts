@@ -3,9 +3,11 @@ import type { Request } from '../../../properties/run/requests.ts';
 import { conflicts, dataOf } from '../../../reports/story/programs/data.ts';
 import type { Line } from '../../../reports/story/programs/log/line.ts';
 import type { Moment } from '../../../reports/story/programs/moments.ts';
+import { requestWords } from '../../../reports/story/programs/request-words.ts';
 import { comesBefore } from './evidence.ts';
 import type { Trial } from './lab.ts';
 
+const WORDS_MAX = 70;
 const kinship = { sameData: 9, sameHost: 6 };
 
 /** Runs fail if `first` comes before `second`. */
@@ -72,7 +74,9 @@ function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): nu
   ];
   const isOnData = ofFirst.some((a) => ofSecond.some((b) => conflicts(a, b)));
   // The order of two statements about different rows cannot matter, although one server runs both.
-  const isApart = !isOnData && both.every(({ line, host }) => line.request?.server === host && dataOf(line.request).length > 0);
+  const isApart =
+    !isOnData &&
+    both.every(({ line, host }) => line.request?.server === host && dataOf(line.request).length > 0);
   const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
   let meeting = 0;
   if (isOnData) meeting += kinship.sameData;
@@ -105,6 +109,33 @@ function effectsIn(
   return log.flatMap((line) =>
     line.request?.inTransaction === true && line.strand?.key === strand?.key ? [line.request] : [],
   );
+}
+
+/**
+ * A transaction without a `BEGIN` takes its snapshot at its first statement, whatever that is about. So the
+ * order names the statement of that transaction that meets the other side's data.
+ */
+export function withSharedData({ first, second }: Order, { log }: Trial): Order {
+  const named = (moment: Moment, other: Moment): Moment => {
+    const { request, strand } = moment.line;
+    const isInTransaction =
+      request?.inTransaction === true && request.facts.hasConnectionTransactions !== true;
+    const meets = (one: Request): boolean => effectsOf(other, log).some((effect) => conflicts(one, effect));
+    if (moment.phase !== 'done' || !isInTransaction || meets(request)) return moment;
+    const own = log.filter(
+      (line) => line.strand?.key === strand?.key && line.request?.server === request.server,
+    );
+    const line = own.find((one) => meets(one.request!));
+    const isFirst = own.find((one) => one.request!.inTransaction === true)?.id === moment.line.id;
+    if (line === undefined || !isFirst) return moment;
+    const server = moment.clause.split(' ', 1)[0]!;
+    return {
+      ...moment,
+      line: { ...line, shape: moment.line.shape },
+      clause: `${server} began the transaction of ${requestWords(line.request!, WORDS_MAX)}`,
+    };
+  };
+  return { first: named(first, second), second: named(second, first) };
 }
 
 function isGreater(a: readonly number[], b: readonly number[]): boolean {

@@ -15,7 +15,7 @@ import {
   variants,
 } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
-import { decidingOrder, type Order } from './order.ts';
+import { decidingOrder, withSharedData, type Order } from './order.ts';
 import { namedIn, raceWords } from './race-words.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
 import { earlierCall, laterCall, laterRequest, type Shift } from './shifts.ts';
@@ -79,13 +79,14 @@ function byOrder(upper: Found, lower: Found | null, { unmoved, moved }: Repeated
   if (order === null || countOf(unmoved).failed < runsMin) return null;
   const evidence = evidenceOf(trials, order);
   if (!isProved(evidence)) return null;
+  const told = [withSharedData(order, upper.failing), after && withSharedData(after, upper.failing)] as const;
   return {
-    named: namedIn(order, after),
+    named: namedIn(...told),
     sentences(letters) {
-      const [when, otherwise] = raceWords(order, after, letters);
+      const [when, otherwise] = raceWords(...told, letters);
       return [formatEvidence(evidence, when, `in which ${otherwise}`)];
     },
-    cause: (letters) => formatCause(...raceWords(order, after, letters)),
+    cause: (letters) => formatCause(...raceWords(...told, letters)),
   };
 }
 

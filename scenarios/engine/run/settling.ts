@@ -42,7 +42,11 @@ export class Settling {
     const { loadIsOver, finalCalls } = this.#made.clients;
     if (this.#restsSinceUs === Infinity && loadIsOver) this.#restsSinceUs = at;
     const restedUs = at - this.#restsSinceUs;
-    const waits = this.#watchers.waits({ at, node: 0, group: 0, boot: 0, seq }, Math.max(0, restedUs));
+    const waits = this.#watchers.waits(
+      { at, node: 0, group: 0, boot: 0, seq },
+      Math.max(0, restedUs),
+      restedUs >= 0,
+    );
     const judges = finalCalls?.haveEnded === false && restedUs < this.#atEndUs;
     return restedUs >= 0 && !waits && !judges;
   }

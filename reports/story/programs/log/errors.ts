@@ -54,7 +54,9 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
   };
   const isOwnThrow = place !== '' && within === '';
   const catcher = isUncaught ? null : catcherOf(way);
-  const fate = isUncaught ? `nobody caught it${timerOf(record, cause, first.observed)}` : (catcher ?? 'the program did not catch it');
+  const fate = isUncaught
+    ? `nobody caught it${timerOf(record, cause, first.observed)}`
+    : (catcher ?? 'the program did not catch it');
   return [
     {
       kind: 'error',

@@ -1,9 +1,9 @@
-/** More of `aftermath.test.ts`. */
+/** More of `unseen.test.ts`. */
 import { expect, test } from 'vitest';
 import { crashes, type Nemesis } from '../../index.ts';
 import { crash } from '../../../sim/nemesis/crashes.ts';
 import { hosts } from '../../../sim/targets.ts';
-import { outage, shop, verdictOf } from './aftermath.test-support.ts';
+import { outage, shop, verdictOf } from './unseen.test-support.ts';
 import { run } from './healthy.test-support.ts';
 
 test.each([
