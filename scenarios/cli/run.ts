@@ -110,7 +110,7 @@ async function shrinkViolations(
   if (tasksOf(tally).length === 0) return new Map();
   const { outlet } = printer;
   const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  // A run of programs takes seconds. Telling the smallest one, and the experiments, need more time than the search.
+  // A run of programs takes seconds. The experiments need more time than the search.
   const ofPrograms = tasksOf(tally).some(({ scenario }) => scenario.about.ofPrograms === true);
   const totalCpuMs = ofPrograms ? totalPerShrinkMs * cpuMs : undefined;
   printer.shrinks({ cpuMs: totalCpuMs ?? cpuMs, experiments: ofPrograms ? experiments : 0 });

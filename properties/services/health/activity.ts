@@ -115,7 +115,7 @@ export class Activity {
     return [...this.#connections.values()].filter((one) => !one.isDead && has(one)).length;
   }
 
-  /** The work that is not yet as in the baseline run. @param restsSinceUs when the clients' calls were over */
+  /** The work that is not yet as in the baseline run. @param restsSinceUs the end of the last call */
   differences(restsSinceUs: number, nowUs: number): readonly Difference[] {
     return (this.#plan.baseline?.background ?? []).flatMap((work) => {
       const how = this.#howItDiffers(work, restsSinceUs, nowUs);
