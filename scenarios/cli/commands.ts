@@ -60,7 +60,7 @@ export const commands = {
       shrink: usual(
         'look for the smallest run of each kind of violation, and for its cause (--no-shrink: off)',
       ),
-      'shrink-time': text('limit of processor time for shrinking: 60s, 5m (30s)'),
+      'shrink-time': text('processor time for shrinking (30s); with experiments, 4 times that'),
       experiments,
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),

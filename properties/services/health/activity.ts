@@ -55,6 +55,8 @@ export class Activity {
   readonly #connections = new Map<string, Connection>();
   /** The connections of the requests that have no response yet. */
   readonly #asked = new Map<string, Connection>();
+  /** The services that run another version than in the baseline run. */
+  readonly #replaced = new Set<string>();
   #healedUs = Infinity;
 
   constructor(plan: Pick<ProgramsPlan, 'services' | 'baseline'>) {
@@ -101,6 +103,10 @@ export class Activity {
       this.#asked.delete(request);
       if (connection?.open?.id === request) connection.open = { ...connection.open, poll: null };
     },
+    deployed: ({ file }, { node }) => {
+      const { name = '', entry = file } = serviceAt(this.#plan.services, node) ?? {};
+      if (!entry.endsWith(file)) this.#replaced.add(name);
+    },
     crashed: (_, { node }) => this.#ended(node),
     exited: (_, { node }) => this.#ended(node),
   };
@@ -135,6 +141,8 @@ export class Activity {
 
   #howItDiffers(work: BackgroundWork, restsSinceUs: number, nowUs: number): Difference['how'] | null {
     const key = keyOf(work);
+    // A timer that has not run since the start may only have moved to another line.
+    if (this.#replaced.has(work.service) || (work.kind === 'timer' && !this.#last.has(key))) return null;
     if (work.kind === 'connection')
       return keepsComing(this.#opened.get(key) ?? [], nowUs, QUIET_MAX_US) ? 'reconnects' : null;
     const count = this.connectionsWith(work);
@@ -146,6 +154,8 @@ export class Activity {
   }
 
   #ended(host: number): void {
+    for (const [key, { node }] of this.#last)
+      if (node === host && key.startsWith('timer ')) this.#last.delete(key);
     for (const [name, connection] of this.#connections) {
       if (connection.client === host) this.#connections.delete(name);
       else if (connection.server === host) connection.isDead = true;

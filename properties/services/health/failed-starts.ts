@@ -7,7 +7,7 @@ import type { Handlers, WatchContext } from '../../property.ts';
 import { serviceOf } from './check.ts';
 
 /** Dependencies have this long to come up after the faults. */
-const GIVES_UP_US = 30_000_000;
+export const GIVES_UP_US = 30_000_000;
 
 export interface FailedStart {
   readonly node: number;
@@ -20,8 +20,6 @@ export interface FailedStart {
 interface Streak extends FailedStart {
   readonly firstUs: number;
   readonly lastUs: number;
-  /** No fault was in force since the death before the last. */
-  readonly isUnexcused: boolean;
 }
 
 export interface Verdicts {
@@ -70,13 +68,14 @@ export class FailedStarts {
     const isUnexcused =
       before !== undefined && this.#inForce.size === 0 && this.#calmSinceUs <= before.lastUs;
     const firstUs = before?.firstUs ?? atUs;
-    const streak = { node, violation, count: (before?.count ?? 0) + 1, firstUs, lastUs: atUs, isUnexcused };
+    const streak = { node, violation, count: (before?.count ?? 0) + 1, firstUs, lastUs: atUs };
     this.#streaks.set(node, streak);
     if (isUnexcused && atUs - Math.max(firstUs, this.#calmSinceUs) >= GIVES_UP_US)
       this.#verdicts.neverUp(streak);
   }
 
+  /** The last rest of the run has waited for them. */
   end(): void {
-    for (const streak of this.#streaks.values()) if (streak.isUnexcused) this.#verdicts.neverUp(streak);
+    for (const streak of this.#streaks.values()) this.#verdicts.neverUp(streak);
   }
 }

@@ -1,6 +1,6 @@
 /** Finds handlers that still wait long after the faults are over. A client with a timeout never sees that. */
-import type { ObservationOf } from '../../../core/observe.ts';
 import { side, type Violation } from '../../finding.ts';
+import { madeAt } from '../../map-entries.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { RequestIndex, type IndexedRequest } from '../request-index.ts';
@@ -40,15 +40,31 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
           !isExcepted(functions.get(call) ?? '', facts.shape, serviceOf(context, server))
         );
       };
+      /** By route: the services that its handlers ask. */
+      const peers = new Map<string, Set<string>>();
+      const routeOf = ({ server, facts }: IndexedRequest): string =>
+        `${serviceOf(context, server)} ${facts.shape}`;
+      /** No server sees a request on a silent connection, so other requests of the route tell where it went. */
+      const silenceOf = (request: IndexedRequest): Silence | undefined =>
+        silences.findLast(
+          ({ client, server }) =>
+            client === request.server &&
+            peers.get(routeOf(request))?.has(serviceOf(context, server)) === true,
+        );
       return {
         on: {
+          requestTaken({ request }) {
+            const { parent, server } = index.get(request)!;
+            if (parent !== null)
+              madeAt(peers, routeOf(parent), () => new Set()).add(serviceOf(context, server));
+          },
           ...collectSilences(silences),
           invoked: ({ id: call, op }) => functions.set(call, functionOf(op)),
-          handlerWaits: ({ request }: ObservationOf<'handlerWaits'>) => waiting.push(index.get(request)!),
+          handlerWaits: ({ request }) => waiting.push(index.get(request)!),
           restEnded(_, { at, node }) {
             judged(1);
             for (const request of firstCauses(context, waiting).filter(isJudged)) {
-              const silence = silences.findLast(({ client }) => client === request.server);
+              const silence = silenceOf(request);
               context.fail(violationOf(context, request, silence, { at, node }));
             }
           },

@@ -29,7 +29,10 @@ export function noCrashes(options: Exceptions, startRules: SuspicionRules | fals
         neverUp: ({ violation, count }) =>
           context.fail({
             ...violation,
-            observed: side('it never came up', `It died ${count} times in a row before it listened.`),
+            observed: side(
+              'it never came up',
+              `It died before it listened${count === 1 ? '' : `, ${count} times in a row`}.`,
+            ),
           }),
       });
       const judge = (o: Death, e: Envelope): void => {

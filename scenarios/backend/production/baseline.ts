@@ -15,6 +15,7 @@ type Services = ProgramsPlan['services'];
 
 /** A response that takes this long may be a stream or a long poll. */
 const LASTING_US = 2_000_000;
+const STARTS_US = 1_000_000;
 /** The work that calls leave behind is mostly done after this time. */
 const LINGERS_US = 1_000_000;
 /** The rest of the calm run is too short to show a longer period. */
@@ -70,10 +71,13 @@ function responseEnds(notes: readonly PlacedNote[]): ReadonlyMap<string, number>
 
 function lastingRoutes(calm: Calm): readonly string[] {
   const { record, requests, endsUs } = calm;
-  const lasting = requests.filter(
-    ({ id, facts, taken }) =>
-      facts.kind === 'http' && (endsUs.get(id) ?? record.untilUs) - record.steps.at[taken]! >= LASTING_US,
-  );
+  const lasting = requests.filter(({ id, facts, taken }) => {
+    if (facts.kind !== 'http') return false;
+    const [fromUs, toUs] = [record.steps.at[taken]!, endsUs.get(id)];
+    // A slow request that writes, or that meets the start of its server, is no long poll.
+    const mayPoll = toUs === undefined || (facts.effect === 'reads' && fromUs >= STARTS_US);
+    return mayPoll && (toUs ?? record.untilUs) - fromUs >= LASTING_US;
+  });
   return [...new Set(lasting.map(({ server, facts }) => `${nameOf(calm, server)} ${facts.shape}`))];
 }
 

@@ -10,6 +10,7 @@ test.each([
   ['long-poll', outage, ''],
   ['hangs', { ...outage, options: { hangs: { except: ['GET /orders/*'] } } }, ''],
   ['hangs', { ...outage, options: { hangs: { except: ['order'] } } }, ''],
+  ['hangs-and-audits', outage, '✗ handlers-end never-ends'],
   ['refuses', {}, ''],
   ['complains', { options: { logs: { rule: ['shop'] } } }, '✗ logged-errors without-fault'],
   ['complains', { options: { logs: { except: ['Error: no price*'] } } }, ''],
@@ -28,7 +29,7 @@ test.each([
 test('a warning of a printed error has its line', async () => {
   const [warning] = (await run(shop('complains', {}))).suspicions!;
   expect(warning!.finding.message).toMatch(
-    /^shop printed an error \d+ times without a fault: .* \(shop.mjs:26\)$/,
+    /^shop printed an error \d+ times without a fault: .* \(shop.mjs:27\)$/,
   );
   expect(warning!.subject).toBe('shop: Error: no price for article *');
 });
@@ -54,4 +55,11 @@ test('one that never comes up again is a violation', async () => {
   const faults = [crashes({ only: 'shop', everyMs: 2_500, downMs: 600, power: 0 })];
   const { findings } = await run(shop('never-again', { faults, options: { withinMs: 120_000 } }));
   expect(findings).toMatchObject([{ property: 'no-crashes', observed: { answer: 'it never came up' } }]);
+});
+
+test('so is a replica that is restarted slowly, while the others serve', async () => {
+  const faults = [crashes({ only: 'shop-1', everyMs: 2_500, downMs: 600, power: 0 })];
+  const service = { replicas: 2, restartMs: 60_000 };
+  const options = { replicas: false, withinMs: 120_000 };
+  expect(await verdictOf(shop('never-again', { faults, service, options }))).toBe('✗ no-crashes threw');
 });

@@ -31,6 +31,7 @@ export const from = programsIn({
         await ask().catch(forever);
       },
       'gives-up': async (response) => { await Promise.race([ask().catch(forever), forever(), sleep(3_000)]); return response.destroyed; },
+      'hangs-and-audits': () => { const work = ask().then(() => {}, forever); void sleep(1).then(() => {}); return work; },
       'long-poll': (response) => (response.req.url === '/news' ? forever() : undefined),
       complains: () => console.error(new Error('no price for article ' + Math.floor(Math.random() * 100))),
       refuses: (response) => { console.error(new Error('sold out')); response.statusCode = 409; },
@@ -53,18 +54,19 @@ export const from = programsIn({
 
 export interface Setting extends Partial<ScenarioSpec> {
   readonly options?: HealthyOptions;
+  readonly service?: object;
 }
 
 export const outage: Setting = { faults: [crashes({ only: 'bank', everyMs: 2_500, downMs: 600, power: 0 })] };
 
-export function shop(way: string, { options, ...more }: Setting = outage): Scenario {
+export function shop(way: string, { options, service, ...more }: Setting = outage): Scenario {
   const env = { WAY: way };
   return scenario({
     name: 'shop',
     clients: 1,
     durationMs: 4_000,
     process: services(
-      { bank: './bank.mjs', shop: { run: './shop.mjs', env, restartMs: 200 } },
+      { bank: './bank.mjs', shop: { run: './shop.mjs', env, restartMs: 200, ...service } },
       { from, client: way === 'long-poll' ? './reader.mjs' : './client.mjs' },
     ),
     workload: calls({ order: ({ unique }) => ({ id: unique() }) }, { thinkMs: 100 }),

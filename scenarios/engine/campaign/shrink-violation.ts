@@ -50,6 +50,7 @@ export async function shrinkViolation(
     task;
   const isInterrupted = (): boolean => signal?.aborted === true;
   if (isInterrupted()) return { answer: 'none', reason: 'interrupted' };
+  if (deadline?.aborted === true) return { answer: 'none', reason: 'time' };
   const worker = acquire();
   let smallest: SmallerRun | null = null;
   let isLate = false;
@@ -73,7 +74,8 @@ export async function shrinkViolation(
     );
     if (reply instanceof WorkerLost) {
       const reason = isInterrupted() ? 'interrupted' : isLate ? 'time' : 'lost';
-      if (smallest === null || deadline?.aborted === true) return { answer: 'none', reason, lost: reply };
+      if (smallest === null || (isLate && deadline !== undefined))
+        return { answer: 'none', reason, lost: reply };
       const outcome = await reported(task, smallest, acquire);
       return outcome.answer === 'shrunk' ? { ...outcome, stopped: reason } : outcome;
     }
@@ -105,7 +107,9 @@ async function reported(
   acquire: AcquireWorker,
 ): Promise<ShrinkOutcome> {
   const worker = acquire();
-  const { ref, found, watchdogMs } = task;
+  const { ref, found, watchdogMs, deadline } = task;
+  const stop = (): void => void worker.stop();
+  deadline?.addEventListener('abort', stop, { once: true });
   try {
     // No events are left for shrinking: the answer is this run itself.
     const request = { type: 'shrink', ref, pinned: smallest.run, found, eventsMax: 0 } as const;
@@ -115,6 +119,7 @@ async function reported(
     const { outcome } = reply;
     return outcome.answer === 'shrunk' ? { ...outcome, smallest, isSmallest: false } : outcome;
   } finally {
+    deadline?.removeEventListener('abort', stop);
     await worker.stop();
   }
 }

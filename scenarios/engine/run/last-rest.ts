@@ -1,11 +1,13 @@
 /**
- * After the last call, the system rests until its handlers have ended and its background work is as in the
- * baseline run. A healthy system hardly has to wait.
+ * After the last call, the system rests until its servers listen, its handlers have ended, and its background
+ * work is as in the baseline run. A healthy system hardly has to wait.
  */
 import type { Ports } from '../../../core/ports.ts';
 import { factsOfRequest } from '../../../properties/data/facts.ts';
+import { addAt } from '../../../properties/map-entries.ts';
 import type { Handlers, ProgramsPlan } from '../../../properties/property.ts';
 import { Activity } from '../../../properties/services/health/activity.ts';
+import { GIVES_UP_US } from '../../../properties/services/health/failed-starts.ts';
 import { serviceAt } from '../../../properties/services/service-at.ts';
 import { OpenHandlers, type WaitingHandler } from '../../../sim/guest/index.ts';
 import type { Script, Stage } from './later-calls.ts';
@@ -25,6 +27,9 @@ export class LastRest {
   /** The requests of streams and long polls, and those of stubs. */
   readonly #mayLast = new Set<string>();
 
+  /** The servers that have died of an error and do not listen yet, with the times of their deaths. */
+  readonly #down = new Map<number, number[]>();
+
   constructor(plan: Plan, withinUs: number) {
     this.#plan = plan;
     this.#withinUs = withinUs;
@@ -35,6 +40,13 @@ export class LastRest {
 
   readonly #on: Handlers = {
     crashed: (_, { node }) => this.#handlers?.exclude(node),
+    exited: ({ error, restarts }, { node, at }) => {
+      const isServer = this.#plan.baseline?.listeners?.includes(
+        serviceAt(this.#plan.services, node)?.name ?? '',
+      );
+      if (error !== undefined && restarts === true && isServer === true) addAt(this.#down, node, at);
+    },
+    listened: (_, { node }) => this.#down.delete(node),
     requestTaken: (taken, { node }) => {
       const { kind, shape } = factsOfRequest(taken);
       if (kind !== 'http') return;
@@ -55,7 +67,9 @@ export class LastRest {
     const sinceUs = stage.nowUs();
     let waiting = this.#waiting().filter(({ request }) => !this.#mayLast.has(request));
     const isUnsettled = (): boolean =>
-      waiting.length > 0 || this.#activity.differences(sinceUs, stage.nowUs()).length > 0;
+      waiting.length > 0 ||
+      this.#mayComeUp(sinceUs) ||
+      this.#activity.differences(sinceUs, stage.nowUs()).length > 0;
     while (isUnsettled() && stage.nowUs() < sinceUs + this.#withinUs) {
       yield LOOK_US;
       const before = new Set(waiting.map(({ request }) => request));
@@ -63,6 +77,11 @@ export class LastRest {
     }
     for (const handler of waiting) ports.note?.({ kind: 'handlerWaits', ...handler });
     ports.note?.({ kind: 'restEnded', restUs: stage.nowUs() - sinceUs });
+  }
+
+  /** Each start costs time, so it does not wait for a server that has failed for long enough. */
+  #mayComeUp(sinceUs: number): boolean {
+    return [...this.#down.values()].some((deathsUs) => (deathsUs.at(-2) ?? 0) < sinceUs + GIVES_UP_US);
   }
 
   #waiting(): readonly WaitingHandler[] {

@@ -2,9 +2,8 @@
  * Knows which handlers of HTTP requests still wait for a promise. A request without a response does not show
  * that: many frameworks send none once the client has left. It changes nothing in the run.
  *
- * A handler may leave promises behind, such as the loser of a `Promise.race()`. Two rules leave those out. Of
- * the promises that one callback waits for, only the last counts: it is that of the outermost function. And a
- * handler that returns after its client has left waits for nothing that it began before.
+ * A handler may leave promises behind, such as the loser of a `Promise.race()`. So a handler that returns
+ * after its client has left, or has got the head of the response, waits for nothing that it began before.
  */
 import { promiseHooks } from 'node:v8';
 import type { Ports } from '../../../core/ports.ts';
@@ -22,19 +21,23 @@ type Lines = Pick<WaitingHandler, 'place' | 'within'>;
 /** As in Node's `ServerResponse`. `destroyed`: the client has left. */
 interface Response {
   readonly writableEnded: boolean;
+  readonly headersSent: boolean;
   readonly destroyed: boolean;
+  readonly req?: { readonly complete: boolean };
 }
+
+/** The lines are empty unless the run is told. `callback` is the same for the waits of one callback. */
+type Wait = Lines & { readonly callback: string };
 
 interface Handler {
   readonly response: Response;
-  /** The oldest first. Their lines are empty unless the run is told. */
-  readonly waits: Map<Promise<unknown>, Lines>;
-  /** The wait that it began last, and in which callback. */
-  last: { readonly promise: Promise<unknown>; readonly job: number; readonly drain: number } | null;
+  /** The oldest first. */
+  readonly waits: Map<Promise<unknown>, Wait>;
+  /** The job in which it last began to wait. */
+  lastJob: number;
 }
 
-const OPEN: Response = { writableEnded: false, destroyed: false };
-const NO_LINES: Lines = { place: '', within: '' };
+const UNTOLD: Wait = { place: '', within: '', callback: '' };
 
 const worlds = new WeakMap<Ports, OpenHandlers>();
 const owners = new WeakMap<Promise<unknown>, Handler>();
@@ -70,21 +73,33 @@ export class OpenHandlers {
     return [...this.#hosts].flatMap(([host, processes]) =>
       [...processes].flatMap((handlers) =>
         [...handlers].flatMap(([request, { response, waits }]) => {
-          if (response.writableEnded || waits.size === 0) return [];
-          const lines = [...waits.values()];
-          return { request, host, ...(lines.findLast(({ place }) => place !== '') ?? lines.at(-1)!) };
+          // One that waits for the rest of a body holds nothing: Node drops it with its connection.
+          if (response.writableEnded || waits.size === 0 || isCutOff(response)) return [];
+          return { request, host, ...innermostOf([...waits.values()]) };
         }),
       ),
     );
   }
 }
 
-/** A program begins to work on a request. @param response none for HTTP/2 */
-export function handlerBegins(guest: Guest, request: string, response: Response = OPEN): void {
+function isCutOff({ req, destroyed }: Response): boolean {
+  return destroyed && req?.complete === false;
+}
+
+/** A function awaits after those that it has called. So the first wait of the last callback says most. */
+function innermostOf(waits: readonly Wait[]): Lines {
+  const { callback } = waits.findLast(({ place }) => place !== '') ?? waits.at(-1)!;
+  const last = waits.filter((one) => one.callback === callback);
+  const { place, within } = last.find((one) => one.place !== '') ?? last[0]!;
+  return { place, within };
+}
+
+/** A program begins to work on a request. */
+export function handlerBegins(guest: Guest, request: string, response: Response): void {
   const handlers = isBuiltIn(guest) ? undefined : worlds.get(guest.ports)?.of(guest);
   if (handlers === undefined) return;
   for (const [older, handler] of handlers) if (handler.response.writableEnded) handlers.delete(older);
-  handlers.set(request, { response, waits: new Map(), last: null });
+  handlers.set(request, { response, waits: new Map(), lastJob: -1 });
   stop ??= promiseHooks.createHook({ init, settled, before, after }) as () => void;
 }
 
@@ -104,7 +119,8 @@ function before(): void {
 
 function after(promise: Promise<unknown>): void {
   const handler = owners.get(promise);
-  if (handler?.response.destroyed === true && handler.last?.job !== job) handler.waits.clear();
+  const hasReturned = handler !== undefined && handler.lastJob !== job;
+  if (hasReturned && (handler.response.destroyed || handler.response.headersSent)) handler.waits.clear();
   job += 1;
 }
 
@@ -117,21 +133,14 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
     ?.of(guest)
     .get(contexts.getStore()?.request ?? '');
   if (handler === undefined) return;
-  const { waits, last } = handler;
-  const drain = drainsDone();
-  const inner = last?.job === job && last.drain === drain ? last.promise : null;
-  const innerLines = inner === null ? undefined : waits.get(inner);
-  if (inner !== null) waits.delete(inner);
-  // The innermost line of the program says most about what it waits for.
-  waits.set(promise, innerLines?.place ? innerLines : linesOf(guest, innerLines));
+  handler.waits.set(promise, isTold(guest) ? currentWait(guest) : UNTOLD);
+  handler.lastJob = job;
   owners.set(promise, handler);
-  handler.last = { promise, job, drain };
 }
 
-function linesOf(guest: Guest, inner: Lines = NO_LINES): Lines {
-  if (!isTold(guest)) return NO_LINES;
+function currentWait(guest: Guest): Wait {
   const { frames } = currentStack(guest, init);
-  return { place: placeIn(frames), within: withinIn(frames) || inner.within };
+  return { place: placeIn(frames), within: withinIn(frames), callback: `${drainsDone()} ${job}` };
 }
 
 function settled(promise: Promise<unknown>): void {

@@ -9,6 +9,7 @@ test.each([
   ['{"level":50,"err":{"message":"closed"},"msg":"cache failed"}', 'closed: cache failed'],
   ['{"level":30,"msg":"Error: none"}', null],
   ['done { error: null, errors: 0 }', null],
+  ["{ path: '/', lastError: 'none', Error: null }", null],
   ['GET /errors 200', null],
 ])('%j', (printed, error) => {
   expect(errorIn(printed)).toBe(error);

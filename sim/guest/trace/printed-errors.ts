@@ -7,7 +7,7 @@ import { currentRequest, isBuiltIn, isTraced, note } from './tracing.ts';
 
 const TEXT_MAX = 200;
 /** The head of a stack, as Node prints it. */
-const THROWN = /\b\w*(?:Error|Exception)(?: \[\w+\])?: \S.*/;
+const THROWN = /\b(?:[A-Z]\w*)?(?:Error|Exception)(?: \[\w+\])?: (?!null\b|undefined\b|false\b)\S.*/;
 /** The level with which loggers begin a line, perhaps after a time and a name. */
 const LOGGED = /\b(?:ERROR|FATAL)\b.*|(?<=^(?:[^\s{]+ ){0,2})\[?error\]?: \S.*/;
 /** pino and bunyan give their levels as numbers. */

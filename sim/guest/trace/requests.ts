@@ -72,6 +72,7 @@ export function takesFromStream(
   socket: object,
   stream: number,
   text: () => string,
+  isClosed: () => boolean,
 ): string | null {
   const trail = trailOf(socket);
   if (trail?.conversation == null) return null;
@@ -83,7 +84,13 @@ export function takesFromStream(
     ...(trail.isTold && { connection: name }),
   });
   if (mark?.writer != null) note(guest, { kind: 'requestTraced', request, ...plainOrigin(mark.writer) });
-  handlerBegins(guest, request);
+  handlerBegins(guest, request, {
+    writableEnded: false,
+    headersSent: false,
+    get destroyed() {
+      return isClosed();
+    },
+  });
   return request;
 }
 

@@ -138,7 +138,10 @@ export class Http2Session extends Handle {
       const words = formatHttp2(this.transport.received!, id) ?? '';
       return words.startsWith(line) ? words : line;
     };
-    const request = this.connection.isServer ? takesFromStream(guest, this.#socket, id, text) : null;
+    const isClosed = (): boolean => !this.#streams.has(id) || this.transport.isClosing;
+    const request = this.connection.isServer
+      ? takesFromStream(guest, this.#socket, id, text, isClosed)
+      : null;
     const open = (): void => void this.#add(id, 0, request);
     // In a recorded run, what follows from it belongs to its request.
     if (request === null) open();
