@@ -10,3 +10,10 @@ test('one seed whose clients could not begin misses its coverage, and the verdic
   expect(verdict(`${NOT_READY}: api did not listen`)).toMatch(/^Coverage not met: .*api did not listen;/);
   expect(verdict('api refused connections')).toMatch(/^Not all was checked/);
 });
+
+test('so does one seed of programs in which no call succeeded', () => {
+  const idle = outcome(1);
+  const tally = campaign([{ ...idle, counts: { ...idle.counts, operationsOk: 0, operationsFail: 5 } }]);
+  Object.assign(tally.scenarios[0]!.about, { ofPrograms: true });
+  expect(verdictSentence(tally)).toMatch(/^Coverage not met/);
+});

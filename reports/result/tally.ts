@@ -554,8 +554,10 @@ export function whyNotBegun(tally: ScenarioTally): string | null {
  * (`exactly()`), may well be short and have few operations. Users run one seed of programs to see whether
  * they work.
  */
-export function idlenessJudged({ seeds, about }: ScenarioTally): boolean {
-  return (seeds > 1 || about.ofPrograms === true) && about.minSeeds < Number.MAX_SAFE_INTEGER;
+export function idlenessJudged(tally: ScenarioTally): boolean {
+  const { seeds, about } = tally;
+  const ofPrograms = about.ofPrograms === true || whyNotBegun(tally) !== null;
+  return (seeds > 1 || ofPrograms) && about.minSeeds < Number.MAX_SAFE_INTEGER;
 }
 
 /** Untried faults and reaches, and runs that judged nothing, if there were enough seeds to say so. */

@@ -117,7 +117,7 @@ describe('limits of time', () => {
     const heavy = ['--scenario', 'heavy.mjs', '--out', 'heavy'];
     const { out } = await stormglass('shrink', whole, ...heavy, '--shrink-time', '1ms');
     rmSync(join(folder, 'stormglass.config.mjs'));
-    expect(flat(out)).toContain('A limit ended the search');
+    expect(flat(out)).toContain('The search ended early');
   });
 });
 
@@ -210,6 +210,7 @@ describe('half way', () => {
 
   test('Ctrl-C writes the smallest run so far, whole', async () => {
     const { code, out } = await interrupted('SIGINT', 'stopped');
+    expect(out).toMatch(/^Interrupted/m);
     expect(flat(out)).toContain('A limit ended the search');
     expect(code).toBe(130);
     const replayed = await stormglass('replay', `stopped/tickets-${failingSeed}.shrunk.json`);

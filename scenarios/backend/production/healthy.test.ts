@@ -29,7 +29,12 @@ describe('programs that end', () => {
 
   test('a program must end within its grace time', async () => {
     const faults = [deployments({ only: 'shop', everyMs: 2_000 })];
-    expect(await found(shop('plain', { faults }))).toBe('stops-in-time outlasts-grace');
+    expect((await run(shop('plain', { faults }))).findings).toMatchObject([
+      {
+        rule: 'outlasts-grace',
+        message: expect.stringMatching(/kept alive by an interval set at \S*shop.mjs:\d+\.$/),
+      },
+    ]);
     expect(await found(shop('plain', { faults, env: { CLEARS: 'yes' } }))).toBe('');
   });
 });

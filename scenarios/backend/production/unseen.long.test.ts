@@ -1,6 +1,6 @@
 /** More of `unseen.test.ts`. */
 import { expect, test } from 'vitest';
-import { crashes, type Nemesis } from '../../index.ts';
+import { crashes, inMacrotask, runSeed, type Nemesis } from '../../index.ts';
 import { crash } from '../../../sim/nemesis/crashes.ts';
 import { hosts } from '../../../sim/targets.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';
@@ -29,7 +29,7 @@ test.each([
 test('a warning of a printed error has its line', async () => {
   const [warning] = (await run(shop('complains', {}))).suspicions!;
   expect(warning!.finding.message).toMatch(
-    /^shop printed an error \d+ times without a fault: .* \(shop.mjs:27\)$/,
+    /^shop printed an error \d+ times without a fault: .* \(shop.mjs:28\)$/,
   );
   expect(warning!.subject).toBe('shop: Error: no price for article *');
 });
@@ -62,4 +62,11 @@ test('so is a replica that is restarted slowly, while the others serve', async (
   const service = { replicas: 2, restartMs: 60_000 };
   const options = { replicas: false, withinMs: 120_000 };
   expect(await verdictOf(shop('never-again', { faults, service, options }))).toBe('✗ no-crashes threw');
+});
+
+test('the timeline of a crash names the timer whose work it was', async () => {
+  const { story } = await inMacrotask(() => runSeed(shop('dies-in-a-timer'), 2));
+  expect(story!.map(({ text }) => text).join()).toMatch(
+    /nobody caught it. It was the work of an interval of 200 ms, set at shop.mjs:\d+/,
+  );
 });

@@ -21,6 +21,7 @@ export const from = programsIn({
       'stops-polling': () => void (async () => { for (;; await sleep(200)) await ask(); })().catch(() => {}),
       polls: () => void (async () => { for (;; await sleep(200)) await ask().catch(() => {}); })(),
       'stops-its-timer': () => { const timer = setInterval(() => hasFailed && clearInterval(timer), 200); },
+      'dies-in-a-timer': () => void setInterval(ask, 200),
       unsubscribed: () => follow(() => {}),
       subscribes: function again() { let isOver = false; follow(() => isOver || ((isOver = true), soon(again)())); },
       'subscribes-twice': () => follow(() => [1, 2].forEach(() => setTimeout(atStart.subscribes, 1_000))),

@@ -10,7 +10,7 @@ test('a handler that hangs is a violation with its line, although its client has
   ]);
   expect(story!.at(-1)).toMatchObject({
     text: expect.stringContaining('still waited'),
-    place: 'shop.mjs:22',
+    place: 'shop.mjs:23',
   });
 });
 

@@ -57,3 +57,24 @@ test('a search that is interrupted says so, also if it had found a smaller run',
   const searches = await shrinkKinds(tally, options, acquire, stop.signal);
   expect([...searches.values()]).toEqual([{ ended: 'interrupted' }]);
 });
+
+test('the total time ends a search in the middle of a run', async () => {
+  let isStopped = false;
+  const acquire = (): RunWorker => ({
+    async ask(request) {
+      if (request.type === 'plan') return { type: 'planned', plan: {} as never, seedEpoch: 1 };
+      // This run uses processor time, and never ends.
+      while (!isStopped) await new Promise(setImmediate);
+      throw new WorkerLost('died', 'it was stopped', 0);
+    },
+    stop: async () => void (isStopped = true),
+    release() {},
+  });
+  const searches = await shrinkKinds(
+    tally,
+    { ...options, totalCpuMs: 50 },
+    acquire,
+    new AbortController().signal,
+  );
+  expect([...searches.values()]).toEqual([{ ended: 'time' }]);
+});

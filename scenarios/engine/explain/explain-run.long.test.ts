@@ -23,6 +23,17 @@ test('a crash: both ends of its window', async () => {
   expect(decides).toEqual([expect.stringMatching(/^api crashed, and stayed down for 200 ms/)]);
 });
 
+test('the only fault is the cause, also if there are too few runs for its window', async () => {
+  const faults = [{ fault: 'crash', atMs: 130, forMs: 200, hosts: ['api'] }];
+  const { condition } = await explained(
+    { operations: [call('move', 100)], faults },
+    { check: 'movesAll', runsMax: 8 },
+  );
+  expect(condition).toMatch(
+    /^It failed in 3 of 3 runs in which api crashed at .* 0 of 3 in which that did not/,
+  );
+});
+
 test('a pause: how long it must last', async () => {
   const faults = [{ fault: 'pause', atMs: 99, forMs: 800, hosts: ['store'] }];
   const { condition, also } = await explained({ operations: [call('patient', 100)], faults });
