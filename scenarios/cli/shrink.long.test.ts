@@ -88,7 +88,7 @@ describe('a smaller repro', () => {
     writeFileSync(join(folder, 'stormglass.config.mjs'), 'export default { eventLimitMs: 500 };');
     const { code, out } = await stormglass('shrink', 'spins/tickets-2.json', '--out', 'spins');
     rmSync(join(folder, 'stormglass.config.mjs'));
-    expect(flat(out)).toContain('4 servers. A limit ended the search, so a smaller one may exist.');
+    expect(flat(out)).toContain('4 servers. The search ended early, so a smaller one may exist.');
     expect(code).toBe(1);
     expect(read('spins/tickets-2.shrunk.json')).toContain('"shrunkFrom"');
   });
@@ -211,7 +211,7 @@ describe('half way', () => {
   test('Ctrl-C writes the smallest run so far, whole', async () => {
     const { code, out } = await interrupted('SIGINT', 'stopped');
     expect(out).toMatch(/^Interrupted/m);
-    expect(flat(out)).toContain('A limit ended the search');
+    expect(flat(out)).toContain('The search ended early');
     expect(code).toBe(130);
     const replayed = await stormglass('replay', `stopped/tickets-${failingSeed}.shrunk.json`);
     expect(replayed.out).toContain('Same run');
