@@ -44,7 +44,7 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
       const peers = new Map<string, Set<string>>();
       const routeOf = ({ server, facts }: IndexedRequest): string =>
         `${serviceOf(context, server)} ${facts.shape}`;
-      /** No server sees a request on a silent connection, so other requests of the route tell where it went. */
+      /** No server sees a request on a silent connection, so other requests tell where it went. */
       const silenceOf = (request: IndexedRequest): Silence | undefined =>
         silences.findLast(
           ({ client, server }) =>
