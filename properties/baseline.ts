@@ -1,4 +1,4 @@
-/** What the checks of `healthy()` have learnt from the baseline run. It is plain data, kept in each plan. */
+/** The checks of `healthy()` compare a run with these facts of the baseline run. Each plan keeps them. */
 
 /** A part is missing if its check is off, or if the plan is older than that check. */
 export interface Baseline {
@@ -22,8 +22,8 @@ export interface BackgroundWork {
   readonly request: string;
   /** The line of the program; empty: unknown. */
   readonly place: string;
-  /** Of a poll or a timer, the longest time between two rounds. */
+  /** A poll or a timer waits at most this long between two rounds. */
   readonly periodUs: number;
-  /** Of a subscription, the number of connections that have it. */
+  /** So many connections have the subscription. */
   readonly count: number;
 }

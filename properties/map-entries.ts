@@ -19,6 +19,11 @@ export function groupBy<K, V>(all: Iterable<V>, keyOf: (one: V) => K): Map<K, V[
   return lists;
 }
 
+/** Keeps the first item with each key, in their order. */
+export function firstOfEach<V>(all: Iterable<V>, keyOf: (one: V) => unknown): V[] {
+  return [...groupBy(all, keyOf).values()].map(([first]) => first!);
+}
+
 export function countAt<K>(counts: Map<K, number>, key: K): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }

@@ -4,7 +4,7 @@ import type { BackgroundWork } from '../../baseline.ts';
 import { factsOfRequest } from '../../data/facts.ts';
 import { addAt } from '../../map-entries.ts';
 import type { Handlers, ProgramsPlan } from '../../property.ts';
-import { serviceAt } from '../service-at.ts';
+import { serviceAt, serviceNameAt } from '../service-at.ts';
 import { keepsComing } from './recurring.ts';
 
 /** A run waits at most this long to see whether a service connects again. */
@@ -163,7 +163,7 @@ export class Activity {
   }
 
   #serviceOf(host: number): string {
-    return serviceAt(this.#plan.services, host)?.name ?? 'client';
+    return serviceNameAt(this.#plan.services, host);
   }
 
   #nameOf(kind: WorkName['kind'], client: number, server: number): WorkName {

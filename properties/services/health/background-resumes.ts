@@ -1,7 +1,8 @@
 /** Warns of background work that is not as in the baseline run, long after the faults are over. */
 import { side } from '../../finding.ts';
+import { firstOfEach } from '../../map-entries.ts';
 import type { Property } from '../../property.ts';
-import { reporter, type SuspicionRules } from '../../suspicion-rules.ts';
+import { reporter, type Found, type SuspicionRules } from '../../suspicion-rules.ts';
 import { seconds } from '../../words.ts';
 import { Activity, type Difference } from './activity.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
@@ -21,39 +22,12 @@ export function backgroundResumes(rules: SuspicionRules, withinUs: number): Prop
       const suspect = reporter(context, 'background', rules);
       return {
         on: {
-          restEnded({ restUs }, { at, node: client }) {
+          restEnded({ restUs }, { at, node }) {
             if (restUs < withinUs) return;
             const all = activity.differences(at - restUs, at).filter(isTelling);
             // One mistake stops all that a loop does.
-            const firsts = all.filter(
-              ({ work }, i) => all.findIndex((one) => one.work.service === work.service) === i,
-            );
-            for (const difference of firsts) {
-              const { work, how, last, isAfterSilence } = difference;
-              const { service, peer, request, place } = work;
-              const words = wordsOf(difference, wholeSeconds(restUs));
-              const isSilent = how === 'stopped' && isAfterSilence;
-              const silence = isSilent ? ` It has not noticed that a connection to ${peer} is dead.` : '';
-              suspect({
-                subject: `${service}: ${request || peer || place}`,
-                names: [service, request, place].filter((name) => name !== ''),
-                violation: {
-                  rule: isSilent ? 'after-silence' : how,
-                  ...(place !== '' && { place }),
-                  message: `${words.message}${silence}`,
-                  expected: side('it goes on as before', `Without faults, ${words.usual}.`),
-                  observed: side(
-                    words.seen,
-                    last === null ? 'It never began.' : `It last ${words.did} at ${seconds(last.at)}.`,
-                  ),
-                  evidence: [
-                    last === null
-                      ? { at, node: client, text: `saw that ${words.message}` }
-                      : { ...last, text: `${words.did} for the last time` },
-                  ],
-                },
-              });
-            }
+            for (const difference of firstOfEach(all, ({ work }) => work.service))
+              suspect(foundOf(difference, restUs, { at, node }));
           },
         },
       };
@@ -63,6 +37,37 @@ export function backgroundResumes(rules: SuspicionRules, withinUs: number): Prop
 
 function isTelling({ how, count }: Difference): boolean {
   return how !== 'reconnects' || count >= RECONNECTS_LEAST;
+}
+
+function foundOf(
+  difference: Difference,
+  restUs: number,
+  now: { readonly at: number; readonly node: number },
+): Found {
+  const { work, how, last, isAfterSilence } = difference;
+  const { service, peer, request, place } = work;
+  const words = wordsOf(difference, wholeSeconds(restUs));
+  const isSilent = how === 'stopped' && isAfterSilence;
+  const silence = isSilent ? ` It has not noticed that a connection to ${peer} is dead.` : '';
+  return {
+    subject: `${service}: ${request || peer || place}`,
+    names: [service, request, place].filter((name) => name !== ''),
+    violation: {
+      rule: isSilent ? 'after-silence' : how,
+      ...(place !== '' && { place }),
+      message: `${words.message}${silence}`,
+      expected: side('it goes on as before', `Without faults, ${words.usual}.`),
+      observed: side(
+        words.seen,
+        last === null ? 'It never began.' : `It last ${words.did} at ${seconds(last.at)}.`,
+      ),
+      evidence: [
+        last === null
+          ? { ...now, text: `saw that ${words.message}` }
+          : { ...last, text: `${words.did} for the last time` },
+      ],
+    },
+  };
 }
 
 interface Words {

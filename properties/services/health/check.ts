@@ -1,7 +1,7 @@
 /** The checks of `healthy()` share these parts. */
 import type { Property, WatchContext } from '../../property.ts';
 import { patternOf } from '../../patterns.ts';
-import { serviceAt } from '../service-at.ts';
+import { serviceNameAt } from '../service-at.ts';
 
 export interface Exceptions {
   /** `*` stands for any text. */
@@ -32,9 +32,8 @@ export function howToAllow(option: string, name: string): readonly string[] {
   ];
 }
 
-/** Replicas have the name of their service, and all clients are `client`. */
 export function serviceOf({ programs }: WatchContext, host: number): string {
-  return serviceAt(programs?.services ?? [], host)?.name ?? 'client';
+  return serviceNameAt(programs?.services ?? [], host);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Keeps the errors that services print, by their kind. */
 import type { ObservationOf } from '../../../core/observe.ts';
-import { madeAt } from '../../map-entries.ts';
+import { addAt } from '../../map-entries.ts';
 import type { Handlers, ProgramsPlan } from '../../property.ts';
 import { serviceAt } from '../service-at.ts';
 import { keepsComing } from './recurring.ts';
@@ -33,7 +33,7 @@ export class ErrorLog {
       const service = serviceAt(this.#plan.services, node)?.name;
       if (service === undefined) return;
       const key = `${service}: ${printed.text.replaceAll(/[\w.-]*\d[\w.-]*/g, '*').slice(0, SHAPE_MAX)}`;
-      madeAt(this.#byKey, key, () => []).push({ ...printed, node, at, service, key });
+      addAt(this.#byKey, key, { ...printed, node, at, service, key });
     },
     requestAnswered: ({ request, status = 0 }) => void (status >= 400 && this.#failed.add(request)),
     healed: ({ phase }, { at }) => void (phase === 'all' && (this.#healedUs = at)),

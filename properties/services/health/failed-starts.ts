@@ -5,13 +5,14 @@
 import type { Violation } from '../../finding.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
 import { serviceOf } from './check.ts';
+import { FaultsInForce } from './faults-in-force.ts';
 
 /** Dependencies have this long to come up after the faults. */
 export const GIVES_UP_US = 30_000_000;
 
 export interface FailedStart {
   readonly node: number;
-  /** What the first death would be, if the program had been serving. */
+  /** The last death would be this violation if the program had been serving. */
   readonly violation: Violation;
   /** The deaths in a row. */
   readonly count: number;
@@ -33,8 +34,7 @@ export class FailedStarts {
   /** The hosts whose program has listened since it started. */
   readonly #listening = new Set<number>();
   readonly #streaks = new Map<number, Streak>();
-  readonly #inForce = new Set<number>();
-  #calmSinceUs = 0;
+  readonly #faults = new FaultsInForce();
 
   constructor(context: WatchContext, verdicts: Verdicts) {
     this.#context = context;
@@ -43,11 +43,7 @@ export class FailedStarts {
 
   /** Call `died` before these hear of the same end. */
   readonly on: Handlers = {
-    faultStarted: ({ episode }) => this.#inForce.add(episode),
-    faultEnded: ({ episode }, { at }) => {
-      this.#inForce.delete(episode);
-      this.#calmSinceUs = at;
-    },
+    ...this.#faults.on,
     listened: (_, { node }) => {
       this.#listening.add(node);
       const streak = this.#streaks.get(node);
@@ -65,13 +61,12 @@ export class FailedStarts {
 
   died(node: number, atUs: number, violation: Violation): void {
     const before = this.#streaks.get(node);
-    const isUnexcused =
-      before !== undefined && this.#inForce.size === 0 && this.#calmSinceUs <= before.lastUs;
+    const { calmSinceUs } = this.#faults;
+    const isUnexcused = before !== undefined && calmSinceUs <= before.lastUs;
     const firstUs = before?.firstUs ?? atUs;
     const streak = { node, violation, count: (before?.count ?? 0) + 1, firstUs, lastUs: atUs };
     this.#streaks.set(node, streak);
-    if (isUnexcused && atUs - Math.max(firstUs, this.#calmSinceUs) >= GIVES_UP_US)
-      this.#verdicts.neverUp(streak);
+    if (isUnexcused && atUs - Math.max(firstUs, calmSinceUs) >= GIVES_UP_US) this.#verdicts.neverUp(streak);
   }
 
   /** The last rest of the run has waited for them. */

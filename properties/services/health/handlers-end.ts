@@ -1,6 +1,6 @@
 /** Finds handlers that still wait long after the faults are over. A client with a timeout never sees that. */
 import { side, type Violation } from '../../finding.ts';
-import { madeAt } from '../../map-entries.ts';
+import { firstOfEach, madeAt } from '../../map-entries.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { RequestIndex, type IndexedRequest } from '../request-index.ts';
@@ -83,8 +83,7 @@ function firstCauses(context: WatchContext, waiting: readonly IndexedRequest[]):
   const innermost = waiting
     .filter((one) => !waiting.some(({ parent }) => parent === one))
     .sort((a, b) => a.at - b.at);
-  const services = innermost.map(({ server }) => serviceOf(context, server));
-  return innermost.filter((_, i) => services.indexOf(services[i]!) === i);
+  return firstOfEach(innermost, ({ server }) => serviceOf(context, server));
 }
 
 function violationOf(

@@ -36,10 +36,11 @@ export function loggedErrors(rules: SuspicionRules, withinUs: number): Property 
         },
         end({ at: nowUs }) {
           const { healedUs } = log;
+          const goingOn = log.goingOn(nowUs);
           for (const all of log.kinds) {
             const mild = all.filter(({ at }) => mildUs.has(at));
             const late = all.filter(({ at }) => at > healedUs);
-            const goesOn = log.goingOn(nowUs).some(([first]) => first === all[0]);
+            const goesOn = goingOn.some(([first]) => first === all[0]);
             const lastsUs = (goesOn ? nowUs : all.at(-1)!.at) - healedUs;
             if (mild.length >= TIMES_LEAST) report(mild, withoutFault);
             else if (!log.isUsual(all[0]!) && late.length >= TIMES_LEAST && lastsUs >= withinUs)

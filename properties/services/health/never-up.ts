@@ -4,6 +4,7 @@ import { evidence, side } from '../../finding.ts';
 import type { Watch, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { howToAllow, serviceOf } from './check.ts';
+import { FaultsInForce } from './faults-in-force.ts';
 import { entryOf } from '../service-at.ts';
 
 interface Exits {
@@ -21,15 +22,10 @@ export function neverUp(
 ): Required<Pick<Watch, 'on' | 'end'>> {
   const exits = new Map<number, Exits>();
   const served = new Set<number>();
-  const inForce = new Set<number>();
-  let calmSinceUs = 0;
+  const faults = new FaultsInForce();
   return {
     on: {
-      faultStarted: ({ episode }) => inForce.add(episode),
-      faultEnded({ episode }, { at }) {
-        inForce.delete(episode);
-        calmSinceUs = at;
-      },
+      ...faults.on,
       requestTaken: (_, { node }) => served.add(node),
       exited(o, e) {
         if (o.restarts !== true || o.afterSigterm === true || o.how !== 'exit' || o.code === 0) return;
@@ -40,7 +36,7 @@ export function neverUp(
           periodUs: Math.max(before?.periodUs ?? 0, e.at - sinceUs),
           // The world uses its envelope again.
           last: [o, { ...e }],
-          isExcused: inForce.size > 0 || calmSinceUs > sinceUs,
+          isExcused: faults.calmSinceUs > sinceUs,
         });
       },
     },

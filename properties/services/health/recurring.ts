@@ -1,6 +1,8 @@
 /** Something that has stopped is seen to have stopped within this time, however seldom it came. */
 const QUIET_LEAST_US = 3_000_000;
 const GAPS = 3;
+/** Events that are this close count as one. */
+const BURST_US = 100_000;
 
 /**
  * Whether something that came at these times may come again.
@@ -8,8 +10,7 @@ const GAPS = 3;
  */
 export function keepsComing(timesUs: readonly number[], nowUs: number, quietMaxUs: number): boolean {
   const lastUs = timesUs.at(-1);
-  // What comes in a burst comes once.
-  const beforeUs = timesUs.findLast((us) => us < lastUs! - 100_000);
+  const beforeUs = timesUs.findLast((us) => us < lastUs! - BURST_US);
   if (lastUs === undefined || beforeUs === undefined) return false;
   return nowUs - lastUs < Math.min(quietMaxUs, Math.max(QUIET_LEAST_US, GAPS * (lastUs - beforeUs)));
 }

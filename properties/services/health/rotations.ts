@@ -1,7 +1,7 @@
 /** Finds senders that use the replicas of a service in turn, and then leave one out. */
 import { madeAt } from '../../map-entries.ts';
 import type { Handlers, ProgramsPlan, Rotation } from '../../property.ts';
-import { serviceAt } from '../service-at.ts';
+import { serviceAt, serviceNameAt } from '../service-at.ts';
 
 type Services = ProgramsPlan['services'];
 
@@ -66,7 +66,7 @@ export class Rotations {
     requestTaken: ({ from }, { node, at }) => {
       if (!this.#hasHadFaults || !this.#isHealed) return;
       const { services, rotations } = this.#plan;
-      const [sender, to] = [serviceAt(services, from)?.name ?? 'client', serviceAt(services, node)];
+      const [sender, to] = [serviceNameAt(services, from), serviceAt(services, node)];
       if (to === undefined || !rotations.some((one) => one.sender === sender && one.service === to.name))
         return;
       const begin = (): Spread => ({

@@ -1,4 +1,4 @@
-/** What the compose file says about its containers reaches the scenario, or a note. */
+/** The settings of containers in the compose file reach the scenario, or a note. */
 import { expect, test } from 'vitest';
 import { appOf, needing } from './project.test-support.ts';
 import { scenarioText } from './scenario-text.ts';

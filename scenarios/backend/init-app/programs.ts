@@ -87,12 +87,9 @@ export function findPrograms(
   const lasting = chosen.steps.filter(isLasting);
   const step = lasting.findLast(({ file }) => !workerName.test(file ?? '')) ?? lasting.at(-1)!;
   const stopping = (one?: Container): Stopping => {
-    const command = commandOf(one, imageOf(one));
-    return stoppingOf(
-      one,
-      imageOf(one),
-      typeof command === 'string' ? /[^\s']+/.exec(command)?.[0] : command[0],
-    );
+    const ofOne = imageOf(one);
+    const command = commandOf(one, ofOne);
+    return stoppingOf(one, ofOne, typeof command === 'string' ? /[^\s']+/.exec(command)?.[0] : command[0]);
   };
   const main = {
     name: 'api',

@@ -51,7 +51,7 @@ export function packagesForImage({ kind, container }: Server): string[] {
   return images.flatMap(({ needs }) => needs ?? []);
 }
 
-/** Of a script for a shell, only the command that starts the server counts. */
+/** In a shell script, only the command that starts the server counts. */
 function wordsOf({ kind, container }: Server): string[] {
   const { entrypoint = [], command = [], env = new Map<string, string | null>() } = container ?? {};
   const split = (line: string | readonly string[]): readonly string[] =>

@@ -1,7 +1,7 @@
 /** Makes a run with given faults, and lists the requests that follow each of them. */
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
 import { factsOfRequest } from '../../../properties/data/facts.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
+import { runsUserCode } from '../../../properties/services/service-at.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { stepsOf } from '../../engine/run/request-triggers.ts';
@@ -34,8 +34,7 @@ export function aftermathsOf(context: AmendContext, drafts: readonly Draft[]): r
     if (note.kind === 'requestTaken')
       open.set(note.request, { values: note.values, isRoutine: factsOfRequest(note).routine !== undefined });
     const taken = steps.hear(note, envelope);
-    if (taken === null || (serviceAt(system.services!, taken.sender)?.kind ?? 'program') !== 'program')
-      return;
+    if (taken === null || !runsUserCode(system.services!, taken.sender)) return;
     last = { ...taken, ...open.get(taken.request)! };
     if (!openedAfter.has(taken.connection)) openedAfter.set(taken.connection, aftermaths.length);
     // Drivers also send their chatter to watch a server. Only on a new connection is it a handshake.

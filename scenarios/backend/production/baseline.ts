@@ -1,20 +1,21 @@
 /** Learns from the calm run what services do by themselves, and which of their requests last. */
 import { group } from 'd3-array';
-import type { CustomObservation } from '../../../core/observe.ts';
-import type { Handlers, ProgramsPlan } from '../../../properties/property.ts';
+import { firstOfEach } from '../../../properties/map-entries.ts';
+import type { ProgramsPlan } from '../../../properties/property.ts';
 import { requestsOf, wholeText, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { Activity, keyOf, requestName, type WorkName } from '../../../properties/services/health/activity.ts';
 import type { BackgroundWork, Baseline } from '../../../properties/baseline.ts';
 import { ErrorLog } from '../../../properties/services/health/error-log.ts';
 import { isStarting } from '../../../properties/services/health/weather.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
-import { notesOf, type PlacedNote } from './notes-of-run.ts';
+import { runsUserCode, serviceNameAt } from '../../../properties/services/service-at.ts';
+import { notesOf, replayNotes, type PlacedNote } from './notes-of-run.ts';
 
 type Services = ProgramsPlan['services'];
 
 /** A response that takes this long may be a stream or a long poll. */
 const LASTING_US = 2_000_000;
+/** Servers have started by this time. */
 const STARTS_US = 1_000_000;
 /** The work that calls leave behind is mostly done after this time. */
 const LINGERS_US = 1_000_000;
@@ -46,12 +47,7 @@ export function baselineOf(record: RunRecord, services: Services): Required<Base
 }
 
 function nameOf({ services }: Calm, host: number): string {
-  return serviceAt(services, host)?.name ?? 'client';
-}
-
-function show(notes: readonly PlacedNote[], on: Handlers): void {
-  for (const { note, host: node, atUs: at } of notes)
-    on[note.kind as string]?.(note as CustomObservation, { at, node, group: 0, boot: 0, seq: 0 });
+  return serviceNameAt(services, host);
 }
 
 function responseEnds(notes: readonly PlacedNote[]): ReadonlyMap<string, number> {
@@ -83,19 +79,22 @@ function lastingRoutes(calm: Calm): readonly string[] {
 
 function usualErrors({ services, notes }: Calm): readonly string[] {
   const log = new ErrorLog({ services });
-  show(notes, log.on);
+  replayNotes(notes, log.on);
   const workedUs = notes.find(({ note }) => note.kind === 'completed' && note.outcome === 'ok')?.atUs;
   return log.kinds.flatMap((all) => (isStarting(all.at(-1)!.at, workedUs) ? [] : all[0]!.key));
 }
 
-/** Of the work of one service that has changed, a warning names the first. */
+/** The order matters: a warning names only the first work of a service that has changed. */
 function backgroundWork(calm: Calm): readonly BackgroundWork[] {
   const { services, notes, requests, record } = calm;
   const activity = new Activity({ services });
-  show(notes, activity.on);
+  replayNotes(notes, activity.on);
   const own = requests.filter(
     ({ asker, facts, isRoutine }) =>
-      isOwn(calm, asker) && facts.kind !== 'file' && facts.routine === undefined && isRoutine !== true,
+      runsUserCode(services, asker) &&
+      facts.kind !== 'file' &&
+      facts.routine === undefined &&
+      isRoutine !== true,
   );
   const atRest = own.filter(({ taken }) => record.steps.at[taken]! >= calm.restsFromUs);
   const all = [
@@ -105,12 +104,7 @@ function backgroundWork(calm: Calm): readonly BackgroundWork[] {
     ...timers(calm),
     ...keptConnections(calm, activity),
   ];
-  return [...group(all, keyOf).values()].map(([first]) => first!);
-}
-
-/** Whether the host runs a program of the user, or a client. */
-function isOwn({ services }: Calm, host: number): boolean {
-  return (serviceAt(services, host)?.kind ?? 'program') === 'program';
+  return firstOfEach(all, keyOf);
 }
 
 function isBackground({ root }: Request): boolean {
@@ -176,7 +170,7 @@ function timers(calm: Calm): BackgroundWork[] {
 
 function keptConnections(calm: Calm, activity: Activity): BackgroundWork[] {
   const opened = calm.notes.flatMap(({ note, host, atUs }) =>
-    note.kind === 'connectionOpened' && isOwn(calm, host) && host < calm.record.servers
+    note.kind === 'connectionOpened' && runsUserCode(calm.services, host) && host < calm.record.servers
       ? { name: namesOf(calm, 'connection', host, note.peer), atUs }
       : [],
   );

@@ -1,6 +1,5 @@
 /** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
 import { group } from 'd3-array';
-import type { CustomObservation } from '../../../core/observe.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
 import type { Rotation } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -14,7 +13,7 @@ import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/auth
 import { baselineOf } from './baseline.ts';
 import { calmRunOf } from './calm-run.ts';
 import { longerLoad } from './longer-load.ts';
-import { notesOf } from './notes-of-run.ts';
+import { notesOf, replayNotes } from './notes-of-run.ts';
 
 /** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
 const ROUNDS_EVERY = 4;
@@ -92,12 +91,11 @@ function usualIn(context: AmendContext): Usual {
   const record = calmRunOf(context);
   if (!known.has(record)) {
     const calls = new Calls(String);
-    const requests: { from: number; to: number }[] = [];
-    for (const { note, host: node, atUs: at } of notesOf(record)) {
-      const observation = note as CustomObservation;
-      calls.on[observation.kind]?.(observation, { at, node, group: 0, boot: 0, seq: 0 });
-      if (note.kind === 'requestTaken') requests.push({ from: note.from, to: node });
-    }
+    const notes = notesOf(record);
+    replayNotes(notes, calls.on);
+    const requests = notes.flatMap(({ note, host }) =>
+      note.kind === 'requestTaken' ? { from: note.from, to: host } : [],
+    );
     const { services = [] } = context.scenario.system;
     known.set(record, {
       working: new Set(calls.firstWorkedUs.keys()),

@@ -1,4 +1,5 @@
-import type { KnownObservation } from '../../../core/observe.ts';
+import type { CustomObservation, KnownObservation } from '../../../core/observe.ts';
+import type { Handlers } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 
 export interface PlacedNote {
@@ -14,4 +15,10 @@ export function notesOf({ observations, steps }: RunRecord): readonly PlacedNote
     host: steps.host[step]!,
     atUs: steps.at[step]!,
   }));
+}
+
+/** Calls the handlers as the run would have. */
+export function replayNotes(notes: readonly PlacedNote[], on: Handlers): void {
+  for (const { note, host: node, atUs: at } of notes)
+    on[note.kind as string]?.(note as CustomObservation, { at, node, group: 0, boot: 0, seq: 0 });
 }

@@ -3,6 +3,7 @@
  * `catch` blocks. The calm run has none of them, so a second run loses one response after another.
  */
 import { group } from 'd3-array';
+import { firstOfEach } from '../../../properties/map-entries.ts';
 import { crash } from '../../../sim/nemesis/crashes.ts';
 import { lostAnswer } from '../../../sim/nemesis/answers.ts';
 import { fitsStep } from '../../../sim/request-match.ts';
@@ -44,7 +45,7 @@ export function recoveriesOf(context: AmendContext, survey: Sweep): readonly Rec
     return [...retryOf(first, aftermath), ...newSteps(first, aftermath.after, survey)];
   });
   const keyOf = ({ second: { step, how } }: Recovery): string => `${how} ${step.step}`;
-  const distinct = [...group(all, keyOf).values()].map(([one]) => one!);
+  const distinct = firstOfEach(all, keyOf);
   return [...distinct, ...all.filter((one) => !distinct.includes(one)).slice(0, MORE_MAX)];
 }
 

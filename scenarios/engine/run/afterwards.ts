@@ -138,7 +138,7 @@ export class AfterwardsDriver {
     while (supervisorOf(caller.ports)?.fleet.isQuiet === true) yield LOOK_US;
     const isServed = yield* later.script(stage);
     this.#isBroken ||= !isServed;
-    // What else is wrong with a broken system mostly follows from that.
+    // Further findings in a broken system mostly have the same cause.
     if (this.#busy.size === 1 && !this.#isBroken) yield* this.#rest.script(stage, caller.ports);
   }
 

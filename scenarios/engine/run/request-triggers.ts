@@ -1,6 +1,6 @@
 /** Connects the notes of programs with the faults that wait for a request. */
 import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
+import { serviceNameAt } from '../../../properties/services/service-at.ts';
 import { Steps } from '../../../properties/services/steps.ts';
 import { waitsForRequest } from '../../../sim/targets.ts';
 import type { World } from '../../../sim/world.ts';
@@ -8,7 +8,7 @@ import type { ScenarioPlan, System } from '../author/scenario.ts';
 
 /** Replicas have the steps of their service, and all clients have the same. */
 export function stepsOf({ services = [] }: System): Steps {
-  return new Steps((host) => serviceAt(services, host)?.name ?? 'client');
+  return new Steps((host) => serviceNameAt(services, host));
 }
 
 /** @returns a listener of notes; null if no fault of the plan waits for a request */

@@ -101,7 +101,7 @@ export interface SeedResult extends SeedOutcome {
   readonly runs?: readonly OwnRun[];
   /** The checks with other findings than the one that the plan seeks. @internal */
   readonly wentPast?: readonly string[];
-  /** What the programs asked for, and the simulator refused. @internal */
+  /** The programs used these features, which are not simulated. @internal */
   readonly refusals?: readonly Refusal[];
 }
 

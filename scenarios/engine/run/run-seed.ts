@@ -63,7 +63,7 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   return result;
 }
 
-/** Of a plan with `trials`, this makes only the first run. That shows whether the calls work. */
+/** If the plan has `trials`, this makes only the first run. That shows whether the calls work. */
 function runCalm(scenario: Scenario, plan: ScenarioPlan, options: RunOptions): SeedResult {
   const own = { ...signsOfLife(options), tellStory: false };
   return aroundPlan(scenario, plan, () => runAndJudge(scenario, plan.world.seed, plan, own));

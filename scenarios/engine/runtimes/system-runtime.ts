@@ -81,6 +81,6 @@ export interface Reviewed {
   readonly undecided: SeedOutcome['undecided'];
   /** Why no operation succeeded; null: one did, or the reason is unknown. */
   readonly unserved: string | null;
-  /** What the programs asked for, and the simulator refused. */
+  /** The programs used these features, which are not simulated. */
   readonly refusals?: readonly Refusal[];
 }

@@ -35,7 +35,7 @@ export interface Program {
   readonly restartsOnlyOnFailure?: boolean;
   /** The service's program is process 1 of its container, so a signal without a listener does nothing. */
   readonly isPid1?: boolean | undefined;
-  /** What a deployment sends in place of SIGTERM. */
+  /** A deployment sends this in place of SIGTERM. */
   readonly stopSignal?: NodeJS.Signals | undefined;
   /** The program's functions are called from outside, so it does not end when it has nothing left to do. */
   readonly staysAlive?: boolean;

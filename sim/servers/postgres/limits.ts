@@ -4,7 +4,7 @@ import { errorField } from './protocol.ts';
 
 export interface Limit {
   readonly error: string;
-  /** What to do, as a sentence. */
+  /** A sentence that tells the user how to avoid the error. */
   readonly instead: string;
 }
 

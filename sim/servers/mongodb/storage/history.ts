@@ -3,6 +3,7 @@
  * means the same change in every boot.
  */
 import type { Doc } from '../values/value.ts';
+import { countWhile } from './sorted-list.ts';
 
 export interface Change {
   /** Its cluster time, followed by 32 bits that count the changes of that time from 1. */
@@ -66,13 +67,8 @@ export class History {
 
   /** Only a durable one. */
   firstAfter(position: bigint): Change | undefined {
-    let [low, high] = [0, this.changes.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.changes[middle]!.position > position) high = middle;
-      else low = middle + 1;
-    }
-    const change = this.changes[low];
+    const { changes } = this;
+    const change = changes[countWhile(changes.length, (i) => changes[i]!.position <= position)];
     return change !== undefined && timeOf(change.position) <= this.durableTime ? change : undefined;
   }
 }

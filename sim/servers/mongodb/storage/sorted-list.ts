@@ -54,7 +54,7 @@ export class SortedList<T> {
 }
 
 /** A binary search for the first number below `length` for which `holds` is false. */
-function countWhile(length: number, holds: (i: number) => boolean): number {
+export function countWhile(length: number, holds: (i: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -4,15 +4,16 @@
  */
 import { GO_ON } from '../wasm/hooks.ts';
 import type { Module, Process, Task } from './process.ts';
+import { settingReader } from './setting-reader.ts';
 
 /** Call it before PostgreSQL starts. */
 export function waitAtCommits(module: Module, running: () => Process): void {
-  const setting = module.newText('synchronous_commit');
+  const synchronousCommit = settingReader(module, 'synchronous_commit');
   const wait = (): number => (running().isTrusted ? GO_ON : module.stacks.suspend(waitForDisk()));
   module.hook('CommitTransaction', () => {
     const hasWritten = module.word(module.addressOf('XactTopFullTransactionId')) !== 0;
     if (!hasWritten) return GO_ON;
-    return module.textAt(module.exports['GetConfigOption']!(setting, 0, 0)) === 'off' ? GO_ON : wait();
+    return synchronousCommit() === 'off' ? GO_ON : wait();
   });
   // `COMMIT PREPARED` begins with it.
   module.hook('LockGXact', wait);

@@ -11,7 +11,7 @@ interface Edit {
   readonly parts: readonly string[];
   /** Undefined: the field is removed, unless it has a `newSize`. */
   readonly value: Maybe;
-  /** Of an array that has lost its last elements. */
+  /** The field is an array that has lost its last elements. */
   readonly newSize?: number;
 }
 
