@@ -48,22 +48,30 @@ export function isInSharedHelper({ property, subject, place }: Finding): boolean
   );
 }
 
-/** Whether the step has a line of a service, and not of a client. The line of a request is its sender's. */
-export function isOfService({ place, node, message }: StoryStep, servers: number): boolean {
-  return place !== undefined && (message?.from ?? node ?? servers) < servers;
+/** Whether the step has a line of a service, and not of a client. */
+export function isOfService(step: StoryStep, servers: number): boolean {
+  return step.place !== undefined && (hostOfPlace(step) ?? servers) < servers;
+}
+
+/** The line of a request is its sender's. */
+function hostOfPlace({ node, message }: StoryStep): number | null {
+  return message?.from ?? node;
 }
 
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
 function placesInTimeline({ story = [], servers, finding }: Told): readonly string[] {
   const isOwn = (step: StoryStep): boolean => isOfService(step, servers);
   const proof = story.filter(({ rule }) => rule === 'conflict');
-  if (proof.some(isOwn))
-    return proof
-      .filter(isOwn)
-      .map(({ place }) => place!)
-      .reverse();
-  if (!finding.evidence.some(({ operation }) => operation !== undefined)) return [];
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;
-  const last = story.findLast((step) => isOwn(step) && step.strand === strand);
-  return last === undefined ? [] : [last.place!];
+  const ofCall = story.filter((step) => isOwn(step) && step.strand === strand && !proof.includes(step));
+  const proving = proof.filter(isOwn).reverse();
+  const placesIn = (steps: readonly StoryStep[]): string[] => steps.map(({ place }) => place!);
+  if (proving.length === 0)
+    return finding.evidence.some(({ operation }) => operation !== undefined)
+      ? placesIn(ofCall.slice(-1))
+      : [];
+  if (finding.rule !== 'no-time-limit') return placesIn(proving);
+  // A timeout belongs to the line that sent the request, so that line comes before the one that awaits it.
+  const sent = ofCall.filter((step) => hostOfPlace(step) === proving[0]!.node).slice(-1);
+  return placesIn([...sent, ...proving]);
 }

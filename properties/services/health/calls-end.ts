@@ -32,6 +32,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       };
       const report = (call: StartedCall, at: number): void => {
         const { id, name, client: node, fromUs } = call;
+        calls.hung.add(id);
         const since = hasHadFaults
           ? `the faults have been over for ${wholeSeconds(at - healedUs)}`
           : 'there was no fault';

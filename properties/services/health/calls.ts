@@ -67,8 +67,10 @@ export class Calls implements Watch {
   ended: EndedCall | null = null;
   /** When each function first worked. */
   readonly firstWorkedUs = new Map<string, number>();
-  /** The calls that `calls-end` has reported. If one times out in the end, that is the same finding. */
+  /** The calls that `calls-end` has judged. If one times out in the end, that is no new finding. */
   readonly overdue = new Set<number>();
+  /** Those of them that it has reported. */
+  readonly hung = new Set<number>();
   readonly #unanswered = new Map<string, Answer>();
   readonly #nameOf: (host: number) => string;
 

@@ -34,9 +34,10 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
       const waiting: IndexedRequest[] = [];
       const isJudged = ({ root, server, facts }: IndexedRequest): boolean => {
         const call = root.kind === 'call' ? root.id : -1;
-        // `calls-end` reports a call that still waits, too.
+        // `calls-end` reports these calls, even if the client gives up later.
         return (
           !calls.open.has(call) &&
+          !calls.hung.has(call) &&
           !isExcepted(functions.get(call) ?? '', facts.shape, serviceOf(context, server))
         );
       };
