@@ -12,12 +12,13 @@ import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts
 import { recorderOf } from '../run/what-led-to.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { standardRuns } from './budget.ts';
+import { isLaterCase } from './later-case.ts';
 import { setupOf, type Setup } from './setup.ts';
 
 export interface Trial {
   /**
    * `void`: it proves nothing, because it violated something else, or because the failing call did not
-   * succeed in it.
+   * succeed in it. A run that `held` may end with a later case of the violation (`later-case.ts`).
    */
   readonly verdict: 'failed' | 'held' | 'void';
   readonly record: RunRecord;
@@ -107,9 +108,11 @@ export class Lab {
     const again = recorded(this.#scenario, setup, soughtOf(this.finding), this.#options.onProgress);
     if (again.verdict === 'refused') return trialOf('void', this.base.record, []);
     const record = again.record();
-    if (again.verdict === 'same') return trialOf('failed', record, logOf(record, again.finding));
+    if (again.verdict === 'same' && !isLaterCase(again.finding, this.finding, setup, record))
+      return trialOf('failed', record, logOf(record, again.finding));
     const log = logOf(record, null);
-    return trialOf(again.verdict === 'held' && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
+    const hasHeld = again.verdict === 'held' || again.verdict === 'same';
+    return trialOf(hasHeld && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
   }
 
   /** A run in which the failing call never gets to its assertion holds for no good reason. */

@@ -15,6 +15,8 @@ export interface Setup extends Pick<RunInputs, 'plan' | 'heldBack' | 'answersWel
 
 /** A shrunk run ends at its violation. In a changed run, the failing call needs time to end. */
 const slackUs = 5_000_000;
+/** A small change of the timing moves a violation by less than this. */
+const driftUs = 1_000_000;
 /** Other delays vary a constant latency by this share. */
 const jitter = 0.2;
 
@@ -45,6 +47,12 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
   });
   const setup = { plan: withWorld({ ...plan, clients }, { episodes }), decisions };
   return quorumUs + allUs === 0 ? longer(setup, slackUs) : setup;
+}
+
+/** Whether this instant lies in the extra time of an experiment, beyond the usual drift. */
+export function isInSlack({ plan }: Setup, atUs: number): boolean {
+  const { weatherUs, quorumUs, allUs } = plan.world.phases;
+  return quorumUs + allUs === 0 && atUs > weatherUs - slackUs + driftUs;
 }
 
 /** Healing and the final checks come later, so that what was moved still has its time. */
