@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { noteWords } from '../../../core/text/note-words.ts';
+import type { Finding } from '../../../properties/finding.ts';
 import { isLaterCase } from './later-case.ts';
+import type { Setup } from './setup.ts';
 
 /** The shown run ended at 2 s, and its experiment runs until 7 s. */
-const setup = { plan: { world: { phases: { weatherUs: 7_000_000, quorumUs: 0, allUs: 0 } } } };
+const setup = { plan: { world: { phases: { weatherUs: 7_000_000, quorumUs: 0, allUs: 0 } } } } as Setup;
 
-function doneTwice(id, at) {
+function doneTwice(id: number, at: number) {
   const evidence = { at, node: 0, text: noteWords('done', { id }) };
-  return { at: 7_000_000, evidence: [evidence, evidence] };
+  return { at: 7_000_000, evidence: [evidence, evidence] } as unknown as Finding;
 }
 
 test.each([
@@ -19,5 +21,5 @@ test.each([
   const observations = done.map((id) => ({
     observation: { kind: 'recorded', name: 'done', fields: { id } },
   }));
-  expect(isLaterCase(found, doneTwice(10, 2_000_000), setup, { observations })).toBe(expected);
+  expect(isLaterCase(found, doneTwice(10, 2_000_000), setup, { observations } as never)).toBe(expected);
 });
