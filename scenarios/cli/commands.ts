@@ -34,6 +34,7 @@ export const commands = {
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
       compose: repeated('with app: the compose file to read; may be repeated (detected)'),
+      service: text('with app: the service of the compose file that is your server (detected)'),
       entry: text('with app: the file that starts your server (detected)'),
       agents: flag('with app: add a section for coding agents to AGENTS.md'),
     },

@@ -38,10 +38,14 @@ export function initApp(given: string, { agents = false, ...choices }: Options, 
 }
 
 /** Writes all files or none. @throws InputError those of `readApp` and `writeNew` */
-function writeScenario(folder: string, { compose, entry }: Choices, outlet: Outlet): void {
+function writeScenario(folder: string, { compose, entry, service }: Choices, outlet: Outlet): void {
   const project = new Project(process.cwd());
   const local = (path: string): string => slashed(relative('.', path));
-  const app = readApp(project, folder, { compose: compose?.map(local), entry: entry && local(entry) });
+  const app = readApp(project, folder, {
+    compose: compose?.map(local),
+    entry: entry && local(entry),
+    service,
+  });
   const files = appFiles(app, folder, slashed(relative(project.top, project.root)));
   const { written, configured } = writeNew('app', folder, files, '*.scenario.mjs');
   const scenario = `${folder}/${scenarioFile}`;
@@ -61,7 +65,9 @@ function writeScenario(folder: string, { compose, entry }: Choices, outlet: Outl
       : paragraphs('Yours:', [`${configured} stays as it is; add '${scenario}' to its scenarios`])),
     ...[...install, ...builds].map((command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command),
     `Then:       npx stormglass run${configured === undefined ? '' : ` --scenario ${scenario}`} --seeds 5`,
-    `At night:   move ${folder}/${workflowFile} to .github/workflows/`,
+    files.some(({ path }) => path === workflowFile)
+      ? `At night:   move ${folder}/${workflowFile} to .github/workflows/`
+      : 'At night:   no workflow was written, because the path of this folder has "${{"',
   ]);
 }
 

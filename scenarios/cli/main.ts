@@ -64,13 +64,13 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     const { coreSections } = await import('../dev/bench/core-sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
-  async init({ example, dir, color, compose, entry, agents }) {
+  async init({ example, dir, color, compose, service, entry, agents }) {
     const outlet = new Outlet(color, false);
     if (example === 'app')
-      return (await import('./init-app.ts')).initApp(dir, { compose, entry, agents }, outlet);
-    if (compose === undefined && entry === undefined && !agents)
+      return (await import('./init-app.ts')).initApp(dir, { compose, service, entry, agents }, outlet);
+    if (compose === undefined && service === undefined && entry === undefined && !agents)
       return (await import('./init.ts')).init(example, dir, outlet);
-    throw new InputError('BAD_OPTION', '--compose, --entry and --agents go with init app only.', [
+    throw new InputError('BAD_OPTION', '--compose, --service, --entry and --agents go with init app only.', [
       'try: npx stormglass init app --entry src/server.ts',
     ]);
   },

@@ -8,7 +8,10 @@ import type { Sources } from './sources.ts';
 const maxDepth = 3;
 
 export type ApiDocument =
-  { readonly file: string } | { readonly path: string } | { readonly unknownIn: string };
+  | { readonly file: string }
+  | { readonly path: string }
+  | { readonly unknownIn: string }
+  | { readonly passedOver: string; readonly because: string };
 
 const argument = String.raw`\s*([^,\n]{1,120}?)\s*`;
 /** Calls that offer a document, each with its path as the group. */
@@ -51,7 +54,9 @@ export function findApiDocument(
     )?.file;
   if (file !== undefined) return { file };
   const page = sources.first(sending) ?? sources.first(showing);
-  return page === undefined ? offered : at(page.file, [`'${mountOf(sources, page.file)}'`, page.groups[0]!]);
+  return page === undefined
+    ? (offered ?? passedOver(project))
+    : at(page.file, [`'${mountOf(sources, page.file)}'`, page.groups[0]!]);
 }
 
 /** The file that offers the document, and the expressions that make its path. */
@@ -81,10 +86,27 @@ function isDocument(project: Project, path: string): boolean {
   const text = project.peek(path);
   // A file that is too large to look into counts by its name.
   if (text === '') return /(openapi|swagger)\.\w+$/.test(path);
-  return (
-    /(^|[{,])\s{0,9}["']?(openapi|swagger)["']?: ?["']?[23]/m.test(text) &&
-    /\bpaths["']?:(\s|#.*\n|\{)*["']?\//.test(text)
+  return flawOf(text) === undefined;
+}
+
+/** A file with the usual name of a document, and why it is none. */
+function passedOver(project: Project): ApiDocument | undefined {
+  const file = project.files.find(
+    (path) => /(^|\/)(openapi|swagger)\.(ya?ml|json)$/.test(path) && !/test|fixture/.test(path),
   );
+  if (file === undefined) return undefined;
+  const because = project.isPrivate(file) ? 'git ignores it' : flawOf(project.peek(file));
+  return because === undefined ? undefined : { passedOver: file, because };
+}
+
+function flawOf(text: string): string | undefined {
+  const version = /(?:^|[{,])\s{0,9}["']?(?:openapi|swagger)["']?[ \t]*:(\s*)["']?[23]/m.exec(text);
+  if (version === null) return 'it does not name version 2 or 3 in a field "openapi" or "swagger"';
+  if (version[1]!.includes('\u00a0'))
+    return 'a no-break space stands before its version. Replace it with a space';
+  return /\bpaths["']?[ \t]*:(\s|#.*\n|\{)*["']?\//.test(text)
+    ? undefined
+    : 'it lists no route under "paths"';
 }
 
 interface Scope {

@@ -7,7 +7,7 @@ import { object, quote } from './literals.ts';
 import { localhostFile } from './localhost.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
-import { workflowText } from './workflow-text.ts';
+import { fitsWorkflow, workflowText } from './workflow-text.ts';
 
 export interface AppFile {
   readonly path: string;
@@ -43,11 +43,15 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
         ]
       : []),
     ...standInFiles.filter(({ path }) => [...app.modules.values()].includes(`./${path}`)),
-    {
-      path: workflowFile,
-      about: 'a GitHub workflow that tries new seeds each night',
-      text: workflowText(app, `${folder}/${scenarioFile}`, inRepository),
-    },
+    ...(fitsWorkflow(inRepository)
+      ? [
+          {
+            path: workflowFile,
+            about: 'a GitHub workflow that tries new seeds each night',
+            text: workflowText(app, `${folder}/${scenarioFile}`, inRepository),
+          },
+        ]
+      : []),
   ];
 }
 

@@ -1,8 +1,8 @@
 /** Chooses among the compose files of a project, and among their services. */
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
+import type { ValueOf } from './compose-file.ts';
 import { readCompose, type Container } from './compose.ts';
-import type { Variables } from './env-files.ts';
 import type { Project } from './project.ts';
 import { serverOfContainer, unsupportedContainer } from './server-kinds.ts';
 
@@ -18,6 +18,10 @@ export interface Compose {
 }
 
 const standardNames = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
+/** Compose takes the first of these, whatever the name of the main file. */
+const overrideNames = ['compose', 'docker-compose'].flatMap((name) =>
+  ['yml', 'yaml'].map((ending) => `${name}.override.${ending}`),
+);
 const composeName = /(^|\/)((docker-)?compose([._-][^/]*)?|[^/]*[._-]compose)\.(ya?ml|json)$/;
 
 /**
@@ -25,10 +29,10 @@ const composeName = /(^|\/)((docker-)?compose([._-][^/]*)?|[^/]*[._-]compose)\.(
  * @param given the files that the user has named
  * @throws InputError BAD_PROJECT_FILE, NO_COMPOSE_FILE
  */
-export function chooseCompose(project: Project, known: Variables, given: readonly string[]): Compose {
+export function chooseCompose(project: Project, valueOf: ValueOf, given: readonly string[]): Compose {
   const read = (files: readonly string[]): Compose => ({
     files,
-    containers: active(readCompose(project, files, known)),
+    containers: active(readCompose(project, files, valueOf)),
   });
   const missing = given.find((file) => !project.has(file));
   if (missing !== undefined) {
@@ -64,8 +68,8 @@ const isForTests = (path: string): boolean => /test|e2e|[._-]ci[._-]|example|dev
 
 function withRelatives(project: Project, file: string): string[] {
   if (!isStandard(file)) return [file];
-  const overrides = ['yaml', 'yml'].map((ending) => file.replace(/ya?ml$/, `override.${ending}`));
-  return [file, ...overrides.filter((path) => project.has(path))];
+  const overrides = overrideNames.map((name) => posix.join(posix.dirname(file), name));
+  return [file, ...overrides.filter((path) => project.has(path)).slice(0, 1)];
 }
 
 function unlessBad(read: () => Compose): Compose[] {

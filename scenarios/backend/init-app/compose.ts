@@ -1,20 +1,20 @@
-/** Reads the services of a compose file, with its override, `include` and `extends`. */
+/** Reads the containers of compose files, with their overrides, `include` and `extends`. */
 import { posix } from 'node:path';
-import { z } from 'zod';
-import {
-  Budget,
-  checkCount,
-  interpolate,
-  merged,
-  namesOnly,
-  readEnvFile,
-  type Variables,
-} from './env-files.ts';
+import { readComposeFile, type ComposeDocument, type Service, type ValueOf } from './compose-file.ts';
+import { mergedService } from './compose-merge.ts';
+import { checkCount, merged, namesOnly, readEnvFile, type Variables } from './env-files.ts';
 import { badFile, type Project } from './project.ts';
-import { parseYaml } from './yaml-file.ts';
+import type { KeyPath } from './yaml-file.ts';
 
 /** A line for a shell, or its words. */
 export type CommandLine = string | readonly string[];
+
+export interface Build {
+  readonly context: string;
+  readonly dockerfile: string;
+  readonly target?: string;
+  readonly args: Variables;
+}
 
 /** Paths are relative to the project. */
 export interface Container {
@@ -22,7 +22,7 @@ export interface Container {
   /** All names by which other containers reach it. */
   readonly aliases: readonly string[];
   readonly image?: string;
-  readonly build?: { readonly context: string; readonly dockerfile: string; readonly target?: string };
+  readonly build?: Build;
   readonly command?: CommandLine;
   readonly entrypoint?: CommandLine;
   readonly healthcheck?: CommandLine;
@@ -31,137 +31,75 @@ export interface Container {
   /** Whether an init process starts the command. */
   readonly init?: boolean;
   readonly env: Variables;
+  /** The files that `env_file` names. They may be missing. */
+  readonly envFiles: readonly string[];
   readonly ports: readonly { readonly published: string; readonly target: string }[];
   readonly mounts: readonly { readonly source: string; readonly target: string }[];
   readonly needs: readonly string[];
   readonly profiles: readonly string[];
 }
 
-const text = z.string();
-const texts = z.array(text);
-const line = z.union([text, texts]);
-const optional = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).partial();
-const serviceSchema = optional({
-  image: text,
-  container_name: text,
-  hostname: text,
-  build: z.union([text, optional({ context: text, dockerfile: text, target: text })]),
-  command: line,
-  entrypoint: line,
-  healthcheck: optional({ test: line }),
-  stop_signal: text,
-  stop_grace_period: text,
-  init: text,
-  environment: z.union([texts, z.record(text, text.optional())]),
-  env_file: z.union([text, z.array(z.union([text, z.object({ path: text })]))]),
-  ports: z.array(z.union([text, optional({ published: text, target: text })])),
-  volumes: z.array(z.union([text, optional({ source: text, target: text })])),
-  depends_on: z.union([texts, z.record(text, z.unknown())]),
-  networks: z.union([texts, z.record(text, optional({ aliases: texts }).optional())]),
-  links: texts,
-  profiles: texts,
-  extends: z.union([text, z.object({ service: text, file: text.optional() })]),
-});
-const fileSchema = optional({
-  include: z.array(z.union([text, z.object({ path: line })])),
-  services: z.record(text, serviceSchema.optional()),
-});
-type Service = z.infer<typeof serviceSchema>;
-
 const maxSteps = 10;
 
 /** Later files change the services of earlier ones. @throws InputError BAD_PROJECT_FILE */
-export function readCompose(project: Project, paths: readonly string[], known: Variables): Container[] {
-  const parsed = new Map<string, ReturnType<typeof parseFile>>();
-  const load = (path: string, steps: number): ReturnType<typeof parseFile> => {
-    if (steps > maxSteps) throw badFile(path, null, `include or extends goes more than ${maxSteps} deep`);
-    if (!parsed.has(path)) parsed.set(path, parseFile(project, path, known));
+export function readCompose(project: Project, paths: readonly string[], valueOf: ValueOf): Container[] {
+  const parsed = new Map<string, readonly ComposeDocument[]>();
+  const load = (path: string, folder: string): readonly ComposeDocument[] => {
+    if (!parsed.has(path)) parsed.set(path, readComposeFile(project, path, folder, valueOf));
     return parsed.get(path)!;
   };
-  const containerIn = (path: string, name: string, steps: number): Container => {
-    const { services = {}, lineOf } = load(path, steps);
-    const service = services[name] ?? {};
-    const own = containerOf(project, path, name, service);
-    if (service.extends === undefined) return own;
-    const { service: base, file } =
-      typeof service.extends === 'string' ? { service: service.extends } : service.extends;
-    const other = file === undefined ? path : beside(path, file);
-    if (!project.has(other) || !Object.hasOwn(load(other, steps).services ?? {}, base))
-      throw badFile(path, lineOf(['services', name, 'extends']), `${other} has no service "${base}"`);
-    return overridden({ ...containerIn(other, base, steps + 1), aliases: [] }, own);
+  const extended = (path: string, document: ComposeDocument, name: string, steps: number): Service => {
+    if (steps > maxSteps) throw badFile(path, null, `include or extends goes more than ${maxSteps} deep`);
+    const own = document.services.get(name)!;
+    if (own.extends === undefined) return own;
+    const { service, file = path } = own.extends;
+    const others = project.has(file) ? load(file, posix.dirname(file)) : [];
+    const other = others.find(({ services }) => services.has(service));
+    if (other === undefined) {
+      const line = document.lineOf(['services', name, 'extends']);
+      throw badFile(path, line, `${file} has no service "${service}"`);
+    }
+    return mergedService(extended(file, other, service, steps + 1), own, clearedIn(document, name));
   };
-  const containers = new Map<string, Container>();
+  const services = new Map<string, { service: Service; file: string }>();
   const added = new Set<string>();
-  const add = (path: string): void => {
-    if (added.has(path)) return;
-    added.add(path);
-    const { include = [], services = {} } = load(path, 0);
-    for (const one of include.flatMap((one) => (typeof one === 'string' ? one : one.path)))
-      add(beside(path, one));
-    for (const name of Object.keys(services)) {
-      const [earlier, container] = [containers.get(name), containerIn(path, name, 0)];
-      containers.set(name, earlier === undefined ? container : overridden(earlier, container));
+  const add = (files: readonly string[]): void => {
+    for (const path of files.filter((one) => !added.has(one))) {
+      added.add(path);
+      for (const document of load(path, posix.dirname(files[0]!))) {
+        for (const included of document.include) add(included);
+        for (const [name, ...rest] of document.cleared) {
+          if (name === undefined) services.clear();
+          else if (rest.length === 0) services.delete(String(name));
+        }
+        for (const name of document.services.keys()) {
+          const { service = {}, file = files[0]! } = services.get(name) ?? {};
+          const later = extended(path, document, name, 0);
+          services.set(name, { service: mergedService(service, later, clearedIn(document, name)), file });
+        }
+      }
     }
   };
-  for (const path of paths) add(path);
-  return [...containers.values()];
+  add(paths);
+  return [...services].map(([name, { service, file }]) => containerOf(project, file, name, service));
 }
 
-function parseFile(project: Project, path: string, known: Variables) {
-  const { data, lineOf } = parseYaml(path, project.read(path));
-  const budget = new Budget();
-  const filled = (value: unknown, at: readonly PropertyKey[]): unknown => {
-    const refuse = (cause: string): never => {
-      throw badFile(path, lineOf(at), `this value ${cause}`);
-    };
-    if (typeof value === 'string')
-      return budget.take(
-        interpolate(value, (name) => known.get(name) ?? undefined, refuse),
-        refuse,
-      );
-    if (Array.isArray(value)) return value.map((one, index) => filled(one, [...at, index]));
-    if (typeof value !== 'object' || value === null) return undefined;
-    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, filled(one, [...at, key])]));
-  };
-  const all = filled(data, []) ?? {};
-  const result = fileSchema.safeParse(isFirstVersion(all) ? { services: all } : all);
-  if (result.success) return { ...result.data, lineOf };
-  const at = result.error.issues[0]?.path ?? [];
-  throw badFile(path, lineOf(at), `${at.join('.') || 'the file'} does not have a form that Compose takes`);
+function clearedIn({ cleared }: ComposeDocument, service: string): KeyPath[] {
+  return cleared.flatMap(([name, ...rest]) => (name === service && rest.length > 0 ? [rest] : []));
 }
 
-/** The first version of the format has its services at the top. */
-function isFirstVersion(file: object): boolean {
-  const isService = ([name, one]: [string, unknown]): boolean =>
-    !name.startsWith('x-') && typeof one === 'object' && ('image' in one! || 'build' in one!);
-  return !('services' in Object(file)) && Object.entries(file).some(isService);
-}
-
-function beside(file: string, path: string): string {
-  return posix.isAbsolute(path) ? path : posix.join(posix.dirname(file), path.replaceAll('\\', '/'));
-}
-
-function containerOf(project: Project, path: string, name: string, service: Service): Container {
-  const { environment = [], env_file = [], depends_on = [], networks = [], links = [] } = service;
-  const fromFiles = [env_file]
-    .flat()
-    .map((file) => beside(path, typeof file === 'string' ? file : file.path))
-    .filter((file, at, all) => project.has(file) && all.lastIndexOf(file) === at)
-    .map((file) => readEnvFile(project, file));
-  const pairs = Array.isArray(environment)
-    ? environment.map((pair) => pair.split(/=(.*)/s))
-    : Object.entries(environment);
-  // An empty value mostly comes from a `${NAME}` that only the user's own .env fills.
-  const env = merged(...fromFiles, new Map(pairs.map(([key = '', value]) => [key, value || null])));
-  checkCount(path, env.size);
-  const bare = { name, aliases: [name], ports: [], mounts: [], needs: [], profiles: [] };
-  if (project.isPrivate(path)) return { ...bare, env: namesOnly(env) };
-  const { image, command, entrypoint, container_name, hostname } = service;
-  const build = typeof service.build === 'string' ? { context: service.build } : service.build;
-  const context = beside(path, build?.context ?? '.').replace(/(.)\/$/, '$1');
-  const inNetworks = Array.isArray(networks)
-    ? []
-    : Object.values(networks).flatMap((one) => one?.aliases ?? []);
+/** @param file the first one that defines the service */
+function containerOf(project: Project, file: string, name: string, service: Service): Container {
+  const { image, command, entrypoint, container_name, hostname, env_file = [] } = service;
+  const fromFiles = env_file
+    .filter(({ path }, at) => project.has(path) && env_file.findLastIndex((one) => one.path === path) === at)
+    .map(({ path, isRaw, givesValues }) => {
+      const variables = readEnvFile(project, path, isRaw ? 'raw' : 'compose');
+      return givesValues ? variables : namesOnly(variables);
+    });
+  const env = merged(...fromFiles, variablesOf(service.environment));
+  checkCount(file, env.size);
+  const inNetworks = Object.values(service.networks ?? {}).flatMap((one) => one?.aliases ?? []);
   return {
     name,
     aliases: [name, container_name, hostname, ...inNetworks].filter((alias) => alias !== undefined),
@@ -172,41 +110,26 @@ function containerOf(project: Project, path: string, name: string, service: Serv
     ...(service.stop_signal && { stopSignal: service.stop_signal }),
     ...(service.stop_grace_period && { stopGracePeriod: service.stop_grace_period }),
     ...(service.init && { init: /^(true|yes|on|y)$/i.test(service.init) }),
-    ...(build !== undefined && {
-      build: {
-        context,
-        dockerfile: posix.join(context, build.dockerfile ?? 'Dockerfile'),
-        ...(build.target !== undefined && { target: build.target }),
-      },
-    }),
+    ...(service.build !== undefined && { build: buildOf(service.build, posix.dirname(file)) }),
     env,
-    ports: (service.ports ?? []).map((port) => {
-      if (typeof port !== 'string') return { published: port.published ?? '', target: port.target ?? '' };
-      const [target = '', published = ''] = port
-        .replace(/\/\w+$/, '')
-        .split(':')
-        .reverse();
-      return { published, target };
-    }),
-    mounts: (service.volumes ?? []).map((volume) => {
-      const [source = '', target = ''] =
-        typeof volume === 'string' ? volume.split(':') : [volume.source, volume.target];
-      return { source: beside(path, source), target };
-    }),
-    needs: [...(Array.isArray(depends_on) ? depends_on : Object.keys(depends_on)), ...links],
+    envFiles: env_file.map(({ path }) => path),
+    ports: service.ports ?? [],
+    mounts: Object.entries(service.volumes ?? {}).map(([target, source]) => ({ source, target })),
+    needs: [...Object.keys(service.depends_on ?? {}), ...(service.links ?? [])],
     profiles: service.profiles ?? [],
   };
 }
 
-function overridden(base: Container, changes: Container): Container {
+function buildOf(build: NonNullable<Service['build']>, folder: string): Build {
+  const context = (build.context ?? folder).replace(/(.)\/$/, '$1');
   return {
-    ...base,
-    ...changes,
-    aliases: [...base.aliases, ...changes.aliases],
-    env: merged(base.env, changes.env),
-    ports: [...base.ports, ...changes.ports],
-    mounts: [...base.mounts, ...changes.mounts],
-    needs: [...base.needs, ...changes.needs],
-    profiles: [...base.profiles, ...changes.profiles],
+    context,
+    dockerfile: posix.join(context, build.dockerfile ?? 'Dockerfile'),
+    ...(build.target !== undefined && { target: build.target }),
+    args: variablesOf(build.args),
   };
+}
+
+function variablesOf(values: Service['environment'] = {}): Variables {
+  return new Map(Object.entries(values).map(([name, value]) => [name, value ?? null]));
 }

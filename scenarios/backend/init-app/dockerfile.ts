@@ -1,8 +1,17 @@
 /** Finds what the image of a Dockerfile starts, and with which variables. */
-import { Arg, DockerfileParser, Env, From, JSONInstruction, type Instruction } from 'dockerfile-ast';
-import type { CommandLine } from './compose.ts';
+import {
+  Arg,
+  DockerfileParser,
+  Env,
+  From,
+  JSONInstruction,
+  type Instruction,
+  type Property,
+} from 'dockerfile-ast';
+import type { Build, CommandLine } from './compose.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { interpolate, type Variables } from './env-files.ts';
+import { dockerfileValue } from './env-quoting.ts';
 import { badFile, type Project } from './project.ts';
 
 export interface Image {
@@ -32,10 +41,10 @@ export function findDockerfile(project: Project): string | undefined {
 }
 
 /**
- * @param target a stage; the last one if it is not given
+ * @param build without a target, the last stage counts
  * @throws InputError BAD_PROJECT_FILE
  */
-export function readDockerfile(project: Project, path: string, target?: string): Image {
+export function readDockerfile(project: Project, path: string, { target, args }: Partial<Build> = {}): Image {
   if (!project.has(path) || project.isPrivate(path)) return noImage;
   const text = project.read(path);
   if (text.length > maxLength)
@@ -53,10 +62,11 @@ export function readDockerfile(project: Project, path: string, target?: string):
         },
       );
     if (instruction instanceof Arg) {
-      for (const one of instruction.getProperties())
-        // A secret could reach a variable with a plain name.
-        if (one.getValue() !== null && !isSecretName(one.getName()))
-          buildArguments.set(one.getName(), fill(one.getValue()!));
+      // A secret could reach a variable with a plain name.
+      for (const one of instruction.getProperties().filter((one) => !isSecretName(one.getName()))) {
+        const value = args?.get(one.getName()) ?? (one.getValue() === null ? null : fill(writtenValue(one)));
+        if (value !== null) buildArguments.set(one.getName(), value);
+      }
     } else if (instruction instanceof From) {
       const base = fill(instruction.getImage() ?? '').toLowerCase();
       const node = /(?:^|\/)node(?:js)?:?(\d+)/.exec(base)?.[1];
@@ -68,10 +78,14 @@ export function readDockerfile(project: Project, path: string, target?: string):
   return (target === undefined ? undefined : stages.get(target.toLowerCase())) ?? image;
 }
 
+function writtenValue(property: Property): string {
+  return dockerfileValue(property.getUnescapedValue() ?? '');
+}
+
 function changesBy(instruction: Instruction, { env }: Image, fill: (text: string) => string): Partial<Image> {
   if (instruction instanceof Env) {
     const own = instruction.getProperties().filter((one) => !ofTheImage.test(one.getName()));
-    const pairs = own.map((one) => [one.getName(), fill(one.getValue() ?? '') || null] as const);
+    const pairs = own.map((one) => [one.getName(), fill(writtenValue(one)) || null] as const);
     return { env: new Map([...env, ...pairs]) };
   }
   const text = (instruction.getArgumentsContent() ?? '').replace(/\\[ \t]*\n/g, ' ');

@@ -1,6 +1,7 @@
 /** Files of variables, such as `.env.example`, and `${NAME:-default}` in their values. */
 import { posix } from 'node:path';
 import { parse } from 'dotenv';
+import { composeValues, literally } from './env-quoting.ts';
 import { badFile, lineAt, maxBytes, type Project } from './project.ts';
 import { documentVariant } from './server-kinds.ts';
 
@@ -23,8 +24,14 @@ export function namesOnly(variables: Variables): Variables {
   return new Map([...variables.keys()].map((name) => [name, null]));
 }
 
+/**
+ * Loaders read the same text differently. `dotenv` also stands for Node's `--env-file`: both leave `$` alone.
+ * `raw` is a format of Compose's `env_file`.
+ */
+export type Grammar = 'dotenv' | 'dotenv-expand' | 'compose' | 'raw';
+
 /** @throws InputError BAD_PROJECT_FILE */
-export function readEnvFile(project: Project, path: string): Variables {
+export function readEnvFile(project: Project, path: string, grammar: Grammar): Variables {
   const text = project.read(path);
   const given = parsed(path, text);
   if (project.isPrivate(path)) return namesOnly(given);
@@ -33,6 +40,8 @@ export function readEnvFile(project: Project, path: string): Variables {
   if (slip !== null && ![...given.values()].some((value) => value.includes(slip[0])))
     throw badFile(path, lineAt(text, slip.index), 'this line has no "=" between its name and its value');
   const [variables, budget] = [new Map<string, string>(), new Budget()];
+  const inCompose =
+    grammar === 'compose' || grammar === 'raw' ? composeValues(text, grammar === 'raw') : null;
   for (const [name, value] of given) {
     const start = (): number => Math.max(0, text.search(assignmentOf(name, '')));
     const refuse = (cause: string): never => {
@@ -40,10 +49,11 @@ export function readEnvFile(project: Project, path: string): Variables {
     };
     if (/^["'`]/.test(value) && !value.includes(value[0]!, 1) && assignmentOf(name, `${value[0]}`).test(text))
       refuse('has no closing quote');
-    const isLiteral = !value.includes('$') || assignmentOf(name, "'").test(text);
+    const expands = grammar === 'dotenv-expand' && value.includes('$') && !assignmentOf(name, "'").test(text);
+    const template = inCompose?.get(name) ?? (expands ? value.replaceAll('\\$', '$$$$') : literally(value));
     const valueOf = (other: string): string | undefined =>
       variables.get(other) ?? (other === name ? undefined : given.get(other));
-    variables.set(name, budget.take(isLiteral ? value : interpolate(value, valueOf, refuse), refuse));
+    variables.set(name, budget.take(interpolate(template, valueOf, refuse), refuse));
   }
   return variables;
 }
@@ -137,9 +147,9 @@ export function exampleFile(project: Project): string | undefined {
 }
 
 /** The variables of committed files that loaders read by themselves. The scenario hides those files, too. */
-export function committedVariables(project: Project, mode: string): Variables {
+export function committedVariables(project: Project, mode: string, grammar: Grammar): Variables {
   const path = `.env.${mode}`;
-  return project.files.includes(path) && project.has(path) ? readEnvFile(project, path) : new Map();
+  return project.files.includes(path) && project.has(path) ? readEnvFile(project, path, grammar) : new Map();
 }
 
 /** The user's own files, which give names only. */

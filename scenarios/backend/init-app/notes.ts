@@ -63,7 +63,7 @@ function noteOnLeftOut(container: Container): string {
   const what = `The service "${container.name}" of the compose file is left out.`;
   const kind = serverKinds.find(({ pool }) => pool?.image.test(imageName(container)));
   return kind === undefined
-    ? `${what} If the application calls it, add it as a service or as a stub().`
+    ? `${what} If the application calls it, add it as a service or as a stub(). If it is the application, name it with --service.`
     : `${what} Its address leads straight to ${kind.title}. So a run cannot show the mistakes that need a pool: ${kind.pool!.hides}.`;
 }
 
@@ -113,6 +113,8 @@ export function notesOnCode(sources: Sources): string[] {
 }
 
 export function notesOnDocument(document: ApiDocument | undefined, url: string): string[] {
+  if (document !== undefined && 'passedOver' in document)
+    return [`${document.passedOver} is not used as the OpenAPI document: ${document.because}.`];
   if (document === undefined || !('unknownIn' in document)) return [];
   return [
     `${document.unknownIn} offers an OpenAPI document, but does not show its address. To make calls from it, write workload: openApi('${url}/ITS-PATH').`,

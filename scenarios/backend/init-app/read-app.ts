@@ -13,8 +13,10 @@ import {
   merged,
   privateFiles,
   readEnvFile,
+  type Grammar,
   type Variables,
 } from './env-files.ts';
+import { grammarOfEnv } from './env-loader.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { quote } from './literals.ts';
@@ -26,7 +28,7 @@ import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
 import { packagesForImage, settingsOf } from './server-settings.ts';
-import { findServers, hostName, kindsWithClient } from './servers.ts';
+import { deployedServers, findServers, hostName, kindsWithClient } from './servers.ts';
 import { Sources } from './sources.ts';
 import { StepFinder } from './steps.ts';
 
@@ -34,31 +36,37 @@ import { StepFinder } from './steps.ts';
 export interface Choices {
   readonly compose?: readonly string[] | undefined;
   readonly entry?: string | undefined;
+  readonly service?: string | undefined;
 }
 
 /**
  * @param folder where the scenario will be
- * @throws InputError NO_PACKAGE, BAD_PACKAGE, BAD_PROJECT_FILE, NO_ENTRY_FILE, NO_COMPOSE_FILE
+ * @throws InputError NO_PACKAGE, BAD_PACKAGE, BAD_PROJECT_FILE, NO_ENTRY_FILE, NO_COMPOSE_FILE, BAD_OPTION
  */
 export function readApp(project: Project, folder: string, choices: Choices = {}): App {
   const manifest = readManifest(project);
   const packages = packagesOf(manifest);
   const example = exampleFile(project);
-  const examples = example === undefined ? new Map() : exampleVariables(project, example);
   const personal = privateFiles(project);
-  const { files, containers } = chooseCompose(project, examples, choices.compose ?? []);
-  const finder = new StepFinder(project, manifest, examples);
-  const programs = findPrograms(project, manifest, containers, finder, choices.entry);
+  let forCompose: Variables | undefined;
+  const valueOf = (name: string): string | undefined =>
+    (forCompose ??= exampleVariables(project, example, 'compose')).get(name) ?? undefined;
+  const { files, containers } = chooseCompose(project, valueOf, choices.compose ?? []);
   const sources = new Sources(project);
-  const names = personal.map((file) => readEnvFile(project, file));
+  const grammar = grammarOfEnv(manifest, sources, containers);
+  const examples = exampleVariables(project, example, grammar);
+  const finder = new StepFinder(project, manifest, examples);
+  const programs = findPrograms(project, manifest, containers, finder, choices);
+  const names = personal.map((file) => readEnvFile(project, file, grammar));
   const mode = givenVariables(examples, programs, names).get('NODE_ENV')!;
-  const committed = withMadeUpAddresses(committedVariables(project, mode));
+  const committed = withMadeUpAddresses(committedVariables(project, mode, grammar));
   const given = givenVariables(merged(committed, examples), programs, names);
   const standIns = madeUpFor(project, personal);
 
   const hosts = new Set(['localhost', 'client', 'api']);
   const clients = kindsWithClient(packages, sources);
-  const servers = findServers(containers, clients, merged(sources.variables, given), hosts);
+  const found = findServers(containers, clients, merged(sources.variables, given), hosts);
+  const { servers, notes: onUndeclared } = deployedServers(project, found, programs.main.container, given);
   const document = findApiDocument(project, sources, given);
   const launcher = new Launcher({
     project,
@@ -100,7 +108,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   return {
     name: hostName(posix.basename(manifest.name) || 'app', new Set()),
     read: ['package.json', ...files, programs.dockerfile, example, ...personal]
-      .filter((file) => file !== undefined)
+      .filter((file): file is string => file !== undefined && project.has(file))
       .map((file) => (project.isPrivate(file) ? `${file} (names only)` : file)),
     env: launcher.environment.values,
     open: launcher.environment.open,
@@ -128,7 +136,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     url: launcher.url,
     ready: ready ?? true,
     firstPath: ready ?? healthPath(sources) ?? '/',
-    document: document !== undefined && 'unknownIn' in document ? undefined : document,
+    document: document !== undefined && ('file' in document || 'path' in document) ? document : undefined,
     modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),
     addons: addons.allowed,
     node: node.seen,
@@ -145,6 +153,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
         given,
         database !== undefined,
       ),
+      ...onUndeclared,
       ...settings.flatMap(({ notes }) => notes),
       ...[programs.main, ...programs.workers].flatMap(({ stopping }) => stopping?.notes ?? []),
       ...addons.notes,
@@ -179,7 +188,8 @@ function nodeOf(project: Project, { image }: Programs): { wanted: number; seen: 
 }
 
 /** Without an example file, a committed `.env.development` serves as one. Its addresses are real. */
-function exampleVariables(project: Project, path: string): Variables {
-  const variables = readEnvFile(project, path);
+function exampleVariables(project: Project, path: string | undefined, grammar: Grammar): Variables {
+  if (path === undefined) return new Map();
+  const variables = readEnvFile(project, path, grammar);
   return isEnvFile(path) ? withMadeUpAddresses(variables) : variables;
 }

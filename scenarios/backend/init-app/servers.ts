@@ -1,6 +1,7 @@
 /** Finds the servers that an application needs. */
 import type { Container } from './compose.ts';
 import type { Variables } from './env-files.ts';
+import type { Project } from './project.ts';
 import {
   serverKinds,
   serverOfContainer,
@@ -57,6 +58,30 @@ export function findServers(
     return isUsed(kind, withClient, variables) ? [{ kind, host: hostName(kind.host, taken) }] : [];
   });
   return servers.sort((a, b) => order.indexOf(a.kind.holds) - order.indexOf(b.kind.holds));
+}
+
+/**
+ * Code may use a server only if a variable names it. If the compose file runs the application without that
+ * server, the scenario does so, too.
+ * @param given the variables of the project's files
+ */
+export function deployedServers(
+  project: Project,
+  found: readonly Server[],
+  own: Container | undefined,
+  given: Variables,
+): { readonly servers: readonly Server[]; readonly notes: readonly string[] } {
+  if (found.every(({ container }) => container === undefined)) return { servers: found, notes: [] };
+  const undeclared = found.filter(({ container, kind }) => container === undefined && kind.holds !== 'mail');
+  const knowsAllVariables = own?.envFiles.every((file) => project.has(file)) ?? false;
+  const isNamed = ({ kind }: Server): boolean =>
+    [...given].some(([name, value]) => (serverOfUrl(value) ?? serverOfVariable(name)) === kind);
+  const unused = undeclared.filter((server) => knowsAllVariables && !isNamed(server));
+  const noteOn = (server: Server): string =>
+    unused.includes(server)
+      ? `${server.kind.title} is left out, because the compose file runs the application without it. If you deploy it, add ${server.kind.name}() and its variable.`
+      : `The compose file has no ${server.kind.title}, but the project's packages or variables name it, so the scenario has it. If you deploy none, remove "${server.host}" and its variables.`;
+  return { servers: found.filter((server) => !unused.includes(server)), notes: undeclared.map(noteOn) };
 }
 
 function isUsed(kind: ServerKind, withClient: ReadonlySet<ServerKind>, variables: Variables): boolean {

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import type { CommandLine } from './compose.ts';
-import { merged, readEnvFile, type Variables } from './env-files.ts';
+import { merged, readEnvFile, type Grammar, type Variables } from './env-files.ts';
 import { jsonIn, type Manifest } from './manifest.ts';
 import { nestEntry, sourceOf, toolOfFile } from './program-files.ts';
 import type { Project } from './project.ts';
@@ -74,7 +74,7 @@ export class StepFinder {
     if (/^(gosu|su-exec)$/.test(name)) return this.#command(args.slice(1), setting);
     if (/^(npm|pnpm|yarn)$/.test(name) || (name === 'bun' && args[0] === 'run'))
       return this.#manager(name, args, setting);
-    if (/^(env-cmd|dotenvx?)$/.test(name)) return this.#envLoader(args, setting);
+    if (/^(env-cmd|dotenvx?)$/.test(name)) return this.#envLoader(name, args, setting);
     if (/^(npm-run-all|run-[sp]|concurrently)$/.test(name)) return this.#several(name, args, setting);
     if (/^(ba|a|da|z)?sh$/.test(name)) return this.#shell(args, setting);
     if (name.endsWith('.sh') || name.includes('entrypoint')) return this.#shell(words, setting);
@@ -108,21 +108,25 @@ export class StepFinder {
     ];
   }
 
-  #envLoader(words: readonly string[], setting: Setting): Step[] {
+  #envLoader(tool: string, words: readonly string[], setting: Setting): Step[] {
     const withValue = /^(-[efv]|--(file|env-file|environments?))$/;
     const own = words.slice(words[0] === 'run' ? 1 : 0);
     // `dotenv -c` may or may not have a value.
     const rest = words.includes('-c') && own.includes('--') ? own.slice(own.indexOf('--') + 1) : undefined;
     const given = leadingOptions(own, withValue);
     const values = given.options.map(([, value]) => value);
-    return this.#command(rest ?? given.rest, this.#loading(withAssignments(setting, values), values));
+    const grammar = tool === 'env-cmd' ? 'dotenv' : 'dotenv-expand';
+    return this.#command(
+      rest ?? given.rest,
+      this.#loading(withAssignments(setting, values), values, grammar),
+    );
   }
 
-  #loading(setting: Setting, files: readonly string[]): Setting {
+  #loading(setting: Setting, files: readonly string[], grammar: Grammar): Setting {
     const there = files.filter((file) => this.#project.has(file) && !/\.(js|json)$/.test(file));
     return {
       ...setting,
-      loaded: merged(setting.loaded, ...there.map((file) => readEnvFile(this.#project, file))),
+      loaded: merged(setting.loaded, ...there.map((file) => readEnvFile(this.#project, file, grammar))),
     };
   }
 
@@ -179,7 +183,10 @@ export class StepFinder {
         return `${name === '-r' ? '--require' : name} ${file === undefined ? value : `./${file}`}`;
       });
     const envFiles = options.filter(([name]) => name.startsWith('--env-file')).map(([, value]) => value);
-    const setting = { ...this.#loading(outer, envFiles), preloads: [...outer.preloads, ...preloads] };
+    const setting = {
+      ...this.#loading(outer, envFiles, 'dotenv'),
+      preloads: [...outer.preloads, ...preloads],
+    };
     const tool = toolOfFile(path);
     if (tool !== undefined) return this.#command([tool, ...args], setting);
     const file = sourceOf(this.#project, path === '.' ? this.#manifest.main || 'index' : path);

@@ -4,6 +4,11 @@ import type { App } from './app.ts';
 import { indented } from './literals.ts';
 import type { PackageManager } from './manifest.ts';
 
+/** GitHub would evaluate such a part of a path, and `defaults.run` allows no expression that escapes it. */
+export function fitsWorkflow(project: string): boolean {
+  return !project.includes('${{');
+}
+
 /**
  * @param scenario its path in the project
  * @param project the folder of the project in its repository

@@ -1,26 +1,31 @@
 /** Reads YAML or JSON within limits, and knows the line of each value. */
-import { CST, isNode, Lexer, parseDocument, visit, type Document } from 'yaml';
+import { CST, isNode, isPair, Lexer, parseAllDocuments, visit, type Document } from 'yaml';
 import { badFile, lineAt } from './project.ts';
 
 const maxDepth = 50;
 const maxAliases = 1_000;
 const maxValues = 20_000;
 
-export interface YamlFile {
+export type KeyPath = readonly PropertyKey[];
+
+export interface YamlDocument {
+  /** Without the keys whose values have the tag `!reset`. */
   readonly data: unknown;
+  /** The paths of the values with `!reset` or `!override`. Compose does not merge those. */
+  readonly cleared: readonly KeyPath[];
   /** The line of the value at this path, or of the nearest one above it. */
-  lineOf(path: readonly PropertyKey[]): number;
+  lineOf(path: KeyPath): number;
 }
 
-/** Compose's own tags say how files merge. Their values stay as they are. */
-const customTags = ['!reset', '!override'].flatMap((tag) => [
-  { tag, resolve: (text: string) => (tag === '!reset' ? null : text) },
+const mergeTags = ['!reset', '!override'];
+const customTags = mergeTags.flatMap((tag) => [
+  { tag, resolve: (text: string) => text },
   { tag, collection: 'seq' as const },
   { tag, collection: 'map' as const },
 ]);
 
 /** @throws InputError BAD_PROJECT_FILE */
-export function parseYaml(path: string, given: string): YamlFile {
+export function parseYaml(path: string, given: string): YamlDocument[] {
   // Text from a web page has no-break spaces, which YAML would take as a part of a key.
   const text = given.replace(/^[\w \u00a0.-]*:?\u00a0?/gm, (start) => start.replaceAll('\u00a0', ' '));
   const refuse = (offset: number, cause: string): never => {
@@ -28,26 +33,47 @@ export function parseYaml(path: string, given: string): YamlFile {
   };
   checkDepth(text, refuse);
   // The check for unique keys takes quadratic time.
-  const document = parseDocument(text, { merge: true, prettyErrors: false, uniqueKeys: false, customTags });
-  const [error] = document.errors;
-  if (error?.code === 'RESOURCE_EXHAUSTION') refuse(error.pos[0], `it is nested more than ${maxDepth} deep`);
-  // The text after a colon comes from the file, which may be a secret.
-  if (error !== undefined) refuse(error.pos[0], `this is not valid YAML: ${error.message.split(/[:;] /)[0]}`);
-  keepSpelling(document);
-  checkAliases(document, refuse);
-  const lineOf = (keys: readonly PropertyKey[]): number => {
-    const node: unknown = document.getIn(keys, true);
-    if (isNode(node)) return lineAt(text, node.range?.[0] ?? 0);
-    return keys.length === 0 ? 1 : lineOf(keys.slice(0, -1));
-  };
-  try {
-    return { data: document.toJS({ maxAliasCount: -1 }), lineOf };
-  } catch (cause) {
-    throw badFile(path, null, (cause as Error).message);
-  }
+  const options = { merge: true, prettyErrors: false, uniqueKeys: false, customTags };
+  const documents: readonly Document[] = parseAllDocuments(text, options);
+  for (const { errors } of documents) checkErrors(errors, refuse);
+  checkAliases(documents, refuse);
+  return documents.map((document) => {
+    keepSpelling(document);
+    const cleared = takeMergeTags(document);
+    const lineOf = (keys: KeyPath): number => {
+      const node: unknown = document.getIn(keys, true);
+      if (isNode(node)) return lineAt(text, node.range?.[0] ?? 0);
+      return keys.length === 0 ? 1 : lineOf(keys.slice(0, -1));
+    };
+    try {
+      return { data: document.toJS({ maxAliasCount: -1 }), cleared, lineOf };
+    } catch (cause) {
+      throw badFile(path, null, (cause as Error).message);
+    }
+  });
 }
 
 type Refuse = (offset: number, cause: string) => never;
+
+function checkErrors([error]: Document['errors'], refuse: Refuse): void {
+  if (error?.code === 'RESOURCE_EXHAUSTION') refuse(error.pos[0], `it is nested more than ${maxDepth} deep`);
+  // The text after a colon comes from the file, which may be a secret.
+  if (error !== undefined) refuse(error.pos[0], `this is not valid YAML: ${error.message.split(/[:;] /)[0]}`);
+}
+
+/** Returns the paths of the values that have such a tag, and removes those with `!reset`. */
+function takeMergeTags(document: Document): KeyPath[] {
+  const paths: KeyPath[] = [];
+  visit(document, {
+    Pair(_, pair, above) {
+      const tag = isNode(pair.value) ? pair.value.tag : undefined;
+      if (tag === undefined || !mergeTags.includes(tag)) return undefined;
+      paths.push([...above, pair].filter(isPair).map(({ key }) => String(key)));
+      return tag === '!reset' ? visit.REMOVE : undefined;
+    },
+  });
+  return paths;
+}
 
 /** Before the parser, whose recursion a deep file would end. */
 function checkDepth(text: string, refuse: Refuse): void {
@@ -73,11 +99,11 @@ function keepSpelling(document: Document): void {
 }
 
 /** Counts what the aliases would expand to, without expanding them. */
-function checkAliases(document: Document, refuse: Refuse): void {
+function checkAliases(documents: readonly Document[], refuse: Refuse): void {
   const anchors = new Map<string, unknown>();
   const sizes = new Map<unknown, number>();
   let [total, aliases] = [0, 0];
-  visit(document, {
+  const visitor: Parameters<typeof visit>[1] = {
     Node(_, node, above) {
       const offset = node.range?.[0] ?? 0;
       if (above.length > 2 * maxDepth) refuse(offset, `it is nested more than ${maxDepth} deep`);
@@ -93,5 +119,6 @@ function checkAliases(document: Document, refuse: Refuse): void {
       total += size;
       if (total > maxValues) refuse(offset, 'with its aliases, it has more than 20,000 values');
     },
-  });
+  };
+  for (const document of documents) visit(document, visitor);
 }

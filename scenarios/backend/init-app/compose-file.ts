@@ -1,0 +1,182 @@
+/** Reads one compose file. Each field of a service gets its long form, so that files can merge by key. */
+import { posix } from 'node:path';
+import { z } from 'zod';
+import { Budget, interpolate } from './env-files.ts';
+import { badFile, type Project } from './project.ts';
+import { parseYaml, type KeyPath, type YamlDocument } from './yaml-file.ts';
+
+/** Gives the value for a `${NAME}`. */
+export type ValueOf = (name: string) => string | undefined;
+
+const text = z.string();
+const texts = z.array(text);
+const line = z.union([text, texts]);
+const pairs = z.union([texts, z.record(text, text.optional())]);
+const optional = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).partial();
+const serviceSchema = optional({
+  image: text,
+  container_name: text,
+  hostname: text,
+  build: z.union([text, optional({ context: text, dockerfile: text, target: text, args: pairs })]),
+  command: line,
+  entrypoint: line,
+  healthcheck: optional({ test: line }),
+  stop_signal: text,
+  stop_grace_period: text,
+  init: text,
+  environment: pairs,
+  env_file: z.union([text, z.array(z.union([text, z.object({ path: text, format: text.optional() })]))]),
+  ports: z.array(z.union([text, optional({ published: text, target: text })])),
+  volumes: z.array(z.union([text, optional({ source: text, target: text })])),
+  depends_on: z.union([texts, z.record(text, z.unknown())]),
+  networks: z.union([texts, z.record(text, optional({ aliases: texts }).optional())]),
+  links: texts,
+  profiles: texts,
+  extends: z.union([text, z.object({ service: text, file: text.optional() })]),
+});
+const documentSchema = optional({
+  include: z.array(z.union([text, z.object({ path: line })])),
+  services: z.record(text, serviceSchema.optional()),
+});
+type Written = z.infer<typeof serviceSchema>;
+
+/** Paths are relative to the project. A variable without a value is undefined. */
+export type Service = Partial<ReturnType<typeof longForm>>;
+
+export interface ComposeDocument {
+  /** Each entry has the files of one project, which merge in their order. */
+  readonly include: readonly (readonly string[])[];
+  readonly services: ReadonlyMap<string, Service>;
+  /** `!reset` and `!override` remove what earlier files have at these paths. Each begins with a service. */
+  readonly cleared: readonly KeyPath[];
+  readonly lineOf: YamlDocument['lineOf'];
+}
+
+/**
+ * @param folder its paths begin there: for an override, at the file that it overrides
+ * @throws InputError BAD_PROJECT_FILE
+ */
+export function readComposeFile(
+  project: Project,
+  path: string,
+  folder: string,
+  valueOf: ValueOf,
+): ComposeDocument[] {
+  const budget = new Budget();
+  const fill = (value: string, refuse: (cause: string) => never): string =>
+    budget.take(interpolate(value, valueOf, refuse), refuse);
+  return parseYaml(path, project.read(path)).map((document) => {
+    const { include = [], services = {} } = checked(path, document, fill);
+    const isPrivate = project.isPrivate(path);
+    const serviceOf = (written: Written = {}): Service => {
+      const service = longForm(written, folder);
+      return isPrivate ? withNamesOnly(service) : service;
+    };
+    return {
+      include: include.map((one) => [typeof one === 'string' ? one : one.path].flat().map(inFolder(folder))),
+      services: new Map(Object.entries(services).map(([name, one]) => [name, serviceOf(one)])),
+      cleared: isPrivate
+        ? []
+        : document.cleared.flatMap(([top, ...rest]) => (top === 'services' ? [rest] : [])),
+      lineOf: document.lineOf,
+    };
+  });
+}
+
+function checked(
+  path: string,
+  { data, lineOf }: YamlDocument,
+  fill: (value: string, refuse: (cause: string) => never) => string,
+): z.infer<typeof documentSchema> {
+  const filled = (value: unknown, at: KeyPath): unknown => {
+    if (typeof value === 'string') {
+      const result = fill(value, (cause) => {
+        throw badFile(path, lineOf(at), `this value ${cause}`);
+      });
+      return result !== value && isVariable(at) ? unlessEmpty(result, at) : result;
+    }
+    if (Array.isArray(value)) return value.map((one, index) => filled(one, [...at, index]));
+    if (typeof value !== 'object' || value === null) return undefined;
+    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, filled(one, [...at, key])]));
+  };
+  const all = filled(data, []) ?? {};
+  const result = documentSchema.safeParse(isFirstVersion(all) ? { services: all } : all);
+  if (result.success) return result.data;
+  const at = result.error.issues[0]?.path ?? [];
+  throw badFile(path, lineOf(at), `${at.join('.') || 'the file'} does not have a form that Compose takes`);
+}
+
+function isVariable(at: KeyPath): boolean {
+  return at.at(-2) === 'environment' || at.at(-2) === 'args';
+}
+
+/** Only the user's own .env fills such a `${NAME}`. So the value is unknown, and not empty. */
+function unlessEmpty(value: string, at: KeyPath): string | undefined {
+  return typeof at.at(-1) === 'number' ? value.replace(/^([^=]*)=$/, '$1') : value || undefined;
+}
+
+/** The first version of the format has its services at the top. */
+function isFirstVersion(file: object): boolean {
+  const isService = ([name, one]: [string, unknown]): boolean =>
+    !name.startsWith('x-') && typeof one === 'object' && ('image' in one! || 'build' in one!);
+  return !('services' in Object(file)) && Object.entries(file).some(isService);
+}
+
+function inFolder(folder: string): (path: string) => string {
+  return (path) => (posix.isAbsolute(path) ? path : posix.join(folder, path.replaceAll('\\', '/')));
+}
+
+function longForm(written: Written, folder: string) {
+  const { environment, env_file = [], ports = [], volumes = [], depends_on = [], networks = [] } = written;
+  const located = inFolder(folder);
+  const build = typeof written.build === 'string' ? { context: written.build } : written.build;
+  const base = typeof written.extends === 'string' ? { service: written.extends } : written.extends;
+  const byName = <T>(given: string[] | Record<string, T>): Record<string, T | undefined> =>
+    Array.isArray(given) ? Object.fromEntries(given.map((name) => [name, undefined])) : given;
+  return {
+    ...written,
+    build: build && {
+      ...build,
+      context: build.context === undefined ? undefined : located(build.context),
+      args: valuesOf(build.args),
+    },
+    extends: base && {
+      service: base.service,
+      file: base.file === undefined ? undefined : located(base.file),
+    },
+    environment: valuesOf(environment),
+    env_file: [env_file].flat().map((file) => {
+      const { path, format } = typeof file === 'string' ? { path: file, format: undefined } : file;
+      return { path: located(path), isRaw: format === 'raw', givesValues: true };
+    }),
+    ports: ports.map((port) => {
+      if (typeof port !== 'string') return { published: port.published ?? '', target: port.target ?? '' };
+      const [target = '', published = ''] = port
+        .replace(/\/\w+$/, '')
+        .split(':')
+        .reverse();
+      return { published, target };
+    }),
+    /** By target: the source. */
+    volumes: Object.fromEntries(
+      volumes.map((volume) => {
+        const [source = '', target = ''] =
+          typeof volume === 'string' ? volume.split(':') : [volume.source, volume.target];
+        return [target, located(source)];
+      }),
+    ),
+    depends_on: byName(depends_on),
+    networks: byName(networks),
+  };
+}
+
+function valuesOf(given: z.infer<typeof pairs> = {}): Record<string, string | undefined> {
+  return Array.isArray(given) ? Object.fromEntries(given.map((pair) => pair.split(/=(.*)/s, 2))) : given;
+}
+
+function withNamesOnly({ environment = {}, env_file = [] }: Service): Service {
+  return {
+    environment: Object.fromEntries(Object.keys(environment).map((name) => [name, undefined])),
+    env_file: env_file.map((file) => ({ ...file, givesValues: false })),
+  };
+}

@@ -1,0 +1,99 @@
+/** Projects as published products ship them: an image without a build, and a server in a package. */
+import { describe, expect, test } from 'vitest';
+import { appFiles } from './app-files.ts';
+import { appIn, appOf, folderWith, needing } from './project.test-support.ts';
+
+const compose = (services: object) => ({
+  'compose.yaml': JSON.stringify({ services: { ...services, db: { image: 'postgres' } } }),
+});
+
+describe('a service with an image', () => {
+  const service = (image: string) => ({
+    image,
+    depends_on: ['db'],
+    ports: ['4242:4242'],
+    environment: { DATABASE_URL: 'postgres://me@db/main' },
+    healthcheck: { test: 'curl http://localhost:4242/up' },
+  });
+  const taken = { url: 'http://api:4242', ready: '/up' };
+
+  test.each([
+    ['main', 'ghcr.io/acme/shop-server:2'],
+    ['app', 'acme/platform'],
+  ])('is the application if a name shows that: %s, %s', (name, image) => {
+    const app = appOf(compose({ [name]: service(image), login: service('keycloak/keycloak') }));
+    expect(app).toMatchObject(taken);
+    expect(app.env.get('DATABASE_URL')).toBe('postgres://me@db:5432/main');
+  });
+
+  test('is left out otherwise, until --service names it', () => {
+    const folder = folderWith(compose({ graph: service('hasura/graphql-engine') }));
+    expect(appIn(folder).notes.join()).toContain('name it with --service');
+    expect(appIn(folder, { service: 'graph' })).toMatchObject(taken);
+    expect(() => appIn(folder, { service: 'db' })).toThrow('--service names "db"');
+  });
+});
+
+describe('a server in a package', () => {
+  const files = {
+    'node_modules/tiny/package.json': '{ "bin": { "tiny-server": "bin/serve" } }',
+    'node_modules/tiny/bin/serve': '',
+  };
+  const manifest = { scripts: { start: 'tiny-server --config c.yaml' }, ...needing('tiny') };
+
+  test.each([[undefined], ['node_modules/tiny/bin/serve']])(
+    'starts as its script says; entry %s',
+    (entry) => {
+      expect(appIn(folderWith(files, manifest), { entry }).main).toMatchObject({
+        run: 'node_modules/tiny/bin/serve',
+        args: ['--config', 'c.yaml'],
+      });
+    },
+  );
+
+  test('is no tool of a frontend', () => {
+    const app = appOf({}, { scripts: { start: 'react-scripts start' }, ...needing('react-scripts') });
+    expect(app.main.run).toBe('src/server.js');
+  });
+
+  test('--entry counts, whatever the name of its file', () => {
+    expect(appIn(folderWith({ 'check-in.js': '' }), { entry: 'check-in.js' }).main.run).toBe('check-in.js');
+  });
+});
+
+describe('a server that the compose file lacks', () => {
+  const optional = { 'src/server.js': 'if (process.env.REDIS_URL) connect()' };
+  const appWith = (services: object) => appOf({ ...optional, ...compose(services) }, needing('pg', 'redis'));
+
+  test('is left out if the compose file runs the application without it', () => {
+    const { servers, env, notes } = appWith({ app: { build: '.' } });
+    expect([servers.map(({ kind }) => kind), env.has('REDIS_URL')]).toEqual([['postgres'], false]);
+    expect(notes.join()).toContain('Redis is left out');
+  });
+
+  test.each([
+    [{}],
+    [{ app: { build: '.', environment: ['REDIS_URL'] } }],
+    [{ app: { build: '.', env_file: '.env' } }],
+  ])('stays, with a note, if it may run elsewhere: %j', (services) => {
+    const { servers, notes } = appWith(services);
+    expect(servers.map(({ kind }) => kind)).toEqual(['postgres', 'redis']);
+    expect(notes.join()).toContain('The compose file has no Redis');
+  });
+});
+
+test.each([
+  ['openapi:\u00a03.0.3\npaths:\n  /a: {}', 'a no-break space'],
+  ['paths:\n  /a: {}', 'it does not name version 2 or 3'],
+  ['openapi: 3.0.3\npaths: {}', 'it lists no route'],
+])('a note names an OpenAPI document that is not used: %j', (text, cause) => {
+  const { document, notes } = appOf({ 'openapi.yaml': text });
+  expect(document).toBeUndefined();
+  expect(notes.join()).toContain(`openapi.yaml is not used as the OpenAPI document: ${cause}`);
+});
+
+test('no workflow holds a path that GitHub would evaluate', () => {
+  const paths = (folder: string) => appFiles(appOf({}), 'stormglass', folder).map(({ path }) => path);
+  expect(paths('apps/api')).toContain('nightly.yml');
+  expect(paths('apps/${{ github.sha }}')).not.toContain('nightly.yml');
+});

@@ -1,0 +1,128 @@
+/** Chooses the command that starts the application. */
+import { InputError } from '../../engine/input/input-error.ts';
+import type { CommandLine } from './compose.ts';
+import { isMigration, isSeed, nativeTool } from './job-kinds.ts';
+import type { Manifest } from './manifest.ts';
+import { fileOfTool, sourceOf } from './program-files.ts';
+import type { Project } from './project.ts';
+import type { Step, StepFinder } from './steps.ts';
+
+/** A command, and where it was found. */
+type Command = readonly [from: string, command: CommandLine];
+
+interface Reading {
+  readonly project: Project;
+  readonly manifest: Manifest;
+  readonly finder: StepFinder;
+}
+
+export interface ChosenStart {
+  readonly from: string;
+  /** With the migrations that the image runs first. */
+  readonly steps: readonly Step[];
+  /** The server and its workers. */
+  readonly lasting: readonly Step[];
+}
+
+export const workerName = /worker|consumer|processor|scheduler|cron|(^|[^a-z])(jobs?|queues?)([^a-z]|$)/i;
+const startScripts = [
+  'start:prod',
+  'start:production',
+  'start',
+  'serve',
+  'server',
+  'prod',
+  'start:dev',
+  'dev',
+];
+const usualEntries = ['src/', '', 'server/', 'bin/'].flatMap((folder) =>
+  ['main', 'server', 'index', 'www', 'app'].map((name) => folder + name),
+);
+/** These commands build or serve a frontend, or start other packages. */
+const notABackend =
+  /^(react-scripts|vite|ng|vue-cli-service|webpack.*|parcel|expo|serve|http-server|tsc|babel|turbo|nx|lerna|rimraf)$/;
+const example = 'try: npx stormglass init app --entry src/server.ts';
+
+export function script(name: string): Command {
+  return [`the script "${name}"`, ['npm', 'run', name]];
+}
+
+/**
+ * @param declared the command of the image, and then others that come before the scripts
+ * @param entry the file that the user has named
+ * @throws InputError NO_ENTRY_FILE, BAD_PROJECT_FILE
+ */
+export function chooseStart(
+  reading: Reading,
+  declared: readonly Command[],
+  entry: string | undefined,
+): ChosenStart {
+  const follow = ([from, command]: Command): ChosenStart => {
+    const steps = reading.finder.stepsOf(command);
+    return { from, steps, lasting: endsWithMissingFile(steps) ? [] : steps.filter(isLasting) };
+  };
+  const commands = [...declared, ...startScripts.map(script)].map(follow);
+  if (entry !== undefined) return startOfEntry(reading, commands, entry);
+  const ofPackages = commands.map((one) => ({
+    ...one,
+    lasting: one.steps.slice(-1).filter((step) => isOfDependency(reading, step)),
+  }));
+  const byName = [reading.manifest.main, ...usualEntries].map((file) =>
+    follow(['its name', ['node', file || '.']]),
+  );
+  const chosen = [...commands, ...ofPackages, ...byName].find(({ lasting }) => lasting.length > 0);
+  if (chosen === undefined) throw noEntry(reading);
+  const ofImage = commands[0]!.steps;
+  return chosen.steps === ofImage ? chosen : { ...chosen, steps: [...ofImage, ...chosen.steps] };
+}
+
+/** If a command starts that file, its arguments and variables count. */
+function startOfEntry(reading: Reading, commands: readonly ChosenStart[], entry: string): ChosenStart {
+  const { project, manifest } = reading;
+  const file = sourceOf(project, entry);
+  if (file === undefined)
+    throw new InputError('NO_ENTRY_FILE', `--entry names ${entry}, but there is no such file.`, [example]);
+  const known = commands
+    .flatMap(({ steps }) => steps)
+    .find((step) => (step.file ?? fileOfTool(project, manifest, step.tool!)) === file);
+  const step = known ?? { file, args: [], env: new Map(), loaded: new Map(), preloads: [] };
+  return { from: '--entry', steps: [step], lasting: [step] };
+}
+
+/** A product may come as a package, so that the project has only its configuration. */
+function isOfDependency({ project, manifest }: Reading, step: Step): boolean {
+  const { tool } = step;
+  if (tool === undefined || notABackend.test(tool) || nativeTool.test(tool)) return false;
+  if (isMigration(step) || isSeed(step)) return false;
+  const needed = { ...manifest, devDependencies: {} };
+  return Object.hasOwn(manifest.dependencies, tool) || fileOfTool(project, needed, tool) !== undefined;
+}
+
+/** Such as `node server.js` in an image, where only the build makes that file. */
+function endsWithMissingFile(steps: readonly Step[]): boolean {
+  return /\.[cm]?js$/.test(steps.at(-1)?.tool ?? '');
+}
+
+/** Whether it may be a server or a worker. */
+export function isLasting(step: Step): boolean {
+  const { file, tool, args } = step;
+  if (file === undefined)
+    return /^(next (start|dev)|fastify start|(remix|react-router)-serve .*)$/.test(`${tool} ${args[0]}`);
+  const isTool = /(^|\/)(build|check|wait|copy|generate|esbuild)[^/]*$/.test(file);
+  return (
+    /\.[cm]?[jt]sx?$|(^|\/)[^./]+$/.test(file) &&
+    !isTool &&
+    !isMigration(step) &&
+    !isSeed(step) &&
+    (file !== 'bin/console.ts' || workerName.test(args.join(' ')))
+  );
+}
+
+function noEntry({ project, manifest }: Reading): InputError {
+  const hasWorkspaces = 'workspaces' in manifest || project.has('pnpm-workspace.yaml');
+  return new InputError(
+    'NO_ENTRY_FILE',
+    'no script of package.json, Dockerfile or compose file shows which file starts the application.',
+    [example, ...(hasWorkspaces ? ['or, in this workspace: run init app in the folder of the backend'] : [])],
+  );
+}
