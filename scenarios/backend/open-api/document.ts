@@ -41,6 +41,8 @@ export class ApiDocument {
   readonly #byFile = new Map<string, unknown>();
   /** The other file in which a reference stands. */
   readonly #homes = new WeakMap<object, string>();
+  /** For the content of each file: its schemas by their `$anchor`. */
+  readonly #anchors = new Map<unknown, ReadonlyMap<unknown, Part>>();
 
   private constructor(place: string, file: string | null, root: unknown) {
     this.place = place;
@@ -64,6 +66,16 @@ export class ApiDocument {
 
   /** The object that a value is or refers to; empty if it is no object. Fields beside `$ref` count. */
   follow(value: unknown): Part {
+    const { part, beside } = this.#followed(value);
+    return { ...part, ...beside };
+  }
+
+  /** The object itself that a value is or refers to. All references to it give the same one. */
+  targetOf(value: unknown): Part {
+    return this.#followed(value).part;
+  }
+
+  #followed(value: unknown): { readonly part: Part; readonly beside: Part } {
     let part = isPart(value) ? value : {};
     let beside: Part = {};
     for (let count = 0; typeof part['$ref'] === 'string'; count += 1) {
@@ -72,12 +84,13 @@ export class ApiDocument {
       beside = { ...others, ...beside };
       part = this.#target(reference, this.#homes.get(part));
     }
-    return { ...part, ...beside };
+    return { part, beside };
   }
 
   #target(reference: string, home: string | undefined): Part {
     const [path = '', pointer = ''] = reference.split('#');
     let found = path === '' && home === undefined ? this.root : this.#otherFile(path, home, reference);
+    if (/^[^/]/.test(pointer)) return this.#anchors.get(found)?.get(pointer) ?? {};
     for (const step of pointer.split('/').slice(1))
       found = (found as Part | undefined)?.[decoded(step).replaceAll('~1', '/').replaceAll('~0', '~')];
     // Generators leave references to types that they do not know. Any value will do for those.
@@ -98,14 +111,17 @@ export class ApiDocument {
     return this.#byFile.get(file);
   }
 
-  /** Refuses what is too deep or too large, and notes where the references of another file stand. */
+  /** Refuses what is too deep or too large, and notes the anchors and the references of another file. */
   #walk(root: unknown, place: string, home?: string): void {
     let parts = 0;
+    const anchors = new Map<unknown, Part>();
+    this.#anchors.set(root, anchors);
     const visit = (value: unknown, depth: number): void => {
       if (typeof value !== 'object' || value === null) return;
       if (depth > DEPTH_MAX) refuse(place, `it is nested more than ${DEPTH_MAX} levels deep`);
       if ((parts += 1) > PARTS_MAX) refuse(place, `it has more than ${PARTS_MAX} parts`);
       if (home !== undefined && '$ref' in value) this.#homes.set(value, home);
+      if ('$anchor' in value) anchors.set(value.$anchor, value);
       for (const inner of Object.values(value)) visit(inner, depth + 1);
     };
     visit(root, 1);

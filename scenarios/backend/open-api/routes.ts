@@ -55,7 +55,9 @@ export function basePathOf(holder: Part): string {
   const url = String(server?.['url'] ?? holder['basePath'] ?? '').replace(/\{(\w+)\}/g, (_, name: string) =>
     String(variables[name]?.['default'] ?? ''),
   );
-  return url.replace(/^(\w+:)?\/\/[^/]*|^[^/]*/, '').replace(/\/+$/, '');
+  // `api/v1` is a relative path. But documents also leave out the scheme: `localhost:3000/v1`.
+  const path = url.replace(/^(\w+:)?\/\/[^/]*|^(localhost\b|[^/]*[.:])[^/]*/, '');
+  return path.replace(/^(?=[^/])/, '/').replace(/\/+$/, '');
 }
 
 function routeOf(document: ApiDocument, path: string, item: Part, method: string): Route {
@@ -118,8 +120,10 @@ function bodyOfVersion2(parameters: readonly Parameter[], consumes: readonly str
   const fields = parameters.filter(({ place }) => place === 'formData');
   if (fields.length === 0) return null;
   const hasFile = fields.some(({ schema }) => schema['type'] === 'file');
+  const isMultipart =
+    hasFile || preferred(consumes.filter((type) => type.includes('form')))?.startsWith('multipart/') === true;
   return {
-    type: hasFile ? 'multipart/form-data' : 'application/x-www-form-urlencoded',
+    type: isMultipart ? 'multipart/form-data' : 'application/x-www-form-urlencoded',
     schema: {
       properties: Object.fromEntries(fields.map(({ name, schema }) => [name, schema])),
       required: fields.filter(({ isRequired }) => isRequired).map(({ name }) => name),

@@ -1,10 +1,11 @@
 /** Draws texts that a service is likely to accept. Most documents leave out formats, so names count, too. */
-import RandExp from 'randexp';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Part } from './document.ts';
+import { matching } from './patterns.ts';
 
 /** The same in all calls, so that a login fits an earlier sign-up. It passes the usual rules. */
 const PASSWORD = 'Storm9Glass!pw';
+const LENGTH_MAX = 10_000;
 
 type Make = (id: string, random: Words) => string;
 
@@ -40,13 +41,16 @@ const kinds: readonly (readonly [RegExp, Make])[] = [
  */
 export function drawText(schema: Part, names: readonly string[], id: string, random: Words): string {
   const { minLength = 0, maxLength = Infinity } = schema as { minLength?: number; maxLength?: number };
-  const [make] = [String(schema['format']), ...names.map(snakeCase)].flatMap((word) =>
-    kinds.filter(([pattern]) => pattern.test(word)).map(([, one]) => one),
+  const [make] = [String(schema['format'] ?? schema['contentEncoding']), ...names.map(snakeCase)].flatMap(
+    (word) => kinds.filter(([pattern]) => pattern.test(word)).map(([, one]) => one),
   );
   const text = make?.(id, random) ?? plain(id, random);
   // The id stands at the end of a plain text.
   const fitted = text.length > maxLength ? text.slice(text.length - maxLength) : text;
-  return matching(fitted.padStart(Math.min(minLength, 10_000), 'x'), schema['pattern'], random);
+  const lengths = { minLength: Math.min(minLength, LENGTH_MAX), maxLength };
+  const padded = fitted.padStart(lengths.minLength, 'x');
+  const { pattern } = schema;
+  return typeof pattern === 'string' ? matching(padded, pattern, lengths, random) : padded;
 }
 
 function snakeCase(name: string): string {
@@ -60,22 +64,6 @@ function snakeCase(name: string): string {
 function plain(id: string, random: Words): string {
   const letters = id.replace(/\d/g, (digit) => 'abdefghijk'[Number(digit)]!);
   return `text${random.below(4) === 0 ? letters : id}`;
-}
-
-function matching(text: string, pattern: unknown, random: Words): string {
-  if (typeof pattern !== 'string') return text;
-  try {
-    // Generators print a regular expression of JavaScript with its slashes.
-    const expression = new RegExp(/^\/(.*)\/\w*$/.exec(pattern)?.[1] ?? pattern);
-    if (expression.test(text)) return text;
-    const generator = new RandExp(expression);
-    generator.max = 8;
-    generator.randInt = (least, most) => random.between(least, most);
-    return generator.gen();
-  } catch {
-    // The pattern is of another language.
-    return text;
-  }
 }
 
 function uuid(random: Words): string {

@@ -7,7 +7,9 @@ import type { CallContext } from '../services/calls.ts';
 import type { Known } from '../services/known-values.ts';
 import { FILE, keysOf } from '../services/known-values.ts';
 import type { ApiDocument, Part } from './document.ts';
-import { isPart, listOf } from './document.ts';
+import { listOf } from './document.ts';
+import { fieldsToSend } from './fields.ts';
+import { flattened } from './schemas.ts';
 import { drawText } from './texts.ts';
 
 /** Schemas may contain themselves. Below these depths, optional fields and then all fields are left out. */
@@ -62,12 +64,12 @@ export class Values {
 
   /** A value that earlier answers should give. The drawn one stands in while there is none. */
   known(schema: Part, spot: Spot): Known {
-    const otherwise = this.#fresh(this.#merged(schema, 0), spot);
+    const otherwise = this.#fresh(this.#merged(schema), spot);
     return { $known: keysOf(spot.name, spot.owner), pick: this.#random.below(1_000), otherwise };
   }
 
   any(given: unknown, spot: Spot): unknown {
-    const schema = this.#merged(given, 0);
+    const schema = this.#merged(given);
     const isOpen = !['object', 'array', 'boolean'].includes(typeOf(schema)) && !('enum' in schema);
     const isKnown = GIVEN.test(spot.name) || (this.#reuses && REUSED.test(spot.name));
     return isOpen && isKnown ? this.known(schema, spot) : this.#fresh(schema, spot);
@@ -85,7 +87,7 @@ export class Values {
     if (type === 'array') return this.#array(schema, spot);
     if (type === 'boolean') return this.#random.below(2) === 0;
     if (type === 'integer' || type === 'number') return this.#number(schema);
-    if (type === 'file' || schema['format'] === 'binary') return FILE;
+    if (type === 'file' || isFile(schema)) return FILE;
     const names = this.#random.below(3) === 0 ? [spot.name, spot.owner] : [spot.name];
     return drawText(schema, names, this.#id + (spot.suffix ?? ''), this.#random);
   }
@@ -97,19 +99,11 @@ export class Values {
 
   #object(schema: Part, { name, owner, depth, suffix = '' }: Spot): unknown {
     if (depth > DEPTH_MAX) return {};
-    const required = listOf(schema['required']);
-    const described = this.#document.follow(schema['properties']);
-    const undescribed = required.filter((field) => !(String(field) in described));
-    const all = [...Object.entries(described), ...undescribed.map((field) => [String(field), {}] as const)];
-    const fields = all.filter(([field, inner]) => {
-      const { readOnly, required: isRequired } = this.#document.follow(inner);
-      if (readOnly === true) return false;
-      return (
-        required.includes(field) ||
-        isRequired === true ||
-        (depth <= OPTIONAL_DEPTH_MAX && this.sendsOptional())
-      );
-    });
+    const fields = fieldsToSend(
+      this.#document,
+      schema,
+      () => depth <= OPTIONAL_DEPTH_MAX && this.sendsOptional(),
+    );
     return Object.fromEntries(
       fields.map(([field, inner]) => [
         field,
@@ -150,13 +144,8 @@ export class Values {
     return (from + this.#random.below(Math.min(10, last - from + 1))) * step;
   }
 
-  /** The schema with all of `allOf`, and one of its alternatives. */
-  #merged(given: unknown, depth: number): Part {
-    const { allOf, oneOf, anyOf, ...own } = this.#document.follow(given);
-    if (depth > DEPTH_MAX) return own;
-    const alternatives = listOf(oneOf ?? anyOf).filter((one) => !isPart(one) || one['type'] !== 'null');
-    const others = [...listOf(allOf), ...(alternatives.length > 0 ? [this.#one(alternatives)] : [])];
-    return others.map((one) => this.#merged(one, depth + 1)).reduce((all, one) => combined(one, all), own);
+  #merged(given: unknown): Part {
+    return flattened(this.#document, given, (alternatives) => this.#one(alternatives));
   }
 
   #one<T>(choices: readonly T[]): T {
@@ -164,20 +153,18 @@ export class Values {
   }
 }
 
-function combined(first: Part, second: Part): Part {
-  const all = { ...first, ...second };
-  if (!isPart(all['properties']) && !Array.isArray(all['required'])) return all;
-  return {
-    ...all,
-    properties: { ...(first['properties'] as Part), ...(second['properties'] as Part) },
-    required: [...listOf(first['required']), ...listOf(second['required'])],
-  };
+/** OpenAPI 3.0 and 3.1 have different words for it. */
+function isFile({ format, contentMediaType, contentEncoding }: Part): boolean {
+  if (format === 'binary') return true;
+  const isRaw = typeof contentMediaType === 'string' && contentEncoding === undefined;
+  return isRaw && !/^text\/(plain|html|markdown)|json|xml/.test(contentMediaType);
 }
 
 function typeOf(schema: Part): string {
   const [type] = [schema['type']].flat().filter((one) => typeof one === 'string' && one !== 'null');
   if (type !== undefined) return String(type).toLowerCase();
-  if ('properties' in schema || Array.isArray(schema['required'])) return 'object';
+  if (['properties', 'additionalProperties', 'minProperties'].some((name) => name in schema)) return 'object';
+  if (Array.isArray(schema['required'])) return 'object';
   return 'items' in schema ? 'array' : 'string';
 }
 
