@@ -126,6 +126,20 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
     ...[3, 4, 5, 6].map((i) => `  closed ${i}`),
     '  bye',
   ],
+  // As drivers of databases make them.
+  'prints-many-fields.mjs': [
+    `const fields = Object.fromEntries(Array.from({ length: 300 }, (_, n) => ['field' + n, n]));
+     console.log(Object.assign(new Error('no such table'), { severity: 'ERROR' }, fields));
+     process.exit(1);`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (prints-many-fields.mjs:3)',
+    'It printed last:',
+    '  Error: no such table',
+    '  …',
+    ...[296, 297, 298].map((n) => `    field${n}: ${n},`),
+    '    field299: 299',
+    '  }',
+  ],
   // As pino does.
   'writes-in-the-background.mjs': [
     `import { write } from 'node:fs';

@@ -18,7 +18,12 @@ export const files = {
     const folder = new URL('seeds/', import.meta.url);
     const words = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
     await ask('SET menu ' + [...words, process.env.EXTRA, Math.random(), Date.now()].join());`,
-  'second.mjs': `import { ask } from './redis.mjs'; await ask('APPEND menu ,then'); process.exit(0);`,
+  'second.mjs': `
+    import { createServer } from 'node:net';
+    import { ask } from './redis.mjs';
+    await ask('APPEND menu ,then');
+    // As an application that migrates when it starts.
+    createServer().listen(3000, () => process.exit(0));`,
   'client.mjs': `import { ask } from './redis.mjs'; export const look = async () => [await ask('GET menu'), Date.now()];`,
 };
 

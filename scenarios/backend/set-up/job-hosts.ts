@@ -34,7 +34,7 @@ export class JobHosts {
         prepare: attachServer,
         names,
       })),
-      ...jobs.map((job) => ({ ...job, names })),
+      ...jobs.map((job) => ({ ...job, names, isJob: true as const })),
     ];
     this.system = {
       name: 'setup',

@@ -18,8 +18,8 @@ export interface Situation {
   readonly lastLines: readonly string[];
   readonly setbacks: Setbacks;
   readonly isListening: boolean;
-  /** Whether its service starts it again. */
-  readonly restarts: boolean;
+  /** Whether it is a service without `restartMs`. */
+  readonly lacksRestart: boolean;
 }
 
 const CAUSES_MAX = 4;
@@ -61,10 +61,10 @@ export function isAssertion(error: unknown): boolean {
 function adviceForEnding(
   error: unknown,
   ending: Ending,
-  { isListening, setbacks, restarts }: Situation,
+  { isListening, setbacks, lacksRestart }: Situation,
 ): readonly string[] {
   // Otherwise nothing shows that another start would go better.
-  if (ending === 'exit' && !restarts && (isListening || setbacks.closedPorts.size > 0))
+  if (ending === 'exit' && lacksRestart && (isListening || setbacks.closedPorts.size > 0))
     return ['try: restartMs: 1000 for its service, which starts it again as a supervisor would'];
   if (ending !== 'unhandledRejection') return [];
   return isAssertion(error)

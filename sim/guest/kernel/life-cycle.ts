@@ -109,7 +109,7 @@ export class LifeCycle implements Life {
     flushOutput(this.#guest);
     const [port] = this.#guest.sockets.ownPorts;
     // A script may end after its work. A server must not.
-    const isClean = code === 0 && port === undefined;
+    const isClean = code === 0 && (port === undefined || this.#guest.program.isJob === true);
     const served = port === undefined ? '' : ` while it listened on port ${port}`;
     const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
     if (state.name === 'exiting') error.stack = state.call.stack!;

@@ -267,9 +267,9 @@ export class RunningProgram implements ChildGuest {
     this.machine.setbacks.unknownHosts.add(name);
     return hosts;
   }
-  print(level: 'log' | 'warn' | 'error', text: string): void {
+  print(level: 'log' | 'warn' | 'error', text: string, continues?: boolean): void {
     // Code that runs when the program ends continues to its next await.
-    if (!this.hasEnded) printLines(this, level, text);
+    if (!this.hasEnded) printLines(this, level, text, continues);
   }
 
   start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): ChildGuest {
@@ -344,7 +344,7 @@ export class RunningProgram implements ChildGuest {
       hosts: [...this.program.names.keys()],
       env: (this.globals['process'] as NodeJS.Process).env,
       lastLines,
-      restarts: this.program.restartMs !== null,
+      lacksRestart: this.program.restartMs === null && this.program.isJob !== true,
       setbacks: this.machine.setbacks,
       isListening: this.sockets.listening.length > 0,
     });

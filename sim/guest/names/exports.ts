@@ -12,6 +12,7 @@ const real = createRequire(import.meta.url);
 
 /** The advice for a refused call, by module or by name. */
 const instead: { readonly [name: string]: string } = {
+  inspector: 'Switch off the profiler or debugger that calls it, or replace its package with `modules`.',
   'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
 };
 

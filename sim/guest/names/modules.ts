@@ -156,7 +156,8 @@ export const modules: { readonly [module: string]: Judged } = {
   },
   https: { simulated: 'Agent Server createServer get globalAgent request' },
   inspector: {
-    refused: 'Network Session close console open url waitForDebugger',
+    simulated: 'close url',
+    refused: 'Network Session console open waitForDebugger',
     22: { refused: 'NetworkResources' },
     24: { refused: 'DOMStorage' },
   },

@@ -74,7 +74,8 @@ export interface Guest {
   readonly sockets: OwnSockets;
   /** The hosts with this name or address; empty: it is unknown. */
   hostsOf(name: string): readonly number[];
-  print(level: 'log' | 'warn' | 'error', text: string): void;
+  /** @param continues whether the text belongs to the same write as the one before */
+  print(level: 'log' | 'warn' | 'error', text: string, continues?: boolean): void;
 
   /* Beginning and end. */
 

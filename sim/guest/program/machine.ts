@@ -16,8 +16,8 @@ export interface Machine {
   readonly hideEnvFiles: boolean;
   readonly processes: ProcessTable;
   readonly setbacks: Setbacks;
-  /** The last lines of all its programs. A logger may print from a thread. */
-  readonly printed: string[];
+  /** The lines of the last writes of all its programs. A logger may print from a thread. */
+  readonly printed: string[][];
   /** The port that stands for the path of each Unix socket. */
   readonly socketPorts: Map<string, number>;
   /** Where programs listen, and the addresses that their clients have chosen, by port. */

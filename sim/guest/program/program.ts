@@ -33,6 +33,8 @@ export interface Program {
   readonly restartMs: number | null;
   /** The program stays down after `process.exit(0)`, unless it listened on a port. */
   readonly restartsOnlyOnFailure?: boolean;
+  /** A job of the set-up. Its exit code 0 is a success even if it listens, and nothing restarts it. */
+  readonly isJob?: true;
   /** The service's program is process 1 of its container, so a signal without a listener does nothing. */
   readonly isPid1?: boolean | undefined;
   /** A deployment sends this in place of SIGTERM. */

@@ -24,7 +24,7 @@ export function makeOutput(guest: Guest, level: 'log' | 'error', fd: number): Wr
     write(chunk, _encoding, callback) {
       const lines = (begun + String(chunk)).split('\n');
       begun = lines.pop()!;
-      for (const line of lines) if (line !== '') guest.print(level, line);
+      for (const [i, line] of lines.filter(Boolean).entries()) guest.print(level, line, i > 0);
       notePrintedError(guest, lines.join('\n'));
       callback();
     },
