@@ -3,6 +3,7 @@
  * functions from plain data to lines. Times are virtual unless they say "wall".
  */
 import { groups, rollup, sum as sumOf } from 'd3-array';
+import { hasNoWorkingCall } from '../result/idle-baseline.ts';
 import { counted, duration, exact, hanging, label, short, columns, wrap } from '../words/figures.ts';
 import { rerunCommand, seedCommand } from '../words/commands.ts';
 import { isFailedAssertion } from '../words/heading.ts';
@@ -258,7 +259,10 @@ export function verdictSentence(campaign: CampaignTally): string {
       return `Interrupted: ${violations === 0 ? 'what was run passed' : `${counted(violations, 'kind')} of violation`}; ${did}${cut}`;
     case 'coverage-not-met': {
       const [notBegun] = campaign.scenarios.flatMap((tally) => whyNotBegun(tally) ?? []);
-      return `Coverage not met: ${notBegun ?? 'nothing was violated, but something was never tried'}; ${did}${cut}`;
+      const why = campaign.scenarios.some(hasNoWorkingCall)
+        ? 'no call succeeded, not even in the baseline run without faults'
+        : (notBegun ?? 'nothing was violated, but something was never tried');
+      return `Coverage not met: ${why}; ${did}${cut}`;
     }
     case 'undecided':
       if (runs === 0) return `Undecided: nothing was run.${cut}`;

@@ -1,8 +1,9 @@
 /** The end of a campaign in five lines: the verdict, and what was really tried. */
 import { sum } from 'd3-array';
 import { newFindingsOf } from '../../result/findings.ts';
+import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
 import { leftToTry } from '../../result/left-to-try.ts';
-import { campaignHash, missedIn, type CampaignTally } from '../../result/tally.ts';
+import { campaignHash, idleIn, missedIn, type CampaignTally } from '../../result/tally.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { counted, duration, exact } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';
@@ -53,7 +54,9 @@ function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
   // Beside a failure, it does not matter which checks had nothing to judge.
   const hidden = verdictOf(campaign) === 'violated' ? { judged: {} } : {};
-  const notes = scenarios.flatMap((tally) =>
+  // If no call works, the line `untried` has the cause, and warnings would only repeat its effects.
+  const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);
+  const notes = withWarnings.flatMap((tally) =>
     warningsOf({ ...tally, counters: { ...tally.counters, ...hidden } })
       // Such a heading has a list, and the summary counts what it lists.
       .filter((text) => !text.endsWith(':'))

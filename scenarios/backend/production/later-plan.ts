@@ -12,6 +12,7 @@ import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { baselineOf } from './baseline.ts';
 import { calmRunOf } from './calm-run.ts';
+import { markedIfIdle } from './idle-baseline.ts';
 import { longerLoad } from './longer-load.ts';
 import { notesOf, replayNotes } from './notes-of-run.ts';
 
@@ -56,7 +57,8 @@ export function withLaterCalls(
       afterwards: { withinUs, functions, rotations: watchesReplicas ? rotations : [], hasRounds, baseline },
     };
   });
-  return withWorld({ ...plan, clients }, { phases: { ...phases, allUs: phases.allUs + LIMIT * withinUs } });
+  const allUs = phases.allUs + LIMIT * withinUs;
+  return markedIfIdle(withWorld({ ...plan, clients }, { phases: { ...phases, allUs } }), context);
 }
 
 /** Calls by function. Faults may use those that follow the plan's, so these are the last of a longer load. */

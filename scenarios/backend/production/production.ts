@@ -18,6 +18,7 @@ import { earliestUs } from '../../../sim/targets.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import type { Mix, Mixed } from '../../engine/author/fault-mix.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { markedIfIdle } from './idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
 import { drawRun, type Drawn } from './kinds-of-runs.ts';
 import { pairCounter } from './pair-counter.ts';
@@ -82,7 +83,7 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       const hosts = serversNamed(context, only);
       const survey = surveyFor(amending, hosts);
       const drawn = drawRun(amending.turn ?? plan.world.seed, { context, survey, hosts, isUsed });
-      return { ...withDrawn(plan, drawn), configuration: { restartMs } };
+      return markedIfIdle({ ...withDrawn(plan, drawn), configuration: { restartMs } }, amending);
     },
     lastTurn(amending) {
       if (!isUsed('sweep')) return 0;

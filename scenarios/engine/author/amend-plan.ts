@@ -33,10 +33,8 @@ export function amendedPlan(seed: number, items: readonly object[], context: Ame
     items.filter(isAmender).reduce((plan, item) => item.amendPlan(plan, own), context.drawn(seed));
   const share = items.find(isSharer)?.shareSeed(seed, context);
   if (share === undefined) return amended(context);
-  return {
-    ...('plan' in share ? share.plan : amended({ ...context, turn: share.turn })),
-    counters: share.counters,
-  };
+  const plan = 'plan' in share ? share.plan : amended({ ...context, turn: share.turn });
+  return { ...plan, counters: { ...plan.counters, ...share.counters } };
 }
 
 /** The seed by which all pairs of these items have had their run. 0: they have none. */

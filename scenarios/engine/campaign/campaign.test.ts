@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { addHashes } from '../../../reports/result/campaign-hash.ts';
+import { idleBaseline } from '../../../reports/result/idle-baseline.ts';
 import { toRunDocument } from '../../../reports/result/json.ts';
 import { verdictOf } from '../../../reports/result/verdict.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
@@ -74,7 +75,7 @@ function ledTo(seed: number): Reply {
 
 const plan = { world: { servers: 3 }, configuration: null, clients: [] };
 
-function ran(request: Request & { type: 'run' }, violated: boolean): Reply {
+function ran(request: Request & { type: 'run' }, violated: boolean): Reply & { type: 'ran' } {
   const { ref, seed } = request;
   const blank = lifelessResult(ref, seed, new WorkerLost('died', '', 0), 0, plan.world);
   const findings = violated ? [{ ...blank.findings[0]!, property: 'monotonic', message: 'went back' }] : [];
@@ -103,6 +104,22 @@ describe('a campaign', () => {
       [8, 12],
     ]);
   });
+
+  test.each([1, 7])(
+    'ends a scenario in which no call works after one seed, with %i workers',
+    async (workers) => {
+      const answer: Answer = (request) => {
+        const isIdle = request.ref.name === 'one';
+        const reply = ran(request, isIdle && request.seed === 6);
+        return isIdle ? { ...reply, result: { ...reply.result, counters: idleBaseline } } : reply;
+      };
+      const { scenarios, complete } = await runCampaign(
+        { ...options, workers, failFast: true },
+        pretend(answer),
+      );
+      expect([scenarios.map(({ seeds }) => seeds), complete]).toEqual([[1, 10], false]);
+    },
+  );
 
   test('runs only the lowest seed of a violation again, to tell what led to it', async () => {
     for (const workers of [1, 2, 7]) {

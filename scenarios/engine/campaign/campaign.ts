@@ -6,6 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hadAddons } from '../../../reports/result/counters.ts';
+import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
 import { addLedTo, addSeed, emptyTally, noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
@@ -131,6 +132,8 @@ function endlessFile(sources: readonly Source[], lost: WorkerLost): Error {
 
 /** The outcome of a task that is still to be added up. */
 type Arrival =
+  /** The scenario had ended before this seed. */
+  | { readonly type: 'skipped' }
   | {
       readonly type: 'ran';
       readonly reply: Reply & { type: 'ran' };
@@ -192,6 +195,8 @@ class Campaign {
   #first: PendingStory | null | undefined;
   /** Scenarios that have ended meanwhile. */
   #ended: ScenarioTally[] = [];
+  /** Scenarios in which no call works. Their later seeds do not count, even if they have run. */
+  readonly #givenUp = new Set<number>();
   #next = 0;
   /** Tasks from here on do not count: with `failFast` those after the lowest violation. */
   #end: number;
@@ -241,7 +246,8 @@ class Campaign {
       await Promise.all([...this.#workers].map((worker) => worker.stop()));
     }
     this.#foldRest();
-    this.#tally.complete = this.#folded === this.#tasks && !this.#tally.interrupted;
+    const lacksSeeds = this.#givenUp.size > 0;
+    this.#tally.complete = this.#folded === this.#tasks && !lacksSeeds && !this.#tally.interrupted;
     this.#tally.wallMs = performance.now() - began;
     return this.#tally;
   }
@@ -270,7 +276,8 @@ class Campaign {
       const task = this.#next;
       this.#next += 1;
       try {
-        this.#arrive(task, await this.#runTask(worker, task));
+        const isSkipped = this.#givenUp.has(this.#scenario(task));
+        this.#arrive(task, isSkipped ? { type: 'skipped' } : await this.#runTask(worker, task));
       } catch (error) {
         if (!(error instanceof WorkerLost)) throw error;
         this.#workers.delete(worker);
@@ -402,7 +409,10 @@ class Campaign {
     const violated = findings.some(({ id = '' }) => this.#options.known?.has(id) !== true);
     this.#arrived.set(task, arrival);
     this.#watch.onSeed?.(this.#scenario(task), violated);
-    if (violated && this.#options.failFast) this.#end = Math.min(this.#end, task + 1);
+    // Such a seed may not count. Whether it has run at all depends on the number of workers.
+    const mayBeDropped =
+      this.#ordinal(task) > 0 && arrival.type === 'ran' && hasNoWorkingCall(arrival.reply.result);
+    if (violated && this.#options.failFast && !mayBeDropped) this.#end = Math.min(this.#end, task + 1);
     while (this.#folded < this.#end && this.#arrived.has(this.#folded)) {
       this.#fold(this.#folded);
       this.#folded += 1;
@@ -432,6 +442,7 @@ class Campaign {
   #fold(task: number): void {
     const arrival = this.#arrived.get(task)!;
     this.#arrived.delete(task);
+    if (arrival.type === 'skipped' || this.#givenUp.has(this.#scenario(task))) return;
     const { ref } = this.#description(task);
     const seed = this.#seed(task);
     const tally = this.#tally.scenarios[this.#scenario(task)]!;
@@ -460,7 +471,10 @@ class Campaign {
       for (const kind of tally.kinds.filter(({ told }) => told.seed === seed && arrival.ended))
         this.#awaitStory({ tally, ref, kind }, result);
     }
-    if (this.#ordinal(task) !== this.#seeds.count - 1) return;
+    if (this.#ordinal(task) !== this.#seeds.count - 1) {
+      if (!hasNoWorkingCall(tally)) return;
+      this.#givenUp.add(this.#scenario(task));
+    }
     if (this.#first == null) this.#watch.onScenario?.(tally);
     else this.#ended.push(tally);
   }
