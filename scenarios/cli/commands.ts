@@ -33,6 +33,7 @@ export const commands = {
         default: 'protocol',
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
+      package: text('with app: the backend in a workspace, by its name or folder (detected)'),
       compose: repeated('with app: the compose file to read; may be repeated (detected)'),
       service: text('with app: the service of the compose file that is your server (detected)'),
       entry: text('with app: the file that starts your server (detected)'),

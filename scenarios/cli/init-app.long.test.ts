@@ -1,6 +1,6 @@
 /** The scenarios that `init app` writes run unchanged. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -77,6 +77,35 @@ test('the nightly workflow keeps a failure, tries it again, and forgets it once 
   writeFileSync(join(folder, 'src/server.js'), serving(200));
   expect([run('again'), kept()]).toEqual([[0], []]);
 }, 600_000);
+
+test('at the root of a workspace, --package names a backend, and its library loads without a build', () => {
+  const backend = (name: string) => ({
+    [`apps/${name}/package.json`]: JSON.stringify({
+      name,
+      scripts: { start: 'node main.js' },
+      ...needing('words'),
+    }),
+    [`apps/${name}/main.js`]:
+      "require('node:http').createServer((_, to) => to.end(require('words').hi)).listen(3000);",
+  });
+  const top = folderWith(
+    {
+      ...backend('shop'),
+      ...backend('admin'),
+      'libs/words/package.json': '{ "name": "words", "main": "dist/index.js" }',
+      'libs/words/src/index.ts': "export const hi: string = 'hello';",
+    },
+    { workspaces: ['apps/*', 'libs/*'] },
+  );
+  installPackage(top);
+  symlinkSync(join(top, 'libs/words'), join(top, 'node_modules/words'), 'junction');
+  const asked = runNode(top, [program, 'init', 'app']);
+  expect([asked.code, asked.err]).toEqual([2, expect.stringMatching(/apps\/admin[^]*--package apps\/shop/)]);
+  expect(runNode(top, [program, 'init', 'app', '--package', 'shop']).out).toContain('cd apps/shop');
+  const run = [program, 'run', '--seeds', '1', '--workers', '1', '--verbose'];
+  const { out, err } = runNode(join(top, 'apps/shop'), run);
+  expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
+}, 120_000);
 
 test('a tool that a workspace has installed above the project starts in the project', () => {
   const top = folderWith(

@@ -1,6 +1,6 @@
 /** `stormglass init app`: reads the project in the current folder, and writes its scenario. */
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { visibleInLine } from '../../core/text/visible.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { wrap } from '../../reports/words/figures.ts';
@@ -13,17 +13,46 @@ import { readApp, type Choices } from '../backend/init-app/read-app.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import { addAgentsSection, agentsFile, hasAgentsSection } from './init-agents.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
+import { choosePackage } from './init-package.ts';
 
 const column = 12;
 
 interface Options extends Choices {
   /** Adds the section for coding agents to AGENTS.md. If the scenario exists, nothing else is written. */
   readonly agents?: boolean;
+  /** The package of the workspace. */
+  readonly member?: string | undefined;
 }
 
-/** @throws InputError those of `checkedFolder`, `writeScenario` and `addAgentsSection` */
-export function initApp(given: string, { agents = false, ...choices }: Options, outlet: Outlet): number {
+/** @throws InputError those of `checkedFolder`, `choosePackage`, `writeScenario` and `addAgentsSection` */
+export async function initApp(
+  given: string,
+  { member, ...options }: Options,
+  outlet: Outlet,
+): Promise<number> {
   const folder = checkedFolder(given);
+  const { compose, entry, service } = options;
+  const chosen = await choosePackage(member, entry !== undefined || service !== undefined);
+  if (chosen === undefined) return initHere(folder, options, outlet);
+  const start = process.cwd();
+  const paths = {
+    compose: compose?.map((path) => resolve(path)),
+    entry: entry && resolve(existsSync(entry) ? '.' : chosen.folder, entry),
+  };
+  const path = slashed(relative(start, chosen.folder)) || '.';
+  outlet.say(
+    paragraphs('Package:', [`${chosen.name}. The paths and commands below are for its folder: cd ${path}`]),
+  );
+  // Programs start in the folder of the command, as they do with `npm start`.
+  process.chdir(chosen.folder);
+  try {
+    return initHere(folder, { ...options, ...paths }, outlet);
+  } finally {
+    process.chdir(start);
+  }
+}
+
+function initHere(folder: string, { agents = false, ...choices }: Options, outlet: Outlet): number {
   const scenario = `${folder}/${scenarioFile}`;
   if (agents && existsSync(scenario)) outlet.say([`Yours:      ${scenario} stays as it is`]);
   else writeScenario(folder, choices, outlet);

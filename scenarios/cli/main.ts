@@ -64,15 +64,21 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     const { coreSections } = await import('../dev/bench/core-sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
-  async init({ example, dir, color, compose, service, entry, agents }) {
+  async init({ example, dir, color, compose, service, entry, agents, package: member }) {
     const outlet = new Outlet(color, false);
     if (example === 'app')
-      return (await import('./init-app.ts')).initApp(dir, { compose, service, entry, agents }, outlet);
-    if (compose === undefined && service === undefined && entry === undefined && !agents)
+      return (await import('./init-app.ts')).initApp(
+        dir,
+        { compose, service, entry, agents, member },
+        outlet,
+      );
+    if ([member, compose, service, entry].every((one) => one === undefined) && !agents)
       return (await import('./init.ts')).init(example, dir, outlet);
-    throw new InputError('BAD_OPTION', '--compose, --service, --entry and --agents go with init app only.', [
-      'try: npx stormglass init app --entry src/server.ts',
-    ]);
+    throw new InputError(
+      'BAD_OPTION',
+      '--package, --compose, --service, --entry and --agents go with init app only.',
+      ['try: npx stormglass init app --entry src/server.ts'],
+    );
   },
   serve: async (args) => (await import('./group/serve.ts')).serve(args, new Outlet(args.color, false)),
   certs: async (args) => (await import('./group/certs.ts')).certs(args, new Outlet(args.color, false)),

@@ -1,7 +1,8 @@
 /** Finds native addons among the dependencies, and what can be done about each. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { installed, installedBelow, type Installed, type Manifest } from './manifest.ts';
+import { installedFor, installedBelow, type Installed, type Manifest } from './manifest.ts';
+import { prismaNotes } from './prisma.ts';
 import type { Project } from './project.ts';
 import { serverKinds } from './server-kinds.ts';
 import type { Sources } from './sources.ts';
@@ -48,7 +49,7 @@ const loaders = [
 
 export function findAddons(project: Project, manifest: Manifest, sources: Sources, isNext: boolean): Addons {
   const direct = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
-  const found = new Map(direct.map((name) => [name, installed(project.root, name)]));
+  const found = new Map(direct.map((name) => [name, installedFor(project, name)]));
   const indirect = [...found.values()].flatMap((parent) =>
     Object.keys(parent?.manifest.dependencies ?? {}).filter((name) => installedBelow(parent!, name)),
   );
@@ -93,21 +94,4 @@ function isNative(found: Installed | undefined): boolean {
     existsSync(join(folder, 'binding.gyp')) ||
     loaders.some((name) => name in manifest.dependencies)
   );
-}
-
-function prismaNotes(
-  project: Project,
-  { dependencies, devDependencies }: Manifest,
-  sources: Sources,
-): string[] {
-  const wanted = dependencies['@prisma/client'] ?? devDependencies['@prisma/client'];
-  if (wanted === undefined) return [];
-  const version = installed(project.root, '@prisma/client')?.manifest.version ?? wanted;
-  const hasNoEngine =
-    Number(/\d+/.exec(version)?.[0]) >= 7 || sources.first(/engineType\s*=\s*"client"|"queryCompiler"/);
-  return hasNoEngine
-    ? []
-    : [
-        'The query engine of this Prisma is a native addon with sockets of its own, so it cannot run. Use Prisma 7, or 6.16 with engineType = "client" and @prisma/adapter-pg.',
-      ];
 }

@@ -110,21 +110,24 @@ function containerOf(project: Project, file: string, name: string, service: Serv
     ...(service.stop_signal && { stopSignal: service.stop_signal }),
     ...(service.stop_grace_period && { stopGracePeriod: service.stop_grace_period }),
     ...(service.init && { init: /^(true|yes|on|y)$/i.test(service.init) }),
-    ...(service.build !== undefined && { build: buildOf(service.build, posix.dirname(file)) }),
+    ...(service.build !== undefined && { build: buildOf(project, service.build, posix.dirname(file)) }),
     env,
-    envFiles: env_file.map(({ path }) => path),
+    envFiles: env_file.map(({ path }) => project.shortest(path)),
     ports: service.ports ?? [],
-    mounts: Object.entries(service.volumes ?? {}).map(([target, source]) => ({ source, target })),
+    mounts: Object.entries(service.volumes ?? {}).map(([target, source]) => ({
+      source: project.shortest(source),
+      target,
+    })),
     needs: [...Object.keys(service.depends_on ?? {}), ...(service.links ?? [])],
     profiles: service.profiles ?? [],
   };
 }
 
-function buildOf(build: NonNullable<Service['build']>, folder: string): Build {
-  const context = (build.context ?? folder).replace(/(.)\/$/, '$1');
+function buildOf(project: Project, build: NonNullable<Service['build']>, folder: string): Build {
+  const context = project.shortest(build.context ?? folder);
   return {
     context,
-    dockerfile: posix.join(context, build.dockerfile ?? 'Dockerfile'),
+    dockerfile: project.shortest(posix.join(context, build.dockerfile ?? 'Dockerfile')),
     ...(build.target !== undefined && { target: build.target }),
     args: variablesOf(build.args),
   };

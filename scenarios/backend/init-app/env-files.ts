@@ -160,7 +160,8 @@ export function privateFiles(project: Project): string[] {
 function envFiles(project: Project): string[] {
   return project.files.filter(
     (path) =>
-      /^((envs?|conf(igs?)?|settings|environments?|\.?docker)\/)?[^/]+$/.test(path) &&
+      (/^((envs?|conf(igs?)?|settings|environments?|\.?docker)\/)?[^/]+$/.test(path) ||
+        posix.dirname(path) === project.workspaceRoot) &&
       envName.test(posix.basename(path)) &&
       !code.test(path) &&
       project.has(path),

@@ -20,7 +20,7 @@ const manifestSchema = z.looseObject({
 });
 export type Manifest = z.infer<typeof manifestSchema>;
 
-/** @throws InputError NO_PACKAGE, BAD_PACKAGE */
+/** With the dependencies of the workspace's packages that it uses. @throws InputError NO_PACKAGE, BAD_PACKAGE */
 export function readManifest(project: Project): Manifest {
   if (!project.has('package.json')) {
     throw new InputError('NO_PACKAGE', 'there is no package.json in this folder.', [
@@ -28,7 +28,11 @@ export function readManifest(project: Project): Manifest {
     ]);
   }
   const manifest = manifestSchema.safeParse(jsonIn(project.read('package.json')));
-  if (manifest.success) return manifest.data;
+  if (manifest.success) {
+    // The application's client of the database is often in a package of its own.
+    const all = [...project.used, manifest.data].flatMap(({ dependencies }) => Object.entries(dependencies));
+    return { ...manifest.data, dependencies: Object.fromEntries(all) };
+  }
   throw new InputError('BAD_PACKAGE', 'package.json is not valid JSON.', [
     'fix package.json, then run init again',
   ]);
@@ -59,6 +63,12 @@ export function installed(from: string, name: string): Installed | undefined {
     return from === dirname(from) ? undefined : installed(dirname(from), name);
   const { data } = manifestSchema.safeParse(jsonIn(readFileSync(join(folder, 'package.json'), 'utf8')));
   return data && { folder, manifest: data };
+}
+
+/** pnpm installs a package only for the members that name it. */
+export function installedFor(project: Project, name: string): Installed | undefined {
+  const folders = [project.root, ...project.used.map(({ folder }) => folder)];
+  return folders.map((folder) => installed(folder, name)).find(Boolean);
 }
 
 export function installedBelow({ folder }: Installed, name: string): Installed | undefined {

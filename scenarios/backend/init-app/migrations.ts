@@ -4,7 +4,8 @@ import { z } from 'zod';
 import type { Container } from './compose.ts';
 import { applying, isMigration, isSeed, nativeTool, undoing } from './job-kinds.ts';
 import { jsonIn, packagesOf, type Manifest } from './manifest.ts';
-import { plainTool, sourceOf } from './program-files.ts';
+import { prismaSchema } from './prisma.ts';
+import { plainTool } from './program-files.ts';
 import type { Project } from './project.ts';
 import { externalApi } from './server-kinds.ts';
 import type { Server } from './servers.ts';
@@ -182,14 +183,15 @@ function sqlFiles({ project, manifest, sources, finder }: Reading, taken: readon
     path.endsWith('.sql') &&
     !taken.includes(path) &&
     !/(^|[._/-])(down|undo|rollback)\.sql$|\/U\d+__/.test(path);
-  const drizzle = [...sources.texts].find(([file]) => /(^|\/)drizzle\.config\./.test(file))?.[1];
+  const [config = '', drizzle] =
+    [...sources.texts].find(([file]) => /(^|\/)drizzle\.config\./.test(file)) ?? [];
   const named = Object.keys(manifest.scripts)
     .filter((name) => /migrat/.test(name) && !undoing.test(name))
     .flatMap((name) => finder.stepsOf(['npm', 'run', name]))
     .filter(({ tool = '' }) => nativeTool.test(tool))
     .map(({ args }) => optionIn(args, /^(-d|--migrations-dir|--dir)$/));
   const folders = [
-    drizzle && (/\bout: ['"`](.+?)['"`]/.exec(drizzle)?.[1] ?? 'drizzle'),
+    drizzle && posix.join(posix.dirname(config), /\bout: ['"`](.+?)['"`]/.exec(drizzle)?.[1] ?? 'drizzle'),
     ...named,
     ...project.files.filter(usable).map((path) => /^(.*\/)?migrations?(?=\/)/.exec(path)?.[0]),
   ].filter((folder): folder is string => Boolean(folder) && !/test|mysql|sqlite|clickhouse/.test(folder!));
@@ -226,7 +228,7 @@ function withoutTables(
   const schema = `${kind.name}({ schema })`;
   const how = packages.includes('drizzle-kit')
     ? `Write them as SQL with "npx drizzle-kit generate", and name those files in ${schema}.`
-    : sourceOf(project, 'prisma/schema.prisma') !== undefined
+    : prismaSchema(project) !== undefined
       ? `Write them as SQL with "npx prisma migrate dev", and name those files in ${schema}.`
       : `If the application does not make its tables, name a file of SQL in ${schema}, or add a job to setup.`;
   return `No migrations were found, so the database begins empty. ${how}`;

@@ -34,8 +34,7 @@ function isSameImage(one: Container, other: Container): boolean {
 
 function hasOwnCode(project: Project, container: Container): boolean {
   const { build, image = '', name, mounts } = container;
-  if (build === undefined)
-    return /^node(:|$)/.test(image) && mounts.some(({ source }) => /^\.\/?$/.test(source));
+  if (build === undefined) return /^node(:|$)/.test(image) && mounts.some(({ source }) => source === '.');
   const isHere =
     build.context === '.' || (/^[./]+$/.test(build.context) && !build.dockerfile.startsWith('../'));
   const text = project.peek(build.dockerfile);

@@ -2,7 +2,7 @@
 import { join, posix, relative } from 'node:path';
 import { z } from 'zod';
 import { slashed } from '../../../sim/platform/real-paths.ts';
-import { installed, jsonIn, packagesOf, type Manifest } from './manifest.ts';
+import { installedFor, jsonIn, packagesOf, type Manifest } from './manifest.ts';
 import type { Project } from './project.ts';
 import { optionIn } from './shell.ts';
 
@@ -62,7 +62,7 @@ export function plainTool(tool: string): string {
 /** The file of a tool in its package, because pnpm and Windows have shell scripts in node_modules/.bin. */
 export function fileOfTool(project: Project, manifest: Manifest, tool: string): string | undefined {
   for (const name of packagesOf(manifest)) {
-    const found = installed(project.root, name);
+    const found = installedFor(project, name);
     if (found === undefined) continue;
     const { bin } = found.manifest;
     const files = new Map(typeof bin === 'string' ? [[posix.basename(name), bin]] : Object.entries(bin));

@@ -5,6 +5,7 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { ignoredBy } from './ignored.ts';
+import { findWorkspace, usedBy, type Member } from './workspace.ts';
 
 /** Limit for compose files, files of variables, Dockerfiles, scripts and package.json. */
 export const maxBytes = 1_000_000;
@@ -16,23 +17,49 @@ const personal = /(^|\/)\.env(\.(.+\.)?local)?$/;
 
 export class Project {
   readonly root: string;
-  /** The root of the repository, or the folder itself if it is in none. */
+  /** The root of the repository, else that of the workspace, else the folder itself. */
   readonly top: string;
-  /** Without packages, builds and folders that git ignores. Files near the top come first. */
+  /** The path of the workspace's root, if there is one. */
+  readonly workspaceRoot: string | undefined;
+  /** The packages of the workspace that it depends on. */
+  readonly used: readonly Member[];
+  /**
+   * Without packages, builds and folders that git ignores. Files near the top come first. Those of `used`
+   * follow, and then the env files at the root of the workspace.
+   */
   readonly files: readonly string[];
   readonly #isIgnored: (path: string) => boolean;
 
   constructor(folder: string) {
     this.root = realpathSync(folder);
-    this.top = foldersUpFrom(this.root).find((at) => existsSync(join(at, '.git'))) ?? this.root;
+    const workspace = findWorkspace(this.root);
+    this.workspaceRoot = workspace && this.shortest(workspace.folder);
+    this.used = workspace === undefined ? [] : usedBy(workspace, this.root);
+    this.top =
+      foldersUpFrom(this.root).find((at) => existsSync(join(at, '.git'))) ?? workspace?.folder ?? this.root;
     this.#isIgnored = ignoredBy(this.top);
-    this.files = this.#list();
+    const folders = [this.root, ...this.used.map(({ folder }) => folder)];
+    const shared =
+      workspace === undefined
+        ? []
+        : entriesOf(workspace.folder).filter(({ name }) => name.startsWith('.env'));
+    this.files = [
+      ...new Set([
+        ...folders.flatMap((folder) => this.#list(this.shortest(folder))),
+        ...shared.map(({ name }) => posix.join(this.workspaceRoot!, name)),
+      ]),
+    ];
+  }
+
+  /** The same place, without a detour through the folders above. */
+  shortest(path: string): string {
+    return slashed(relative(this.root, resolve(this.root, path))) || '.';
   }
 
   /** `.`, `..` and so on, up to the root of the repository. */
   get foldersUp(): readonly string[] {
     const all = foldersUpFrom(this.root);
-    return all.slice(0, all.indexOf(this.top) + 1).map((at) => slashed(relative(this.root, at)) || '.');
+    return all.slice(0, all.indexOf(this.top) + 1).map((at) => this.shortest(at));
   }
 
   has(path: string): boolean {
@@ -83,9 +110,9 @@ export class Project {
     }
   }
 
-  #list(): string[] {
+  #list(start: string): string[] {
     const files: string[] = [];
-    const folders = ['.'];
+    const folders = [start];
     for (const folder of folders) {
       if (files.length > maxFiles || folder.split('/').length > maxFolderDepth) break;
       for (const entry of entriesOf(join(this.root, folder))) {

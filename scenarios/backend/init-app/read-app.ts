@@ -23,6 +23,7 @@ import { quote } from './literals.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations, jobsWithoutTables } from './migrations.ts';
 import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
+import { generateCommand } from './prisma.ts';
 import { madeUpFor, withMadeUpAddresses } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
@@ -143,7 +144,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     manager: packageManagerOf(project, manifest),
     missingPackages: [...new Set(needed)].filter((name) => !packages.includes(name.replace(/(.)@.*/, '$1'))),
     builds: [
-      ...(packages.includes('@prisma/client') ? [{ command: 'npx prisma generate', isDone: false }] : []),
+      ...(packages.includes('@prisma/client') ? [{ command: generateCommand(project), isDone: false }] : []),
       ...(isNext(programs) ? [{ command: 'npx next build', isDone: project.has('.next/BUILD_ID') }] : []),
     ],
     notes: [

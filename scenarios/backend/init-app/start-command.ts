@@ -22,10 +22,12 @@ export interface ChosenStart {
   readonly steps: readonly Step[];
   /** The server and its workers. */
   readonly lasting: readonly Step[];
+  /** No command starts the file; it only has a usual name. */
+  readonly isGuess?: true;
 }
 
 export const workerName = /worker|consumer|processor|scheduler|cron|(^|[^a-z])(jobs?|queues?)([^a-z]|$)/i;
-const startScripts = [
+export const startScripts = [
   'start:prod',
   'start:production',
   'start',
@@ -67,10 +69,12 @@ export function chooseStart(
     ...one,
     lasting: one.steps.slice(-1).filter((step) => isOfDependency(reading, step)),
   }));
-  const byName = [reading.manifest.main, ...usualEntries].map((file) =>
-    follow(['its name', ['node', file || '.']]),
-  );
-  const chosen = [...commands, ...ofPackages, ...byName].find(({ lasting }) => lasting.length > 0);
+  const byName = [reading.manifest.main, ...usualEntries].map((file) => ({
+    ...follow(['its name', ['node', file || '.']]),
+    isGuess: true as const,
+  }));
+  const all: readonly ChosenStart[] = [...commands, ...ofPackages, ...byName];
+  const chosen = all.find(({ lasting }) => lasting.length > 0);
   if (chosen === undefined) throw noEntry(reading);
   const ofImage = commands[0]!.steps;
   return chosen.steps === ofImage ? chosen : { ...chosen, steps: [...ofImage, ...chosen.steps] };
@@ -118,11 +122,11 @@ export function isLasting(step: Step): boolean {
   );
 }
 
-function noEntry({ project, manifest }: Reading): InputError {
-  const hasWorkspaces = 'workspaces' in manifest || project.has('pnpm-workspace.yaml');
+function noEntry({ project }: Reading): InputError {
+  const hasWorkspaces = project.workspaceRoot === '.';
   return new InputError(
     'NO_ENTRY_FILE',
     'no script of package.json, Dockerfile or compose file shows which file starts the application.',
-    [example, ...(hasWorkspaces ? ['or, in this workspace: run init app in the folder of the backend'] : [])],
+    [example, ...(hasWorkspaces ? ['or name a package of this workspace with --package'] : [])],
   );
 }

@@ -12,6 +12,7 @@ import { foldersOfPackages, manifestIn, packageOf } from '../checkout/packages.t
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import { aliasedPaths, compilesToRequire, formatAlias } from './aliases.ts';
+import { sourcePaths } from './unbuilt.ts';
 
 /** How a file is imported. Some packages have different files for each. */
 export type Asks = 'require' | 'import';
@@ -116,7 +117,9 @@ function search(parent: string, specifier: string, asks: Asks): string | null {
   if (specifier.startsWith('#')) {
     const target = own === null ? null : ownImport(own.manifest, specifier, asks);
     if (target === null) return null;
-    return target.startsWith('.') ? real(join(own!.folder, target)) : search(parent, target, asks);
+    if (!target.startsWith('.')) return search(parent, target, asks);
+    const built = join(own!.folder, target);
+    return real((existsSync(built) ? null : sourceOf(own!.folder, [target])) ?? built);
   }
   const aliased = aliasedPaths(parent, specifier)
     .map((path) => fileOrFolder(path, specifier))
@@ -160,11 +163,16 @@ function folderOf(parent: string, name: string): string | null {
 }
 
 function inPackage({ folder, manifest }: Package, rest: string, asks: Asks): string | null {
-  if (manifest.exports == null) return real(fileOrFolder(folder + rest, rest));
+  if (manifest.exports == null)
+    return real(fileOrFolder(folder + rest, rest) ?? sourceOf(folder, [rest || (manifest.main ?? '')]));
   const targets = targetsOf(manifest, rest, asks) ?? [];
-  return real(
-    targets.map((one) => join(folder, one)).find((path) => existsSync(path) && isSpelled(path)) ?? null,
-  );
+  const built = targets.map((one) => join(folder, one)).find((path) => existsSync(path) && isSpelled(path));
+  return real(built ?? sourceOf(folder, targets));
+}
+
+function sourceOf(folder: string, built: readonly string[]): string | null {
+  const paths = built.flatMap((one) => sourcePaths(folder, one));
+  return paths.map((path) => fileAt(path) ?? fileAt(join(path, 'index'))).find(Boolean) ?? null;
 }
 
 /** An internal name of a package, such as `#config`. */

@@ -1,0 +1,71 @@
+/** Finds the packages of a workspace that are backends. */
+import { posix } from 'node:path';
+import { InputError } from '../../engine/input/input-error.ts';
+import { packagesOf, readManifest } from './manifest.ts';
+import { Project } from './project.ts';
+import { serverKinds } from './server-kinds.ts';
+import { chooseStart, startScripts } from './start-command.ts';
+import { StepFinder } from './steps.ts';
+import type { Member, Workspace } from './workspace.ts';
+
+const framework =
+  /^(express|fastify|koa|hono|restify|polka|h3|elysia|graphql-yoga|socket\.io|@(hapi\/hapi|nestjs\/core|adonisjs\/core|apollo\/server|feathersjs\/feathers|grpc\/grpc-js))$/;
+const orm = /^(@prisma\/client|drizzle-orm|typeorm|sequelize|knex|kysely|@mikro-orm\/core)$/;
+
+/** Those with a server's framework or a client of a database. If none has one: all that start a program. */
+export function backendsOf({ members }: Workspace): readonly Member[] {
+  const programs = members
+    .filter(({ scripts }) => startScripts.some((name) => scripts.includes(name)))
+    .map((member) => ({ member, project: new Project(member.folder) }))
+    .filter(({ project }) => startsProgram(project));
+  const serves = (name: string): boolean =>
+    framework.test(name) ||
+    orm.test(name) ||
+    serverKinds.some((kind) => kind.holds !== 'mail' && kind.package.test(name));
+  const servers = programs.filter(({ project }) => packagesOf(readManifest(project)).some(serves));
+  return (servers.length > 0 ? servers : programs).map(({ member }) => member);
+}
+
+/** Whether a script starts a program. A library has a file with a usual name, too, but only builds it. */
+export function startsProgram(project: Project): boolean {
+  try {
+    const manifest = readManifest(project);
+    const finder = new StepFinder(project, manifest, new Map());
+    return !chooseStart({ project, manifest, finder }, [['', []]], undefined).isGuess;
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
+}
+
+/**
+ * @param wanted the name of a package, with or without its scope, or its folder
+ * @throws InputError NO_BACKEND
+ */
+export function memberNamed(workspace: Workspace | undefined, wanted: string): Member {
+  if (workspace === undefined)
+    throw new InputError('NO_BACKEND', `--package names "${wanted}", but this folder is in no workspace.`, [
+      'leave the option out, or run init app at the root of the workspace',
+    ]);
+  const folder = posix.join(wanted.replaceAll('\\', '/'), '.').replace(/\/$/, '');
+  const exact = workspace.members.filter(({ name, path }) => name === wanted || path === folder);
+  const short = workspace.members.filter(({ name, path }) =>
+    [name, path].some((one) => posix.basename(one) === wanted),
+  );
+  const found = exact.length > 0 ? exact : short;
+  if (found.length === 1) return found[0]!;
+  const count = found.length === 0 ? 'no package' : `${found.length} packages`;
+  throw notChosen(
+    `--package names "${wanted}", which fits ${count} of this workspace.`,
+    found.length > 0 ? found : backendsOf(workspace),
+  );
+}
+
+export function notChosen(what: string, backends: readonly Member[]): InputError {
+  const folders = backends.length === 0 ? ['FOLDER'] : backends.map(({ path }) => path);
+  return new InputError(
+    'NO_BACKEND',
+    what,
+    folders.map((path) => `try: npx stormglass init app --package ${path}`),
+  );
+}
