@@ -144,7 +144,7 @@ const layers = {
   ],
   'scenarios/backend': [
     ['services'],
-    ['servers', 'production', 'set-up', 'open-api', 'init-app', 'self-test'],
+    ['servers', 'production', 'set-up', 'open-api', 'recorded', 'init-app', 'self-test'],
     ['atomic'],
   ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],

@@ -1,7 +1,7 @@
 /** Ends a run without a verdict: the simulation cannot go on, and its processes are not the reason. */
 export class CannotRun extends Error {
   /**
-   * `BAD_SCHEMA`, `BAD_SETUP`, `BAD_OPENAPI` and `BAD_STUB` are mistakes in the user's files. `UNSUPPORTED`:
+   * The codes that begin with `BAD_` are mistakes in the user's files. `UNSUPPORTED`:
    * a program needs something that is not simulated. `UNSUPPORTED_NODE`: Stormglass does not work on this
    * Node. Commands end with exit code 2 for these, and with 3 for `CANNOT_RUN`, a failure of Stormglass.
    */
@@ -9,6 +9,7 @@ export class CannotRun extends Error {
     | 'BAD_SCHEMA'
     | 'BAD_SETUP'
     | 'BAD_OPENAPI'
+    | 'BAD_RECORDING'
     | 'BAD_STUB'
     | 'UNSUPPORTED'
     | 'UNSUPPORTED_NODE'

@@ -2,6 +2,7 @@
 import type { Counts } from '../result/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
+import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
@@ -22,6 +23,8 @@ const formats: { readonly [section: string]: Format } = {
   'atomic-pairs': trialLines,
   'atomic-unfinished': unfinishedLines,
   'atomic-untried': untriedLines,
+  recorded: (counts) => Object.keys(counts).map((text) => ['recorded', text]),
+  'recorded-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 400)]),
   calls: callLines,
   crashes: crashLines,
   'in-vain': inVainLines,

@@ -40,6 +40,16 @@ export const commands = {
       agents: flag('with app: add a section for coding agents to AGENTS.md'),
     },
   },
+  record: {
+    about: 'note the requests that the command after -- serves, for recorded()',
+    options: {
+      from: text('clean this HAR file of another tool, in place of running a command'),
+      origin: text("with --from: your application's address in that file (the one with the most work)"),
+      out: text('file to write (journeys.har, in stormglass/ if there is such a folder)'),
+    },
+    example: ['$0 record -- npm test', 'record the requests of your API tests'],
+    exits: 'Exit codes: 0 the file is written · 2 bad usage, or nothing was recorded.',
+  },
   run: {
     words: '[names..]',
     about: 'run your scenarios with many seeds, and report what breaks',

@@ -125,7 +125,7 @@ function setupOf({ servers, upAndDown, setup }: App): string[] {
 
 function callsOf({ document, url, firstPath }: App, folder: string): string {
   if (document === undefined)
-    return `only GET ${firstPath}, because no OpenAPI document was found. Add what your users do to ${folder}/client.mjs.`;
+    return `only GET ${firstPath}, because no OpenAPI document was found. Record your API tests with "npx stormglass record -- npm test", or add what your users do to ${folder}/client.mjs.`;
   const where = 'file' in document ? document.file : url + document.path;
   return `from the OpenAPI document at ${where}. If they need a login, write it in ${folder}/client.mjs.`;
 }

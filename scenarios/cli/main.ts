@@ -44,6 +44,7 @@ const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }
 const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<number> } = {
   list: async (args) => (await import('./list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
+  record: async (args) => (await import('./record.ts')).record(args, givenCommand, environment),
   show: async (args) => (await import('./findings/show.ts')).show(args),
   accept: async (args) => (await import('./findings/accept.ts')).accept(args),
   explore: async (args) => (await import('./explore.ts')).explore(args),
@@ -92,7 +93,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
   delete: async (args) =>
     (await import('./group/keys.ts')).remove(unmarked(args), new Outlet(args.color, args.json)),
   watch: async (args) => (await import('./group/keys.ts')).watch(unmarked(args)),
-  lock: async (args) => (await import('./group/lock.ts')).lock(unmarked(args), lockedCommand, environment),
+  lock: async (args) => (await import('./group/lock.ts')).lock(unmarked(args), givenCommand, environment),
   limits: async (args) => (await import('./group/limits.ts')).limits(args, new Outlet(args.color, args.json)),
   members: async (args) =>
     (await import('./group/members.ts')).members(args, new Outlet(args.color, args.json)),
@@ -204,13 +205,13 @@ function problemOf(error: unknown): InputProblem {
   };
 }
 
-/** The command under `lock` gets the environment as it was. */
+/** The command of `lock` or `record` gets the environment as it was. */
 const environment = { ...process.env };
 // Workers load the scenario files, and have the zone of the process when they start.
 process.env['TZ'] = 'UTC';
 endWithReader();
 endWithNpm();
-const { words: given, command: lockedCommand } = markLiterals(hideBin(process.argv));
+const { words: given, command: givenCommand } = markLiterals(hideBin(process.argv));
 // yargs drops an argument that is only a dash.
 const words = given.map((word) => (word === standardInput && given[0] === 'check' ? dash : word));
 try {

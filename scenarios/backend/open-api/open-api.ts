@@ -1,11 +1,12 @@
 /** A workload that calls the routes of an OpenAPI document. */
 import { inspect } from 'node:util';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { System, Workload } from '../../engine/author/scenario.ts';
+import type { Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import type { CallFields, CallsOptions } from '../services/calls.ts';
 import { calls } from '../services/calls.ts';
+import { lazyWorkload } from '../services/lazy-workload.ts';
 import { ApiDocument, refuse } from './document.ts';
 import { offeredAt } from './offered.ts';
 import { drawRequest } from './requests.ts';
@@ -40,10 +41,10 @@ export function openApi(source: string, options: OpenApiOptions = {}): Workload 
   checkArguments(source, options);
   if (!ADDRESS.test(source)) {
     const file = fileOfCaller(openApi, source);
-    return lazily(() => callsOf(ApiDocument.inFile(file), options));
+    return lazyWorkload(() => callsOf(ApiDocument.inFile(file), options), true);
   }
   const url = options.url ?? new URL(source).origin;
-  return lazily((system) => callsOf(offeredAt(source, system), { ...options, url }));
+  return lazyWorkload((system) => callsOf(offeredAt(source, system), { ...options, url }), true);
 }
 
 function checkArguments(source: string, options: OpenApiOptions): void {
@@ -65,20 +66,6 @@ function checkArguments(source: string, options: OpenApiOptions): void {
   for (const list of [only, except])
     if (!Array.isArray(list) || list.some((one) => typeof one !== 'string'))
       wrong('only and except take lists of routes', list, "Write except: ['DELETE /users/*'].");
-}
-
-/** A document at an address takes a run, so it is read only when a plan is drawn. */
-function lazily(make: (system: System) => Workload, system?: System): Workload {
-  let made: Workload | undefined;
-  const workload = (): Workload => (made ??= make(system!));
-  return {
-    forSystem: (given) => lazily(make, given),
-    get functions() {
-      return made?.functions ?? [];
-    },
-    drawRoute: (route, context) => workload().drawRoute!(route, context),
-    draw: (context) => workload().draw(context),
-  };
 }
 
 function callsOf(document: ApiDocument, { url, only, except = [], ...options }: OpenApiOptions): Workload {

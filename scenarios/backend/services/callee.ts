@@ -6,6 +6,7 @@ import type { ClientObstacles } from '../../engine/runtimes/unserved.ts';
 import { callExport } from './exports.ts';
 import type { HttpCall } from './http-calls.ts';
 import { DOWNLOAD, HttpCalls } from './http-calls.ts';
+import { isJourney, sendJourney } from './journeys/send-journey.ts';
 import { Login } from './login.ts';
 import type { Awaited } from './readiness.ts';
 import { Readiness } from './readiness.ts';
@@ -78,6 +79,7 @@ export class Callee {
     const login = this.#login;
     if (name === DOWNLOAD) return this.#http.download((fields as { url: string }).url);
     if (isResend(fields)) return resend(this.#client, fields);
+    if (isJourney(fields)) return sendJourney(this.#client, fields);
     if (login === null) return call();
     const result = login.ensure().then(call);
     result.then(

@@ -39,7 +39,7 @@ export const DOWNLOAD = 'download a document';
 
 /** The service has answered with an error, or the call was not made. */
 export class RouteError extends Error {
-  /** 0: the call was not made. */
+  /** 0: the call was not made. -1: it had several requests. */
   readonly status: number;
   /** After a 4xx, the call had no effect. */
   readonly outcome: 'fail' | undefined;

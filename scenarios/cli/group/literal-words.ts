@@ -10,13 +10,14 @@ const special = ['', '-', 'help', 'true', 'false'];
 
 export interface Words {
   readonly words: readonly string[];
-  /** The command that `lock` runs. */
+  /** The command that `lock` or `record` runs. */
   readonly command: readonly string[];
 }
 
 export function markLiterals(given: readonly string[]): Words {
-  if (!commandsWithKeys.includes(given[0] ?? '')) return { words: given, command: [] };
   const end = given.includes('--') ? given.indexOf('--') : given.length;
+  if (given[0] === 'record') return { words: given.slice(0, end), command: given.slice(end + 1) };
+  if (!commandsWithKeys.includes(given[0] ?? '')) return { words: given, command: [] };
   const words = given.slice(0, end).map((word) => (special.includes(word) ? mark + word : word));
   const rest = given.slice(end + 1);
   if (given[0] === 'lock') return { words, command: rest };

@@ -308,7 +308,11 @@ export function scenario(written: WrittenSpec): Scenario {
     rhoPpm,
     workload: spec.workload,
     lastSeed: () => lastSeedOf([...nemeses, ...properties], { scenario: defined, drawn }),
-    plan: (seed) => amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn }),
+    plan(seed) {
+      const plan = amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn });
+      const counters = spec.workload?.counters;
+      return counters === undefined ? plan : { ...plan, counters: { ...plan.counters, ...counters } };
+    },
   };
   return defined;
 }

@@ -172,6 +172,8 @@ export interface Workload {
   forSystem?(system: System): Workload;
   /** A workload of routes draws the request of one of them. @internal */
   drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
+  /** What a generated workload says of itself in the summary. Known after the first draw. @internal */
+  readonly counters?: Counters | undefined;
   draw(context: {
     readonly client: number;
     readonly clients: number;

@@ -1,0 +1,68 @@
+/** From the tests of an application to a run, without a client. */
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { files } from '../backend/recorded/notes.test-support.ts';
+import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass record-')));
+const inOneLine = (text: string): string => text.replace(/\s+/g, ' ');
+let printed = '';
+
+beforeAll(() => {
+  installPackage(folder);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  printed = runNode(folder, [program, 'record', '--', process.execPath, 'api-test.mjs']).out;
+}, 60_000);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function summaryWith(name: string, options: object) {
+  writeFileSync(
+    join(folder, `${name}.mjs`),
+    `import { recorded, scenario, services } from 'stormglass';
+     export default scenario({ name: 'notes', clients: 2, durationMs: 2_000, properties: [],
+       process: services({ api: { run: './main.mjs', ready: true } }),
+       workload: recorded('./journeys.har', ${JSON.stringify(options)}) });`,
+  );
+  const { out, err } = await runCommand(folder, `run --scenario ${name}.mjs --seed 1 --verbose`.split(' '));
+  return inOneLine(out + err);
+}
+
+test('the file has no secret, and the command says what it has replaced', () => {
+  const secrets = [
+    ...(/secrets (.*)/.exec(printed)?.[1]?.split(' ') ?? []),
+    'anns-password-7',
+    'admin-secret-1',
+  ];
+  const har = readFileSync(join(folder, 'journeys.har'), 'utf8');
+  expect([secrets.length, secrets.filter((secret) => har.includes(secret))]).toEqual([6, []]);
+  expect(inOneLine(printed)).toMatch(
+    /14 requests .* 1 for static files .* gave for token, sid, _csrf .* sets in password .* variables: \{ PASSWORD: /,
+  );
+});
+
+test('each journey works again and again, with live ids, tokens and cookies', async () => {
+  const summary = await summaryWith('whole', { variables: { PASSWORD: 'admin-secret-1' } });
+  expect(summary).toContain('9 of 10 operations work, in 4 journeys');
+  expect(summary).toMatch(/DELETE \/banner \(journey 5\) was dropped: it works only once.* got status 404/);
+  expect(summary.match(/\(journey \d\) [1-9]\d* done, 0 failed, 0 unknown/g), summary).toHaveLength(4);
+}, 60_000);
+
+test('a journey that lacks a variable is dropped, and the summary names it', async () => {
+  expect(await summaryWith('lacking', { url: 'http://api:3000' })).toContain(
+    'GET /admin/users (journey 4) was dropped. It needs variables: { PASSWORD }: POST /login got status 401',
+  );
+}, 60_000);
+
+test.each([
+  ['record', 'either a command after --, or --from'],
+  ['record --from none.har --out new.har', 'there is no file none.har'],
+  ['record --from main.mjs --out new.har', 'main.mjs: it is not valid JSON'],
+  ['record --from journeys.har --out main.mjs', 'main.mjs is there already'],
+  ['record --out new.har -- no-such-command', 'cannot be run'],
+  ['record --out new.har -- node --version', 'no Node process of the command served a request'],
+])('%s is refused', (command, message) => {
+  const { code, err } = runNode(folder, [program, ...command.split(' ')]);
+  expect([code, inOneLine(err)]).toEqual([2, expect.stringContaining(message)]);
+});
