@@ -11,11 +11,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, posix, relative, resolve } from 'node:path';
 import { visibleInLine } from '../../core/text/visible.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { counted, exact, hanging } from '../../reports/words/figures.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { cleaned, type Cleaned } from '../backend/recorded/clean.ts';
 import { exchangesOf, harText, readHar, type Exchange, type Recording } from '../backend/recorded/har.ts';
 import { hookText } from '../backend/recorded/hook.ts';
@@ -32,12 +33,7 @@ const examples = ['try: npx stormglass record -- npm test', 'or:  npx stormglass
 
 /** @throws InputError BAD_OPTION, BAD_RECORDING, FILES_EXIST, OUT_NOT_WRITABLE */
 export async function record(
-  {
-    from,
-    origin,
-    out = existsSync('stormglass') ? 'stormglass/journeys.har' : 'journeys.har',
-    color,
-  }: ArgumentsOf<'record'>,
+  { from, origin, out = posix.join(scenarioFolder(), 'journeys.har'), color }: ArgumentsOf<'record'>,
   command: readonly string[],
   env: NodeJS.ProcessEnv,
 ): Promise<number> {
@@ -67,6 +63,10 @@ export async function record(
   }
   outlet.say(summaryOf(out, selection, clean));
   return exitCodes.held;
+}
+
+function scenarioFolder(): string {
+  return existsSync('stormglass') ? 'stormglass' : '.';
 }
 
 function read(file: string): Recording {
@@ -168,6 +168,7 @@ function summaryOf(out: string, { kept, leftOut }: Selection, clean: Cleaned): s
   const operations = counted(new Set(kept.map(nameOf)).size, 'operation');
   const journeys = counted(journeysOf(exchanges).length, 'journey');
   const names = [...variables.keys()];
+  const path = slashed(relative(scenarioFolder(), out));
   const supplied =
     names.length === 0 ? '' : `, { variables: { ${names.map((name) => `${name}: '…'`).join(', ')} } }`;
   const lines: readonly (readonly [head: string, text: string | false])[] = [
@@ -186,7 +187,7 @@ function summaryOf(out: string, { kept, leftOut }: Selection, clean: Cleaned): s
     ['Read it:', 'its bodies may hold other secrets, and personal data.'],
     [
       'Then:',
-      `in the scenario, import recorded, and write workload: recorded('./${out.replace(/^stormglass\//, '')}'${supplied})`,
+      `in the scenario, import recorded, and write workload: recorded('${path.startsWith('../') ? '' : './'}${path}'${supplied})`,
     ],
   ];
   return lines.flatMap(([head, text]) =>

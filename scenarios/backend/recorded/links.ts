@@ -26,6 +26,8 @@ const points = { ownOwner: 4, otherOwner: 2, sameName: 3, made: 3, needed: 2 };
 /** For each request, its links. Their steps are positions in `exchanges`. */
 export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Link[])[] {
   const given = new Map<string, Given[]>();
+  /** A text that a client knew before any response had it. Numbers may be equal by chance. */
+  const ofClients = new Set<string>();
   return exchanges.map((exchange, step) => {
     const sent = fieldsOf(exchange.request);
     const operation = wordsOf(nameOf(exchange));
@@ -33,6 +35,7 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Link
       const from = bestSource(field, operation, exchange.source, given.get(field.value) ?? []);
       return from === undefined ? [] : [{ key: keyOf(field), value: field.value, from }];
     });
+    for (const { value } of sent) if (!given.has(value) && !/^\d+$/.test(value)) ofClients.add(value);
     const counts = new Map<string, number>();
     const isMade = writes(exchange) && exchange.method === 'POST';
     for (const field of fieldsOf(exchange.response)) {
@@ -41,7 +44,8 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Link
       counts.set(key, index + 1);
       const owners = ownersOf(field, operation);
       const one = { from: { step, key, index }, field, owners, isMade, source: exchange.source };
-      if (field.value === '' || sent.some((other) => isEcho(other, one, exchange))) continue;
+      if (field.value === '' || ofClients.has(field.value)) continue;
+      if (sent.some((other) => isEcho(other, one, exchange))) continue;
       given.set(field.value, [...(given.get(field.value) ?? []).slice(-CANDIDATES_MAX), one]);
     }
     return links;

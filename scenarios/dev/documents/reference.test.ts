@@ -62,6 +62,7 @@ describe('the fields of', () => {
     ['postgres()', ['postgres'], stormglass.postgres],
     ['smtp()', ['smtp'], stormglass.smtp],
     ['openApi()', ['../guides/openapi'], (wrong) => stormglass.openApi('http://api/docs', wrong)],
+    ['recorded()', ['../guides/recorded'], (wrong) => stormglass.recorded('./none.har', wrong)],
     ['stub()', ['http-stubs'], (wrong) => stormglass.stub('./bank.ts', wrong)],
   ])('%s', (name, pages, call) => {
     const text = pages.map((page) => pageOf(`../servers/${page}`)).join('\n');

@@ -33,13 +33,20 @@ async function sendSteps(client: Guest, call: JourneyCall): Promise<void> {
   const fresh = new Map(call.fresh);
   const given: (readonly Field[])[] = [];
   for (const [i, step] of call.$journey.entries()) {
-    const request = withFields(step.request, (field) => {
-      return linked(field, step, call.$journey, given) ?? fresh.get(field.value) ?? field.value;
-    });
+    const request = withFields(
+      step.request,
+      (field) => linked(field, step, call.$journey, given) ?? renamed(field, fresh),
+    );
     const response = await send(client, call, step, request);
     const isUsed = call.$journey.some(({ links }) => links.some(({ from }) => from.step === i));
     given.push(isUsed ? fieldsOf(response) : []);
   }
+}
+
+/** A segment of a path may join a name with others, as in `user:ann` or `ann.json`. */
+function renamed({ place, value }: Field, fresh: ReadonlyMap<string, string>): string {
+  const inParts = (): string => value.replace(/[\w-]+/g, (part) => fresh.get(part) ?? part);
+  return fresh.get(value) ?? (place === 'path' ? inParts() : value);
 }
 
 function linked(
