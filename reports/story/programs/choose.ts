@@ -3,7 +3,7 @@ import { changesData, sharesData } from './data.ts';
 import type { Focus } from './focus.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { IsPinned, Row } from './rows.ts';
-import { keyStepsMax } from '../step.ts';
+import { fileAndLine, keyStepsMax } from '../step.ts';
 
 /** The points of a row besides the worth of its kind and the bonuses in `scoreOf`. */
 const points = {
@@ -17,6 +17,7 @@ const points = {
   expiry: 60,
   ofServer: 10,
   outsideEffect: 30,
+  lastAtPendingLine: 30,
 };
 
 /** How much a row of each kind usually tells. */
@@ -73,11 +74,25 @@ export function mostTelling(
   );
 }
 
-/** The rows for the short form of a failure. Its message says what a final check has found. */
-export function keySteps(rows: readonly Row[], interest: Interest): ReadonlySet<Row> {
+/**
+ * The rows for the short form of a failure. Its message says what a final check has found.
+ * @param pending the sentences about what still waits
+ */
+export function keySteps(
+  rows: readonly Row[],
+  interest: Interest,
+  pending: readonly string[],
+): ReadonlySet<Row> {
   if (rows.length <= keyStepsMax) return new Set(rows);
   const before = rows.filter(({ kind, strand }) => kind !== 'check' && strand?.kind !== 'check');
-  return mostTelling(before, keyStepsMax, interest, (row) => pointsInShort(row, before));
+  // Such as the last use of a connection that has leaked.
+  const places = pending.flatMap((text) => text.match(/[^\s/(]+:\d+/g) ?? []);
+  const named = places.map((one) =>
+    before.findLast(({ place }) => place !== undefined && fileAndLine(place) === one),
+  );
+  const morePoints = (row: Row): number =>
+    pointsInShort(row, before) + (named.includes(row) ? points.lastAtPendingLine : 0);
+  return mostTelling(before, keyStepsMax, interest, morePoints);
 }
 
 /** Ten steps have no room for what another step says, too. What servers did with data tells most. */

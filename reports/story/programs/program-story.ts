@@ -32,6 +32,8 @@ export interface Findings {
   readonly holding: readonly Line[] | null;
   /** Steps that only further runs could find: where a promise that never settles was made and dropped. */
   readonly added?: readonly Line[];
+  /** The sentences about what still waits. They name lines of code. */
+  readonly pending?: readonly string[];
 }
 
 export interface ProgramStory {
@@ -66,7 +68,7 @@ export function programStory(
   const interest = { focus, isPinned, differs: differsFrom(findings?.holding ?? null) };
   const chosen = mostTelling(rows, count, interest);
   const shown = rows.filter((row) => chosen.has(row));
-  const key = keySteps(shown, interest);
+  const key = keySteps(shown, interest, findings?.pending ?? []);
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];

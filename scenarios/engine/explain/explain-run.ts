@@ -89,6 +89,7 @@ function explained(lab: Lab, known: Known): Explained {
     named,
     decides,
     added,
+    pending: waits.map(({ text }) => text),
     holding: nearest?.trial.log ?? null,
   });
   const [condition = withoutResult(lab, known), ...also] = result?.sentences(told.letters) ?? [];

@@ -7,7 +7,7 @@ import { instant, preciseDuration } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/observation-words.ts';
 import { answerOf, cut, requestWords } from '../request-words.ts';
 import type { Draft } from './line.ts';
-import { actsAtEnd, holderWords, stoppedIn, type Stopped } from './statements.ts';
+import { actsAtEnd, holderWords, stoppedIn, type Stopped, waitsForFsync } from './statements.ts';
 
 const answerMax = 140;
 /** A wait that is longer than this is worth a word. */
@@ -118,8 +118,8 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
   const fate = fateOf(record, request);
   if (facts.kind !== 'http') {
     const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
-    // A request that waits for a lock or for data takes effect when it is answered.
-    const hasWaited = isSlow || actsAtEnd(request) || facts.blocks === true;
+    // A request that waits for a lock, for data or for the disk takes effect when it is answered.
+    const hasWaited = isSlow || actsAtEnd(request) || waitsForFsync(request) || facts.blocks === true;
     return [entry('request', hasWaited, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
   }
   const when = isSlow ? `, answered at ${instant(at[answered]!)}` : '';
