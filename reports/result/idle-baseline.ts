@@ -5,7 +5,11 @@ import type { ScenarioTally } from './tally.ts';
 /** Each run of such a scenario has this counter. */
 export const idleBaseline: Counters = { baseline: { idle: 1 } };
 
+export function hasIdleBaseline(counters: Counters | undefined): boolean {
+  return counters?.['baseline']?.['idle'] !== undefined;
+}
+
 /** Whether no call has succeeded, neither in the baseline run nor in a seed. */
 export function hasNoWorkingCall({ counters, counts }: Pick<ScenarioTally, 'counters' | 'counts'>): boolean {
-  return counters?.['baseline']?.['idle'] !== undefined && counts.operationsOk === 0;
+  return hasIdleBaseline(counters) && counts.operationsOk === 0;
 }

@@ -44,7 +44,7 @@ export const commands = {
     about: 'note the requests that the command after -- serves, for recorded()',
     options: {
       from: text('clean this HAR file of another tool, in place of running a command'),
-      origin: text("with --from: your application's address in that file (the one with the most work)"),
+      origin: text("your application's address, if the recording has several (detected)"),
       out: text('file to write (journeys.har, in stormglass/ if there is such a folder)'),
     },
     example: ['$0 record -- npm test', 'record the requests of your API tests'],

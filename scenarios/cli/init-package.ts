@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { visibleInLine } from '../../core/text/visible.ts';
-import { backendsOf, memberNamed, notChosen, startsProgram } from '../backend/init-app/backends.ts';
+import { backendsOf, memberNamed, notChosen, isApplication } from '../backend/init-app/backends.ts';
 import { Project } from '../backend/init-app/project.ts';
 import { findWorkspace, type Member } from '../backend/init-app/workspace.ts';
 
@@ -18,8 +18,9 @@ export async function choosePackage(
 ): Promise<Member | undefined> {
   const here = realpathSync('.');
   const workspace = findWorkspace(here);
+  if (wanted === '.') return undefined;
   if (wanted !== undefined) return memberNamed(workspace, wanted);
-  if (workspace?.folder !== here || isHere || startsProgram(new Project(here))) return undefined;
+  if (workspace?.folder !== here || isHere || isApplication(new Project(here))) return undefined;
   const backends = backendsOf(workspace);
   if (backends.length <= 1) return backends[0];
   const chosen = process.stdin.isTTY && process.stdout.isTTY ? await ask(backends) : undefined;

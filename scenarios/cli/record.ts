@@ -18,7 +18,14 @@ import { counted, exact, hanging } from '../../reports/words/figures.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
 import { cleaned, type Cleaned } from '../backend/recorded/clean.ts';
-import { exchangesOf, harText, readHar, type Exchange, type Recording } from '../backend/recorded/har.ts';
+import {
+  exchangesOf,
+  harText,
+  MEGABYTES_MAX,
+  readHar,
+  type Exchange,
+  type Recording,
+} from '../backend/recorded/har.ts';
 import { hookText } from '../backend/recorded/hook.ts';
 import { journeysOf } from '../backend/recorded/journeys.ts';
 import { nameOf } from '../backend/recorded/operations.ts';
@@ -52,9 +59,14 @@ export async function record(
   const selection = selected(all, origin && new URL(origin).origin);
   if (selection.kept.length === 0) throw nothingIn(from, selection);
   const clean = cleaned(selection.kept);
+  const text = harText(clean.exchanges, packageVersion());
+  if (Buffer.byteLength(text) > MEGABYTES_MAX * 1e6)
+    throw new InputError('BAD_RECORDING', `the recording has more than ${MEGABYTES_MAX} MB.`, [
+      'record fewer requests',
+    ]);
   try {
     mkdirSync(dirname(out), { recursive: true });
-    writeFileSync(out, harText(clean.exchanges, packageVersion()));
+    writeFileSync(out, text);
   } catch (error) {
     const why = (error as NodeJS.ErrnoException).code;
     throw new InputError('OUT_NOT_WRITABLE', `${out} could not be written (${why}).`, [
@@ -164,7 +176,7 @@ function leftOutWords(leftOut: Selection['leftOut']): string {
 }
 
 function summaryOf(out: string, { kept, leftOut }: Selection, clean: Cleaned): string[] {
-  const { exchanges, given, passwords, variables } = clean;
+  const { exchanges, given, passwords, refused, variables } = clean;
   const operations = counted(new Set(kept.map(nameOf)).size, 'operation');
   const journeys = counted(journeysOf(exchanges).length, 'journey');
   const names = [...variables.keys()];
@@ -179,6 +191,10 @@ function summaryOf(out: string, { kept, leftOut }: Selection, clean: Cleaned): s
     ['Left out:', leftOut.size > 0 && leftOutWords(leftOut)],
     ['Made up:', given.length > 0 && `the values that responses gave for ${given.join(', ')}`],
     ['Made up:', passwords.length > 0 && `the passwords that the recording sets in ${passwords.join(', ')}`],
+    [
+      'Made up:',
+      refused.length > 0 && `the values of ${refused.join(', ')} with which no request has succeeded`,
+    ],
     [
       'Variables:',
       names.length > 0 &&

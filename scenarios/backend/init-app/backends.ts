@@ -18,20 +18,32 @@ export function backendsOf({ members }: Workspace): readonly Member[] {
     .filter(({ scripts }) => startScripts.some((name) => scripts.includes(name)))
     .map((member) => ({ member, project: new Project(member.folder) }))
     .filter(({ project }) => startsProgram(project));
-  const serves = (name: string): boolean =>
-    framework.test(name) ||
-    orm.test(name) ||
-    serverKinds.some((kind) => kind.holds !== 'mail' && kind.package.test(name));
   const servers = programs.filter(({ project }) => packagesOf(readManifest(project)).some(serves));
   return (servers.length > 0 ? servers : programs).map(({ member }) => member);
 }
 
+/** Some workspaces have the backend at their root, and only the frontend in a package. */
+export function isApplication(root: Project): boolean {
+  return (
+    startsProgram(root) ||
+    (root.has('package.json') &&
+      Object.keys(readManifest(root).dependencies).some(serves) &&
+      startsProgram(root, true))
+  );
+}
+
+function serves(name: string): boolean {
+  const isClient = serverKinds.some((kind) => kind.holds !== 'mail' && kind.package.test(name));
+  return isClient || framework.test(name) || orm.test(name);
+}
+
 /** Whether a script starts a program. A library has a file with a usual name, too, but only builds it. */
-export function startsProgram(project: Project): boolean {
+function startsProgram(project: Project, takesGuess = false): boolean {
   try {
     const manifest = readManifest(project);
     const finder = new StepFinder(project, manifest, new Map());
-    return !chooseStart({ project, manifest, finder }, [['', []]], undefined).isGuess;
+    const { isGuess = false } = chooseStart({ project, manifest, finder }, [['', []]], undefined);
+    return takesGuess || !isGuess;
   } catch (error) {
     if (error instanceof InputError) return false;
     throw error;

@@ -127,7 +127,7 @@ const example = /example|sample|template|tmpl|tpl|dist|default|schema/i;
 const otherUse = new RegExp(String.raw`test|e2e|(^|[._-])ci\b|${documentVariant}|mysql|maria|sqlite`, 'i');
 
 /** Among env files, the one with the lowest sum of these serves as the example. */
-const penalty = { local: 10, plain: 20, otherUse: 30, deployed: 2, nested: 1 };
+const penalty = { local: 10, plain: 20, otherUse: 30, deployed: 2, nested: 1, ofWorkspace: 15 };
 
 /** The file in a folder that shows best which variables the application needs. */
 export function exampleFile(project: Project): string | undefined {
@@ -138,6 +138,7 @@ export function exampleFile(project: Project): string | undefined {
     if (otherUse.test(path)) sum += penalty.otherUse;
     if (/prod|stag/.test(path)) sum += penalty.deployed;
     if (path.includes('/')) sum += penalty.nested;
+    if (path.startsWith('../')) sum += penalty.ofWorkspace;
     return sum;
   };
   const [best] = envFiles(project)

@@ -20,7 +20,10 @@ const manifestSchema = z.looseObject({
 });
 export type Manifest = z.infer<typeof manifestSchema>;
 
-/** With the dependencies of the workspace's packages that it uses. @throws InputError NO_PACKAGE, BAD_PACKAGE */
+/**
+ * With the dependencies of the workspace's packages that it uses.
+ * @throws InputError NO_PACKAGE, BAD_PACKAGE
+ */
 export function readManifest(project: Project): Manifest {
   if (!project.has('package.json')) {
     throw new InputError('NO_PACKAGE', 'there is no package.json in this folder.', [

@@ -112,6 +112,14 @@ export function notesOnCode(sources: Sources): string[] {
   ];
 }
 
+export function notesOnImage({ main: { container } }: Programs): string[] {
+  if (container === undefined || container.build !== undefined || /^node(:|$)/.test(container.image ?? ''))
+    return [];
+  return [
+    `The service "${container.name}" of the compose file counts as your application. It gives the variables, the port and the health check.`,
+  ];
+}
+
 export function notesOnDocument(document: ApiDocument | undefined, url: string): string[] {
   if (document !== undefined && 'passedOver' in document)
     return [`${document.passedOver} is not used as the OpenAPI document: ${document.because}.`];

@@ -6,7 +6,7 @@ import type { Manifest } from './manifest.ts';
 import type { Project } from './project.ts';
 import { imageName, serverKinds, serverOfContainer, sideTool, unsupportedContainer } from './server-kinds.ts';
 
-const usualName = /^(app|api|web|server|backend)$/;
+const usualWord = /^(app|api|web|server|backend)$/;
 
 /**
  * @param service the one that the user has named
@@ -46,16 +46,20 @@ function hasOwnCode(project: Project, container: Container): boolean {
  * the names must also show that it is this project.
  */
 function publishedImage(manifest: Manifest, unknown: readonly Container[]): Container | undefined {
-  const wordsOf = (name: string): string[] => name.toLowerCase().split(/[^a-z\d]+/);
-  const own = wordsOf(posix.basename(manifest.name)).filter((word) => word !== '' && !usualName.test(word));
+  const coreOf = (name: string): string =>
+    name
+      .toLowerCase()
+      .split(/[^a-z\d]+/)
+      .filter((word) => word !== '' && !usualWord.test(word))
+      .join('-');
+  const own = [manifest.name, posix.basename(manifest.name)].map(coreOf).filter(Boolean);
   const fitting = unknown.filter((one) => {
     const image = imageName(one);
     const isTool = sideTool.test(image) || serverKinds.some(({ pool }) => pool?.image.test(image));
     if (one.build !== undefined || isTool) return false;
-    return (
-      (usualName.test(one.name) && one.needs.length > 0) ||
-      wordsOf(`${image} ${one.name}`).some((word) => own.includes(word))
-    );
+    const withOwner = `${one.image?.split('/').at(-2) ?? ''}-${image}`;
+    const isNamedAlike = [image, withOwner, one.name].some((name) => own.includes(coreOf(name)));
+    return isNamedAlike || (/^(app|backend)$/.test(one.name) && one.needs.length > 0);
   });
   return fitting.every((one) => isSameImage(one, fitting[0]!)) ? fitting[0] : undefined;
 }

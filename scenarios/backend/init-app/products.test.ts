@@ -26,6 +26,13 @@ describe('a service with an image', () => {
     expect(app.env.get('DATABASE_URL')).toBe('postgres://me@db:5432/main');
   });
 
+  test.each([
+    ['graphql-shop', 'hasura', 'hasura/graphql-engine'],
+    ['shop', 'api', 'postgrest/postgrest'],
+  ])('is not the application %s for a common word: %s, %s', (name, key, image) => {
+    expect(appOf(compose({ [key]: service(image) }), { name }).ready).toBe(true);
+  });
+
   test('is left out otherwise, until --service names it', () => {
     const folder = folderWith(compose({ graph: service('hasura/graphql-engine') }));
     expect(appIn(folder).notes.join()).toContain('name it with --service');

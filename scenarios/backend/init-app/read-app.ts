@@ -22,7 +22,14 @@ import { Launcher } from './launcher.ts';
 import { quote } from './literals.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations, jobsWithoutTables } from './migrations.ts';
-import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
+import {
+  notesOnBuild,
+  notesOnCode,
+  notesOnDocument,
+  notesOnImage,
+  notesOnNode,
+  notesOnServers,
+} from './notes.ts';
 import { generateCommand } from './prisma.ts';
 import { madeUpFor, withMadeUpAddresses } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
@@ -154,6 +161,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
         given,
         database !== undefined,
       ),
+      ...notesOnImage(programs),
       ...onUndeclared,
       ...settings.flatMap(({ notes }) => notes),
       ...[programs.main, ...programs.workers].flatMap(({ stopping }) => stopping?.notes ?? []),

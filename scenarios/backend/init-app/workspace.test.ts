@@ -1,7 +1,8 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { backendsOf, memberNamed } from './backends.ts';
+import { backendsOf, isApplication, memberNamed } from './backends.ts';
+import { Project } from './project.ts';
 import { appIn, folderWith, needing, type Files } from './project.test-support.ts';
 import { findWorkspace } from './workspace.ts';
 
@@ -39,6 +40,12 @@ test.each([
 ])('the backends of a workspace of %s are neither frontends nor libraries', (_, more, manifest) => {
   const backends = backendsOf(findWorkspace(rootWith(more, manifest))!);
   expect(backends.map(({ path }) => path)).toEqual(['apps/api', 'apps/mailer']);
+});
+
+test('the root is the application if it has a server of its own', () => {
+  const isOwn = (manifest: object) =>
+    isApplication(new Project(rootWith({}, { workspaces: patterns, ...manifest })));
+  expect([isOwn(needing('express')), isOwn(needing('turbo'))]).toEqual([true, false]);
 });
 
 test('--package takes a name or a folder', () => {

@@ -3,8 +3,9 @@
  * the value that an earlier response gave.
  */
 import { createHash } from 'node:crypto';
-import { isSecret, keyPrefix, looksRandom } from '../../engine/secrets/signs.ts';
+import { group } from 'd3-array';
 import { fieldsOf, withFields, type Field, type Message } from '../services/journeys/fields.ts';
+import { credentialsIn, isCredential, isPassword } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { hasSucceeded, isLogin, writes } from './operations.ts';
 
@@ -13,42 +14,43 @@ export interface Cleaned {
   /** The names of the fields whose values a response gave, and of the passwords that the recording sets. */
   readonly given: readonly string[];
   readonly passwords: readonly string[];
+  /** The same for credentials with which no request has succeeded. */
+  readonly refused: readonly string[];
   /** The credentials that came from outside, by the names of their variables. */
   readonly variables: ReadonlyMap<string, string>;
 }
 
-/** A shorter value may be an ordinary word. It is replaced only in fields that are named like a secret. */
 const DISTINCT_LENGTH = 8;
-const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
-const variable = /^\$\{(\w+)\}$/;
 
 export function cleaned(exchanges: readonly Exchange[]): Cleaned {
   const replacements = new Map<string, string>();
   const [given, passwords, variables] = [new Set<string>(), new Set<string>(), new Map<string, string>()];
   const madeUp = (): string =>
     createHash('sha256').update(String(replacements.size)).digest('hex').slice(0, 24);
-  const isNew = (field: Field): boolean => isCredential(field) && !replacements.has(field.value);
+  const isNew = (field: Field): boolean => !replacements.has(field.value);
   // Only a request that has worked proves that its credential is real.
   const working = new Set(
-    exchanges.filter(hasSucceeded).flatMap(({ request }) => fieldsOf(request).map(({ value }) => value)),
+    exchanges.filter(hasSucceeded).flatMap(({ request }) => credentialsIn(request).map(({ value }) => value)),
   );
-  const shown = new Set<string>();
+  const [shown, refused] = [new Set<string>(), new Set<string>()];
   for (const exchange of exchanges) {
-    for (const field of fieldsOf(exchange.request)) {
+    for (const field of credentialsIn(exchange.request)) {
       const { value } = field;
       if (!isNew(field) || (!hasSucceeded(exchange) && working.has(value))) continue;
       const name = field.names.at(-1) ?? '';
-      if (!working.has(value)) replacements.set(value, `wrong${madeUp()}`.slice(0, value.length));
-      else if (shown.has(value) && !isPassword(field)) {
+      if (!working.has(value)) {
+        refused.add(name);
+        replacements.set(value, `wrong${madeUp()}`.slice(0, value.length));
+      } else if (shown.has(value) && !isPassword(field)) {
         given.add(name);
         replacements.set(value, `madeUp${madeUp()}`);
-      } else if (isPassword(field) && field.place === 'body' && writes(exchange) && !isLogin(exchange)) {
+      } else if (setsPassword(exchange, field)) {
         passwords.add(name);
         replacements.set(value, `Made-Up-${passwords.size}${replacements.size}-pw!`);
       } else replacements.set(value, `\${${addVariable(variables, name, value)}}`);
     }
-    for (const field of fieldsOf(exchange.response)) {
-      shown.add(field.value);
+    for (const { value } of fieldsOf(exchange.response)) shown.add(value);
+    for (const field of credentialsIn(exchange.response)) {
       if (!isNew(field) || field.value.length < DISTINCT_LENGTH) continue;
       given.add(field.names.at(-1) ?? '');
       replacements.set(field.value, `madeUp${madeUp()}`);
@@ -63,29 +65,14 @@ export function cleaned(exchanges: readonly Exchange[]): Cleaned {
     })),
     given: [...given],
     passwords: [...passwords],
+    refused: [...refused],
     variables,
   };
 }
 
-/** The name of the variable that stands for this value. */
-export function variableIn(value: string): string | undefined {
-  return variable.exec(value)?.[1];
-}
-
-function isPassword({ names }: Field): boolean {
-  return /pass(word|phrase|wd)?|pwd/i.test(names.at(-1) ?? '');
-}
-
-function isCredential({ place, names, value }: Field): boolean {
-  const name = names.at(-1) ?? '';
-  if (value === '' || variable.test(value) || /^[[{]/.test(value)) return false;
-  if (keyPrefix.test(value) && looksRandom(value)) return true;
-  if (place === 'cookie') return sessionName.test(name) || looksRandom(value);
-  // The name is only the segment before it, as in /auth/login.
-  if (place === 'path') return isSecret(name, value) && looksRandom(value);
-  // Most such fields name a thing of the application, as the key of a flag does.
-  if (/^(idempotency.?)?(keys?|hash)$/i.test(name)) return !/^idem/i.test(name) && looksRandom(value);
-  return isSecret(name, value) || (sessionName.test(name) && looksRandom(value));
+function setsPassword(exchange: Exchange, field: Field): boolean {
+  const isOld = /current|old|existing/i.test(field.names.at(-1) ?? '');
+  return isPassword(field) && !isOld && field.place === 'body' && writes(exchange) && !isLogin(exchange);
 }
 
 function addVariable(variables: Map<string, string>, field: string, value: string): string {
@@ -101,16 +88,30 @@ function addVariable(variables: Map<string, string>, field: string, value: strin
 }
 
 function replacer(replacements: ReadonlyMap<string, string>): (message: Message) => Message {
-  const inField = (field: Field): string =>
-    (field.value.length >= DISTINCT_LENGTH || isCredential(field)
-      ? replacements.get(field.value)
-      : undefined) ?? field.value;
+  const inField = (field: Field): string => {
+    const replacement = replacements.get(field.value);
+    return replacement !== undefined && (isDistinct(field.value) || isCredential(field))
+      ? replacement
+      : field.value;
+  };
   // A token may also stand inside a text, such as a script or the body of a mail.
-  const tokens = [...replacements].filter(
-    ([value]) => value.length >= DISTINCT_LENGTH && /\d|\W/.test(value),
-  );
-  const inText = (text: string): string =>
-    tokens.reduce((result, [value, replacement]) => result.replaceAll(value, () => replacement), text);
+  const spellings = [...replacements]
+    .filter(([value]) => isDistinct(value))
+    .flatMap(([value, to]) =>
+      [value, encodeURIComponent(Buffer.from(value).toString())].map((from) => ({ from, to })),
+    )
+    .sort((a, b) => b.from.length - a.from.length);
+  const byStart = group(spellings, ({ from }) => from.slice(0, DISTINCT_LENGTH));
+  const inText = (text: string): string => {
+    let [result, done] = ['', 0];
+    for (const { index } of text.matchAll(/(?<![a-z\d])\S|(?<=%[\da-f]{2}|\\[nrt])\w/gi)) {
+      const alike = index < done ? undefined : byStart.get(text.slice(index, index + DISTINCT_LENGTH));
+      const found = alike?.find(({ from }) => text.startsWith(from, index));
+      if (found !== undefined)
+        [result, done] = [result + text.slice(done, index) + found.to, index + found.from.length];
+    }
+    return result + text.slice(done);
+  };
   return (message) => {
     const { target, headers, body, ...rest } = withFields(message, inField);
     return {
@@ -120,4 +121,9 @@ function replacer(replacements: ReadonlyMap<string, string>): (message: Message)
       body: inText(body),
     };
   };
+}
+
+/** Another value may be an ordinary word, such as `password`. It is replaced only where it is a credential. */
+function isDistinct(value: string): boolean {
+  return value.length >= DISTINCT_LENGTH && (/[^a-z]/i.test(value) || value.length >= 2 * DISTINCT_LENGTH);
 }

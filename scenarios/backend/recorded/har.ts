@@ -23,7 +23,7 @@ export interface Recording {
   readonly isClean: boolean;
 }
 
-const MEGABYTES_MAX = 250;
+export const MEGABYTES_MAX = 250;
 /** Marks a file that `record` has written. */
 const CREATOR = 'stormglass record';
 /** These headers belong to one connection, or to the cache of one browser. */
@@ -127,7 +127,9 @@ function messageOf(given: Entry['request']['headers'], content: Entry['response'
   return {
     target: '',
     headers: [
-      ...headers.filter(([name]) => name !== 'cookie'),
+      ...headers.filter(([name]) => name !== 'cookie' && name !== 'referer'),
+      // The address of a page may hold a token, and the replay has no use for it.
+      ...(headers.some(([name]) => name === 'referer') ? [['referer', '/'] as const] : []),
       ...(cookie === '' ? [] : [['cookie', cookie] as const]),
       ...(lacksType && content!.text !== '' ? [['content-type', content!.mimeType] as const] : []),
     ],

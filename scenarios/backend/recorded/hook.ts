@@ -43,6 +43,9 @@ function hook(load: (id: string) => unknown, folder: string): void {
     const startedDateTime = new Date(performance.timeOrigin + performance.now()).toISOString();
     // Routers change the URL, and test runners fake the date.
     const { method, url, rawHeaders } = request;
+    // Supertest takes a new port from the system for each request. Such ports begin here on all systems.
+    const { localPort = 0 } = request.socket;
+    const origin = `http://localhost${localPort < 32_768 ? `:${localPort}` : ''}`;
     const [sent, answered] = [tap(request, ['push']), tap(response, ['write', 'end'])];
     response.once('finish', () => {
       // Only this text also has the headers that were given to `writeHead`.
@@ -59,10 +62,9 @@ function hook(load: (id: string) => unknown, folder: string): void {
         const entry = {
           startedDateTime,
           _source: source,
-          // Supertest takes a new port for each request.
           request: {
             method,
-            url: `http://localhost${url}`,
+            url: origin + url,
             headers: ofRequest,
             postData: body && contentOf(body, ofRequest),
           },

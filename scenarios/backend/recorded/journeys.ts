@@ -103,8 +103,6 @@ function stepOf(
 
 /** The replay puts the origin of the simulated service in front. */
 function withoutOrigin(request: Message): Message {
-  const headers = request.headers.map(
-    ([name, value]) => [name, name === 'origin' ? '' : name === 'referer' ? '/' : value] as const,
-  );
+  const headers = request.headers.map(([name, value]) => [name, name === 'origin' ? '' : value] as const);
   return { ...request, headers };
 }

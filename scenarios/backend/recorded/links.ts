@@ -1,5 +1,5 @@
 /** Finds the values in requests that earlier responses gave. */
-import { greatest } from 'd3-array';
+import { greatest, group } from 'd3-array';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import { keyOf, type Link } from '../services/journeys/journey.ts';
@@ -36,6 +36,7 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Link
       return from === undefined ? [] : [{ key: keyOf(field), value: field.value, from }];
     });
     for (const { value } of sent) if (!given.has(value) && !/^\d+$/.test(value)) ofClients.add(value);
+    const sentByValue = group(sent, ({ value }) => value);
     const counts = new Map<string, number>();
     const isMade = writes(exchange) && exchange.method === 'POST';
     for (const field of fieldsOf(exchange.response)) {
@@ -45,19 +46,19 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Link
       const owners = ownersOf(field, operation);
       const one = { from: { step, key, index }, field, owners, isMade, source: exchange.source };
       if (field.value === '' || ofClients.has(field.value)) continue;
-      if (sent.some((other) => isEcho(other, one, exchange))) continue;
+      const alike = sentByValue.get(field.value)?.slice(0, CANDIDATES_MAX) ?? [];
+      if (alike.some((other) => isEcho(other, one, operation))) continue;
       given.set(field.value, [...(given.get(field.value) ?? []).slice(-CANDIDATES_MAX), one]);
     }
     return links;
   });
 }
 
-/** A response that repeats a value of its request has not given it. But a new thing may get the same number. */
-function isEcho(sent: Field, given: Given, exchange: Exchange): boolean {
-  if (sent.value !== given.field.value) return false;
+/** A response that repeats a value has not given it. But a new thing may get the same number. */
+function isEcho(sent: Field, given: Given, operation: readonly string[]): boolean {
   const isNewThing =
     given.isMade && /^_?id$/i.test(given.field.names.at(-1) ?? '') && /^\d+$/.test(sent.value);
-  return !isNewThing || ownersOf(sent, wordsOf(nameOf(exchange)))[0] === given.owners[0];
+  return !isNewThing || ownersOf(sent, operation)[0] === given.owners[0];
 }
 
 function bestSource(

@@ -24,10 +24,10 @@ export function hasSucceeded({ status, response }: Exchange): boolean {
 /** Such a request names an account that exists, and makes none. */
 export function isLogin(exchange: Exchange): boolean {
   const name = nameOf(exchange).split(/[/ ]/).slice(-2).join(' ');
-  return (
-    /log_?-?in|sign_?-?in|auth|session|token/i.test(name) &&
-    !/regist|sign_?-?up|creat|reset|chang|author(?!i)|password$/i.test(name)
-  );
+  if (/regist|sign[_-]?up/i.test(name)) return false;
+  if (/log[_-]?in|sign[_-]?in|authenticate/i.test(name)) return true;
+  const changesAccount = /reset|chang|(password|user|account|customer|member)s?$/i.test(name);
+  return !changesAccount && /auth(?!ors?\b)|session|token|credential/i.test(name);
 }
 
 /** The kind of its operation, and its first field. */

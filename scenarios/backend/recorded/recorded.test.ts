@@ -155,11 +155,36 @@ describe('a clean recording', () => {
     [entry('POST /login', { password: SECRET }, {}, { status: 401 }), []],
     [entry('GET /a', undefined, { apiKey: SECRET, text: `Your key is ${SECRET}.` }), []],
     [entry('GET /a', undefined, {}, { given: { 'set-cookie': `a=1\nsid=${SECRET}; Secure` } }), []],
+    [entry('POST /login', { password: `[${SECRET}` }), ['PASSWORD']],
+    [entry('POST /api/auth/callback/credentials', { password: SECRET }), ['PASSWORD']],
+    [entry('PUT /me', { currentPassword: SECRET }), ['CURRENT_PASSWORD']],
+    [entry('POST /api/auth/users', { password: SECRET }), []],
+    [
+      entry('GET /a', undefined, {}, { headers: { authorization: `Basic ${btoa(`${SECRET}:`)}` } }),
+      ['API_KEY'],
+    ],
+    [entry('GET /a', undefined, {}, { headers: { 'x-access': `Bearer ${SECRET}` } }), ['AUTHORIZATION']],
+    [entry('GET /a', undefined, {}, { headers: { referer: `https://a.example/?q=${SECRET}` } }), []],
+    [entry(`GET /callback?code=${SECRET}`), ['CODE']],
+    [entry('GET /a', undefined, {}, { given: { location: `done#access_token=${SECRET}` } }), []],
+    [entry('GET /a', undefined, {}, { given: { link: `</a?access_token=${SECRET}>; rel=next` } }), []],
+    [entry('GET /a', undefined, { tokens: { access: SECRET } }), []],
+    [entry('GET /a', undefined, { page: `<script>start({ token: '${SECRET}' })</script>` }), []],
   ])('has no credential: %#', (one, names) => {
     const { exchanges, variables } = cleaned(exchangesOf([one]));
     const values = exchanges.flatMap(({ request }) => fieldsOf(request));
     expect(JSON.stringify([exchanges, values])).not.toContain(SECRET);
     expect([...variables.keys()]).toEqual(names);
+  });
+
+  test('keeps an ordinary word that is also a password', () => {
+    const { exchanges } = cleaned(
+      exchangesOf([entry('POST /users', { password: 'password' }), entry('PUT /me/password')]),
+    );
+    expect(exchanges.map(({ request }) => request.body + request.target)).toEqual([
+      expect.stringContaining('"Made-Up'),
+      '/me/password',
+    ]);
   });
 
   test('keeps its links, and has one password for the sign-up and the login', () => {

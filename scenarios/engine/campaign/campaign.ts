@@ -6,7 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hadAddons } from '../../../reports/result/counters.ts';
-import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
+import { hasIdleBaseline, hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
 import { addLedTo, addSeed, emptyTally, noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
@@ -411,7 +411,7 @@ class Campaign {
     this.#watch.onSeed?.(this.#scenario(task), violated);
     // Such a seed may not count. Whether it has run at all depends on the number of workers.
     const mayBeDropped =
-      this.#ordinal(task) > 0 && arrival.type === 'ran' && hasNoWorkingCall(arrival.reply.result);
+      this.#ordinal(task) > 0 && arrival.type === 'ran' && hasIdleBaseline(arrival.reply.result.counters);
     if (violated && this.#options.failFast && !mayBeDropped) this.#end = Math.min(this.#end, task + 1);
     while (this.#folded < this.#end && this.#arrived.has(this.#folded)) {
       this.#fold(this.#folded);

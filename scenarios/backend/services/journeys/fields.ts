@@ -47,7 +47,7 @@ export function withFields<M extends Message>(message: M, replace: Replace): M {
     };
     return walk;
   };
-  const type = message.headers.find(([name]) => name === 'content-type')?.[1] ?? '';
+  const type = message.headers.find(([name]) => name === 'content-type')?.[1].toLowerCase() ?? '';
   return {
     ...message,
     target: inUrl(message.target, [], at('query')),
@@ -60,17 +60,18 @@ export function withFields<M extends Message>(message: M, replace: Replace): M {
 function inNested(text: string, names: readonly string[], walk: Walk): string {
   if (/^[[{]/.test(text) && parsed(text) !== undefined) return inJson(text, names, walk);
   if (names.at(-1) === 'query' && text.includes('{')) return inGraphQl(text, walk);
-  return /^(\/|https?:\/\/)\S*$/.test(text) ? inUrl(text, names, walk) : text;
+  return /^(\/|\w+:\/\/|[\w.-]+\?\w+=)\S*$/.test(text) ? inUrl(text, names, walk) : text;
 }
 
 function inUrl(url: string, names: readonly string[], walk: Walk): string {
-  const [, origin = '', path = '', query] = /^(\w+:\/\/[^/?]*)?([^?]*)(?:\?(.*))?$/s.exec(url)!;
+  const [, origin = '', path = '', rest = ''] = /^(\w+:\/\/[^/?#]*)?([^?#]*)(.*)$/s.exec(url)!;
   const segments = path
     .split('/')
     .map((one, i, all) =>
       one === '' ? one : encoded(one, (text) => walk(text, [...names, all[i - 1] ?? ''], 'path')),
     );
-  return origin + segments.join('/') + (query === undefined ? '' : `?${inForm(query, names, walk)}`);
+  // OAuth puts a form into the fragment, too.
+  return origin + segments.join('/') + rest.replace(/(?<=[?#])[^#]+/g, (form) => inForm(form, names, walk));
 }
 
 function inForm(form: string, names: readonly string[], walk: Walk): string {
@@ -90,11 +91,14 @@ function inHeader(name: string, value: string, walk: Walk): string {
     const cookies = name === 'cookie' ? /(?<=^|; ?)([^=; ]+)=([^;]*)/g : /^([^=; ]+)=([^;]*)/g;
     return value.replace(cookies, (_, key: string, text: string) => `${key}=${inCookie(key, text, walk)}`);
   }
-  const [, scheme, credential] = /^(\w+) (\S+)$/.exec(name.endsWith('authorization') ? value : '') ?? [];
+  const hasScheme = name.endsWith('authorization') || /^bearer /i.test(value);
+  const [, scheme, credential] = /^(\w+) (\S+)$/.exec(hasScheme ? value : '') ?? [];
   if (credential === undefined) return walk(value, [name]);
   const [, user, password] = /^([^:]*):(.*)$/s.exec(Buffer.from(credential, 'base64').toString()) ?? [];
-  if (!/^basic$/i.test(scheme!) || user === undefined) return `${scheme} ${walk(credential, [name])}`;
-  const login = `${walk(user, [name, 'username'])}:${walk(password!, [name, 'password'])}`;
+  if (!/^basic$/i.test(scheme!) || user === undefined)
+    return `${scheme} ${walk(credential, ['authorization'])}`;
+  // Some APIs take their key in place of the user.
+  const login = `${walk(user, [name, password === '' ? 'apiKey' : 'username'])}:${walk(password!, [name, 'password'])}`;
   return `${scheme} ${Buffer.from(login).toString('base64')}`;
 }
 
