@@ -5,6 +5,7 @@ import { fieldsOf, parsed, type Field, type Message } from '../services/journeys
 const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
 const variable = /^\$\{(\w+)\}$/;
 const jwt = /\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g;
+const passwordInUrl = /:\/\/[\w.%-]{0,99}:([^\s@/"']{1,200})@/g;
 /** A shorter value of a cookie or of `?key=` is mostly a setting. */
 const OPAQUE_LENGTH = 16;
 
@@ -28,6 +29,7 @@ export function credentialsIn(message: Message): readonly Field[] {
       .filter(
         (one) => looksRandom(one.value) || (takesPasswords && isPassword(one) && !one.value.startsWith('$')),
       ),
+    ...[...text.matchAll(passwordInUrl)].map(([, value]) => fieldOf('password', value!)),
     ...[...text.matchAll(jwt)].map(([value]) => fieldOf('token', value)),
   ];
   // In a page, `password` mostly begins a piece of code. A request has no code.
@@ -51,7 +53,8 @@ export function isCredential(field: Field): boolean {
   if (isPassword(field) && place !== 'path') return true;
   if (typeof parsed(value) === 'object' || /^(\/|\w+:\/\/)/.test(value)) return false;
   if (keyPrefix.test(value) && looksRandom(value)) return true;
-  if (place === 'cookie') return sessionName.test(name) || value.length >= OPAQUE_LENGTH;
+  if (place === 'cookie')
+    return sessionName.test(name) || isSecretName(name) || value.length >= OPAQUE_LENGTH;
   // The name is only the segment before it, as in /auth/login.
   if (place === 'path') return isSecret(name, value) && looksRandom(value);
   if (/^(x-)?idempotency/i.test(name)) return false;

@@ -170,6 +170,7 @@ describe('a clean recording', () => {
     [entry('GET /a', undefined, {}, { given: { link: `</a?access_token=${SECRET}>; rel=next` } }), []],
     [entry('GET /a', undefined, { tokens: { access: SECRET } }), []],
     [entry('GET /a', undefined, { page: `<script>start({ token: '${SECRET}' })</script>` }), []],
+    [entry('GET /a', undefined, { url: `amqp://me:${SECRET}@queue` }), []],
   ])('has no credential: %#', (one, names) => {
     const { exchanges, variables } = cleaned(exchangesOf([one]));
     const values = exchanges.flatMap(({ request }) => fieldsOf(request));
