@@ -76,11 +76,10 @@ function setsPassword(exchange: Exchange, field: Field): boolean {
 }
 
 function addVariable(variables: Map<string, string>, field: string, value: string): string {
-  const base =
-    field
-      .replace(/([a-z])([A-Z])/g, '$1_$2')
-      .replace(/\W+/g, '_')
-      .toUpperCase() || 'SECRET';
+  const base = (field || 'secret')
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .replace(/\W+/g, '_')
+    .toUpperCase();
   let name = base;
   for (let number = 2; variables.has(name); number += 1) name = `${base}_${number}`;
   variables.set(name, value);

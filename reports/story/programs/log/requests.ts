@@ -1,13 +1,13 @@
 /** Requests as entries: who asked whom, what the answer was, and what became of it. */
 import type { ObservationOf } from '../../../../core/observe.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
-import type { Request } from '../../../../properties/run/requests.ts';
+import { commitsConnection, type Request } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/observation-words.ts';
 import { answerOf, cut, requestWords } from '../request-words.ts';
 import type { Draft } from './line.ts';
-import { actsAtEnd, holderWords, stoppedIn, type Stopped, waitsForFsync } from './statements.ts';
+import { actsAtEnd, holderWords, stoppedIn, type Stopped } from './statements.ts';
 
 const answerMax = 140;
 /** A wait that is longer than this is worth a word. */
@@ -118,8 +118,8 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
   const fate = fateOf(record, request);
   if (facts.kind !== 'http') {
     const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
-    // A request that waits for a lock, for data or for the disk takes effect when it is answered.
-    const hasWaited = isSlow || actsAtEnd(request) || waitsForFsync(request) || facts.blocks === true;
+    // A request that waits for a lock, for data or for an fsync takes effect when it is answered.
+    const hasWaited = isSlow || actsAtEnd(request) || commitsConnection(request) || facts.blocks === true;
     return [entry('request', hasWaited, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
   }
   const when = isSlow ? `, answered at ${instant(at[answered]!)}` : '';

@@ -50,13 +50,6 @@ export function actsAtEnd(request: Request): boolean {
   return waitedFor !== undefined || stopped.by === 'trigger' || !isPlainRead || !result.isEmpty;
 }
 
-/** Others see a commit only after its fsync. A write outside a transaction commits, too. */
-export function waitsForFsync(request: Request): boolean {
-  const { facts, inTransaction } = request;
-  const commits = inTransaction !== true || facts.transaction === 'commit';
-  return facts.hasConnectionTransactions === true && commits && changesData(request);
-}
-
 /**
  * Finds where statements stopped, by request. A short pause in which nothing happened to the statement's data
  * is left out.
