@@ -40,16 +40,6 @@ export const commands = {
       agents: flag('with app: add a section for coding agents to AGENTS.md'),
     },
   },
-  record: {
-    about: 'note the requests that the command after -- serves, for recorded()',
-    options: {
-      from: text('clean this HAR file of another tool, in place of running a command'),
-      origin: text("your application's address, if the recording has several (detected)"),
-      out: text('file to write (journeys.har, in stormglass/ if there is such a folder)'),
-    },
-    example: ['$0 record -- npm test', 'record the requests of your API tests'],
-    exits: 'Exit codes: 0 the file is written · 2 bad usage, or nothing was recorded.',
-  },
   run: {
     words: '[names..]',
     about: 'run your scenarios with many seeds, and report what breaks',
@@ -85,6 +75,16 @@ export const commands = {
       '$0 run --scenario shop.scenario.ts --seeds 10',
       'try the scenario of this file with ten seeds',
     ],
+  },
+  record: {
+    about: 'note the requests that the command after -- serves, for recorded()',
+    options: {
+      from: text('clean this HAR file of another tool, in place of running a command'),
+      origin: text("your application's address, if the recording has several (detected)"),
+      out: text('file to write (journeys.har, in stormglass/ if there is such a folder)'),
+    },
+    example: ['$0 record -- npm test', 'record the requests of your API tests'],
+    exits: 'Exit codes: 0 the file is written · 2 bad usage, or nothing was recorded.',
   },
   show: {
     words: '[number]',

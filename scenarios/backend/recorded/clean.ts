@@ -122,7 +122,7 @@ function replacer(replacements: ReadonlyMap<string, string>): (message: Message)
   };
 }
 
-/** Another value may be an ordinary word, such as `password`. It is replaced only where it is a credential. */
+/** Another value may be an ordinary word, such as `password`. It is replaced only as a credential. */
 function isDistinct(value: string): boolean {
   return value.length >= DISTINCT_LENGTH && (/[^a-z]/i.test(value) || value.length >= 2 * DISTINCT_LENGTH);
 }
