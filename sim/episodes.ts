@@ -152,6 +152,14 @@ export class Episodes {
     if (triggers !== undefined) this.count(triggers, host, nowUs);
   }
 
+  /** Lets a trigger that waits for a request count from now on. */
+  arm(episode: number, nowUs: number): void {
+    for (const list of [this.onRequests, this.onStatements]) {
+      const at = list.findIndex(({ running, afterUs }) => running.episode.id === episode && afterUs > nowUs);
+      if (at >= 0) insert(list, { ...list.splice(at, 1)[0]!, afterUs: nowUs });
+    }
+  }
+
   /** A request fires at most one trigger, because the first fault on its response would hide the others. */
   answered(request: AnsweredRequest, nowUs: number): void {
     this.fireOne(this.onRequests, request, nowUs, (match) => matchesRequest(match, request));
@@ -284,11 +292,7 @@ export class Episodes {
       this.scheduler.scheduleLast(running.pinned.atUs, FAULT_PINNED, 0, running.place, 0, null);
     }
     const { match, nth, afterUs, delayUs } = when;
-    const trigger: Trigger = { running, match, nth, afterUs, delayUs };
-    const list = this.listOf(match, running.episode);
-    let at = list.length;
-    while (at > 0 && (list[at - 1] as Trigger).afterUs > trigger.afterUs) at -= 1;
-    list.splice(at, 0, trigger);
+    insert(this.listOf(match, running.episode), { running, match, nth, afterUs, delayUs });
   }
 
   private listOf(pattern: Pattern, episode: Episode): Trigger[] {
@@ -394,6 +398,10 @@ export class Episodes {
     this.fsyncsCountFromUs = firstAfterUs(this.onFsyncs);
     this.observationsCountFromUs = Math.min(...[...this.onObservations.values()].map(firstAfterUs));
   }
+}
+
+function insert(triggers: Trigger[], trigger: Trigger): void {
+  triggers.splice(triggers.findLastIndex(({ afterUs }) => afterUs <= trigger.afterUs) + 1, 0, trigger);
 }
 
 /** When the first of a list's triggers begins to count. */

@@ -331,6 +331,11 @@ export class World {
     this.episodes.answered(request, this.now);
   }
 
+  /** The trigger of this episode counts from now on, also before its `afterUs`. @internal */
+  armTrigger(episode: number): void {
+    this.episodes.arm(episode, this.now);
+  }
+
   /** Tells triggers of an SQL statement that has not run yet. @internal */
   statementTaken(statement: AnsweredRequest): void {
     this.episodes.statementTaken(statement, this.now);

@@ -76,7 +76,7 @@ const worldPlan = z.looseObject({
     .optional(),
 });
 
-const operations = z.array(z.looseObject({ waitUs: count, op: z.unknown() }));
+const operations = z.array(z.looseObject({ waitUs: count, op: z.unknown(), stage: count.optional() }));
 
 const backgroundWork = z.looseObject({
   kind: z.enum(['poll', 'subscription', 'timer', 'connection']),
@@ -164,6 +164,10 @@ export const repro = z.looseObject({
     clients: z.array(clientPlan),
     /** Where several groups run on the same servers. */
     groups: z.array(z.looseObject({ id: count, voters: z.array(count) })).optional(),
+    /** The parts of the load in a run of the fault sweep. */
+    stages: z
+      .array(z.looseObject({ faults: z.array(count).optional(), isCheck: z.boolean().optional() }))
+      .optional(),
     /** Functions that judged the outcome. */
     atEnd: z.array(z.string()).optional(),
     /** Texts of findings that the run went on past. */

@@ -1,9 +1,11 @@
 /** Makes a run with given faults, and lists the requests that follow each of them. */
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
 import { factsOfRequest } from '../../../properties/data/facts.ts';
+import { functionOf } from '../../../properties/services/health/calls.ts';
 import { runsUserCode } from '../../../properties/services/service-at.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import { baselineRun } from '../../engine/author/baseline-runs.ts';
 import { stepsOf } from '../../engine/run/request-triggers.ts';
 import { runWithFaults } from './calm-run.ts';
 import type { Draft } from './pairs.ts';
@@ -11,6 +13,10 @@ import type { Draft } from './pairs.ts';
 export interface Answered extends StepTaken {
   readonly values: readonly string[];
   readonly isRoutine: boolean;
+  /** It asks for a change, whether or not it makes one. */
+  readonly mayWrite: boolean;
+  /** The function of its call, if it has one. */
+  readonly called: string | undefined;
 }
 
 export interface Aftermath {
@@ -23,25 +29,37 @@ export interface Aftermath {
 }
 
 export function aftermathsOf(context: AmendContext, drafts: readonly Draft[]): readonly Aftermath[] {
+  return baselineRun(context.scenario, JSON.stringify(drafts), () => runAndList(context, drafts));
+}
+
+function runAndList(context: AmendContext, drafts: readonly Draft[]): readonly Aftermath[] {
   const { system } = context.scenario;
   const steps = stepsOf(system);
   const aftermaths: Aftermath[] = [];
-  const open = new Map<string, Pick<Answered, 'values' | 'isRoutine'>>();
+  const open = new Map<string, Pick<Answered, 'values' | 'isRoutine' | 'mayWrite'>>();
   /** The number of faults before the first request of each connection. */
   const openedAfter = new Map<string, number>();
+  const functions = new Map<number | undefined, string>();
   let last: Answered | undefined;
   const hear = (note: KnownObservation, envelope: Envelope): void => {
-    if (note.kind === 'requestTaken')
-      open.set(note.request, { values: note.values, isRoutine: factsOfRequest(note).routine !== undefined });
+    if (note.kind === 'requestTaken') {
+      const { routine, effect } = factsOfRequest(note);
+      open.set(note.request, {
+        values: note.values,
+        isRoutine: routine !== undefined,
+        mayWrite: effect === 'writes',
+      });
+    }
     const taken = steps.hear(note, envelope);
     if (taken === null || !runsUserCode(system.services!, taken.sender)) return;
-    last = { ...taken, ...open.get(taken.request)! };
+    last = { ...taken, ...open.get(taken.request)!, called: functions.get(taken.call?.id) };
     if (!openedAfter.has(taken.connection)) openedAfter.set(taken.connection, aftermaths.length);
     // Drivers also send their chatter to watch a server. Only on a new connection is it a handshake.
     if (!last.isRoutine || openedAfter.get(taken.connection) === aftermaths.length)
       aftermaths.at(-1)?.after.push(last);
   };
   runWithFaults(context, drafts, {
+    invoked: ({ id, op }) => functions.set(id, functionOf(op)),
     requestTaken: hear,
     dataUsed: hear,
     statementRan: hear,

@@ -10,6 +10,7 @@ import { functionOf } from '../../../properties/services/health/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { earliestUs } from '../../../sim/targets.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import { baselineRun } from '../../engine/author/baseline-runs.ts';
 import type {
   ClientPlan,
   PlannedOperation,
@@ -23,7 +24,7 @@ import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { longerLoad } from './longer-load.ts';
 import type { Draft } from './pairs.ts';
 
-const SEED = 1;
+export const CALM_SEED = 1;
 /** Enough calls to see each function several times. */
 const CALLS_PER_FUNCTION = 12;
 const CALLS_LEAST = 40;
@@ -40,13 +41,10 @@ const PAUSE_LEAST_US = 400_000;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
 
-const records = new WeakMap<Scenario, RunRecord>();
-
 /** Makes the run at the first call, which therefore must not be inside a promise or another run. */
 export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
-  let record = records.get(scenario);
-  if (record === undefined) {
-    const first = drawn(SEED);
+  return baselineRun(scenario, 'calm', () => {
+    const first = drawn(CALM_SEED);
     const clients = first.clients.map((one, i) => ({
       ...one,
       operations: calmLoad(first, i, scenario.workload),
@@ -54,10 +52,8 @@ export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
     const plan = planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
     const recorder = recorderOf(scenario, plan);
     runUnjudged(scenario, { plan, recorder });
-    record = recorder.record(scenario.name, SEED, plan.world);
-    records.set(scenario, record);
-  }
-  return record;
+    return recorder.record(scenario.name, CALM_SEED, plan.world);
+  });
 }
 
 /** The same run with these faults, and with calls for as long as they last. Recording it would cost much. */
@@ -66,7 +62,7 @@ export function runWithFaults(
   drafts: readonly Draft[],
   listener: Handlers,
 ): void {
-  const [first, { workload }] = [drawn(SEED), scenario];
+  const [first, { workload }] = [drawn(CALM_SEED), scenario];
   const untilUs = Math.max(...drafts.map(({ when }) => earliestUs(when))) + AFTER_FAULT_US;
   const slowed = (call: PlannedOperation): PlannedOperation => ({
     ...call,
@@ -93,7 +89,7 @@ export function runWithFaults(
 }
 
 function runUnjudged(scenario: Scenario, options: RunOptions, listeners: readonly Property[] = []): void {
-  runSeed({ ...scenario, properties: [processAlive, ...listeners] }, SEED, {
+  runSeed({ ...scenario, properties: [processAlive, ...listeners] }, CALM_SEED, {
     ...options,
     tellStory: false,
     onProgress: heartbeat,

@@ -28,6 +28,8 @@ export interface CalmStep {
   readonly streamsUs: number;
   /** The ids of the clients' calls that led to it. None: a program sends it by itself. */
   readonly calls: readonly number[];
+  /** Those of them in which it had its `effect`. */
+  readonly fullCalls: readonly number[];
   /** In several calls, it is the first answer that a program waits for. */
   readonly isFirstWait: boolean;
   /** The step's sender is a client that sets no time limit. */
@@ -142,6 +144,7 @@ function stepOf(
     gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
     streamsUs: Math.min(...telling.map((one) => one.streamsUs)),
     calls: all.flatMap((one) => one.taken.call?.id ?? []),
+    fullCalls: telling.flatMap((one) => one.taken.call?.id ?? []),
     waitsForEver: all.some(waitsForEver),
     isRoutine: all.every((one) => one.request.isRoutine === true),
   };

@@ -9,7 +9,7 @@ import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
 import { firstThemes, harmless, storms, themes, type Storm, type StormName, type Theme } from './storms.ts';
 import type { Survey } from './survey.ts';
-import { dealt, sweepEpisodes } from './sweep.ts';
+import type { Sweep, SweepRun } from './sweep.ts';
 import { turnOf } from './turns.ts';
 
 /** The range of the delay of each link in a gentle run. */
@@ -22,6 +22,8 @@ const LONG_EVERY = 3;
 export interface Choices {
   readonly context: DrawContext;
   readonly survey: Survey;
+  /** Null: the options leave it out. */
+  readonly sweep: Sweep | null;
   /** The hosts that faults may hit. */
   readonly hosts: readonly number[];
   readonly isUsed: (name: StormName | 'sweep') => boolean;
@@ -36,14 +38,12 @@ export interface Drawn {
 /** The times of storms are chosen for a load of this length. */
 const STORM_US = 20_000_000;
 
-export function drawRun(seed: number, choices: Choices): Drawn {
-  const { context, survey, isUsed } = choices;
-  const { weatherUs, random } = context;
-  const { kind, turn } = turnOf(seed, isUsed('sweep') ? dealt(survey.pairs, weatherUs).length : 0);
+/** @param number of the seed among those that `production()` gets */
+export function drawRun(number: number, seed: number, choices: Choices): Drawn | SweepRun {
+  const { context, sweep } = choices;
+  const { kind, turn } = turnOf(number, sweep?.runs ?? 0);
   if (kind === 'gentle') return gentleRun(turn, choices);
-  return {
-    drafts: kind === 'storm' ? stormRun(turn, choices) : sweepEpisodes(survey, turn, weatherUs, random),
-  };
+  return kind === 'storm' ? { drafts: stormRun(turn, choices) } : sweep!.draw(turn, context, seed);
 }
 
 /** No request may fail in such a run. */

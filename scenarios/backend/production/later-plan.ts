@@ -44,9 +44,11 @@ export function withLaterCalls(
     Object.entries(learnt).filter(([part]) => learns[part as keyof Baseline]),
   );
   const drawn = context.drawn(seed);
+  const source = withWorld(drawn, { seed: plan.pickedFrom?.seed ?? seed });
   const clients = plan.clients.map((client, i) => {
     const hasRounds = findsLeaks && i === 0 && seed % ROUNDS_EVERY === 1;
-    const fresh = freshCalls(workload, drawn, i, TRIES_MAX + (hasRounds ? ROUND_CALLS : 0));
+    const used = plan.pickedFrom?.calls[i] ?? drawn.clients[i]?.operations.length ?? 0;
+    const fresh = freshCalls(workload, source, i, used, TRIES_MAX + (hasRounds ? ROUND_CALLS : 0));
     const functions = [...fresh].map(([name, operations]) => ({
       name,
       works: working.has(name),
@@ -66,9 +68,9 @@ function freshCalls(
   workload: Workload,
   plan: ScenarioPlan,
   client: number,
+  used: number,
   count: number,
 ): Map<string, PlannedOperation[]> {
-  const used = plan.clients[client]?.operations.length ?? 0;
   let found = new Map<string, PlannedOperation[]>();
   longerLoad(workload, plan, client, (operations) => {
     found = group(operations.slice(used), ({ op }) => functionOf(op));

@@ -2,9 +2,8 @@
 import type { Count, Counter } from '../../../properties/counters.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { isEpisodeOf, nameOf } from './pairs.ts';
-import type { Recovery } from './recoveries.ts';
+import { RECOVERY, type Recovery } from './recoveries.ts';
 import type { Survey } from './survey.ts';
-import { RECOVERY } from './sweep.ts';
 
 /** @param survey undefined if the plan comes from a repro */
 export function pairCounter(

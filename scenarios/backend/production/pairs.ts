@@ -120,9 +120,21 @@ export function episodeOf({ step, how, fault, select, row }: Pair, afterUs: numb
   };
 }
 
-/** The time that a pair needs for itself, with the wait for its step. */
-export function timeOf({ how, step }: Pair): number {
-  return LASTS_US[how] + RECOVERS_US[how] + (step.gapUs ?? 0);
+export function lastsUs({ how }: Pair): number {
+  return LASTS_US[how];
+}
+
+export function recoversUs({ how }: Pair): number {
+  return RECOVERS_US[how];
+}
+
+export function faultTimeOf(pair: Pair): number {
+  return lastsUs(pair) + recoversUs(pair);
+}
+
+/** The time that a pair needs for itself, with the wait for its step under the usual load. */
+export function timeOf(pair: Pair): number {
+  return faultTimeOf(pair) + (pair.step.gapUs ?? 0);
 }
 
 export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Draft): boolean {

@@ -22,9 +22,10 @@ import { markedIfIdle } from './idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
 import { drawRun, type Drawn } from './kinds-of-runs.ts';
 import { pairCounter } from './pair-counter.ts';
+import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName } from './storms.ts';
 import { surveyOf, type Survey } from './survey.ts';
-import { dealt, recoveryRuns } from './sweep.ts';
+import { sweepOf } from './sweep.ts';
 import { lastSeedOfSweep } from './turns.ts';
 
 /** Options of `production()`. */
@@ -82,17 +83,21 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       const context = drawContextOf(plan, amending);
       const hosts = serversNamed(context, only);
       const survey = surveyFor(amending, hosts);
-      const drawn = drawRun(amending.turn ?? plan.world.seed, { context, survey, hosts, isUsed });
-      return markedIfIdle({ ...withDrawn(plan, drawn), configuration: { restartMs } }, amending);
+      const sweep = isUsed('sweep') ? sweepOf(survey, context.weatherUs) : null;
+      const { seed } = plan.world;
+      const drawn = drawRun(amending.turn ?? seed, seed, { context, survey, sweep, hosts, isUsed });
+      const amended =
+        'staged' in drawn
+          ? stagedPlan(plan, amending.scenario.workload!, drawn.staged)
+          : withDrawn(plan, drawn);
+      return markedIfIdle({ ...amended, configuration: { restartMs } }, amending);
     },
     lastTurn(amending) {
       if (!isUsed('sweep')) return 0;
       const context = drawContextOf(amending.drawn(1), amending);
       const survey = surveyFor(amending, serversNamed(context, only));
-      return lastSeedOfSweep(
-        dealt(survey.pairs, context.weatherUs).length,
-        recoveryRuns(survey.recoveries, context.weatherUs).length,
-      );
+      const { runs, laterRuns } = sweepOf(survey, context.weatherUs);
+      return lastSeedOfSweep(runs, laterRuns);
     },
     counter: ({ mixed }, plan, count) =>
       pairCounter(isUsed('sweep') ? surveys.get(mixed!) : undefined, plan, count),

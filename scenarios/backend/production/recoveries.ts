@@ -34,6 +34,15 @@ const LENGTH_MAX_US = 40_000_000;
 const NTH_MAX = 3;
 /** Besides one for each step of a recovery, so many are tried after other first faults. */
 const MORE_MAX = 60;
+/** A step that more calls than this led to does not only prepare a connection. */
+const OFTEN = 5;
+
+/** Marks the second fault of a recovery. Its value is the position of that recovery in the list. */
+export const RECOVERY = 'recovery';
+
+export function secondEpisodeOf(position: number, { second, nth }: Recovery, afterUs: number): Draft {
+  return { ...episodeOf(second, afterUs, nth), args: { [RECOVERY]: position } };
+}
 
 /** Each step of a recovery comes once, and then again after other first faults. */
 export function recoveriesOf(context: AmendContext, survey: Sweep): readonly Recovery[] {
@@ -42,7 +51,7 @@ export function recoveriesOf(context: AmendContext, survey: Sweep): readonly Rec
   if (drafts.length === 0) return [];
   const all = aftermathsOf(context, drafts).flatMap((aftermath) => {
     const first = firsts[aftermath.episode - 1]!;
-    return [...retryOf(first, aftermath), ...newSteps(first, aftermath.after, survey)];
+    return [...retryOf(first, aftermath), ...newSteps(first, aftermath, survey)];
   });
   const keyOf = ({ second: { step, how } }: Recovery): string => `${how} ${step.step}`;
   const distinct = firstOfEach(all, keyOf);
@@ -83,13 +92,19 @@ function retryOf(first: Pair, { hit, after }: Aftermath): readonly Recovery[] {
 
 function newSteps(
   first: Pair,
-  after: readonly Answered[],
+  { hit, after }: Aftermath,
   { pairs, hosts, programs }: Sweep,
 ): readonly Recovery[] {
-  const usual = pairs.flatMap(({ step }) => (isUsual(step) ? step.step : []));
+  // A statement that mostly finds nothing to change has no gap, but it is usual work.
+  const isOften = ({ calls, isRoutine }: CalmStep): boolean => !isRoutine && calls.length > OFTEN;
+  const usual = pairs.flatMap(({ step }) => (isUsual(step) || isOften(step) ? step.step : []));
   const isNew = ({ step, sender, server }: Answered): boolean =>
     (hosts.includes(sender) || hosts.includes(server)) && !usual.some((one) => fitsStep(one, step));
-  return [...group(after.filter(isNew), ({ step }) => step).values()].flatMap((all) => {
+  // Another function has taken a branch that the calm run did not meet.
+  const isOtherWork = ({ mayWrite, called }: Answered): boolean =>
+    mayWrite && called !== undefined && hit?.called !== undefined && called !== hit.called;
+  const ofRecovery = after.filter((one) => isNew(one) && !isOtherWork(one));
+  return [...group(ofRecovery, ({ step }) => step).values()].flatMap((all) => {
     const step = stepOf(all);
     const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };
     const times = first.how === 'restart' ? Math.min(NTH_MAX, all.length) : 1;
@@ -102,6 +117,6 @@ function newSteps(
 
 function stepOf(all: readonly Answered[]): CalmStep {
   const { step, effect, sender, server, isRoutine } = all.find((one) => one.effect === 'writes') ?? all[0]!;
-  const unknown = { place: '', rows: 0, gapUs: null, streamsUs: 0, calls: [] };
+  const unknown = { place: '', rows: 0, gapUs: null, streamsUs: 0, calls: [], fullCalls: [] };
   return { step, effect, sender, server, isRoutine, ...unknown, isFirstWait: false, waitsForEver: false };
 }

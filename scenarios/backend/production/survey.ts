@@ -6,6 +6,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import { calmCallsOf, type CalmCalls } from './calm-calls.ts';
 import { calmRunOf } from './calm-run.ts';
 import { calmStepsOf } from './calm-steps.ts';
 import { idleLimitsOf } from './idle-gaps.ts';
@@ -19,6 +20,11 @@ export interface Survey {
   readonly recoveries: readonly Recovery[];
   /** The functions of the clients that led to no step. */
   readonly unswept: readonly string[];
+  readonly calm: CalmCalls;
+  /** Whether more calls can be drawn. */
+  readonly hasWorkload: boolean;
+  /** Whether programs have work when nobody calls. */
+  readonly isBusyAtRest: boolean;
   readonly idleLimitsUs: readonly number[];
   /** The hosts that use files. */
   readonly writers: readonly number[];
@@ -27,6 +33,9 @@ export interface Survey {
   /** Whether a client may make two calls at once. */
   readonly mayRepeat: boolean;
 }
+
+/** A system is idle if the last part of the calm run has only a few events, such as heartbeats. */
+const [REST_US, REST_EVENTS_MAX] = [5_000_000, 50];
 
 /** The ids of calls, by their function. */
 type CallIds = ReadonlyMap<string, readonly number[]>;
@@ -52,6 +61,9 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], uses: 
     pairs,
     recoveries: uses.sweep ? recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }) : [],
     unswept: (workload?.functions ?? []).filter((name) => !calls.get(name)?.some((id) => withSteps.has(id))),
+    calm: calmCallsOf(record),
+    hasWorkload: workload !== undefined,
+    isBusyAtRest: record.steps.at.filter((us) => us > record.untilUs - REST_US).length > REST_EVENTS_MAX,
     idleLimitsUs: idleLimitsOf(record),
     writers: [
       ...new Set(requestsOf(record).flatMap(({ facts, asker }) => (facts.kind === 'file' ? [asker] : []))),

@@ -1,138 +1,74 @@
 /**
- * Deals the pairs to runs. The first runs try each pair alone, many of them one after another, so that a run
- * pays for its start only once. The next ones add a second fault during each recovery. Later runs combine
- * pairs.
+ * Decides what each run of the sweep tries. The first runs try each pair alone, and a second fault during
+ * each recovery. Later rounds combine pairs, or try single ones again.
  */
-import type { Random } from '../../../core/ports.ts';
-import { oneOf } from '../../../sim/distributions.ts';
-import { episodeOf, timeOf, type Draft, type Pair } from './pairs.ts';
-import type { Recovery } from './recoveries.ts';
+import type { DrawContext } from '../../../sim/faults.ts';
+import { CALM_SEED } from './calm-run.ts';
+import type { Draft } from './pairs.ts';
+import { dealtToStages, type StagedRun } from './staged/deal.ts';
+import type { Staged } from './staged/staged-plan.ts';
+import { stagesOf } from './staged/stages.ts';
 import type { Survey } from './survey.ts';
+import { combined, dealt, inTurn, recoveryRuns } from './timed-runs.ts';
 
-/** The programs start before the first pair, and the last one still has calls to meet. */
-const START_US = 1_000_000;
-const END_US = 1_000_000;
-/** A run has at most this many pairs that may restart a program, because a start costs most. */
-const RESTARTS_MAX = 6;
-/** A pair is repeated in time that is left over: a pool that loses a connection each time has about ten. */
-const REPEATS_MAX = 12;
+/** The usual load overlaps more calls. So it stays where it meets all pairs within so many runs. */
+const TIMED_RUNS_MAX = 4;
 /** After the first round, a single pair hits one of the first requests of its step, up to this one. */
 const SINGLE_NTH_MAX = 3;
-const COMBINED_NTH_MAX = 2;
-/** The most pairs that are combined with a first one. */
-const COMPANIONS_MAX = 2;
 
-/** Marks the second fault of a recovery. Its value is the position of that recovery in the list. */
-export const RECOVERY = 'recovery';
+export type SweepRun = { readonly drafts: readonly Draft[] } | { readonly staged: Staged };
 
-/** @param number from 0: the number of this run among those of the sweep */
-export function sweepEpisodes(
-  { pairs, recoveries }: Pick<Survey, 'pairs' | 'recoveries'>,
-  number: number,
-  weatherUs: number,
-  random: Random,
-): Draft[] {
-  const runs = dealt(pairs, weatherUs);
-  const ofRecoveries = number < runs.length ? [] : recoveryRuns(recoveries, weatherUs);
-  const recovering = ofRecoveries[number - runs.length];
-  if (recovering !== undefined) return recovering;
-  const turn = number - ofRecoveries.length;
-  // Every second round is one of single pairs again, so any long range of seeds tries them all.
-  const isSingle = Math.floor(turn / runs.length) % 2 === 0;
-  if (!isSingle) return combined(pairs, weatherUs, random);
-  const isFirstRound = turn < runs.length;
-  const drawNth = (): number => (isFirstRound ? 1 : random.between(1, SINGLE_NTH_MAX));
-  return inTurn(runs[turn % runs.length]!, weatherUs, drawNth);
+export interface Sweep {
+  /** The runs that it takes to try each pair once. */
+  readonly runs: number;
+  /** The runs after those that try the recoveries. With stages, they are among the first. */
+  readonly laterRuns: number;
+  /** @param number from 0: the number of this run among those of the sweep */
+  draw(number: number, context: DrawContext, seed: number): SweepRun;
 }
 
-/**
- * Crashes have runs of their own, because a restart would hide what other faults have left behind. So do
- * answers that stop, because their calls may never end.
- */
-export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
-  const runs: Pair[][] = [];
-  const open = new Map<string, Pair[]>();
-  for (const pair of pairs) {
-    const isApart = pair.how === 'crash' || pair.how === 'stop';
-    const kind = pair.step.gapUs === null ? 'start' : isApart ? pair.how : 'answer';
-    const run = open.get(kind);
-    const isFull = (one: readonly Pair[]): boolean =>
-      (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
-      [...one, pair].reduce((us, each) => us + timeOf(each), START_US + END_US) > weatherUs;
-    if (run !== undefined && !isFull(run)) run.push(pair);
-    else {
-      const next = [pair];
-      runs.push(next);
-      open.set(kind, next);
-    }
-  }
-  return runs;
+export function sweepOf(survey: Survey, weatherUs: number): Sweep {
+  const timed = dealt(survey.pairs, weatherUs);
+  const { calm } = survey;
+  // A stage waits for the end of its calls.
+  const mayStage = survey.hasWorkload && calm.haveAllEnded && calm.all.length > 0;
+  if (mayStage && timed.length > TIMED_RUNS_MAX) return stagedSweep(survey);
+  const ofRecoveries = recoveryRuns(survey.recoveries, weatherUs);
+  return {
+    runs: timed.length,
+    laterRuns: ofRecoveries.length,
+    draw(number, { random }) {
+      const recovering = ofRecoveries[number - timed.length];
+      if (recovering !== undefined) return { drafts: recovering };
+      const turn = number < timed.length ? number : number - ofRecoveries.length;
+      const round = Math.floor(turn / timed.length);
+      if (round % 2 === 1) return { drafts: combined(survey.pairs, weatherUs, random) };
+      const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
+      return { drafts: inTurn(timed[turn % timed.length]!, weatherUs, drawNth) };
+    },
+  };
 }
 
-/** The episodes of each run that tries recoveries. Crashes come in runs of their own, as in `dealt`. */
-export function recoveryRuns(recoveries: readonly Recovery[], weatherUs: number): readonly Draft[][] {
-  const runs: Draft[][] = [];
-  const open = new Map<Pair['how'], { readonly drafts: Draft[]; atUs: number }>();
-  for (const [i, { first, second, nth }] of recoveries.entries()) {
-    const takesUs = timeOf(first) + timeOf(second);
-    let run = open.get(second.how);
-    if (run === undefined || run.atUs + takesUs > weatherUs) {
-      open.set(second.how, (run = { drafts: [], atUs: firstPairUs(weatherUs) }));
-      runs.push(run.drafts);
-    }
-    // The step of the second fault does not come before the first, so both wait from the same time on.
-    run.drafts.push(episodeOf(first, run.atUs), {
-      ...episodeOf(second, run.atUs, nth),
-      args: { [RECOVERY]: i },
-    });
-    run.atUs += takesUs;
-  }
-  return runs;
+function stagedSweep({ pairs, recoveries, calm, isBusyAtRest }: Survey): Sweep {
+  const runs = dealtToStages(pairs, recoveries, calm);
+  return {
+    runs: runs.length,
+    laterRuns: 0,
+    draw(number, { clients, random, weatherUs }, ownSeed) {
+      const round = Math.floor(number / runs.length);
+      if (round % 2 === 1) return { drafts: combined(pairs, weatherUs, random) };
+      const dealtRun = runs[number % runs.length]!;
+      const run = round === 0 ? dealtRun : turned(dealtRun, random.below(Math.max(1, pairs.length)));
+      const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
+      // The arguments of the calm run are known to reach the steps. Later rounds try others.
+      const seed = round === 0 ? CALM_SEED : ownSeed;
+      return { staged: { stages: stagesOf(run, { calm, clients, random }, drawNth), seed, isBusyAtRest } };
+    },
+  };
 }
 
-/** A short run spends only a quarter of its time on the start. */
-function firstPairUs(weatherUs: number): number {
-  return Math.min(START_US, weatherUs >> 2);
-}
-
-function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {
-  if (pairs[0]!.step.gapUs === null) return pairs.map((pair) => episodeOf(pair, 0));
-  const rarestFirst = pairs.toSorted((a, b) => b.step.gapUs! - a.step.gapUs!);
-  const again = Array.from({ length: REPEATS_MAX - 1 }, () =>
-    rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
-  );
-  const drafts: Draft[] = [];
-  let atUs = firstPairUs(weatherUs);
-  for (const pair of [...rarestFirst, ...again.flat()]) {
-    if (drafts.length >= pairs.length && atUs > weatherUs - END_US) break;
-    drafts.push(episodeOf(pair, atUs, drawNth()));
-    atUs += timeOf(pair);
-  }
-  return drafts;
-}
-
-/** Two or three pairs at a time: the later ones meet the retries and the recovery from the first. */
-function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Draft[] {
-  const usual = pairs.filter(({ step }) => step.gapUs !== null);
-  const drafts: Draft[] = [];
-  let restarts = 0;
-  let atUs = firstPairUs(weatherUs);
-  do {
-    const first = oneOf(usual.length > 0 ? usual : pairs, random);
-    // The start comes again after a crash.
-    const next = first.how === 'crash' || usual.length === 0 ? pairs : usual;
-    const companions = Array.from({ length: random.between(1, COMPANIONS_MAX) }, () => oneOf(next, random));
-    const allowed = [first, ...companions].filter(({ how }) => {
-      if (how !== 'crash') return true;
-      restarts += 1;
-      return restarts <= RESTARTS_MAX;
-    });
-    drafts.push(
-      ...allowed.map((pair) =>
-        episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, COMBINED_NTH_MAX)),
-      ),
-    );
-    atUs += Math.max(START_US, ...allowed.map(timeOf));
-  } while (atUs < weatherUs - END_US);
-  return drafts;
+/** A system that does not recover from one pair leaves the later ones untried, so each may come first. */
+function turned(run: StagedRun, by: number): StagedRun {
+  const turn = <T>(all: readonly T[]): readonly T[] => all.map((_, i) => all[(i + by) % all.length]!);
+  return { ...run, usual: turn(run.usual), recoveries: turn(run.recoveries) };
 }

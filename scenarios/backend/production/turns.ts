@@ -9,6 +9,7 @@ export interface Turn {
 }
 
 const whilePairsAreLeft: readonly RunKind[] = ['gentle', 'sweep', 'storm', 'sweep', 'storm'];
+const whileManyAreLeft: readonly RunKind[] = ['sweep', 'sweep', 'sweep', 'sweep', 'storm'];
 const afterAllPairs: readonly RunKind[] = ['gentle', 'sweep', 'storm', 'storm', 'storm'];
 const withoutPairs: readonly RunKind[] = ['gentle', 'storm', 'storm', 'storm', 'storm'];
 const ROUND = 5;
@@ -16,13 +17,27 @@ const ROUND = 5;
 /** @param sweepRuns the runs that it takes to try each pair once */
 export function turnOf(seed: number, sweepRuns: number): Turn {
   const [round, place] = [Math.floor((seed - 1) / ROUND), (seed - 1) % ROUND];
-  const early = Math.min(round, Math.ceil(sweepRuns / 2));
+  const early = earlyRounds(sweepRuns).slice(0, round + 1);
   const later = sweepRuns === 0 ? withoutPairs : afterAllPairs;
-  const kinds = 2 * round < sweepRuns ? whilePairsAreLeft : later;
+  const kinds = early[round] ?? later;
   const kind = kinds[place]!;
-  const countIn = (some: readonly RunKind[]): number => some.filter((one) => one === kind).length;
-  const before = early * countIn(whilePairsAreLeft) + (round - early) * countIn(later);
-  return { kind, turn: before + countIn(kinds.slice(0, place)) };
+  const before = early.slice(0, round);
+  const inRounds = countOf(kind, before.flat()) + (round - before.length) * countOf(kind, later);
+  return { kind, turn: inRounds + countOf(kind, kinds.slice(0, place)) };
+}
+
+/** The rounds that try each pair once. The first one has every kind of run, however many pairs are left. */
+function earlyRounds(sweepRuns: number): readonly (readonly RunKind[])[] {
+  const rounds: (readonly RunKind[])[] = [];
+  for (let left = sweepRuns; left > 0; left -= countOf('sweep', rounds.at(-1)!)) {
+    const hasMany = rounds.length > 0 && left > countOf('sweep', whilePairsAreLeft);
+    rounds.push(hasMany ? whileManyAreLeft : whilePairsAreLeft);
+  }
+  return rounds;
+}
+
+function countOf(kind: RunKind, kinds: readonly RunKind[]): number {
+  return kinds.filter((one) => one === kind).length;
 }
 
 /**

@@ -307,6 +307,7 @@ export function scenario(written: WrittenSpec): Scenario {
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
     workload: spec.workload,
+    baselineRuns: new Map(),
     lastSeed: () => lastSeedOf([...nemeses, ...properties], { scenario: defined, drawn }),
     plan(seed) {
       const plan = amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn });

@@ -136,6 +136,16 @@ export interface PlannedOperation {
   readonly notBeforeUs?: number;
   /** Where its author wrote it, for errors: `operations[1]`. */
   readonly entry?: string;
+  /** Its position in `ScenarioPlan.stages`. `waitUs` counts once that stage has begun. @internal */
+  readonly stage?: number;
+}
+
+/** A part of the load. Clients skip the calls that it no longer needs. @internal */
+export interface LoadStage {
+  /** The ids of episodes whose triggers count from its first call on. It ends when they have ended. */
+  readonly faults?: readonly number[];
+  /** Each client calls until it is served. If one runs out of calls, no later stage begins. */
+  readonly isCheck?: boolean;
 }
 
 /** The planned load of one client. */
@@ -256,6 +266,8 @@ export interface Scenario {
   readonly workload?: Workload | undefined;
   /** Seeds 1 to this one give each pair its run. 0: the scenario has no pairs. @internal */
   lastSeed?(): number;
+  /** See `baseline-runs.ts`. @internal */
+  readonly baselineRuns?: Map<string, unknown>;
   /** Returns the whole plan of a seed: always the same for the same seed. */
   plan(seed: number): ScenarioPlan;
 }
@@ -267,6 +279,10 @@ export interface ScenarioPlan {
   /** Present if the system runs several groups on these servers. */
   readonly groups?: readonly Group[];
   readonly clients: readonly ClientPlan[];
+  /** The clients go through these together, until the healing. @internal */
+  readonly stages?: readonly LoadStage[];
+  /** The calls are picked from so many that this seed draws for each client. @internal */
+  readonly pickedFrom?: { readonly seed: number; readonly calls: readonly number[] };
   /** Functions that the first client calls after all faults are healed and all calls have ended. */
   readonly atEnd?: readonly string[];
   /** Findings with one of these texts do not end the run. */

@@ -24,6 +24,7 @@ import { withEndless } from '../run/going-on.ts';
 import type { OwnRun, SeedResult } from '../run/run-contract.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
+import { sharingBaselines } from './share-baselines.ts';
 import type { Reply } from './worker-messages.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
 
@@ -173,8 +174,9 @@ export async function runCampaign(
   watch: CampaignWatch = {},
   signal?: AbortSignal,
 ): Promise<CampaignTally> {
-  const campaign = new Campaign(options, acquire, watch);
-  return campaign.run(signal);
+  const ofPrograms = options.scenarios.flatMap(({ name, ofPrograms: is }) => (is === true ? name : []));
+  const isShared = options.workers > 1 && options.seeds > 1 && ofPrograms.length > 0;
+  return new Campaign(options, isShared ? sharingBaselines(acquire, ofPrograms) : acquire, watch).run(signal);
 }
 
 class Campaign {

@@ -13,7 +13,7 @@ export function runOfCampaign(
   mayGoOn: boolean,
 ): SeedResult {
   if (scenario.system.services === undefined) return runSeed(scenario, seed, options);
-  const plan = scenario.plan(seed);
+  const { plan = scenario.plan(seed) } = options;
   // Each trial of `atomicCalls()` has a world of its own.
   const isGoingOn = mayGoOn && goesOn(scenario) && plan.trials === undefined;
   const result = runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn });

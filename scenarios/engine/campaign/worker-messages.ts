@@ -65,6 +65,10 @@ export type Request =
       readonly locate?: boolean;
       /** Count which code runs. */
       readonly coverage?: boolean;
+      /** Send a `baseline` message as soon as the plan is drawn. */
+      readonly sharesBaseline?: boolean;
+      /** From such a message of another worker. */
+      readonly baseline?: Uint8Array | undefined;
     }
   /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
   | { readonly type: 'take-coverage'; readonly isLast: boolean }
@@ -77,6 +81,8 @@ export type Request =
       readonly finding: Finding;
       readonly findIsolation: boolean;
       readonly seeks?: ScenarioPlan['seeks'];
+      /** As in `run`. */
+      readonly baseline?: Uint8Array | undefined;
     }
   | {
       readonly type: 'plan';
@@ -195,6 +201,7 @@ export type Reply =
  */
 export type Part =
   | { readonly type: 'traced'; readonly events: readonly TraceLine[] }
+  | { readonly type: 'baseline'; readonly baseline: Uint8Array }
   | (SmallerRun & { readonly type: 'smaller' })
   | { readonly type: 'known'; readonly known: Explained }
   | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };

@@ -10,6 +10,7 @@ import type { Explained } from '../../../reports/story/explanation.ts';
 import { watchingTimers } from '../../../sim/guest/index.ts';
 import { onHeartbeat, onOwnWork } from '../../../sim/heartbeat.ts';
 import { isAtEnd } from '../author/at-end.ts';
+import { exportBaseline, importBaseline } from '../author/baseline-runs.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
@@ -104,6 +105,7 @@ export class WorkerService {
     if (request.type === 'take-coverage') return (await import('./count-code.ts')).taking(request.isLast);
     const scenario = ignoring(await this.#scenario(request.ref), request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
+    if ('baseline' in request && request.baseline !== undefined) importBaseline(scenario, request.baseline);
     const onProgress = (us = 0): void => this.#beat(us);
     switch (request.type) {
       case 'plan':
@@ -200,9 +202,13 @@ export class WorkerService {
     return explorer;
   }
 
-  #run(scenario: Scenario, { seed, verify, locate, mayGoOn = false }: Request & { type: 'run' }): Reply {
+  #run(scenario: Scenario, request: Request & { type: 'run' }): Reply {
+    const { seed, verify, locate, mayGoOn = false } = request;
+    const plan = scenario.plan(seed);
+    if (request.sharesBaseline === true)
+      this.#sendPart({ type: 'baseline', baseline: exportBaseline(scenario) });
     const onProgress = (us: number): void => this.#beat(us);
-    const options = { tellStory: false, onProgress, ...(locate === true && this.#locating()) };
+    const options = { plan, tellStory: false, onProgress, ...(locate === true && this.#locating()) };
     const result = runOfCampaign(scenario, seed, options, mayGoOn);
     this.#beat(result.virtualUs);
     // After a violation the judged run stopped early, so its hash cannot be compared.
@@ -216,7 +222,7 @@ export class WorkerService {
       type: 'ran',
       // Only a replay compares checkpoints, and only for violations.
       result: violated ? result : { ...result, checkpoints: [] },
-      plan: violated || result.suspicions !== undefined ? scenario.plan(seed) : null,
+      plan: violated || result.suspicions !== undefined ? plan : null,
       seedEpoch,
       difference: verified.same ? null : verified.message,
     };

@@ -223,7 +223,7 @@ class WorkerThread implements RunWorker {
 }
 
 function isPart(message: Reply | Part | ThreadState): message is Part {
-  return ['traced', 'smaller', 'known', 'seed-begins'].includes(message.type);
+  return ['traced', 'baseline', 'smaller', 'known', 'seed-begins'].includes(message.type);
 }
 
 function entry(): string {

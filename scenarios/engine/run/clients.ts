@@ -7,11 +7,13 @@ import { OPEN_CALLS_US, settlesFromUs } from '../author/settle-plan.ts';
 import { AfterwardsDriver, type Caller } from './afterwards.ts';
 import { BOOT_US, FinalCalls } from './final-calls.ts';
 import { Load } from './load-driver.ts';
+import { LoadStages } from './load-stages.ts';
 import type { SteeredWorld } from './steerer.ts';
 
 export class Clients {
   readonly finalCalls: FinalCalls | null;
   readonly afterwards: AfterwardsDriver | null;
+  readonly stages: LoadStages | null;
   readonly #system: System;
   readonly #plan: ScenarioPlan;
   readonly #world: () => World;
@@ -30,7 +32,10 @@ export class Clients {
     this.#world = world;
     this.#steered = steered;
     this.#closedAtUs = closedAtUs;
-    this.#loads = plan.clients.map((client, i) => new Load(client, i, plan.world.clients, isClosed));
+    this.stages = plan.stages === undefined ? null : new LoadStages(plan.stages, plan, world);
+    this.#loads = plan.clients.map(
+      (client, i) => new Load(client, i, plan.world.clients, isClosed, this.stages?.gateOf(i)),
+    );
     this.afterwards = settles
       ? AfterwardsDriver.of(system, plan, closedAtUs + BOOT_US, () => world().nowUs)
       : null;

@@ -14,6 +14,7 @@ import { supervisorOf } from '../../../sim/supervisor.ts';
 import { LastRead } from '../author/last-read.ts';
 import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
 import { LOAD_TIMER } from '../runtimes/load-timer.ts';
+import { AFTER_STAGES, type StageGate } from './load-stages.ts';
 import { Repeats } from './repeats.ts';
 
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
@@ -69,10 +70,20 @@ export class Load {
   /** When the next planned operation begins. It shares `LOAD_TIMER` with repeats, which go first. */
   #nextAtUs: number | null = null;
   readonly #isClosed: () => boolean;
+  readonly #gate: StageGate | undefined;
+  /** The latest stage that the client has seen open. */
+  #stage: number | undefined;
 
   /** @param isClosed whether the time for planned operations is over */
-  constructor(plan: ClientPlan, client: number, clients: number, isClosed = (): boolean => false) {
+  constructor(
+    plan: ClientPlan,
+    client: number,
+    clients: number,
+    isClosed = (): boolean => false,
+    gate?: StageGate,
+  ) {
     this.#isClosed = isClosed;
+    this.#gate = gate;
     this.#plan = plan;
     this.#client = client;
     this.#clients = clients;
@@ -133,6 +144,7 @@ export class Load {
 
   #armNext(ports: Ports): void {
     this.#skipWhatNeedsALock();
+    if (this.#gate !== undefined && this.#waitsForStage(ports, this.#gate)) return;
     const planned = this.#plan.operations[this.#next];
     if (planned === undefined) return;
     if (this.#plan.mode === 'closed' ? this.#planned > 0 : this.#planned >= IN_FLIGHT_MAX) return;
@@ -140,6 +152,21 @@ export class Load {
     this.#startedUs ??= nowUs;
     const { waitUs, notBeforeUs = 0 } = planned;
     this.#invokeNextAt(ports, Math.max(nowUs + waitUs, this.#startedUs + notBeforeUs));
+  }
+
+  /** Skips the calls that their stages no longer need. A plan with stages has a closed loop. */
+  #waitsForStage(ports: Ports, gate: StageGate): boolean {
+    while (gate.isDone(this.#nextStage)) this.#next += 1;
+    gate.reach(this.#nextStage);
+    if (this.#next >= this.#plan.operations.length || this.#nextStage === this.#stage) return false;
+    const nowUs = ports.clock.monotonicUs();
+    this.#startedUs ??= nowUs;
+    this.#invokeNextAt(ports, nowUs + gate.untilNextLookUs(this.#nextStage));
+    return true;
+  }
+
+  get #nextStage(): number {
+    return this.#plan.operations[this.#next]?.stage ?? AFTER_STAGES;
   }
 
   #invokeNextAt(ports: Ports, atUs: number): void {
@@ -163,8 +190,14 @@ export class Load {
     if (this.#isClosed()) this.close();
     const planned = this.#plan.operations[this.#next];
     if (planned === undefined) return;
+    const [stage, gate] = [this.#nextStage, this.#gate];
+    if (gate !== undefined && (stage !== this.#stage || gate.isDone(stage))) {
+      if (gate.isOpen(stage)) this.#stage = stage;
+      return this.#armNext(ports);
+    }
     if (supervisorOf(ports)?.fleet.isQuiet === true || client.isWaiting?.() === true)
       return this.#invokeNextAt(ports, ports.clock.monotonicUs() + QUIET_US);
+    gate?.call(stage);
     this.#next += 1;
     const id = this.#client * ID_SPAN + this.#next;
     const { group = 0 } = planned;

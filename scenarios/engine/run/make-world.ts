@@ -39,7 +39,7 @@ export function makeWorldAndLoad(
   const steered = plan.trials === undefined ? null : steererOf(scenario)!.steer(scenario, plan, () => world);
   if (steered !== null) options.onSteered?.(steered);
   const clients = new Clients(system, plan, () => world, steered);
-  const { afterwards } = clients;
+  const { afterwards, stages } = clients;
   const mayGoOn = plan.ignore !== undefined || plan.seeks !== undefined || options.goesOn === true;
   const revival = mayGoOn ? new Revival() : null;
   const factory = (ports: Ports): Process => {
@@ -58,6 +58,7 @@ export function makeWorldAndLoad(
     listener === undefined &&
     onObservation === undefined &&
     afterwards === null &&
+    stages === null &&
     revival === null &&
     steered === null
       ? observe
@@ -65,6 +66,7 @@ export function makeWorldAndLoad(
           listener?.observe(observation, envelope);
           onObservation?.(observation, envelope);
           afterwards?.observe(observation, envelope);
+          stages?.observe(observation, envelope);
           revival?.observe(observation, envelope);
           steered?.hear(observation, envelope);
           observe(observation, envelope, kind);
@@ -118,11 +120,13 @@ export function makeWorldAndLoad(
       hearsNotes ||
       triggers !== null ||
       afterwards !== null ||
+      stages !== null ||
       steered !== null) && {
       onNote: observer((observation, envelope) => {
         recorder?.observe(observation, envelope);
         triggers?.(observation, envelope);
         afterwards?.observe(observation, envelope);
+        stages?.observe(observation, envelope);
         steered?.hear(observation, envelope);
         if (hearsNotes) observe(observation, envelope, observation.kind);
       }),

@@ -22,6 +22,7 @@ import * as later from './later-calls.ts';
 import { standardEventsMax } from './limits.ts';
 import { oneName, plainerNames } from './plainer-names.ts';
 import * as smaller from './smaller-plans.ts';
+import * as staged from './stages.ts';
 import { isShown, tryRun, type Held, type Shown } from './try-run.ts';
 import { workOf } from './work.ts';
 
@@ -107,6 +108,8 @@ class Shrinking {
   }
 
   run(): Shrunk {
+    const hasStages = this.#plan.stages !== undefined;
+    if (hasStages) this.#step(0, failuresMax, () => this.#fewerStages());
     const { run, result } = this.#best;
     const { isSlow } = runtimeOf(this.#scenario.system);
     if (!isSlow || result.resolutions.length > 0) {
@@ -118,7 +121,8 @@ class Shrinking {
       if (!pin(0) && isSlow) pin(1);
     }
     this.#step(0, failuresMax, () => this.#fewerLaterCalls());
-    const triesFew = isSlow && !this.#keepCallsOfStory();
+    // Without their stages, the calls have other ids than in the story.
+    const triesFew = isSlow && (hasStages || !this.#keepCallsOfStory());
     if (triesFew) this.#keepFewOperations();
     this.#repeat(0, failuresMax);
     if (triesFew) this.#keepFewOperations();
@@ -240,6 +244,17 @@ class Shrinking {
       const isSooner = weatherUs < this.#plan.world.phases.weatherUs - 500_000;
       if (isSooner && this.#keeps(withPhases(this.#plan, { weatherUs }), 0)) return;
     }
+  }
+
+  /** Keeps the few stages that the violation needs, and then gives their calls and faults fixed times. */
+  #fewerStages(): void {
+    const from = this.#best;
+    const keeps = (parts: readonly staged.Part[], share = 1): boolean =>
+      this.#keepsRun({ ...from.run, plan: staged.withParts(from.run.plan, parts), resolutions: [] }, share);
+    const all = staged.partsOf(from);
+    const likely = staged.likelyParts(all, this.#options.calls?.ids ?? []);
+    fewest(likely.find((parts) => keeps(parts)) ?? all, keeps);
+    this.#try({ ...this.#best.run, plan: staged.withoutStages(this.#best) });
   }
 
   /** Runs that hold are much shorter without rounds. */

@@ -1,0 +1,91 @@
+/** Turns stages into a plan. The workload gives each call its arguments. */
+import { group, rollup, sum } from 'd3-array';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { withWorld } from '../../../engine/author/plan-parts.ts';
+import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import { longerLoad } from '../longer-load.ts';
+import type { Wanted } from './needed-calls.ts';
+import type { StageDraft } from './stages.ts';
+
+export interface Staged {
+  readonly stages: readonly StageDraft[];
+  /** The calls come from the load of this seed. */
+  readonly seed: number;
+  /** Whether programs have work when nobody calls. */
+  readonly isBusyAtRest: boolean;
+}
+
+/** Clients notice the end of a stage after this time. */
+const CHANGE_US = 50_000;
+/**
+ * The healing comes at a fixed time, and the pairs that have not had their turn by then are left. So a run
+ * has so many times its likely length. Time that is left over costs nothing, unless programs poll.
+ */
+const SLACK = { idle: 5, busy: 2 };
+
+export function stagedPlan(plan: ScenarioPlan, workload: Workload, staged: Staged): ScenarioPlan {
+  const { episodes: own, phases } = plan.world;
+  const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + CHANGE_US);
+  const weatherUs = Math.max(phases.weatherUs, likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle));
+  const episodes = [...own];
+  const stages = staged.stages.map(({ faults, isCheck, isStart }): LoadStage => {
+    const afterUs = isStart === true ? 0 : weatherUs;
+    const ids = faults.map((draft) =>
+      episodes.push({ id: episodes.length + 1, ...draft, when: { ...draft.when, afterUs } }),
+    );
+    return isCheck === true ? { isCheck } : { faults: ids };
+  });
+  const wanted = staged.stages.flatMap(({ calls }, stage) => calls.map((call) => ({ ...call, stage })));
+  const source = withWorld(plan, { seed: staged.seed });
+  const loads = plan.clients.map((_, i) =>
+    pick(
+      workload,
+      source,
+      i,
+      wanted.filter(({ client }) => client === i),
+    ),
+  );
+  return {
+    ...withWorld(plan, { episodes, phases: { ...phases, weatherUs } }),
+    clients: loads.map(({ operations }) => ({ mode: 'closed', operations })),
+    stages,
+    pickedFrom: { seed: staged.seed, calls: loads.map(({ used }) => used) },
+  };
+}
+
+/** Takes the calls of each function in the order of the load. After them, the usual load goes on. */
+function pick(
+  workload: Workload,
+  plan: ScenarioPlan,
+  client: number,
+  wanted: readonly (Wanted & { readonly stage: number })[],
+): { readonly operations: readonly PlannedOperation[]; readonly used: number } {
+  const counts = rollup(
+    wanted,
+    ({ length }) => length,
+    ({ name }) => name,
+  );
+  const afterHealing = callsAfterHealing(plan, client);
+  let unused = new Map<string, number[]>();
+  const load = longerLoad(workload, plan, client, (operations) => {
+    const positions = [...operations.keys()].slice(0, operations.length - afterHealing);
+    unused = group(positions, (position) => functionOf(operations[position]!.op));
+    return [...counts].every(([name, count]) => (unused.get(name)?.length ?? 0) >= count);
+  });
+  let next = 0;
+  const operations = wanted.flatMap(({ name, waitUs, stage }) => {
+    const position = unused.get(name)?.shift();
+    if (position === undefined) return [];
+    next = Math.max(next, position + 1);
+    return { op: load[position]!.op, waitUs, stage };
+  });
+  const used = next + afterHealing;
+  return { operations: [...operations, ...load.slice(next, used)], used };
+}
+
+/** As many as the drawn plan has. */
+function callsAfterHealing({ world, clients }: ScenarioPlan, client: number): number {
+  const { weatherUs, quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
+  const healedUs = quorumUs + settlesAfterUs;
+  return Math.ceil((clients[client]!.operations.length * healedUs) / (weatherUs + healedUs));
+}

@@ -1,0 +1,93 @@
+/** Lists the stages of a run: for each pair the calls that lead to its step, and then a check. */
+import type { CalmCall } from '../calm-calls.ts';
+import { episodeOf, faultTimeOf, lastsUs, recoversUs, timeOf, type Draft, type Pair } from '../pairs.ts';
+import { secondEpisodeOf, type Recovery } from '../recoveries.ts';
+import type { StagedRun } from './deal.ts';
+import { callsFor, callsToCheck, callsToReach, calmCallsUpTo, leadTo } from './needed-calls.ts';
+import type { Callers, Needed } from './needed-calls.ts';
+
+export interface StageDraft extends Needed {
+  /** Their triggers count from the first call on. Those of the start count from the beginning of the run. */
+  readonly faults: readonly Draft[];
+  readonly isCheck?: true;
+  readonly isStart?: true;
+}
+
+/** Programs start in this time. */
+const START_US = 1_000_000;
+
+/** @param drawNth which request of its step a usual pair hits */
+export function stagesOf(run: StagedRun, callers: Callers, drawNth: () => number): readonly StageDraft[] {
+  const [first, ...later] = [
+    ...atStart(run.atStart, callers),
+    ...opening(run, callers),
+    ...run.usual.flatMap((pair) => usual(pair, drawNth(), callers)),
+    ...run.recoveries.flatMap(([position, recovery]) => ofRecovery(position, recovery, callers)),
+  ];
+  const calls = first!.calls.map((call, i, all) =>
+    all[i - 1]?.client === call.client ? call : { ...call, waitUs: call.waitUs + START_US },
+  );
+  return [{ ...first!, calls, likelyUs: first!.likelyUs + START_US }, ...later];
+}
+
+function check(pair: Pair, callers: Callers): StageDraft {
+  return { ...callsToCheck(pair.step, recoversUs(pair), callers), faults: [], isCheck: true };
+}
+
+function usual(pair: Pair, nth: number, callers: Callers): readonly StageDraft[] {
+  const { calls, likelyUs } = callsToReach(pair.step, callers);
+  const faults = [episodeOf(pair, 0, nth)];
+  return [{ calls, likelyUs: nth * likelyUs + lastsUs(pair), faults }, check(pair, callers)];
+}
+
+/** The step of the second fault does not come before the first, so both wait from the same time on. */
+function ofRecovery(position: number, recovery: Recovery, callers: Callers): readonly StageDraft[] {
+  const { first, second } = recovery;
+  const toFirst = callsToReach(first.step, callers);
+  // A pool opens a new connection only when calls overlap, and a server that restarts takes its time.
+  const toSecond = callsToReach(first.step, callers).calls.map((call) => ({ ...call, waitUs: 0 }));
+  const faults = [episodeOf(first, 0), secondEpisodeOf(position, recovery, 0)];
+  const likelyUs = 2 * toFirst.likelyUs + lastsUs(first) + recoversUs(first) + lastsUs(second);
+  return [
+    { calls: [...toFirst.calls, ...toSecond], likelyUs, faults },
+    check({ ...second, step: first.step }, callers),
+  ];
+}
+
+function atStart(pairs: readonly Pair[], callers: Callers): readonly StageDraft[] {
+  if (pairs.length === 0) return [];
+  const { calls, likelyUs } = callsFor(
+    Math.ceil(pairs.reduce((us, one) => us + timeOf(one), 0) / 4),
+    callers,
+  );
+  const faults = pairs.map((pair) => episodeOf(pair, 0));
+  return [{ calls, likelyUs: 4 * likelyUs, faults, isStart: true }, check(pairs[0]!, callers)];
+}
+
+/**
+ * Repeats the calls of the calm run that first led to the steps of this run, each in a stage of its own. That
+ * prepares the data as it was there. Any other call might use a rare step up, so one check follows them all.
+ */
+function opening({ rare, usual: others, recoveries }: StagedRun, callers: Callers): readonly StageDraft[] {
+  const { calm, clients } = callers;
+  const unsure = [...others, ...recoveries.map(([, { first }]) => first)].filter(
+    ({ step }) => (leadTo(step, calm)?.share ?? 1) < 1,
+  );
+  const needed = new Set([...rare, ...unsure].flatMap(({ step }) => calmCallsUpTo(step, calm)));
+  const repeated = calm.all.filter((call) => needed.has(call));
+  const pairAt = new Map<CalmCall | undefined, Pair>(
+    rare.map((pair) => [calmCallsUpTo(pair.step, calm).at(-1), pair]),
+  );
+  const stages = repeated.map((call, i): StageDraft => {
+    const [before, pair] = [pairAt.get(repeated[i - 1]), pairAt.get(call)];
+    const waitUs = before === undefined ? 0 : faultTimeOf(before);
+    const { client, name, fromUs, toUs } = call;
+    return {
+      calls: [{ client: client % clients, name, waitUs }],
+      likelyUs: waitUs + toUs - fromUs + (pair === undefined ? 0 : lastsUs(pair)),
+      faults: pair === undefined ? [] : [episodeOf(pair, 0)],
+    };
+  });
+  const last = rare.at(-1) ?? unsure.at(-1);
+  return last === undefined ? [] : [...stages, check(last, callers)];
+}

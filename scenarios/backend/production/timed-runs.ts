@@ -1,0 +1,110 @@
+/**
+ * Deals the pairs to runs with the usual load. Each pair has a fixed time, in which its step is likely to
+ * come. Many follow one another, so that a run pays for its start only once.
+ */
+import type { Random } from '../../../core/ports.ts';
+import { oneOf } from '../../../sim/distributions.ts';
+import { episodeOf, timeOf, type Draft, type Pair } from './pairs.ts';
+import { secondEpisodeOf, type Recovery } from './recoveries.ts';
+
+/** The programs start before the first pair, and the last one still has calls to meet. */
+const START_US = 1_000_000;
+const END_US = 1_000_000;
+/** A run has at most this many pairs that may restart a program, because a start costs most. */
+const RESTARTS_MAX = 6;
+/** A pair is repeated in time that is left over: a pool that loses a connection each time has about ten. */
+const REPEATS_MAX = 12;
+/** A combined pair hits one of the first requests of its step, up to this one. */
+const COMBINED_NTH_MAX = 2;
+/** The most pairs that are combined with a first one. */
+const COMPANIONS_MAX = 2;
+
+/**
+ * Crashes have runs of their own, because a restart would hide what other faults have left behind. So do
+ * answers that stop, because their calls may never end.
+ */
+export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
+  const runs: Pair[][] = [];
+  const open = new Map<string, Pair[]>();
+  for (const pair of pairs) {
+    const isApart = pair.how === 'crash' || pair.how === 'stop';
+    const kind = pair.step.gapUs === null ? 'start' : isApart ? pair.how : 'answer';
+    const run = open.get(kind);
+    const isFull = (one: readonly Pair[]): boolean =>
+      (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
+      [...one, pair].reduce((us, each) => us + timeOf(each), START_US + END_US) > weatherUs;
+    if (run !== undefined && !isFull(run)) run.push(pair);
+    else {
+      const next = [pair];
+      runs.push(next);
+      open.set(kind, next);
+    }
+  }
+  return runs;
+}
+
+/** The episodes of each run that tries recoveries. Crashes come in runs of their own, as in `dealt`. */
+export function recoveryRuns(recoveries: readonly Recovery[], weatherUs: number): readonly Draft[][] {
+  const runs: Draft[][] = [];
+  const open = new Map<Pair['how'], { readonly drafts: Draft[]; atUs: number }>();
+  for (const [i, recovery] of recoveries.entries()) {
+    const { first, second } = recovery;
+    const takesUs = timeOf(first) + timeOf(second);
+    let run = open.get(second.how);
+    if (run === undefined || run.atUs + takesUs > weatherUs) {
+      open.set(second.how, (run = { drafts: [], atUs: firstPairUs(weatherUs) }));
+      runs.push(run.drafts);
+    }
+    // The step of the second fault does not come before the first, so both wait from the same time on.
+    run.drafts.push(episodeOf(first, run.atUs), secondEpisodeOf(i, recovery, run.atUs));
+    run.atUs += takesUs;
+  }
+  return runs;
+}
+
+/** A short run spends only a quarter of its time on the start. */
+function firstPairUs(weatherUs: number): number {
+  return Math.min(START_US, weatherUs >> 2);
+}
+
+export function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {
+  if (pairs[0]!.step.gapUs === null) return pairs.map((pair) => episodeOf(pair, 0));
+  const rarestFirst = pairs.toSorted((a, b) => b.step.gapUs! - a.step.gapUs!);
+  const again = Array.from({ length: REPEATS_MAX - 1 }, () =>
+    rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
+  );
+  const drafts: Draft[] = [];
+  let atUs = firstPairUs(weatherUs);
+  for (const pair of [...rarestFirst, ...again.flat()]) {
+    if (drafts.length >= pairs.length && atUs > weatherUs - END_US) break;
+    drafts.push(episodeOf(pair, atUs, drawNth()));
+    atUs += timeOf(pair);
+  }
+  return drafts;
+}
+
+/** Two or three pairs at a time: the later ones meet the retries and the recovery from the first. */
+export function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Draft[] {
+  const usual = pairs.filter(({ step }) => step.gapUs !== null);
+  const drafts: Draft[] = [];
+  let restarts = 0;
+  let atUs = firstPairUs(weatherUs);
+  do {
+    const first = oneOf(usual.length > 0 ? usual : pairs, random);
+    // The start comes again after a crash.
+    const next = first.how === 'crash' || usual.length === 0 ? pairs : usual;
+    const companions = Array.from({ length: random.between(1, COMPANIONS_MAX) }, () => oneOf(next, random));
+    const allowed = [first, ...companions].filter(({ how }) => {
+      if (how !== 'crash') return true;
+      restarts += 1;
+      return restarts <= RESTARTS_MAX;
+    });
+    drafts.push(
+      ...allowed.map((pair) =>
+        episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, COMBINED_NTH_MAX)),
+      ),
+    );
+    atUs += Math.max(START_US, ...allowed.map(timeOf));
+  } while (atUs < weatherUs - END_US);
+  return drafts;
+}

@@ -1,0 +1,19 @@
+/** Keeps the outcomes of the runs that a scenario makes before it can draw plans. Threads may share them. */
+import { deserialize, serialize } from 'node:v8';
+import type { Scenario } from './scenario.ts';
+
+/** @param run returns data that `structuredClone` keeps, and the same in every thread */
+export function baselineRun<T>({ baselineRuns }: Scenario, key: string, run: () => T): T {
+  const outcome = (baselineRuns?.get(key) as T | undefined) ?? run();
+  baselineRuns?.set(key, outcome);
+  return outcome;
+}
+
+export function exportBaseline({ baselineRuns = new Map() }: Scenario): Uint8Array {
+  return serialize(baselineRuns);
+}
+
+export function importBaseline(scenario: Scenario, baseline: Uint8Array): void {
+  for (const [key, outcome] of deserialize(baseline) as Map<string, unknown>)
+    baselineRun(scenario, key, () => outcome);
+}

@@ -1,0 +1,100 @@
+/**
+ * Takes the clients through the stages of a plan together. A stage begins when all clients have finished the
+ * earlier ones. So a fault begins only after the system has recovered from the last one, and cannot mend what
+ * that one broke. The plan and the outcomes decide this, never a property.
+ */
+import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
+import { Calls } from '../../../properties/services/health/calls.ts';
+import type { World } from '../../../sim/world.ts';
+import type { LoadStage, ScenarioPlan } from '../author/scenario.ts';
+
+/** Clients look at multiples of this time, so they begin a stage together. */
+const LOOK_US = 50_000;
+/** The stage of calls that name none. It begins with the healing. */
+export const AFTER_STAGES = Infinity;
+
+/** What the load of one client asks of the stages. */
+export interface StageGate {
+  /** Whether the stage needs no further call of this client. */
+  isDone(stage: number): boolean;
+  /** The client has finished all earlier stages. */
+  reach(stage: number): void;
+  isOpen(stage: number): boolean;
+  /** Call it just before each call of the stage. */
+  call(stage: number): void;
+  untilNextLookUs(stage: number): number;
+}
+
+export class LoadStages {
+  readonly #stages: readonly LoadStage[];
+  readonly #world: () => World;
+  readonly #firstClient: number;
+  readonly #healedAtUs: number;
+  readonly #calls = new Calls(String);
+  /** The stage of each client's next call. */
+  readonly #reached: number[];
+  /** The clients whose last call of a check was not served. No later stage begins while there are any. */
+  readonly #unserved = new Set<number>();
+  /** The latest stage in which each client has called. */
+  readonly #called: number[];
+  readonly #endedFaults = new Set<number>();
+
+  constructor(stages: readonly LoadStage[], { world: plan }: ScenarioPlan, world: () => World) {
+    this.#stages = stages;
+    this.#world = world;
+    this.#firstClient = plan.servers;
+    this.#healedAtUs = plan.phases.weatherUs;
+    this.#reached = Array<number>(plan.clients).fill(0);
+    this.#called = Array<number>(plan.clients).fill(-1);
+  }
+
+  /** Takes all observations and notes of the world. */
+  observe(observation: Observation, envelope: Envelope): void {
+    const note = observation as CustomObservation;
+    this.#calls.on[note.kind]?.(note, envelope);
+    if (note.kind === 'faultEnded') this.#endedFaults.add(note['episode'] as number);
+    const call = note.kind === 'completed' ? this.#calls.ended : null;
+    if (call !== null && call.result !== 'broken') this.#unserved.delete(call.client - this.#firstClient);
+  }
+
+  gateOf(client: number): StageGate {
+    return {
+      isDone: (stage) => stage !== AFTER_STAGES && (this.#isHealed || this.#isDone(stage, client)),
+      reach: (stage) => void (this.#reached[client] = stage),
+      isOpen: (stage) => (stage === AFTER_STAGES ? this.#isHealed : this.#isOpen(stage)),
+      call: (stage) => this.#call(stage, client),
+      untilNextLookUs: (stage) => this.#untilNextLookUs(stage),
+    };
+  }
+
+  get #isHealed(): boolean {
+    return this.#world().nowUs >= this.#healedAtUs;
+  }
+
+  #isOpen(stage: number): boolean {
+    return (
+      this.#reached.every((reached) => reached >= stage) &&
+      [...this.#unserved].every((client) => this.#called[client] === stage)
+    );
+  }
+
+  #untilNextLookUs(stage: number): number {
+    const { nowUs } = this.#world();
+    const hasGivenUp = [...this.#unserved].some((client) => this.#reached[client]! > this.#called[client]!);
+    const waitsForHealing = hasGivenUp || stage === AFTER_STAGES;
+    return Math.max(LOOK_US - (nowUs % LOOK_US), waitsForHealing ? this.#healedAtUs - nowUs : 0);
+  }
+
+  #isDone(stage: number, client: number): boolean {
+    const { faults = [], isCheck = false } = this.#stages[stage] ?? {};
+    if (isCheck) return this.#called[client] === stage && !this.#unserved.has(client);
+    return faults.length > 0 && faults.every((id) => this.#endedFaults.has(id));
+  }
+
+  #call(stage: number, client: number): void {
+    const { faults = [], isCheck = false } = this.#stages[stage] ?? {};
+    if (!this.#called.includes(stage)) for (const id of faults) this.#world().armTrigger(id);
+    this.#called[client] = stage;
+    if (isCheck) this.#unserved.add(client);
+  }
+}
