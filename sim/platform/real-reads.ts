@@ -15,11 +15,13 @@ const looks = {
   content: (path: string): string => createHash('sha256').update(readFileSync(path)).digest('base64'),
   names: (path: string): string => readdirSync(path).sort().join('/'),
   entry(path: string): string {
-    const isLink = lstatSync(path).isSymbolicLink();
-    const found = statSync(path);
-    return `${found.isFile() ? found.size : 'folder'}${isLink ? ` ${realpathSync(path)}` : ''}`;
+    const own = lstatSync(path, { throwIfNoEntry: false });
+    // Most paths that a search for a module tries do not exist, and an error costs more than the look.
+    if (own === undefined) return 'ENOENT';
+    const found = own.isSymbolicLink() ? statSync(path) : own;
+    return `${found.isFile() ? found.size : 'folder'}${found === own ? '' : ` ${realpathSync.native(path)}`}`;
   },
-  place: (path: string): string => realpathSync(path),
+  place: (path: string): string => realpathSync.native(path),
 };
 type Look = keyof typeof looks;
 

@@ -179,7 +179,8 @@ function scriptOf(file: string, text: string, kind: Kind, awaits: boolean, count
   // Much TypeScript is written as modules and compiled to CommonJS.
   const parameters = kind === 'module' && !/ts/.test(extname(file)) ? syntax : all;
   const own = `${awaits ? 'async ' : ''}function (${parameters.join(', ')})`;
-  const head = `(${globalNames.join(', ')}, ${CAUGHT}) { return ${own} {`;
+  // V8 compiles a function in parentheses at once, and so parses its text only once.
+  const head = `(${globalNames.join(', ')}, ${CAUGHT}) { return (${own} {`;
   const before =
     counted === undefined
       ? `(function ${head}`
@@ -187,7 +188,7 @@ function scriptOf(file: string, text: string, kind: Kind, awaits: boolean, count
   try {
     // A call of `eval` might use every variable, so the engine keeps them.
     const after = isInspected(file) ? 'if (false) eval("");' : '';
-    const script = new Script(`${before}${text}\n${after}}; })`, {
+    const script = new Script(`${before}${text}\n${after}}); })`, {
       // Debuggers and tools for coverage know the file by this name.
       filename: file.replaceAll('/', sep),
       columnOffset: -before.length,

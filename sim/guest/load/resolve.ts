@@ -3,8 +3,8 @@
  * versions: updating Node must not select other files of a package, and so change a run. All paths here are
  * real.
  */
-import { existsSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { existsSync, lstatSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { exports as exported, imports as imported } from 'resolve.exports';
 import { realPath, slashed } from '../../platform/real-paths.ts';
 import type { Manifest, Package } from '../checkout/packages.ts';
@@ -27,6 +27,7 @@ const sources: { readonly [ending: string]: readonly string[] } = {
 };
 
 const found = new Map<string, string | null>();
+const realFolders = new Map<string, string>();
 
 /** Why a module was not found. */
 export interface Missing {
@@ -226,5 +227,10 @@ function isFile(path: string): boolean {
 }
 
 function real(path: string | null): string | null {
-  return path === null ? null : realPath(path);
+  if (path === null) return null;
+  if (lstatSync(path).isSymbolicLink()) return realPath(path);
+  // Node looks at each name of a path, and the files of a package share most of them.
+  const folder = dirname(path);
+  if (!realFolders.has(folder)) realFolders.set(folder, realPath(folder));
+  return slashed(join(realFolders.get(folder)!, basename(path)));
 }

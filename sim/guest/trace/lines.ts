@@ -23,8 +23,12 @@ export interface Stack {
   readonly isInNode: boolean;
 }
 
-/** Most stacks reach the program or their end within a few frames, and each frame costs time. */
-const FEW = 8;
+/**
+ * Each frame costs time, and so does a second look. Most stacks reach the program or their end within a few
+ * frames, but those inside a large package come in series.
+ */
+const [FEW, SOME] = [8, 24];
+let firstLimit = FEW;
 export const MANY = 60;
 const PACKAGES = '/node_modules/';
 /** The functions that call a program's callbacks. The frames after them are the world's. */
@@ -32,14 +36,24 @@ const entries = new Set([runAs.name, 'runMicrotasks', 'processTicksAndRejections
 
 /** @param above this function and those that it has called are left out */
 export function currentStack(guest: Guest, above: (...args: never[]) => unknown = currentStack): Stack {
-  const few = currentSites(FEW, above);
-  const stack = stackFrom(guest, few);
-  return stack.isWhole || few.length < FEW ? stack : stackFrom(guest, currentSites(MANY, above));
+  const first = currentSites(firstLimit, above);
+  const short = stackFrom(guest, first);
+  const isEnough = short.isWhole || first.length < firstLimit;
+  const stack = isEnough ? short : stackFrom(guest, currentSites(MANY, above));
+  firstLimit = stack.depth > FEW ? SOME : FEW;
+  return stack;
 }
 
-export function stackFrom(guest: Guest, sites: readonly NodeJS.CallSite[]): Stack & { isWhole: boolean } {
-  const stack = { frames: [] as Frame[], builtin: '', isInNode: false, isWhole: true };
+interface ReadStack extends Stack {
+  readonly isWhole: boolean;
+  /** The number of sites that it took. */
+  readonly depth: number;
+}
+
+export function stackFrom(guest: Guest, sites: readonly NodeJS.CallSite[]): ReadStack {
+  const stack = { frames: [] as Frame[], builtin: '', isInNode: false, isWhole: true, depth: 0 };
   for (const site of sites) {
+    stack.depth += 1;
     const file = site.getFileName();
     const known = file == null ? null : fileAt(file);
     if (known !== null) {
