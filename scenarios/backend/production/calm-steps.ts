@@ -22,6 +22,8 @@ export interface CalmStep {
   readonly server: number;
   /** The mean time between two of them. Null: it only occurs at the start. */
   readonly gapUs: number | null;
+  /** When it last came. */
+  readonly lastUs: number;
   /** A handshake or other chatter of a driver. */
   readonly isRoutine: boolean;
   /** The time from the head of an HTTP answer to the last part of its body. 0: it is written at once. */
@@ -142,6 +144,7 @@ function stepOf(
     sender: taken.sender,
     server: taken.server,
     gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
+    lastUs: telling.at(-1)!.atUs,
     streamsUs: Math.min(...telling.map((one) => one.streamsUs)),
     calls: all.flatMap((one) => one.taken.call?.id ?? []),
     fullCalls: telling.flatMap((one) => one.taken.call?.id ?? []),

@@ -117,6 +117,6 @@ function newSteps(
 
 function stepOf(all: readonly Answered[]): CalmStep {
   const { step, effect, sender, server, isRoutine } = all.find((one) => one.effect === 'writes') ?? all[0]!;
-  const unknown = { place: '', rows: 0, gapUs: null, streamsUs: 0, calls: [], fullCalls: [] };
+  const unknown = { place: '', rows: 0, gapUs: null, lastUs: 0, streamsUs: 0, calls: [], fullCalls: [] };
   return { step, effect, sender, server, isRoutine, ...unknown, isFirstWait: false, waitsForEver: false };
 }

@@ -1,6 +1,7 @@
 /** Deals the pairs and the recoveries of a large system to runs whose load has stages. */
 import { group } from 'd3-array';
 import type { CalmCalls } from '../calm-calls.ts';
+import type { CalmStep } from '../calm-steps.ts';
 import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
 import { leadTo } from './needed-calls.ts';
@@ -18,9 +19,10 @@ export interface StagedRun {
 
 /** A finding is replayed from the start of its run, so a run must not be too long. */
 const FAULT_TIME_MAX_US = 60_000_000;
-/** A fault at the start mostly makes the program start again. */
-const AT_START_MAX = 12;
-const RARE_MAX = 12;
+/** The most pairs of a run at steps that come once. A fault at the start mostly costs another start. */
+const ONCE_MAX = 12;
+/** Programs start in this time. */
+export const START_US = 1_000_000;
 
 const empty: StagedRun = { atStart: [], rare: [], usual: [], recoveries: [] };
 
@@ -30,10 +32,10 @@ export function dealtToStages(
   recoveries: readonly Recovery[],
   calm: CalmCalls,
 ): readonly StagedRun[] {
-  const once = pairs.filter(({ step }) => step.gapUs === null);
-  const rare = once.filter(({ step }) => !step.isRoutine && leadTo(step, calm) !== undefined);
-  const usual = pairs.filter((pair) => !once.includes(pair));
-  const atStart = once.filter((pair) => !rare.includes(pair));
+  const byTime = group(pairs, ({ step }) => whenOf(step, calm));
+  const [atStart = [], rare = [], usual = []] = (['start', 'rare', 'usual'] as const).map((one) =>
+    byTime.get(one),
+  );
   const runs = [
     ...inRuns(usual, kindOf, (run) => fits(run.map(faultTimeOf))).map((run) => ({ ...empty, usual: run })),
     ...inRuns(
@@ -42,18 +44,22 @@ export function dealtToStages(
       (run) => fits(run.map(([, { first, second }]) => faultTimeOf(first) + faultTimeOf(second))),
     ).map((run) => ({ ...empty, recoveries: run })),
   ];
-  const openings = openingsOf(rare);
+  // A fault may cut its call short, and so spoil the later steps of that call.
+  const openings = apart(rare, ({ step }) => step.fullCalls[0]);
   return [
     ...Array.from({ length: Math.max(runs.length, openings.length) }, (_, i) => ({
       ...(runs[i] ?? empty),
       rare: openings[i] ?? [],
     })),
-    ...inRuns(
-      atStart,
-      () => '',
-      (run) => run.length <= AT_START_MAX,
-    ).map((run) => ({ ...empty, atStart: run })),
+    ...apart(atStart, ({ step }) => step).map((run) => ({ ...empty, atStart: run })),
   ];
+}
+
+/** A program with several connections repeats the steps of its start, and a handshake needs a new one. */
+function whenOf(step: CalmStep, calm: CalmCalls): 'start' | 'rare' | 'usual' {
+  if (step.isRoutine) return 'start';
+  if (leadTo(step, calm) !== undefined) return step.gapUs === null ? 'rare' : 'usual';
+  return step.gapUs === null || step.lastUs < START_US ? 'start' : 'usual';
 }
 
 /** A restart would hide what other faults have left behind. After an answer that stops, a call may hang. */
@@ -79,15 +85,15 @@ function inRuns<T>(items: readonly T[], kind: (item: T) => string, hasRoom: (run
   return runs;
 }
 
-/** A rare step has at most one pair in each run. So has its call, because a fault may cut that short. */
-function openingsOf(rare: readonly Pair[]): readonly (readonly Pair[])[] {
-  const openings: Pair[][] = [];
-  for (const pairs of group(rare, ({ step }) => step.fullCalls[0]).values()) {
+/** Pairs with the same key go to different runs. */
+function apart(all: readonly Pair[], keyOf: (pair: Pair) => unknown): readonly (readonly Pair[])[] {
+  const runs: Pair[][] = [];
+  for (const pairs of group(all, keyOf).values()) {
     let at = 0;
     for (const pair of pairs) {
-      while (openings[at]?.length === RARE_MAX) at += 1;
-      (openings[at++] ??= []).push(pair);
+      while (runs[at]?.length === ONCE_MAX) at += 1;
+      (runs[at++] ??= []).push(pair);
     }
   }
-  return openings;
+  return runs;
 }

@@ -2,7 +2,7 @@
 import type { CalmCall } from '../calm-calls.ts';
 import { episodeOf, faultTimeOf, lastsUs, recoversUs, timeOf, type Draft, type Pair } from '../pairs.ts';
 import { secondEpisodeOf, type Recovery } from '../recoveries.ts';
-import type { StagedRun } from './deal.ts';
+import { START_US, type StagedRun } from './deal.ts';
 import { callsFor, callsToCheck, callsToReach, calmCallsUpTo, leadTo } from './needed-calls.ts';
 import type { Callers, Needed } from './needed-calls.ts';
 
@@ -12,9 +12,6 @@ export interface StageDraft extends Needed {
   readonly isCheck?: true;
   readonly isStart?: true;
 }
-
-/** Programs start in this time. */
-const START_US = 1_000_000;
 
 /** @param drawNth which request of its step a usual pair hits */
 export function stagesOf(run: StagedRun, callers: Callers, drawNth: () => number): readonly StageDraft[] {
