@@ -13,6 +13,8 @@ export interface StagedRun {
   /** Pairs at steps that the data may allow only once. */
   readonly rare: readonly Pair[];
   readonly usual: readonly Pair[];
+  /** Pairs that come many times in a row, to use up what each leaks. */
+  readonly repeated: readonly Pair[];
   /** Each with its position in the list of the survey. */
   readonly recoveries: readonly (readonly [number, Recovery])[];
 }
@@ -21,10 +23,12 @@ export interface StagedRun {
 const FAULT_TIME_MAX_US = 60_000_000;
 /** The most pairs of a run at steps that come once. A fault at the start mostly costs another start. */
 const ONCE_MAX = 12;
+/** The most pairs of a run that are repeated. */
+const REPEATED_MAX = 6;
 /** Programs start in this time. */
 export const START_US = 1_000_000;
 
-const empty: StagedRun = { atStart: [], rare: [], usual: [], recoveries: [] };
+const empty: StagedRun = { atStart: [], rare: [], usual: [], repeated: [], recoveries: [] };
 
 /** The pairs keep their order, so those that find most come first. */
 export function dealtToStages(
@@ -37,7 +41,11 @@ export function dealtToStages(
     byTime.get(one),
   );
   const runs = [
-    ...inRuns(usual, kindOf, (run) => fits(run.map(faultTimeOf))).map((run) => ({ ...empty, usual: run })),
+    ...inRuns(usual, kindOf, (run) => fits(run.map(faultTimeOf))).map((run) => ({
+      ...empty,
+      usual: run,
+      repeated: mayLeak(run),
+    })),
     ...inRuns(
       [...recoveries.entries()],
       ([, { second }]) => kindOf(second),
@@ -65,6 +73,14 @@ function whenOf(step: CalmStep, calm: CalmCalls): 'start' | 'rare' | 'usual' {
 /** A restart would hide what other faults have left behind. After an answer that stops, a call may hang. */
 function kindOf({ how }: Pair): string {
   return how === 'crash' || how === 'stop' ? how : 'answer';
+}
+
+/** The steps that most calls share come first, such as `BEGIN`. */
+function mayLeak(pairs: readonly Pair[]): readonly Pair[] {
+  return pairs
+    .filter(({ how, step }) => (how === 'lose' || how === 'leave') && step.fullCalls.length > 0)
+    .sort((a, b) => b.step.fullCalls.length - a.step.fullCalls.length)
+    .slice(0, REPEATED_MAX);
 }
 
 function fits(timesUs: readonly number[]): boolean {

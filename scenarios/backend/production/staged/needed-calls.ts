@@ -57,12 +57,12 @@ interface Lead {
 }
 
 /** Calls of related functions come in between. They prepare the data, and they race with a held response. */
-export function callsToReach(step: CalmStep, callers: Callers): Needed {
+export function callsToReach(step: CalmStep, callers: Callers, times = 1): Needed {
   const { calm, clients, random } = callers;
   const lead = leadTo(step, calm);
-  if (lead === undefined) return callsFor(step.gapUs ?? 0, callers);
+  if (lead === undefined) return callsFor(times * (step.gapUs ?? 0), callers);
   const helpers = helpersOf(lead.name, calm);
-  const likely = 2 / (lead.share * clients);
+  const likely = (2 * times) / (lead.share * clients);
   // The step may need a call of one certain helper before.
   const count = countOf(lead.share < 1 ? likely + helpers.length / clients : likely);
   const calls = callsOfEach(clients, count, (client, i) => ({

@@ -11,12 +11,17 @@ const from = programsIn({
     createServer((_, response) => response.end()).listen(80);`,
   'shop.mjs': `import { createServer } from 'node:http';
     const put = (path) => fetch('http://bank' + path, { method: 'PUT' }).then((answer) => answer.text());
-    let [stock, isRegistered, failed] = [0, false, ''];
+    let [stock, isRegistered, failed, free] = [0, false, '', 10];
     const routes = {
       restock: async () => void (stock = 1),
       sell: async () => stock > 0 && stock-- && put('/sales'),
       register: async () => !isRegistered && (isRegistered = true) && put('/register'),
-      a: () => put('/a'),
+      async a() {
+        if (process.env.LEAKS && free-- <= 0) throw new Error('no slot');
+        await put('/a');
+        await put('/a');
+        free += 1;
+      },
       b: () => put('/b'),
       c: () => (process.env.STUCK && failed === 'c' ? Promise.reject(new Error('stuck')) : put('/c')),
       d: () => put('/d'),
@@ -94,6 +99,11 @@ test('a later fault cannot mend what an earlier one broke, and the run shrinks t
   });
   expect(shrunk).toMatchObject({ answer: 'shrunk', smallest: { after: { faults: 1, operations: 1 } } });
   expect(shrunk).not.toHaveProperty('smallest.run.plan.stages');
+});
+
+test('a frequent step loses so many responses that a leak uses up its pool', async () => {
+  const { findings } = await inMacrotask(() => runSeed(shopWith({ LEAKS: '1' }), 2, { tellStory: false }));
+  expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^a\(\)/) }]);
 });
 
 test('a scenario that gets the baseline of another thread draws the same plans without a run', () => {

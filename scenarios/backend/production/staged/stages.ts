@@ -13,12 +13,16 @@ export interface StageDraft extends Needed {
   readonly isStart?: true;
 }
 
+/** Two replicas have a pool each, and a pool has about ten connections. */
+const REPEATS = 22;
+
 /** @param drawNth which request of its step a usual pair hits */
 export function stagesOf(run: StagedRun, callers: Callers, drawNth: () => number): readonly StageDraft[] {
   const [first, ...later] = [
     ...atStart(run.atStart, callers),
     ...opening(run, callers),
     ...run.usual.flatMap((pair) => usual(pair, drawNth(), callers)),
+    ...run.repeated.flatMap((pair) => repeated(pair, callers)),
     ...run.recoveries.flatMap(([position, recovery]) => ofRecovery(position, recovery, callers)),
   ];
   const calls = first!.calls.map((call, i, all) =>
@@ -32,9 +36,14 @@ function check(pair: Pair, callers: Callers): StageDraft {
 }
 
 function usual(pair: Pair, nth: number, callers: Callers): readonly StageDraft[] {
-  const { calls, likelyUs } = callsToReach(pair.step, callers);
+  const { calls, likelyUs } = callsToReach(pair.step, callers, nth);
   const faults = [episodeOf(pair, 0, nth)];
-  return [{ calls, likelyUs: nth * likelyUs + lastsUs(pair), faults }, check(pair, callers)];
+  return [{ calls, likelyUs: likelyUs + lastsUs(pair), faults }, check(pair, callers)];
+}
+
+function repeated(pair: Pair, callers: Callers): readonly StageDraft[] {
+  const faults = Array.from({ length: REPEATS }, () => episodeOf(pair, 0));
+  return [{ ...callsToReach(pair.step, callers, REPEATS), faults }, check(pair, callers)];
 }
 
 /** The step of the second fault does not come before the first, so both wait from the same time on. */
@@ -71,12 +80,12 @@ function opening({ rare, usual: others, recoveries }: StagedRun, callers: Caller
     ({ step }) => (leadTo(step, calm)?.share ?? 1) < 1,
   );
   const needed = new Set([...rare, ...unsure].flatMap(({ step }) => calmCallsUpTo(step, calm)));
-  const repeated = calm.all.filter((call) => needed.has(call));
+  const replayed = calm.all.filter((call) => needed.has(call));
   const pairAt = new Map<CalmCall | undefined, Pair>(
     rare.map((pair) => [calmCallsUpTo(pair.step, calm).at(-1), pair]),
   );
-  const stages = repeated.map((call, i): StageDraft => {
-    const [before, pair] = [pairAt.get(repeated[i - 1]), pairAt.get(call)];
+  const stages = replayed.map((call, i): StageDraft => {
+    const [before, pair] = [pairAt.get(replayed[i - 1]), pairAt.get(call)];
     const waitUs = before === undefined ? 0 : faultTimeOf(before);
     const { client, name, fromUs, toUs } = call;
     return {
