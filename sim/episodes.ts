@@ -154,10 +154,18 @@ export class Episodes {
 
   /** Lets a trigger that waits for a request count from now on. */
   arm(episode: number, nowUs: number): void {
+    const trigger = this.drop(episode);
+    if (trigger === undefined) return;
+    insert(this.listOf(trigger.match, trigger.running.episode), { ...trigger, afterUs: nowUs });
+  }
+
+  /** Takes away a trigger that waits for a request. */
+  drop(episode: number): Trigger | undefined {
     for (const list of [this.onRequests, this.onStatements]) {
-      const at = list.findIndex(({ running, afterUs }) => running.episode.id === episode && afterUs > nowUs);
-      if (at >= 0) insert(list, { ...list.splice(at, 1)[0]!, afterUs: nowUs });
+      const at = list.findIndex(({ running }) => running.episode.id === episode);
+      if (at >= 0) return list.splice(at, 1)[0];
     }
+    return undefined;
   }
 
   /** A request fires at most one trigger, because the first fault on its response would hide the others. */

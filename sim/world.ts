@@ -336,6 +336,11 @@ export class World {
     this.episodes.arm(episode, this.now);
   }
 
+  /** The trigger of this episode no longer counts. @internal */
+  dropTrigger(episode: number): void {
+    this.episodes.drop(episode);
+  }
+
   /** Tells triggers of an SQL statement that has not run yet. @internal */
   statementTaken(statement: AnsweredRequest): void {
     this.episodes.statementTaken(statement, this.now);

@@ -3,6 +3,7 @@ import type { Property } from '../../../properties/property.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Counters } from '../../../reports/result/counters.ts';
 import type { AmendContext, SeedSharer } from '../../engine/author/amend-plan.ts';
+import { baselineRun } from '../../engine/author/baseline-runs.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
@@ -52,7 +53,7 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     if (!lists.has(scenario)) {
       checkWorkload(scenario, drawn(BASELINE_SEED));
       const quiet = quietPlan(drawn(BASELINE_SEED));
-      const baseline = baselineOf(context, quiet);
+      const baseline = baselineRun(scenario, ID, () => baselineOf(context, quiet));
       lists.set(scenario, { quiet, baseline, parts: partsOf(subjectsOf(baseline, settingsFor(scenario))) });
     }
     return lists.get(scenario)!;

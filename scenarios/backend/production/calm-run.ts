@@ -52,8 +52,16 @@ export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
     const plan = planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
     const recorder = recorderOf(scenario, plan);
     runUnjudged(scenario, { plan, recorder });
-    return recorder.record(scenario.name, CALM_SEED, plan.world);
+    return withoutResults(recorder.record(scenario.name, CALM_SEED, plan.world));
   });
+}
+
+/** A function of a client may return anything, and another thread can only get plain data. */
+function withoutResults(record: RunRecord): RunRecord {
+  const observations = record.observations.map((one) =>
+    one.observation.kind === 'completed' ? { ...one, observation: { ...one.observation, value: null } } : one,
+  );
+  return { ...record, observations };
 }
 
 /** The same run with these faults, and with calls for as long as they last. Recording it would cost much. */

@@ -1,13 +1,14 @@
 /** `production()` learns these facts about a scenario from the calm run. */
-import { group } from 'd3-array';
+import { group, max } from 'd3-array';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { calmCallsOf, type CalmCalls } from './calm-calls.ts';
-import { calmRunOf } from './calm-run.ts';
+import { CALM_SEED, calmRunOf } from './calm-run.ts';
 import { calmStepsOf } from './calm-steps.ts';
 import { idleLimitsOf } from './idle-gaps.ts';
 import { notesOf } from './notes-of-run.ts';
@@ -21,8 +22,8 @@ export interface Survey {
   /** The functions of the clients that led to no step. */
   readonly unswept: readonly string[];
   readonly calm: CalmCalls;
-  /** Whether more calls can be drawn. */
-  readonly hasWorkload: boolean;
+  /** Whether the sweep can choose the calls. */
+  readonly mayStage: boolean;
   /** Whether programs have work when nobody calls. */
   readonly isBusyAtRest: boolean;
   readonly idleLimitsUs: readonly number[];
@@ -34,8 +35,10 @@ export interface Survey {
   readonly mayRepeat: boolean;
 }
 
-/** A system is idle if the last part of the calm run has only a few events, such as heartbeats. */
-const [REST_US, REST_EVENTS_MAX] = [5_000_000, 50];
+/** The work that calls leave behind is done after this time. */
+const LINGERS_US = 6_000_000;
+/** An idle system has only a few events in the rest of the calm run, such as heartbeats. */
+const REST_EVENTS_MAX = 100;
 
 /** The ids of calls, by their function. */
 type CallIds = ReadonlyMap<string, readonly number[]>;
@@ -57,13 +60,14 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], uses: 
     system.services!.filter(isWanted).flatMap((one) => one.hosts.filter((host) => hosts.includes(host)));
   const reach = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
   const pairs = pairsOf(steps, reach);
+  const calm = calmCallsOf(record);
   return {
     pairs,
     recoveries: uses.sweep ? recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }) : [],
     unswept: (workload?.functions ?? []).filter((name) => !calls.get(name)?.some((id) => withSteps.has(id))),
-    calm: calmCallsOf(record),
-    hasWorkload: workload !== undefined,
-    isBusyAtRest: record.steps.at.filter((us) => us > record.untilUs - REST_US).length > REST_EVENTS_MAX,
+    calm,
+    mayStage: workload !== undefined && mayStage(calm, context.drawn(CALM_SEED)),
+    isBusyAtRest: isBusyAtRest(record, calm),
     idleLimitsUs: idleLimitsOf(record),
     writers: [
       ...new Set(requestsOf(record).flatMap(({ facts, asker }) => (facts.kind === 'file' ? [asker] : []))),
@@ -71,6 +75,16 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], uses: 
     scripts: scriptsIn(record),
     mayRepeat,
   };
+}
+
+/** A stage waits for the end of its calls. So a single client with `perSecond` would lose all overlap. */
+function mayStage({ all, haveAllEnded }: CalmCalls, { clients }: ScenarioPlan): boolean {
+  return all.length > 0 && haveAllEnded && (clients.length > 1 || clients[0]?.mode === 'closed');
+}
+
+function isBusyAtRest({ steps }: RunRecord, { all }: CalmCalls): boolean {
+  const restsFromUs = (max(all, ({ toUs }) => toUs) ?? 0) + LINGERS_US;
+  return steps.at.filter((us) => us > restsFromUs).length > REST_EVENTS_MAX;
 }
 
 function callIdsIn(record: RunRecord): CallIds {

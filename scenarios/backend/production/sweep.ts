@@ -29,10 +29,7 @@ export interface Sweep {
 
 export function sweepOf(survey: Survey, weatherUs: number): Sweep {
   const timed = dealt(survey.pairs, weatherUs);
-  const { calm } = survey;
-  // A stage waits for the end of its calls.
-  const mayStage = survey.hasWorkload && calm.haveAllEnded && calm.all.length > 0;
-  if (mayStage && timed.length > TIMED_RUNS_MAX) return stagedSweep(survey);
+  if (survey.mayStage && timed.length > TIMED_RUNS_MAX) return stagedSweep(survey);
   const ofRecoveries = recoveryRuns(survey.recoveries, weatherUs);
   return {
     runs: timed.length,
@@ -56,7 +53,7 @@ function stagedSweep({ pairs, recoveries, calm, isBusyAtRest }: Survey): Sweep {
     laterRuns: 0,
     draw(number, { clients, random, weatherUs }, ownSeed) {
       const round = Math.floor(number / runs.length);
-      if (round % 2 === 1) return { drafts: combined(pairs, weatherUs, random) };
+      if (round % 2 === 1 || clients === 0) return { drafts: combined(pairs, weatherUs, random) };
       const dealtRun = runs[number % runs.length]!;
       const run = round === 0 ? dealtRun : turned(dealtRun, random.below(Math.max(1, pairs.length)));
       const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));

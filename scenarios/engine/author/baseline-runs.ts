@@ -9,11 +9,21 @@ export function baselineRun<T>({ baselineRuns }: Scenario, key: string, run: () 
   return outcome;
 }
 
+/** An outcome with a function in it, which a program may have noted, is left out. */
 export function exportBaseline({ baselineRuns = new Map() }: Scenario): Uint8Array {
-  return serialize(baselineRuns);
+  const outcomes = [...baselineRuns].flatMap((entry) => {
+    try {
+      return [serialize(entry)];
+    } catch {
+      return [];
+    }
+  });
+  return serialize(outcomes);
 }
 
 export function importBaseline(scenario: Scenario, baseline: Uint8Array): void {
-  for (const [key, outcome] of deserialize(baseline) as Map<string, unknown>)
+  for (const entry of deserialize(baseline) as Uint8Array[]) {
+    const [key, outcome] = deserialize(entry) as [string, unknown];
     baselineRun(scenario, key, () => outcome);
+  }
 }

@@ -142,7 +142,10 @@ export interface PlannedOperation {
 
 /** A part of the load. Clients skip the calls that it no longer needs. @internal */
 export interface LoadStage {
-  /** The ids of episodes whose triggers count from its first call on. It ends when they have ended. */
+  /**
+   * The ids of episodes whose triggers count during this stage. It ends when they have ended. Without any,
+   * each client makes one call.
+   */
   readonly faults?: readonly number[];
   /** Each client calls until it is served. If one runs out of calls, no later stage begins. */
   readonly isCheck?: boolean;

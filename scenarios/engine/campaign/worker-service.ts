@@ -222,7 +222,8 @@ export class WorkerService {
       type: 'ran',
       // Only a replay compares checkpoints, and only for violations.
       result: violated ? result : { ...result, checkpoints: [] },
-      plan: violated || result.suspicions !== undefined ? plan : null,
+      // A client may have changed its arguments.
+      plan: violated || result.suspicions !== undefined ? scenario.plan(seed) : null,
       seedEpoch,
       difference: verified.same ? null : verified.message,
     };

@@ -36,14 +36,15 @@ interface Known {
   isComplete: boolean;
 }
 
-/** Null if the system runs no programs, or the run does not show the violation. */
+/** Null if the system runs no programs, the load has stages, or the run does not show the violation. */
 export function explainRun(
   scenario: Scenario,
   run: Pinned,
   found: FoundViolation,
   { runsMax, onProgress, onKnown }: ExplainOptions,
 ): Explained | null {
-  if (!runtimeOf(scenario.system).tracesRequests) return null;
+  // Experiments move calls and faults in time, which stages do not allow. Shrinking removes them.
+  if (!runtimeOf(scenario.system).tracesRequests || run.plan.stages !== undefined) return null;
   const known: Known = { waits: [], added: [], result: null, also: [], isSearched: false, isComplete: false };
   const onRun = (): void => onKnown?.(explained(lab!, known));
   const lab: Lab | null = Lab.open(scenario, run, recordedSought(found), { runsMax, onProgress, onRun });

@@ -136,7 +136,8 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
   const { weatherUs, settlesAfterUs } = plan.world.phases;
   const hasSettled = settlesAfterUs !== undefined && finding.at > weatherUs;
   const judgedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
-  const usualUs = judgedLast ? lengthUs : graceUs;
+  // So may a stage of the load.
+  const usualUs = judgedLast || plan.stages !== undefined ? lengthUs : graceUs;
   const ownUs = finding.property === 'progress' ? Math.max(graceUs, facts.progressBoundUs) : usualUs;
   const untilUs = atEnd ? lengthUs : Math.min(lengthUs, foundUs + ownUs);
   const subject: WhatIfSubject = {

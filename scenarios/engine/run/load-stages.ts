@@ -6,6 +6,7 @@
 import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
 import { Calls } from '../../../properties/services/health/calls.ts';
 import type { World } from '../../../sim/world.ts';
+import { startOf } from '../author/plan-parts.ts';
 import type { LoadStage, ScenarioPlan } from '../author/scenario.ts';
 
 /** Clients look at multiples of this time, so they begin a stage together. */
@@ -37,12 +38,19 @@ export class LoadStages {
   readonly #unserved = new Set<number>();
   /** The latest stage in which each client has called. */
   readonly #called: number[];
+  /** An experiment may have taken the fault of a stage out of the plan. */
+  readonly #plannedFaults: ReadonlySet<number>;
   readonly #endedFaults = new Set<number>();
+  /** The faults of the current stage. Those of the start do not wait for their stage. */
+  #armed: readonly number[] = [];
+  readonly #ofStart: ReadonlySet<number>;
 
   constructor(stages: readonly LoadStage[], { world: plan }: ScenarioPlan, world: () => World) {
     this.#stages = stages;
     this.#world = world;
     this.#firstClient = plan.servers;
+    this.#plannedFaults = new Set(plan.episodes.map(({ id }) => id));
+    this.#ofStart = new Set(plan.episodes.flatMap((one) => (startOf(one) === 0 ? one.id : [])));
     this.#healedAtUs = plan.phases.weatherUs;
     this.#reached = Array<number>(plan.clients).fill(0);
     this.#called = Array<number>(plan.clients).fill(-1);
@@ -88,12 +96,18 @@ export class LoadStages {
   #isDone(stage: number, client: number): boolean {
     const { faults = [], isCheck = false } = this.#stages[stage] ?? {};
     if (isCheck) return this.#called[client] === stage && !this.#unserved.has(client);
-    return faults.length > 0 && faults.every((id) => this.#endedFaults.has(id));
+    const planned = faults.filter((id) => this.#plannedFaults.has(id));
+    if (planned.length === 0) return this.#called[client] === stage;
+    return planned.every((id) => this.#endedFaults.has(id));
   }
 
   #call(stage: number, client: number): void {
     const { faults = [], isCheck = false } = this.#stages[stage] ?? {};
-    if (!this.#called.includes(stage)) for (const id of faults) this.#world().armTrigger(id);
+    if (!this.#called.includes(stage)) {
+      for (const id of this.#armed) this.#world().dropTrigger(id);
+      this.#armed = faults.filter((id) => !this.#ofStart.has(id));
+      for (const id of this.#armed) this.#world().armTrigger(id);
+    }
     this.#called[client] = stage;
     if (isCheck) this.#unserved.add(client);
   }

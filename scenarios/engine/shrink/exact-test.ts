@@ -16,6 +16,7 @@ import type { Pinned } from '../replay/repro-fit.ts';
 import type { FoundViolation, Sought } from '../run/same-violation.ts';
 import { soughtOf } from '../run/same-violation.ts';
 import { operationsOf } from './smaller-plans.ts';
+import { withoutStages } from './stages.ts';
 import type { Shown } from './try-run.ts';
 import { isShown, tryRun, worldEvents } from './try-run.ts';
 import type { Pattern } from '../../../sim/plan.ts';
@@ -43,7 +44,9 @@ export function exactTest(
   onProgress: () => void,
 ): ExactTest | null {
   const sought = soughtOf(found);
-  const shown = tryRun(scenario, sought, pinned, onProgress);
+  let shown = tryRun(scenario, sought, pinned, onProgress);
+  if (isShown(shown) && pinned.plan.stages !== undefined)
+    shown = tryRun(scenario, sought, { ...pinned, plan: withoutStages(shown) }, onProgress);
   return isShown(shown) ? new Writing(scenario, sought, eventsMax, onProgress).test(shown) : null;
 }
 

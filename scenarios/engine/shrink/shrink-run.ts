@@ -109,7 +109,7 @@ class Shrinking {
 
   run(): Shrunk {
     const hasStages = this.#plan.stages !== undefined;
-    if (hasStages) this.#step(0, failuresMax, () => this.#fewerStages());
+    if (hasStages) this.#fewerStages();
     const { run, result } = this.#best;
     const { isSlow } = runtimeOf(this.#scenario.system);
     if (!isSlow || result.resolutions.length > 0) {
@@ -246,15 +246,19 @@ class Shrinking {
     }
   }
 
-  /** Keeps the few stages that the violation needs, and then gives their calls and faults fixed times. */
+  /** Keeps the few stages that the violation needs. Only ordinary plans are taken, as later steps need them. */
   #fewerStages(): void {
     const from = this.#best;
-    const keeps = (parts: readonly staged.Part[], share = 1): boolean =>
-      this.#keepsRun({ ...from.run, plan: staged.withParts(from.run.plan, parts), resolutions: [] }, share);
+    const takes = (shown: Shown): boolean =>
+      this.#try({ ...shown.run, plan: staged.withoutStages(shown), resolutions: shown.result.resolutions });
+    const keeps = (parts: readonly staged.Part[]): boolean => {
+      const tried = this.#run({ ...from.run, plan: staged.withParts(from.run.plan, parts), resolutions: [] });
+      return tried !== null && isShown(tried) && takes(tried);
+    };
     const all = staged.partsOf(from);
-    const likely = staged.likelyParts(all, this.#options.calls?.ids ?? []);
-    fewest(likely.find((parts) => keeps(parts)) ?? all, keeps);
-    this.#try({ ...this.#best.run, plan: staged.withoutStages(this.#best) });
+    const likely = staged.likelyParts(all, this.#options.calls?.ids ?? []).find(keeps);
+    if (likely === undefined) takes(from);
+    fewest(likely ?? all, keeps);
   }
 
   /** Runs that hold are much shorter without rounds. */

@@ -67,16 +67,18 @@ export function withParts(plan: ScenarioPlan, parts: readonly Part[]): ScenarioP
   );
 }
 
-/** The same run as an ordinary plan: only the calls that were made, and triggers that count from an instant. */
+/** The same run as an ordinary plan: only the calls that were made, and the faults that came. */
 export function withoutStages(shown: Shown): ScenarioPlan {
   const { stages = [], ...plan } = withOperations(shown.run.plan, shown, operationsOf(shown));
   const begun = callsOf(shown);
   const episodes = plan.world.episodes.flatMap((episode) => {
     const own = stages.findIndex(({ faults }) => faults?.includes(episode.id));
     if (own < 0 || 'atUs' in episode.when) return episode;
-    const armedUs = begun.find(({ stage }) => stage === own)?.fromUs ?? Infinity;
+    if (!shown.result.resolutions.some((one) => one.episode === episode.id && one.hosts.length > 0))
+      return [];
+    const armedUs = begun.find(({ stage }) => stage === own)?.fromUs ?? 0;
     const afterUs = Math.min(episode.when.afterUs, Math.max(0, armedUs - DRIFT_US));
-    return afterUs < plan.world.phases.weatherUs ? { ...episode, when: { ...episode.when, afterUs } } : [];
+    return { ...episode, when: { ...episode.when, afterUs } };
   });
   const clients = plan.clients.map((client) => ({
     ...client,

@@ -4,7 +4,7 @@ import type { CalmCalls } from '../calm-calls.ts';
 import type { CalmStep } from '../calm-steps.ts';
 import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
-import { leadTo } from './needed-calls.ts';
+import { calmCallsUpTo, leadTo } from './needed-calls.ts';
 
 /** What one run tries, in the order of these fields. */
 export interface StagedRun {
@@ -53,7 +53,7 @@ export function dealtToStages(
     ).map((run) => ({ ...empty, recoveries: run })),
   ];
   // A fault may cut its call short, and so spoil the later steps of that call.
-  const openings = apart(rare, ({ step }) => step.fullCalls[0]);
+  const openings = apart(rare, ({ step }) => calmCallsUpTo(step, calm).at(-1));
   return [
     ...Array.from({ length: Math.max(runs.length, openings.length) }, (_, i) => ({
       ...(runs[i] ?? empty),

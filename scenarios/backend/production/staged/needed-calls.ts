@@ -28,7 +28,7 @@ export interface Callers {
 const FIRST_WAIT_US = [0, 4_000] as const;
 /** Others make two or three calls while a response is held. */
 const PAUSE_US = [100_000, 400_000] as const;
-const MEAN_PAUSE_US = (PAUSE_US[0] + PAUSE_US[1]) / 2;
+export const MEAN_PAUSE_US = (PAUSE_US[0] + PAUSE_US[1]) / 2;
 /** A stage has so many times the calls that its step needed in the calm run. */
 const PATIENCE = 6;
 /** The least and the most calls of one client in a stage. */
@@ -94,8 +94,9 @@ export function callsFor(likelyUs: number, { calm, clients, random }: Callers): 
  * @param afterUs the time that a system may take to recover
  */
 export function callsToCheck(step: CalmStep, afterUs: number, { calm, clients }: Callers): Needed {
+  // Its first calls may have met the start.
   const works = (name: string): boolean =>
-    calm.all.every((call) => call.name !== name || call.result !== 'broken');
+    calm.all.findLast((call) => call.name === name)?.result !== 'broken';
   const name = [leadTo(step, calm), ...calm.all].find((one) => one !== undefined && works(one.name))?.name;
   if (name === undefined) return { calls: [], likelyUs: 0 };
   const waitsUs = [afterUs, ...CHECK_PAUSES_US];

@@ -1,10 +1,10 @@
 /** Turns stages into a plan. The workload gives each call its arguments. */
-import { group, rollup, sum } from 'd3-array';
+import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { longerLoad } from '../longer-load.ts';
-import type { Wanted } from './needed-calls.ts';
+import { MEAN_PAUSE_US, type Wanted } from './needed-calls.ts';
 import type { StageDraft } from './stages.ts';
 
 export interface Staged {
@@ -25,7 +25,8 @@ const SLACK = { idle: 5, busy: 2 };
 
 export function stagedPlan(plan: ScenarioPlan, workload: Workload, staged: Staged): ScenarioPlan {
   const { episodes: own, phases } = plan.world;
-  const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + CHANGE_US);
+  const slowerUs = slowerUsOf(plan);
+  const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + CHANGE_US + 2 * slowerUs);
   const weatherUs = Math.max(phases.weatherUs, likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle));
   const episodes = [...own];
   const stages = staged.stages.map(({ faults, isCheck, isStart }): LoadStage => {
@@ -35,7 +36,9 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload, staged: Stage
     );
     return isCheck === true ? { isCheck } : { faults: ids };
   });
-  const wanted = staged.stages.flatMap(({ calls }, stage) => calls.map((call) => ({ ...call, stage })));
+  const wanted = staged.stages.flatMap(({ calls }, stage) =>
+    calls.map((call) => ({ ...call, waitUs: call.waitUs + slowerUs, stage })),
+  );
   const source = withWorld(plan, { seed: staged.seed });
   const loads = plan.clients.map((_, i) =>
     pick(
@@ -51,6 +54,16 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload, staged: Stage
     stages,
     pickedFrom: { seed: staged.seed, calls: loads.map(({ used }) => used) },
   };
+}
+
+/** A slow workload may have to stay under a rate limit, so the stages keep its mean pause. */
+function slowerUsOf({ clients }: ScenarioPlan): number {
+  const meanUs =
+    mean(
+      clients.flatMap(({ operations }) => operations),
+      ({ waitUs }) => waitUs,
+    ) ?? 0;
+  return Math.max(0, Math.ceil(meanUs) - MEAN_PAUSE_US);
 }
 
 /** Takes the calls of each function in the order of the load. After them, the usual load goes on. */

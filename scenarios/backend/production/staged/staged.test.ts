@@ -39,6 +39,8 @@ const from = programsIn({
         const answer = await fetch('http://shop/${name}', { method: 'POST', signal: AbortSignal.timeout(5_000) });
         await answer.text();
         if (!answer.ok) throw new Error('status ' + answer.status);
+        // As axios does, it returns what no thread can send.
+        return { request() {} };
       }`,
     )
     .join('\n'),
@@ -55,7 +57,7 @@ const shopWith = (env: Record<string, string>) =>
     ),
     workload: calls(Object.fromEntries(names.map((name) => [name, ({ unique }) => ({ id: unique() })]))),
     faults: production(),
-    properties: healthy({ leaks: false, halfDone: false, twice: false }),
+    properties: healthy({ withinMs: 5_000, leaks: false, halfDone: false, twice: false }),
   });
 const shop = shopWith({});
 const stagedSeeds = (): number[] =>
@@ -94,7 +96,7 @@ test('a later fault cannot mend what an earlier one broke, and the run shrinks t
   const shrunk = await inMacrotask(() => {
     const { findings, resolutions } = runSeed(stuck, 2, { tellStory: false });
     expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^c\(\)/) }]);
-    const options = { eventsMax: 3_000_000, isNew: true, onSmaller() {}, onProgress() {} };
+    const options = { eventsMax: 5_000_000, isNew: true, onSmaller() {}, onProgress() {} };
     return shrinkRepro(stuck, { plan: stuck.plan(2), decisions: [], resolutions }, findings[0]!, options);
   });
   expect(shrunk).toMatchObject({ answer: 'shrunk', smallest: { after: { faults: 1, operations: 1 } } });
@@ -104,6 +106,19 @@ test('a later fault cannot mend what an earlier one broke, and the run shrinks t
 test('a frequent step loses so many responses that a leak uses up its pool', async () => {
   const { findings } = await inMacrotask(() => runSeed(shopWith({ LEAKS: '1' }), 2, { tellStory: false }));
   expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^a\(\)/) }]);
+});
+
+test('a fault whose step does not come in its stage never comes', async () => {
+  const plan = shop.plan(2);
+  const stage = plan.stages!.findLastIndex(({ faults }) => faults?.length === 1);
+  const first = plan.stages!.findIndex(({ faults }) => faults?.length === 1);
+  const [[id], [later]] = [plan.stages![first]!.faults!, plan.stages![stage]!.faults!];
+  const { when } = plan.world.episodes.find((one) => one.id === later)!;
+  const episodes = plan.world.episodes.map((one) => (one.id === id ? { ...one, when } : one));
+  const changed = { ...plan, world: { ...plan.world, episodes } };
+  const { resolutions } = await inMacrotask(() => runSeed(shop, 2, { plan: changed }));
+  const hasCome = (episode?: number) => resolutions.find((one) => one.episode === episode)!.hosts.length > 0;
+  expect([hasCome(id), hasCome(later)]).toEqual([false, true]);
 });
 
 test('a scenario that gets the baseline of another thread draws the same plans without a run', () => {
