@@ -27,6 +27,9 @@ const tlsSwitch = /(SSL|TLS|SECURE|ENCRYPT(ION)?)(_?(ENABLED?|MODE|REQUIRED?))?$
 export function isAddress(name: string, value: string | null): boolean {
   // MAIL_SERVER=SES names a provider.
   if (/_SERVER$/i.test(name) && /^[A-Z]+$/.test(value ?? '')) return false;
+  // MAIL_FROM_ADDRESS names a mailbox.
+  if (/(^|_)(FROM|TO|SENDER|REPLY)_\w*ADDR(ESS)?$/i.test(name) || /^[^@:/]+@[^@:/]+$/.test(value ?? ''))
+    return false;
   return urlVariable.test(name) || hostVariable.test(name) || schemeOf(value) !== '';
 }
 

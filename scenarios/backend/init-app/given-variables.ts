@@ -12,6 +12,8 @@ const rateLimit =
   /^((API|APP|AUTH|HTTP|COMMON|GLOBAL)_)?(RATE_?LIMIT(ER)?|THROTTLER?)_(MAX|LIMIT|POINTS|(MAX_)?REQUESTS)$/;
 const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
 const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
+/** The clients of these also take a `connectionString`. */
+const ofOtherServers = /TEST|AZURE|STORAGE|BLOB|MEDIA|WEBDAV|SERVICE_?BUS|EVENT_?HUB|INSIGHTS/;
 
 /** @param personal the names in the user's own files */
 export function givenVariables(
@@ -94,7 +96,7 @@ function urlsByUse(sources: Sources, kind: ServerKind): [name: string, url: stri
   const use = kind.urlInCode;
   const names = use === undefined ? [] : sources.all(use).map(({ groups }) => groups[0]!);
   return names
-    .filter((name) => sources.variables.get(name) === null && !/TEST/.test(name))
+    .filter((name) => sources.variables.get(name) === null && !ofOtherServers.test(name))
     .filter((name) => !isAddress(name, null) || serverOfVariable(name) === undefined)
     .map((name) => [name, `${kind.name}://`]);
 }

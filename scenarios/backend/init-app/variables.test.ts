@@ -50,6 +50,16 @@ SMTP_SECURE=true`,
     });
   });
 
+  test('are not mailboxes, small numbers, or the connection strings of other servers', () => {
+    const files = {
+      '.env.example': 'SMTP_HOST=localhost\nMAIL_FROM_ADDRESS=hi@example.com\nMINIMAL_PASSWORD_STRENGTH=2',
+      'src/server.js': 'const blobs = { connectionString: process.env.MEDIA_AZURE_CONNECTION_STRING };',
+    };
+    const { env } = appOf(files, needing('pg', 'nodemailer'));
+    const names = ['MAIL_FROM_ADDRESS', 'MINIMAL_PASSWORD_STRENGTH', 'MEDIA_AZURE_CONNECTION_STRING'];
+    expect(names.map((name) => env.get(name))).toEqual(['hi@example.com', '2', undefined]);
+  });
+
   test('come from the code if no file has them', () => {
     const code =
       "const { DB_HOST, JWT_SECRET, DEBUG } = process.env;\nprocess.env.REDIS_URL ?? 'redis://localhost/1'";

@@ -73,7 +73,8 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
 }
 
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {
-  const lines = [`The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`, ...details];
+  const what = `The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`;
+  const lines = [...what.split('\n'), ...details];
   return new CannotRun('BAD_SETUP', lines.join('\n  '), MEND);
 }
 

@@ -10,7 +10,7 @@ const settingWord =
   /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
 const switchWord = /^(USE|ENABLE|DISABLE|REQUIRE|ALLOW|SKIP|SHOW|HIDE|IS)$/;
 const booleanOrTime =
-  /^(true|false|yes|no|on|off|none|bcrypt|argon2\w{0,2}|0|1|\d{1,6} ?(ms|s|m|h|d|w|y|seconds?|mins?|minutes?|hours?|days?|weeks?))$/i;
+  /^(true|false|yes|no|on|off|none|bcrypt|argon2\w{0,2}|\d{1,2}|\d{1,6} ?(ms|s|m|h|d|w|y|seconds?|mins?|minutes?|hours?|days?|weeks?))$/i;
 const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)[\w./-]+$|^[\w./-]+\.(pem|crt|json|p8)$/;
 
 /** `token=a`, `"password": "a"` and `--key a`. */
