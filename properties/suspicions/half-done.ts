@@ -225,14 +225,21 @@ function straysIn(log: CallLog, { functions }: PartHabits): Set<Write> {
   const inPlace = new Set<Write>();
   for (const call of log.calls) {
     const parts = functions.find(({ name }) => name === call.name)?.parts;
-    const own = numbered(call.writes);
-    const has = parts?.map(({ steps }) => steps.some((step) => own.has(step)));
-    parts?.forEach(({ steps }, i) => {
-      if (parts.some(({ before }, j) => !has![j] && before.includes(i))) return;
-      for (const step of steps) if (own.has(step)) inPlace.add(own.get(step)!);
-    });
+    // A call that a fault sends again may do all its work again.
+    const ofCopies = call.copies > 1 ? [...groupBy(call.writes, ({ request }) => request.copy).values()] : [];
+    for (const writes of [call.writes, ...ofCopies])
+      for (const one of inPlaceOf(writes, parts ?? [])) inPlace.add(one);
   }
   return new Set(log.writes.filter((one) => one.hasChanged && !one.isNamed && !inPlace.has(one)));
+}
+
+/** The writes of parts that lack none of the parts before them. */
+function inPlaceOf(writes: readonly Write[], parts: readonly Part[]): readonly Write[] {
+  const own = numbered(writes);
+  const has = parts.map(({ steps }) => steps.some((step) => own.has(step)));
+  return parts
+    .filter((_, i) => !parts.some(({ before }, j) => !has[j] && before.includes(i)))
+    .flatMap(({ steps }) => steps.flatMap((step) => own.get(step) ?? []));
 }
 
 /** Each stray write finishes one call at most. */

@@ -120,6 +120,23 @@ describe('half done', () => {
     expect(suspected(order, (run) => [firstHalf(run), then(run)])).toEqual(expected);
   });
 
+  test('the second copy of another call does not finish it', () => {
+    const both = (cause: string, run: Run): void => {
+      run.sql(cause, 'INSERT INTO invoices VALUES (7)');
+      run.sql(cause, 'INSERT INTO sales VALUES (7)');
+    };
+    const buy = (run: Run, repeats?: number): number =>
+      run.call({}, (cause) => both(cause, run), 'ok', repeats);
+    const rules = suspected(
+      (run) => buy(run),
+      (run) => {
+        run.call({}, (cause) => run.sql(cause, 'INSERT INTO invoices VALUES (7)'), 'info');
+        buy(run, buy(run));
+      },
+    );
+    expect(rules).toContain('half-done');
+  });
+
   test('not if only the release of a lease is missing', () => {
     const build = (run: Run, outcome: Outcome): number =>
       run.call(

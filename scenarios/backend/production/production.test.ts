@@ -21,7 +21,8 @@ import {
   silentConnections,
 } from '../../index.ts';
 import { isEpisodeOf, pairsOf } from './pairs.ts';
-import { sweepEpisodes } from './sweep.ts';
+import type { Survey } from './survey.ts';
+import { sweepOf } from './sweep.ts';
 import { turnOf } from './turns.ts';
 import { from, plain } from './production.test-support.ts';
 
@@ -93,14 +94,20 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
         streamsUs: 0,
         rows: 0,
         calls: [1],
+        fullCalls: [1],
+        lastUs: 0,
         isFirstWait: false,
         waitsForEver: false,
       }) as const,
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });
-  const runs = [...Array(16).keys()].map((turn) =>
-    sweepEpisodes({ pairs, recoveries: [] }, turn, 20_000_000, streamOf(turn + 1, 'test')),
-  );
+  const weatherUs = 20_000_000;
+  const sweep = sweepOf({ pairs, recoveries: [], mayStage: false } as unknown as Survey, weatherUs);
+  const runs = [...Array(16).keys()].map((turn) => {
+    const context = { servers: 2, clients: 1, atlas: [], weatherUs, random: streamOf(turn + 1, 'test') };
+    const run = sweep.draw(turn, context, turn + 1);
+    return 'drafts' in run ? run.drafts : [];
+  });
   expect(pairs.length).toBe(120);
   expect(
     pairs.filter(
@@ -115,12 +122,15 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
   expect(one).toBe(other);
 });
 
-test.each([0, 1, 4, 7])('with %i runs of the sweep, the seeds take each turn of each kind once', (runs) => {
-  const turns = [...Array(60).keys()].map((i) => turnOf(i + 1, runs));
-  for (const own of group(turns, ({ kind }) => kind).values())
-    expect(own.map(({ turn }) => turn)).toEqual([...own.keys()]);
-  expect(turns.some(({ kind }) => kind === 'sweep')).toBe(runs > 0);
-});
+test.each([0, 1, 4, 7, 15])(
+  'with %i runs of the sweep, the seeds take each turn of each kind once',
+  (runs) => {
+    const turns = [...Array(60).keys()].map((i) => turnOf(i + 1, runs));
+    for (const own of group(turns, ({ kind }) => kind).values())
+      expect(own.map(({ turn }) => turn)).toEqual([...own.keys()]);
+    expect(turns.some(({ kind }) => kind === 'sweep')).toBe(runs > 0);
+  },
+);
 
 test('the summary counts the pairs, and names those that are left', () => {
   expect(pairLines({ 'crash just after: a': 0, 'lose the answer: a': 3 })).toEqual([

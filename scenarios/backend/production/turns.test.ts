@@ -6,16 +6,6 @@ test('the last seed of the sweep makes its last run', () => {
     expect(turnOf(lastSeedOfSweep(runs), runs)).toEqual({ kind: 'sweep', turn: runs - 1 });
 });
 
-test('each turn of each kind has exactly one seed', () => {
-  for (let runs = 0; runs < 16; runs += 1) {
-    const turns = Array.from({ length: 60 }, (_, i) => turnOf(i + 1, runs));
-    for (const kind of ['gentle', 'sweep', 'storm']) {
-      const own = turns.filter((one) => one.kind === kind).map(({ turn }) => turn);
-      expect(own).toEqual([...own.keys()]);
-    }
-  }
-});
-
 test('after the first round, most seeds sweep while many pairs are left', () => {
   const kinds = Array.from({ length: 15 }, (_, i) => turnOf(i + 1, 6).kind).join(' ');
   expect(kinds).toBe(

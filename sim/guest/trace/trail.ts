@@ -50,7 +50,7 @@ const openTrails = perBoot((guest) => {
 /** Begins to follow a socket. Null if the run is not recorded. */
 export function follow(guest: Guest, socket: object): Trail | null {
   if (!isTraced(guest)) return null;
-  const trail = new Trail(guest, socket as Followed);
+  const trail = new Trail(guest, socket as Followed, trails.get(socket));
   trails.set(socket, trail);
   for (const method of ['write', 'end'] as const) {
     // The program may have replaced it meanwhile, for all sockets.
@@ -91,7 +91,7 @@ export class Trail {
   #writtenBefore = 0;
   #readBefore = 0;
   /** Marks from before it had a connection. */
-  readonly #early: Mark[] = [];
+  readonly #early: Mark[];
   /** Node connects and ends later than the program asks for it. */
   readonly #opener: Writer | null;
   #ender: Writer | null = null;
@@ -99,11 +99,18 @@ export class Trail {
   #isOver = false;
   readonly #counted: CountedSocket | undefined;
 
-  constructor(guest: Guest, socket: Followed) {
+  /** @param earlier Node tries each address of a name with a new handle, and keeps what the program wrote */
+  constructor(guest: Guest, socket: Followed, earlier?: Trail) {
+    this.#early = earlier === undefined ? [] : [...earlier.#unsentMarks()];
     this.#guest = guest;
     this.#socket = socket;
     this.#opener = isTold(guest) ? currentWriter(guest) : null;
     this.#counted = censusOf(guest)?.socket(guest, socket);
+  }
+
+  #unsentMarks(): readonly Mark[] {
+    if (this.conversation === null) return this.#early;
+    return this.own.written === 0 ? this.own.marks : [];
   }
 
   get own(): Flow {
