@@ -19,9 +19,11 @@ const hex = (digest: number): string => (digest >>> 0).toString(16).padStart(8, 
 const span = (from: number, last: number): string =>
   from === last ? `entry ${from}` : `entries ${from}–${last}`;
 
-/** A text without line breaks and what a terminal would obey. */
+/** A text without line breaks, colours, and what else a terminal would obey. */
 export function oneLine(text: string): string {
-  return text.replaceAll(/[\u0000-\u001f\u007f-\u009f\u2028\u2029]+/g, ' ');
+  return text
+    .replaceAll(/\u001b\[[\d;]*m/g, '')
+    .replaceAll(/[\u0000-\u001f\u007f-\u009f\u2028\u2029]+/g, ' ');
 }
 
 /** A value of anybody's, in a line of at most 40 characters. */

@@ -1,4 +1,5 @@
 /** Makes the decorators in Babel's code do what those of TypeScript do. */
+import type { Node, Path } from './transform.ts';
 
 /** The type that TypeScript notes for an enumeration is that of its values. */
 const typeOfEnum = `(type) => {
@@ -44,4 +45,49 @@ export function withDecorators(code: string, assigns: boolean): string {
 function valueOf(name: string): string {
   const [first] = name.split('.');
   return `typeof ${first} === "undefined" ? Object : ${name.replaceAll('.', '?.')} ?? Object`;
+}
+
+interface Method {
+  readonly params: Parameter[];
+  readonly body: { readonly body: object[] };
+}
+
+interface Parameter extends Node {
+  decorators?: readonly Node[] | null;
+  /** Set if it has a default value. */
+  readonly left?: Parameter;
+  readonly right?: Node;
+  /** Set if it also declares a field. */
+  parameter?: Parameter;
+}
+
+/**
+ * jiti's plugin for metadata overlooks `@Query('page') page = 1`, and another one then calls that decorator
+ * before the class exists. So the plugin gets such parameters without their default values.
+ * @returns puts the values back
+ */
+export function hideDefaultValues(program: Path): () => void {
+  const hidden: (() => void)[] = [];
+  const isDecorated = (one: Parameter | undefined): boolean => (one?.decorators ?? []).length > 0;
+  program.traverse({
+    ClassMethod: ({ node }) => {
+      const { params, body } = node as unknown as Method;
+      for (const [i, one] of params.entries()) {
+        const whole = one.parameter ?? one;
+        if (whole.left === undefined || !(isDecorated(one) || isDecorated(whole.left))) continue;
+        const put = (part: Parameter): void =>
+          void (whole === one ? (params[i] = part) : (one.parameter = part));
+        // Without a type, the parser gives them to the whole.
+        if (isDecorated(whole)) [whole.left.decorators, whole.decorators] = [whole.decorators!, null];
+        put(whole.left);
+        // An import that only the value uses must not seem to be a type meanwhile.
+        body.body.push({ type: 'ExpressionStatement', expression: whole.right });
+        hidden.push(() => {
+          put(whole);
+          body.body.pop();
+        });
+      }
+    },
+  });
+  return () => hidden.forEach((putBack) => putBack());
 }

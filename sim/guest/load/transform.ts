@@ -6,7 +6,7 @@ import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
 import { assignsFields } from './aliases.ts';
-import { withDecorators } from './decorators.ts';
+import { hideDefaultValues, withDecorators } from './decorators.ts';
 import { arrangeFields } from './fields.ts';
 import { exportsOf, namesOf } from './names.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
@@ -93,7 +93,14 @@ function transformWithBabel(
   const imports: Import[] = [];
   let exports: readonly string[] | null = null;
   let awaits = false;
+  let showDefaultValues = (): void => {};
+  // This runs before jiti's plugins, and `read` after they have entered the program.
+  const pre = ({ path: program }: { readonly path: Path }): void => {
+    keepPathsOut(program);
+    if (isTypeScript) showDefaultValues = hideDefaultValues(program);
+  };
   const read = (program: Path): void => {
+    showDefaultValues();
     look?.(program);
     const body = program.node.body ?? [];
     for (const node of body)
@@ -141,7 +148,7 @@ function transformWithBabel(
       sourceMaps: hasMap && 'inline',
       // Without a name, Babel maps nothing.
       sourceFileName: 'source',
-      plugins: [() => ({ pre: keepPathsOut, visitor: { Program: read }, post: mapToThisFile })],
+      plugins: [() => ({ pre, visitor: { Program: read }, post: mapToThisFile })],
     },
   });
   const mapAt = hasMap ? output.lastIndexOf('\n//# sourceMappingURL=') : -1;
@@ -161,8 +168,8 @@ function asParameter(path: Path): void {
   if (path.node.meta?.name === 'import') path.replaceWith({ type: 'Identifier', name: 'importMeta' });
 }
 
-/** Runs before jiti's plugins, which would write the real path of the file in place of these. */
-function keepPathsOut({ path: program }: { readonly path: Path }): void {
+/** jiti's plugins would write the real path of the file in place of these. */
+function keepPathsOut(program: Path): void {
   program.traverse({
     MetaProperty: (path) => {
       if (/^(url|dirname|filename)$/.test(path.parent.property?.name ?? '')) asParameter(path);

@@ -55,6 +55,28 @@ test('TypeScript runs unchanged: enums, parameter properties, decorators, JSX, i
   ]);
 });
 
+test('a parameter may have both a decorator and a default value', async () => {
+  const program = {
+    'limits.ts': 'export const SIZE = 20;',
+    'main.ts': `import { SIZE } from './limits.ts';
+      const seen: string[] = [];
+      const From = (name: string) => (_: object, key: string | undefined, at: number) => void seen.push(name + key + at);
+      const Plain = (): any => () => {};
+      @Plain()
+      class Notes {
+        constructor(@From('a') private readonly limit: number = 3) {}
+        @Plain()
+        list(@From('b') page = 1, @From('c') size: number = SIZE as number, @From('d') { sort } = { sort: 'up' }) {
+          return [this.limit, page, size, sort].join();
+        }
+      }
+      console.log(new Notes().list(), new Notes(4).list(2), seen.sort().join());`,
+  };
+  expect((await runProgram(program, { file: 'main.ts' })).lines).toEqual([
+    '3,1,20,up 4,2,20,up aundefined0,blist0,clist1,dlist2',
+  ]);
+});
+
 test('path aliases of the nearest tsconfig.json are followed', async () => {
   expect((await runProgram(files, { file: 'aliased.ts' })).lines).toEqual(['green p1text 6 a package']);
 });
