@@ -140,7 +140,7 @@ export interface PlannedOperation {
   readonly stage?: number;
 }
 
-/** A part of the load. Clients skip the calls that it no longer needs. @internal */
+/** A part of the load. Clients skip the calls that it no longer needs. */
 export interface LoadStage {
   /**
    * The ids of episodes whose triggers count during this stage. It ends when they have ended. Without any,

@@ -246,7 +246,7 @@ class Shrinking {
     }
   }
 
-  /** Keeps the few stages that the violation needs. Only ordinary plans are taken, as later steps need them. */
+  /** Keeps the few stages that the violation needs. Later steps need ordinary plans, so it takes no other. */
   #fewerStages(): void {
     const from = this.#best;
     const takes = (shown: Shown): boolean =>
