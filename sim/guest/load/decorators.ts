@@ -91,3 +91,16 @@ export function hideDefaultValues(program: Path): () => void {
   });
   return () => hidden.forEach((putBack) => putBack());
 }
+
+/** The decorator that jiti adds: `Reflect.metadata?.(KEY, value) || …`. */
+interface Metadata extends Node {
+  readonly expression?: { readonly left?: { readonly arguments?: readonly { readonly value?: unknown }[] } };
+}
+
+/** TypeScript notes no type for a class. Nest's `@Inject()` would take it for that of a parameter. */
+export function dropTypeOfClass(node: { decorators?: readonly Metadata[] | null }): void {
+  if (node.decorators == null) return;
+  node.decorators = node.decorators.filter(
+    (one) => one.expression?.left?.arguments?.[0]?.value !== 'design:type',
+  );
+}

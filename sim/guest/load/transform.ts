@@ -6,7 +6,7 @@ import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
 import { assignsFields } from './aliases.ts';
-import { hideDefaultValues, withDecorators } from './decorators.ts';
+import { dropTypeOfClass, hideDefaultValues, withDecorators } from './decorators.ts';
 import { arrangeFields } from './fields.ts';
 import { exportsOf, namesOf } from './names.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
@@ -128,7 +128,9 @@ function transformWithBabel(
         if ((node.decorators ?? []).length > 0) node.definite = false;
       },
       ClassBody: ({ node, parent }) => {
-        if (isTypeScript) arrangeFields(node, parent.superClass != null, assigns);
+        if (!isTypeScript) return;
+        arrangeFields(node, parent.superClass != null, assigns);
+        dropTypeOfClass(parent);
       },
       MetaProperty: asParameter,
     });

@@ -77,6 +77,18 @@ test('a parameter may have both a decorator and a default value', async () => {
   ]);
 });
 
+test('a class has the types of its parameters as metadata, and no type of its own', async () => {
+  const main = `const keys: string[] = [];
+    (Reflect as any).metadata = (key: string) => () => void keys.push(key);
+    const Plain = (): any => () => {};
+    @Plain()
+    class Notes {
+      constructor(@Plain() limit: number) {}
+    }
+    console.log(keys.join());`;
+  expect((await runProgram({ 'main.ts': main }, { file: 'main.ts' })).lines).toEqual(['design:paramtypes']);
+});
+
 test('path aliases of the nearest tsconfig.json are followed', async () => {
   expect((await runProgram(files, { file: 'aliased.ts' })).lines).toEqual(['green p1text 6 a package']);
 });
