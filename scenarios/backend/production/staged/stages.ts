@@ -15,6 +15,8 @@ export interface StageDraft extends Needed {
 
 /** Two replicas have a pool each, and a pool has about ten connections. */
 const REPEATS = 22;
+/** Few faults of the start cost a whole restart, so together they are over about this many times sooner. */
+const START_SOONER = 4;
 
 /** @param drawNth which request of its step a usual pair hits */
 export function stagesOf(run: StagedRun, callers: Callers, drawNth: () => number): readonly StageDraft[] {
@@ -62,12 +64,10 @@ function ofRecovery(position: number, recovery: Recovery, callers: Callers): rea
 
 function atStart(pairs: readonly Pair[], callers: Callers): readonly StageDraft[] {
   if (pairs.length === 0) return [];
-  const { calls, likelyUs } = callsFor(
-    Math.ceil(pairs.reduce((us, one) => us + timeOf(one), 0) / 4),
-    callers,
-  );
+  const longestUs = pairs.reduce((us, one) => us + timeOf(one), 0);
+  const { calls, likelyUs } = callsFor(Math.ceil(longestUs / START_SOONER), callers);
   const faults = pairs.map((pair) => episodeOf(pair, 0));
-  return [{ calls, likelyUs: 4 * likelyUs, faults, isStart: true }, check(pairs[0]!, callers)];
+  return [{ calls, likelyUs: START_SOONER * likelyUs, faults, isStart: true }, check(pairs[0]!, callers)];
 }
 
 /**
