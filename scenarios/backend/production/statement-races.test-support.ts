@@ -90,7 +90,9 @@ const from = programsIn({
     }
     export const act = ({ id }) => ask(id, 'POST');
     export async function nothingIsWrong() {
-      const id = await ask('wrong', 'GET');
+      // Each connection of the pool that a fault has silenced costs one 503.
+      const read = (left) => ask('wrong', 'GET').catch((error) => (left > 0 ? read(left - 1) : Promise.reject(error)));
+      const id = await read(10);
       assert(id === '', 'id ' + id + ' is wrong');
     }`,
   ...Object.fromEntries(
