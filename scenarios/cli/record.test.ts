@@ -1,8 +1,10 @@
 /** From the tests of an application to a run, without a client. */
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readHar } from '../backend/recorded/har.ts';
 import { files } from '../backend/recorded/notes.test-support.ts';
 import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
 
@@ -21,7 +23,7 @@ async function summaryWith(name: string, options: object) {
   writeFileSync(
     join(folder, `${name}.mjs`),
     `import { recorded, scenario, services } from 'stormglass';
-     export default scenario({ name: 'notes', clients: 2, durationMs: 2_000, properties: [],
+     export default scenario({ name: 'notes', clients: 2, durationMs: 20_000, properties: [],
        process: services({ api: { run: './main.mjs', ready: true } }),
        workload: recorded('./journeys.har', ${JSON.stringify(options)}) });`,
   );
@@ -44,16 +46,34 @@ test('the file has no secret, and the command says what it has replaced', () => 
 
 test('each journey works again and again, with live ids, tokens and cookies', async () => {
   const summary = await summaryWith('whole', { variables: { PASSWORD: 'admin-secret-1' } });
-  expect(summary).toContain('9 of 10 operations work, in 4 journeys');
-  expect(summary).toMatch(/DELETE \/banner \(journey 5\) was dropped: it works only once.* got status 404/);
-  expect(summary.match(/\(journey \d\) [1-9]\d* done, 0 failed, 0 unknown/g), summary).toHaveLength(4);
+  expect(summary).toContain('9 of 10 operations work, in 3 journeys');
+  expect(summary).toMatch(/DELETE \/banner \(journey 4\) was dropped: it works only once.* got status 404/);
+  expect(summary.match(/\(journey \d\) [1-9]\d* done, 0 failed, 0 unknown/g), summary).toHaveLength(3);
 }, 60_000);
 
 test('a journey that lacks a variable is dropped, and the summary names it', async () => {
   expect(await summaryWith('lacking', { url: 'http://api:3000' })).toContain(
-    'GET /admin/users (journey 4) was dropped. It needs variables: { PASSWORD }: POST /login got status 401',
+    'GET /admin/users (journey 3) was dropped. It needs variables: { PASSWORD }: POST /login got status 401',
   );
 }, 60_000);
+
+test("it notes the requests of Fastify's inject()", () => {
+  const script = `const app = require(${JSON.stringify(createRequire(import.meta.url).resolve('fastify'))})();
+    app.post('/books', async ({ body }) => ({ id: 1, ...body }));
+    app.inject({ method: 'POST', url: '/books', body: { name: 'Diary' } });`;
+  writeFileSync(join(folder, 'inject.cjs'), script);
+  runNode(folder, [program, 'record', '--out', 'inject.har', '--', process.execPath, 'inject.cjs']);
+  expect(readHar(join(folder, 'inject.har')).exchanges).toMatchObject([
+    {
+      request: {
+        target: '/books',
+        body: '{"name":"Diary"}',
+        headers: expect.arrayContaining([['content-type', 'application/json']]),
+      },
+      response: { body: '{"id":1,"name":"Diary"}' },
+    },
+  ]);
+});
 
 test.each([
   ['record', 'either a command after --, or --from'],

@@ -28,8 +28,9 @@ import {
 } from '../backend/recorded/har.ts';
 import { hookText } from '../backend/recorded/hook.ts';
 import { journeysOf } from '../backend/recorded/journeys.ts';
-import { nameOf } from '../backend/recorded/operations.ts';
+import { scriptOf } from '../backend/recorded/script.ts';
 import { selected, type Selection } from '../backend/recorded/select.ts';
+import { stepsOf } from '../backend/recorded/steps.ts';
 import { parsed } from '../backend/services/journeys/fields.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { Outlet } from '../engine/output/outlet.ts';
@@ -164,7 +165,7 @@ function nothingIn(from: string | undefined, { leftOut }: Selection): InputError
     ]);
   return from === undefined
     ? new InputError('BAD_RECORDING', 'no Node process of the command served a request of HTTP/1.', [
-        "start the server in that command. Fastify's inject() and a server in a container are not seen",
+        'start the server in that command. A server in a container is not seen',
       ])
     : new InputError('BAD_RECORDING', `${from} has no request of HTTP.`, [
         'record again, while you use the application',
@@ -177,8 +178,9 @@ function leftOutWords(leftOut: Selection['leftOut']): string {
 
 function summaryOf(out: string, { kept, leftOut }: Selection, clean: Cleaned): string[] {
   const { exchanges, given, passwords, refused, variables } = clean;
-  const operations = counted(new Set(kept.map(nameOf)).size, 'operation');
-  const journeys = counted(journeysOf(exchanges).length, 'journey');
+  const steps = stepsOf(exchanges);
+  const operations = counted(new Set(steps.map(({ name }) => name)).size, 'operation');
+  const journeys = counted(journeysOf(scriptOf(steps)).length, 'journey');
   const names = [...variables.keys()];
   const path = slashed(relative(scenarioFolder(), out));
   const supplied =
@@ -198,7 +200,7 @@ function summaryOf(out: string, { kept, leftOut }: Selection, clean: Cleaned): s
     [
       'Variables:',
       names.length > 0 &&
-        `${names.join(', ')} stand for credentials from outside the recording. Give them the values that work after the set-up.`,
+        `${names.join(', ')}. Each stands for a credential from outside the recording. Give it the value that works after the set-up.`,
     ],
     ['Read it:', 'its bodies may hold other secrets, and personal data.'],
     [

@@ -30,6 +30,8 @@ const CALLS_PER_FUNCTION = 12;
 const CALLS_LEAST = 40;
 /** A step that a client sends less often would seem to belong to its start. */
 const CALLS_PER_CLIENT = 3;
+/** With two replicas, one of them then sends each step three times. Habits need five calls. */
+const LONG_CALLS_PER_FUNCTION = 6;
 /** Time for a call, besides the pause before it. */
 const CALL_US = 100_000;
 /** Time for the start, and for work that calls leave behind. */
@@ -42,18 +44,23 @@ const PAUSE_LEAST_US = 400_000;
 const EVERY_FINDING = '';
 
 /** Makes the run at the first call, which therefore must not be inside a promise or another run. */
-export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
+export function calmRunOf(context: AmendContext): RunRecord {
+  const { scenario } = context;
   return baselineRun(scenario, 'calm', () => {
-    const first = drawn(CALM_SEED);
-    const clients = first.clients.map((one, i) => ({
-      ...one,
-      operations: calmLoad(first, i, scenario.workload),
-    }));
-    const plan = planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
+    const plan = calmPlanOf(context);
     const recorder = recorderOf(scenario, plan);
     runUnjudged(scenario, { plan, recorder });
     return withoutResults(recorder.record(scenario.name, CALM_SEED, plan.world));
   });
+}
+
+export function calmPlanOf({ scenario, drawn }: AmendContext): ScenarioPlan {
+  const first = drawn(CALM_SEED);
+  const clients = first.clients.map((one, i) => ({
+    ...one,
+    operations: calmLoad(first, i, scenario.workload),
+  }));
+  return planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
 }
 
 /** A function of a client may return anything, and another thread can only get plain data. */
@@ -131,7 +138,10 @@ function calmLoad(plan: ScenarioPlan, client: number, workload: Workload | undef
     ...new Set(plan.clients.flatMap((one) => one.operations.map(nameOf))),
   ];
   const share = (calls: number): number => Math.ceil(calls / plan.clients.length);
-  const each = Math.max(CALLS_PER_CLIENT, share(CALLS_PER_FUNCTION));
+  const [each, least] =
+    workload?.hasLongCalls === true
+      ? [share(LONG_CALLS_PER_FUNCTION), 0]
+      : [Math.max(CALLS_PER_CLIENT, share(CALLS_PER_FUNCTION)), share(CALLS_LEAST)];
   const hasAll = (operations: readonly PlannedOperation[]): boolean =>
     names.every((name) => operations.filter((one) => nameOf(one) === name).length >= each);
   const { operations: planned } = plan.clients[client]!;
@@ -141,7 +151,7 @@ function calmLoad(plan: ScenarioPlan, client: number, workload: Workload | undef
   return load.filter((one, i) => {
     const count = (counts.get(nameOf(one)) ?? 0) + 1;
     counts.set(nameOf(one), count);
-    return i < share(CALLS_LEAST) || count <= each;
+    return i < least || count <= each;
   });
 }
 

@@ -1,10 +1,20 @@
 import { expect, test } from 'vitest';
 import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../index.ts';
+import {
+  atomicCalls,
+  calls,
+  healthy,
+  inMacrotask,
+  production,
+  runSeed,
+  scenario,
+  services,
+} from '../../index.ts';
 
 const files = {
   'api.mjs': `import { createServer } from 'node:http'; createServer((_, response) => response.end()).listen(80);`,
+  'dead.mjs': `throw new Error('bad configuration');`,
   'client.mjs': `export const visit = async ({ port }) => (await fetch('http://api:' + port)).text();`,
 };
 
@@ -17,4 +27,21 @@ test.each([
   const workload = calls({ visit: { port } }, { thinkMs: 500 });
   const world = scenario({ name: 'shop', clients: 1, durationMs: 1_000, process, workload, ...more });
   expect(hasNoWorkingCall(await inMacrotask(() => runSeed(world, 1)))).toBe(expected);
+});
+
+test('a program in a crash loop gets only the baseline run, which reports its error', async () => {
+  const world = scenario({
+    name: 'dead',
+    clients: 1,
+    process: services({ api: 'dead.mjs' }, { from: folderWith(files), client: 'client.mjs' }),
+    workload: calls({ visit: { port: 80 } }, { thinkMs: 10 }),
+    faults: production(),
+    properties: [...healthy(), atomicCalls()],
+  });
+  const result = await inMacrotask(() => runSeed(world, 2));
+  expect([hasNoWorkingCall(result), [...world.baselineRuns!.keys()]]).toEqual([true, ['calm']]);
+  expect(result.virtualUs).toBeLessThan(20_000_000);
+  expect(result.findings).toMatchObject([
+    { property: 'no-crashes', message: expect.stringContaining('bad configuration') },
+  ]);
 });

@@ -1,13 +1,37 @@
 /** Marks the plans of a scenario in whose calm run no call succeeds. A campaign then runs only one seed. */
-import { idleBaseline } from '../../../reports/result/idle-baseline.ts';
+import { hasIdleBaseline, idleBaseline } from '../../../reports/result/idle-baseline.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import { calmRunOf } from './calm-run.ts';
+import { calmPlanOf, calmRunOf } from './calm-run.ts';
+import { notesOf } from './notes-of-run.ts';
+
+/** A program is in a crash loop if it fails so often in the second half of the calm run. */
+const LATE_CRASHES = 2;
 
 export function markedIfIdle(plan: ScenarioPlan, context: AmendContext): ScenarioPlan {
   if (plan.clients.every(({ operations }) => operations.length === 0)) return plan;
-  const hasWorked = calmRunOf(context).observations.some(
+  return hasWorked(context) ? plan : { ...plan, counters: { ...plan.counters, ...idleBaseline } };
+}
+
+/**
+ * The calm run itself, if no call succeeds and a program is in a crash loop. Any longer run would only start
+ * that program some hundred times more. Without a crash, a whole seed may still show where calls hang.
+ */
+export function planOfCrashLoop(context: AmendContext): ScenarioPlan | null {
+  if (hasWorked(context)) return null;
+  const { ignore: _, ...calm } = markedIfIdle(calmPlanOf(context), context);
+  const { servers, phases } = calm.world;
+  const crashes = notesOf(calmRunOf(context)).filter(
+    ({ note, host, atUs }) =>
+      host < servers &&
+      2 * atUs > phases.weatherUs &&
+      (note.kind === 'threw' || (note.kind === 'exited' && note.code !== 0)),
+  );
+  return hasIdleBaseline(calm.counters) && crashes.length >= LATE_CRASHES ? calm : null;
+}
+
+function hasWorked(context: AmendContext): boolean {
+  return calmRunOf(context).observations.some(
     ({ observation: one }) => one.kind === 'completed' && one.outcome === 'ok',
   );
-  return hasWorked ? plan : { ...plan, counters: { ...plan.counters, ...idleBaseline } };
 }

@@ -18,6 +18,8 @@ import { notesOf, replayNotes } from './notes-of-run.ts';
 
 /** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
 const ROUNDS_EVERY = 4;
+/** With long calls they cost as much as several seeds, so the seeds 5, 21, 37 … have them. */
+const LONG_ROUNDS = { every: 16, first: 5 };
 const ROUND_CALLS = ROUNDS.reduce((sum, calls) => sum + calls);
 /** The run ends as soon as the calls are over, so this is only a limit: in multiples of `withinUs`. */
 const LIMIT = 30;
@@ -45,8 +47,9 @@ export function withLaterCalls(
   );
   const drawn = context.drawn(seed);
   const source = withWorld(drawn, { seed: plan.pickedFrom?.seed ?? seed });
+  const { every, first } = workload.hasLongCalls === true ? LONG_ROUNDS : { every: ROUNDS_EVERY, first: 1 };
   const clients = plan.clients.map((client, i) => {
-    const hasRounds = findsLeaks && i === 0 && seed % ROUNDS_EVERY === 1;
+    const hasRounds = findsLeaks && i === 0 && seed % every === first;
     const used = plan.pickedFrom?.calls[i] ?? drawn.clients[i]?.operations.length ?? 0;
     const fresh = freshCalls(workload, source, i, used, TRIES_MAX + (hasRounds ? ROUND_CALLS : 0));
     const functions = [...fresh].map(([name, operations]) => ({

@@ -18,7 +18,7 @@ import { earliestUs } from '../../../sim/targets.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import type { Mix, Mixed } from '../../engine/author/fault-mix.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import { markedIfIdle } from './idle-baseline.ts';
+import { markedIfIdle, planOfCrashLoop } from './idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
 import { drawRun, type Drawn } from './kinds-of-runs.ts';
 import { pairCounter } from './pair-counter.ts';
@@ -79,6 +79,10 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
   const mix: Mix = {
     faults: [...new Set([slow, ...ofSweep, ...ofStorms])],
     drawEpisodes: () => [],
+    onlyPlan(amending) {
+      const plan = amending.scenario.system.services === undefined ? null : planOfCrashLoop(amending);
+      return plan && { ...plan, configuration: { restartMs } };
+    },
     amendPlan(plan, amending) {
       const context = drawContextOf(plan, amending);
       const hosts = serversNamed(context, only);

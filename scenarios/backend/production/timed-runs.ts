@@ -4,11 +4,11 @@
  */
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../../sim/distributions.ts';
+import { inRuns, kindOf, START_US } from './in-runs.ts';
 import { episodeOf, timeOf, type Draft, type Pair } from './pairs.ts';
 import { secondEpisodeOf, type Recovery } from './recoveries.ts';
 
-/** The programs start before the first pair, and the last one still has calls to meet. */
-const START_US = 1_000_000;
+/** The last pair still has calls to meet. */
 const END_US = 1_000_000;
 /** A run has at most this many pairs that may restart a program, because a start costs most. */
 const RESTARTS_MAX = 6;
@@ -19,28 +19,12 @@ const COMBINED_NTH_MAX = 2;
 /** The most pairs that are combined with a first one. */
 const COMPANIONS_MAX = 2;
 
-/**
- * Crashes have runs of their own, because a restart would hide what other faults have left behind. So do
- * answers that stop, because their calls may never end.
- */
 export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
-  const runs: Pair[][] = [];
-  const open = new Map<string, Pair[]>();
-  for (const pair of pairs) {
-    const isApart = pair.how === 'crash' || pair.how === 'stop';
-    const kind = pair.step.gapUs === null ? 'start' : isApart ? pair.how : 'answer';
-    const run = open.get(kind);
-    const isFull = (one: readonly Pair[]): boolean =>
-      (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
-      [...one, pair].reduce((us, each) => us + timeOf(each), START_US + END_US) > weatherUs;
-    if (run !== undefined && !isFull(run)) run.push(pair);
-    else {
-      const next = [pair];
-      runs.push(next);
-      open.set(kind, next);
-    }
-  }
-  return runs;
+  const kind = (pair: Pair): string => (pair.step.gapUs === null ? 'start' : kindOf(pair));
+  const hasRoom = (run: readonly Pair[]): boolean =>
+    (kind(run[0]!) === 'answer' || run.length <= RESTARTS_MAX) &&
+    run.reduce((us, each) => us + timeOf(each), START_US + END_US) <= weatherUs;
+  return inRuns(pairs, kind, hasRoom);
 }
 
 /** The episodes of each run that tries recoveries. Crashes come in runs of their own, as in `dealt`. */

@@ -4,14 +4,15 @@ import { fieldsOf, parsed, type Field, type Message } from '../services/journeys
 
 const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
 const variable = /^\$\{(\w+)\}$/;
+const time = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/;
 const jwt = /\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g;
 const passwordInUrl = /:\/\/[\w.%-]{0,99}:([^\s@/"']{1,200})@/g;
 /** A shorter value of a cookie or of `?key=` is mostly a setting. */
 const OPAQUE_LENGTH = 16;
 
-/** The name of the variable that stands for this value. */
-export function variableIn(value: string): string | undefined {
-  return variable.exec(value)?.[1];
+/** The placeholders of its variables, such as `${PASSWORD}`. */
+export function variablesIn(message: Message): readonly string[] {
+  return [...new Set(fieldsOf(message).map(({ value }) => value))].filter((value) => variable.test(value));
 }
 
 export function isPassword({ names }: Field): boolean {
@@ -51,7 +52,7 @@ export function isCredential(field: Field): boolean {
   const name = names.at(-1) ?? '';
   if (value === '' || variable.test(value)) return false;
   if (isPassword(field) && place !== 'path') return true;
-  if (typeof parsed(value) === 'object' || /^(\/|\w+:\/\/)/.test(value)) return false;
+  if (typeof parsed(value) === 'object' || /^(\/|\w+:\/\/)/.test(value) || time.test(value)) return false;
   if (keyPrefix.test(value) && looksRandom(value)) return true;
   if (place === 'cookie')
     return sessionName.test(name) || isSecretName(name) || value.length >= OPAQUE_LENGTH;

@@ -5,6 +5,15 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type * as Threads from 'node:worker_threads';
 import type * as Zlib from 'node:zlib';
 
+type OnRequest = (
+  request: { raw: IncomingMessage },
+  reply: { raw: ServerResponse },
+  done: () => void,
+) => void;
+interface FastifyInstance {
+  addHook(name: 'onRequest', hook: OnRequest): void;
+}
+
 /** It is CommonJS, because `--import` would change how Node loads the user's first file. */
 export const hookText = `(${hook.toString()})(require, __dirname);\n`;
 
@@ -17,15 +26,19 @@ function hook(load: (id: string) => unknown, folder: string): void {
   const tap = (stream: object, methods: readonly string[]): (() => Buffer | null) => {
     const chunks: Buffer[] = [];
     let size = 0;
+    // With `inject()`, `end` passes its chunk to `write`.
+    let hasEnded = false;
     const object = stream as { [method: string]: (...args: unknown[]) => unknown };
     for (const method of methods) {
       const original = object[method]!;
       object[method] = function (this: unknown, chunk, ...rest) {
+        if (hasEnded) return original.call(this, chunk, ...rest);
         if ((typeof chunk === 'string' || ArrayBuffer.isView(chunk)) && size <= bytesMax) {
           const encoding = typeof rest[0] === 'string' ? (rest[0] as BufferEncoding) : undefined;
           chunks.push(Buffer.from(chunk as string, encoding));
           size += chunks.at(-1)!.length;
         }
+        hasEnded = method === 'end';
         return original.call(this, chunk, ...rest);
       };
     }
@@ -38,13 +51,12 @@ function hook(load: (id: string) => unknown, folder: string): void {
     const plain = unpack === null || bytes.length === 0 ? bytes : unpack(bytes);
     return { text: plain.toString('base64'), encoding: 'base64' };
   };
-  (load('node:diagnostics_channel') as typeof Channels).subscribe('http.server.request.start', (message) => {
-    const { request, response } = message as { request: IncomingMessage; response: ServerResponse };
+  const note = (request: IncomingMessage, response: ServerResponse): void => {
     const startedDateTime = new Date(performance.timeOrigin + performance.now()).toISOString();
     // Routers change the URL, and test runners fake the date.
     const { method, url, rawHeaders } = request;
     // Supertest takes a new port from the system for each request. Such ports begin here on all systems.
-    const { localPort = 0 } = request.socket;
+    const { localPort = Infinity } = request.socket;
     const origin = `http://localhost${localPort < 32_768 ? `:${localPort}` : ''}`;
     const [sent, answered] = [tap(request, ['push']), tap(response, ['write', 'end'])];
     response.once('finish', () => {
@@ -78,6 +90,18 @@ function hook(load: (id: string) => unknown, folder: string): void {
       } catch {
         // The recording has ended, or a body is damaged. The application must not notice.
       }
+    });
+  };
+  const { subscribe } = load('node:diagnostics_channel') as typeof Channels;
+  subscribe('http.server.request.start', (message) => {
+    const { request, response } = message as { request: IncomingMessage; response: ServerResponse };
+    note(request, response);
+  });
+  // The requests of Fastify's `inject()` pass no server.
+  subscribe('fastify.initialization', (message) => {
+    (message as { fastify: FastifyInstance }).fastify.addHook('onRequest', ({ raw }, reply, done) => {
+      if ('_lightMyRequest' in raw) note(raw, reply.raw);
+      done();
     });
   });
 }

@@ -1,92 +1,135 @@
 /** Finds the values in requests that earlier responses gave. */
-import { greatest, group } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import { keyOf, type Link } from '../services/journeys/journey.ts';
-import { singular, WRAPPER } from '../services/known-values.ts';
 import type { Exchange } from './har.ts';
-import { nameOf, writes } from './operations.ts';
+import { argumentsOf, creates, nameOf, resultTypeOf } from './operations.ts';
+import { isId, likeness, ownerNames, thingsIn, type Thing } from './things.ts';
+
+export interface GuessedLink extends Link {
+  /** Less likely sources of the same value. */
+  readonly others: readonly Link['from'][];
+}
 
 interface Given {
   readonly from: Link['from'];
   readonly field: Field;
-  /** The words that may say what the value belongs to, the most likely one first. */
-  readonly owners: readonly string[];
+  /** None: it is no id. */
+  readonly things: readonly Thing[];
+  /** Whether its request has created something. A list may have another order in the replay. */
   readonly isMade: boolean;
   readonly source: string;
 }
 
-const idName = /(^|[_.-])(ids?|uuid|guid|slug|code|key|number|version|revision|rev|token|cursor|etag)$/i;
-const idInCamelCase = /[a-z](Ids?|IDs?|Uuid|Slug|Code|Key|Number|Version|Token|Cursor)$/;
-const namesNoThing = /^(|id|by|get|create|add|new|update|delete|remove|location|api|rest|trpc|graphql|v\d+)$/;
 /** A short value such as 1 stands in many responses. Only so many of the last are compared. */
-const CANDIDATES_MAX = 50;
-const points = { ownOwner: 4, otherOwner: 2, sameName: 3, made: 3, needed: 2 };
+const CANDIDATES_MAX = 200;
+const OTHERS_MAX = 3;
+/** On the scale of `likeness`. */
+const points = { sameName: 1, made: 1.5, needed: 0.5, sameNoun: 2 };
 
 /** For each request, its links. Their steps are positions in `exchanges`. */
-export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Link[])[] {
+export function linksOf(exchanges: readonly Exchange[]): readonly (readonly GuessedLink[])[] {
   const given = new Map<string, Given[]>();
   /** A text that a client knew before any response had it. Numbers may be equal by chance. */
   const ofClients = new Set<string>();
   return exchanges.map((exchange, step) => {
     const sent = fieldsOf(exchange.request);
-    const operation = wordsOf(nameOf(exchange));
-    const links = sent.flatMap((field): Link[] => {
-      const from = bestSource(field, operation, exchange.source, given.get(field.value) ?? []);
-      return from === undefined ? [] : [{ key: keyOf(field), value: field.value, from }];
+    const wanted = wantedBy(exchange);
+    const links = sent.flatMap((field): GuessedLink[] => {
+      const candidates = given.get(field.value);
+      const sources = candidates ? sourcesOf(field, wanted(field), exchange.source, candidates) : [];
+      const [from, ...others] = sources.slice(0, 1 + OTHERS_MAX).map((one) => one.from);
+      return from === undefined ? [] : [{ key: keyOf(field), value: field.value, from, others }];
     });
     for (const { value } of sent) if (!given.has(value) && !/^\d+$/.test(value)) ofClients.add(value);
     const sentByValue = group(sent, ({ value }) => value);
-    const counts = new Map<string, number>();
-    const isMade = writes(exchange) && exchange.method === 'POST';
-    for (const field of fieldsOf(exchange.response)) {
-      const key = keyOf(field);
-      const index = counts.get(key) ?? 0;
-      counts.set(key, index + 1);
-      const owners = ownersOf(field, operation);
-      const one = { from: { step, key, index }, field, owners, isMade, source: exchange.source };
-      if (field.value === '' || ofClients.has(field.value)) continue;
-      const alike = sentByValue.get(field.value)?.slice(0, CANDIDATES_MAX) ?? [];
-      if (alike.some((other) => isEcho(other, one, operation))) continue;
-      given.set(field.value, [...(given.get(field.value) ?? []).slice(-CANDIDATES_MAX), one]);
+    for (const one of givenBy(exchange, step)) {
+      const { value } = one.field;
+      const alike = sentByValue.get(value)?.slice(0, CANDIDATES_MAX) ?? [];
+      if (ofClients.has(value) || alike.some((field) => isEcho(field, wanted(field), one))) continue;
+      const candidates = given.get(value) ?? [];
+      given.set(value, candidates);
+      if (!mayBeSource(one.field)) continue;
+      // The request that has made a thing outlasts the lists that show it.
+      if (candidates.push(one) > CANDIDATES_MAX)
+        candidates.splice(
+          Math.max(
+            0,
+            candidates.findIndex(({ isMade }) => !isMade),
+          ),
+          1,
+        );
     }
     return links;
   });
 }
 
-/** A response that repeats a value has not given it. But a new thing may get the same number. */
-function isEcho(sent: Field, given: Given, operation: readonly string[]): boolean {
-  const isNewThing =
-    given.isMade && /^_?id$/i.test(given.field.names.at(-1) ?? '') && /^\d+$/.test(sent.value);
-  return !isNewThing || ownersOf(sent, operation)[0] === given.owners[0];
+function mayBeSource(field: Field): boolean {
+  return field.place === 'cookie' || isId(field) || isUnique(field.value);
 }
 
-function bestSource(
+/** The segments of its path, and the field of GraphQL. */
+function routeNames(exchange: Exchange): readonly string[] {
+  return nameOf(exchange).replaceAll('{id}', '').split(/[ /.]/).slice(1);
+}
+
+function wantedBy(exchange: Exchange): (field: Field) => readonly Thing[] {
+  const [route, args] = [routeNames(exchange), argumentsOf(exchange)];
+  return (field) => {
+    const names = field.names.map(
+      (name, i) => (field.names[i - 1] === 'variables' && args.get(name)) || name,
+    );
+    const named = thingsIn(ownerNames({ ...field, names }));
+    // A plain `id` belongs to what the operation is about, and so may a `parentId`.
+    return field.place === 'path' ? named : [...named, ...thingsIn(route)];
+  };
+}
+
+function givenBy(exchange: Exchange, step: number): readonly Given[] {
+  const [route, isMade, type] = [routeNames(exchange), creates(exchange), resultTypeOf(exchange)];
+  const counts = new Map<string, number>();
+  return fieldsOf(exchange.response).flatMap((field) => {
+    const key = keyOf(field);
+    const index = counts.get(key) ?? 0;
+    counts.set(key, index + 1);
+    const names = field.names.map((name, i) => (i === 1 && field.names[0] === 'data' && type) || name);
+    const things = isId(field) ? thingsIn([...route, ...ownerNames({ ...field, names })]) : [];
+    return field.value === ''
+      ? []
+      : { from: { step, key, index }, field, things, isMade, source: exchange.source };
+  });
+}
+
+/** A response that repeats a value has not given it. But another thing may have the same number. */
+function isEcho(sent: Field, wanted: readonly Thing[], { things }: Given): boolean {
+  if (!/^\d+$/.test(sent.value) || isUnique(sent.value)) return true;
+  return isId(sent) && likeness(wanted.slice(0, 1), things.slice(0, 1)) >= points.sameNoun;
+}
+
+/** The likeliest first. */
+function sourcesOf(
   field: Field,
-  operation: readonly string[],
+  wanted: readonly Thing[],
   source: string,
   candidates: readonly Given[],
-): Link['from'] | undefined {
-  if (candidates.length === 0) return undefined;
+): readonly Given[] {
   const name = field.names.at(-1);
-  const sameCookie = candidates.find(
-    (one) => one.field.place === 'cookie' && one.field.names.at(-1) === name,
-  );
-  if (field.place === 'cookie' && sameCookie !== undefined) return sameCookie.from;
-  if (isUnique(field.value)) return (candidates.find(({ isMade }) => isMade) ?? candidates.at(-1)!).from;
-  if (!isId(field)) return undefined;
-  const named = ownersOf(field, []);
-  const wanted = named.length > 0 ? named : operation.toReversed();
-  const score = ({ field: other, owners, isMade }: Given): number => {
-    const isNamedAlike = field.place !== 'path' && other.names.at(-1) === name && !/^_?ids?$/i.test(name!);
-    const isRelated = owners.some((owner) => wanted.includes(owner));
-    const ofOwner = owners[0] === wanted[0] ? points.ownOwner : isRelated ? points.otherOwner : 0;
-    const kinship = ofOwner + (isNamedAlike ? points.sameName : 0);
-    return kinship < points.needed ? 0 : kinship + (isMade ? points.made : 0);
+  const isNamedAlike = (one: Given): boolean => one.field.names.at(-1) === name;
+  const sameCookie = candidates.find((one) => one.field.place === 'cookie' && isNamedAlike(one));
+  if (field.place === 'cookie' && sameCookie !== undefined) return [sameCookie];
+  if (isUnique(field.value)) return sort(candidates, ({ isMade }) => !isMade);
+  if (!isId(field)) return [];
+  const hasOwnName = field.place !== 'path' && !/^_?ids?$/i.test(name ?? '');
+  const score = (one: Given): number => {
+    const alike = likeness(wanted, one.things);
+    const kinship = Math.max(alike, hasOwnName && isNamedAlike(one) ? points.sameName : 0);
+    if (one.source !== source || kinship < points.needed) return 0;
+    return kinship * (one.isMade ? points.made : 1);
   };
-  const possible = candidates.filter((one) => one.source === source && isId(one.field) && score(one) > 0);
+  const possible = candidates.filter((one) => score(one) > 0);
   // A test suite may empty its database, and then gets the same numbers again. So the latest counts.
-  return greatest(possible.toReversed(), score)?.from;
+  return sort(possible.toReversed(), (one) => -score(one));
 }
 
 /** No two things get such a value by chance. */
@@ -95,26 +138,4 @@ function isUnique(value: string): boolean {
     looksRandom(value) ||
     (/^[\w.~+/=:|-]{12,}$/.test(value) && /\d.*\d/.test(value) && !/^\d{4}-\d\d-/.test(value))
   );
-}
-
-function isId({ place, names, value }: Field): boolean {
-  const name = names.at(-1) ?? '';
-  // In a path, a plain word is mostly a part of the route.
-  if (place === 'path') return /[\d_-]/.test(value);
-  return name === '' || idName.test(name) || idInCamelCase.test(name);
-}
-
-/** `user` for `userId`, for the `id` in a field `user`, for `/users/7`, and for the `id` of `createUser`. */
-function ownersOf({ place, names }: Field, operation: readonly string[]): readonly string[] {
-  const own = names.filter((name) => !WRAPPER.test(name) && !/^(variables|input|json|where|\d+)$/.test(name));
-  const words = own.flatMap(wordsOf).filter((word) => place === 'path' || !idName.test(word));
-  return [...words.toReversed(), ...operation.toReversed()];
-}
-
-function wordsOf(text: string): readonly string[] {
-  const words = text
-    .replace(/^[A-Z]+ |\{id\}/g, '')
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
-    .split(/[^a-z\d]+/i);
-  return words.map(singular).filter((word) => !namesNoThing.test(word));
 }

@@ -4,17 +4,34 @@ import { fieldsOf, parsed } from '../services/journeys/fields.ts';
 import { firstError } from '../services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
 
-/** Requests of one operation have the same name: `POST /orders/{id}/items`, `POST /graphql addItem`. */
-export function nameOf(exchange: Exchange): string {
+/** Such a route takes a POST, but only reads. */
+const asks = /[/.](validate|search|exists|list|info|count|preview)(-\w+)?\/?$/i;
+/** A login has such a field. */
+const proves = /pass|pwd|secret|mail|user_?name|grant|code$|(refresh|id)_?token/i;
+
+/**
+ * Requests of one operation have the same name: `POST /orders/{id}/items`, `POST /graphql addItem`.
+ * @param ids values that are ids, though they may not look so
+ */
+export function nameOf(exchange: Exchange, ids: readonly string[] = []): string {
   const segments = exchange.request.target.split('?')[0]!.split('/');
-  const isId = (segment: string): boolean => /^\d|%|@/.test(segment) || looksRandom(segment);
+  const isId = (segment: string): boolean =>
+    /^\d|%|@/.test(segment) || looksRandom(segment) || ids.includes(segment);
   const path = segments.map((one) => (isId(one) ? '{id}' : one)).join('/');
   return [exchange.method, path, ...(graphQlOf(exchange)?.slice(1) ?? [])].join(' ');
 }
 
 export function writes(exchange: Exchange): boolean {
   const [kind] = graphQlOf(exchange) ?? [];
-  return kind === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(exchange.method) : kind === 'mutation';
+  if (kind !== undefined) return kind === 'mutation';
+  return !/^(GET|HEAD|OPTIONS)$/.test(exchange.method) && !asks.test(exchange.request.target.split('?')[0]!);
+}
+
+/** With GraphQL and its kind, each write is a POST, and only its verb says what it does. */
+export function creates(exchange: Exchange): boolean {
+  const [, field] = graphQlOf(exchange) ?? [];
+  const isCreation = field === undefined || /create|add(?!ress)|insert|new|regist|sign_?up/i.test(field);
+  return writes(exchange) && exchange.method === 'POST' && isCreation;
 }
 
 export function hasSucceeded({ status, response }: Exchange): boolean {
@@ -27,17 +44,50 @@ export function isLogin(exchange: Exchange): boolean {
   if (/regist|sign[_-]?up/i.test(name)) return false;
   if (/log[_-]?in|sign[_-]?in|authenticate/i.test(name)) return true;
   const changesAccount = /reset|chang|(password|user|account|customer|member)s?$/i.test(name);
-  return !changesAccount && /auth(?!ors?\b)|session|token|credential/i.test(name);
+  if (changesAccount || !/auth(?!ors?\b)|session|token|credential/i.test(name)) return false;
+  // A request for an API token has such a name, too.
+  return fieldsOf(exchange.request).some(
+    (field) => field.place !== 'cookie' && proves.test(field.names.at(-1) ?? ''),
+  );
 }
 
-/** The kind of its operation, and its first field. */
-function graphQlOf({ request }: Exchange): readonly [kind: string, field: string] | undefined {
+/** After such a request, the tokens of its login may be of no use. */
+export function endsSession(exchange: Exchange): boolean {
+  return /(log|sign)[_-]?(out|off)|refresh|revoke|^DELETE .*(session|auth\b)/i.test(nameOf(exchange));
+}
+
+/** For each variable of GraphQL, the argument that takes it: `orderId` for `orderId: $id`. */
+export function argumentsOf(exchange: Exchange): ReadonlyMap<string, string> {
+  const uses = documentOf(exchange).matchAll(/(\w+)\s*:\s*\[?\$(\w+)/g);
+  return new Map([...uses].map(([, argument, variable]) => [variable!, argument!]));
+}
+
+/** The type of a result of GraphQL, if the response or a fragment names it. */
+export function resultTypeOf(exchange: Exchange): string | undefined {
+  const [, field] = graphQlOf(exchange) ?? [];
+  if (field === undefined) return undefined;
+  const named = fieldsOf(exchange.response).find(
+    ({ names }) => names.length === 3 && names[2] === '__typename',
+  );
+  const fragment = new RegExp(`\\b${field}\\s*(?:\\([^)]*\\)\\s*)?\\{\\s*\\.{3}\\s*on\\s+(\\w+)`);
+  return (named?.value ?? fragment.exec(documentOf(exchange))?.[1])?.replace(
+    /(Payload|Result|Response|Connection)$/,
+    '',
+  );
+}
+
+/** Empty: it is no request of GraphQL. */
+function documentOf({ request }: Exchange): string {
   const [sent] = [parsed(request.body)].flat() as ({ readonly query?: unknown } | null | undefined)[];
   const inUrl = fieldsOf({ ...request, headers: [], body: '' }).find(({ names }) => names[0] === 'query');
   const document = sent?.query ?? inUrl?.value;
-  if (typeof document !== 'string') return undefined;
+  return typeof document === 'string' ? document : '';
+}
+
+/** The kind of its operation, and its first field. */
+function graphQlOf(exchange: Exchange): readonly [kind: string, field: string] | undefined {
   // The list of variables may have braces, too.
   const operation = /(?:^\s*|\b(query|mutation)\b[^{(]*(?:\([^)]*\)\s*)?)\{\s*(?:\w+\s*:\s*)?(\w+)/;
-  const [, kind = 'query', field] = operation.exec(document) ?? [];
+  const [, kind = 'query', field] = operation.exec(documentOf(exchange)) ?? [];
   return field === undefined ? undefined : [kind, field];
 }

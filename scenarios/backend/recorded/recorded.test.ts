@@ -5,38 +5,13 @@ import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { fieldsOf, withFields } from '../services/journeys/fields.ts';
 import { cleaned } from './clean.ts';
+import { entry } from './entry.test-support.ts';
 import { exchangesOf, harText, readHar } from './har.ts';
 import { journeysOf } from './journeys.ts';
 import { linksOf } from './links.ts';
+import { scriptOf } from './script.ts';
 import { selected } from './select.ts';
-
-type Headers = { readonly [name: string]: string };
-interface More {
-  readonly status?: number;
-  readonly headers?: Headers;
-  readonly given?: Headers;
-}
-
-function entry(
-  line: string,
-  sent?: unknown,
-  answer: unknown = {},
-  { status = 200, headers, given }: More = {},
-) {
-  const [method, target] = line.split(' ') as [string, string];
-  const listed = (all: Headers = {}) => Object.entries(all).map(([name, value]) => ({ name, value }));
-  const content = (data: unknown) => ({ mimeType: 'application/json', text: JSON.stringify(data) });
-  const url = new URL(target, 'https://shop.example.com').href;
-  return {
-    request: {
-      method,
-      url,
-      headers: listed(headers),
-      ...(sent !== undefined && { postData: content(sent) }),
-    },
-    response: { status, headers: listed(given), content: content(answer) },
-  };
-}
+import { stepsOf } from './steps.ts';
 
 const TOKEN = 'a8f3k2j9d7s6h5g4f3d2';
 const bearer = { headers: { authorization: `Bearer ${TOKEN}` } };
@@ -51,7 +26,8 @@ describe('a file', () => {
   function journeysIn(content: string | Buffer) {
     const file = join(folderWith({}), 'a.har');
     writeFileSync(file, content);
-    return journeysOf(selected(readHar(file).exchanges).kept);
+    const steps = stepsOf(selected(readHar(file).exchanges).kept);
+    return journeysOf(scriptOf(steps)).map(({ own }) => own.map((at) => steps[at]));
   }
   const har = (entries: readonly unknown[]): string => JSON.stringify({ log: { entries } });
   const inBase64 = shop.map(({ request, response }) => ({
@@ -79,7 +55,7 @@ describe('a file', () => {
     ['the form that record writes', harText(exchangesOf(shop), '1')],
   ])('with %s gives the same journeys', (_, content) => {
     expect(journeysIn(content)).toEqual(journeysIn(har(shop)));
-    expect(journeysIn(content).map(({ name }) => name)).toEqual(['POST /orders (journey 1)']);
+    expect(journeysIn(content).map(({ length }) => length)).toEqual([4]);
   });
 
   test.each([
@@ -123,6 +99,22 @@ describe('a value is linked to the response that gave it', () => {
     ]);
   });
 
+  const graphQl = (query: string, variables: object, data: object = {}) =>
+    entry('POST /graphql', { query, variables }, { data });
+  test.each([
+    ['mutation ($id: ID) { setOrderMethod(shippingMethodId: $id) }', 0],
+    ['mutation ($id: ID) { addNoteToOrder(id: $id) }', 1],
+    ['mutation ($id: ID) { moveParcelToState(id: $id) }', 2],
+  ])('by the arguments and types of GraphQL: %s', (query, expected) => {
+    const earlier = [
+      graphQl('{ shippingMethods { id } }', {}, { shippingMethods: [{ id: 1 }] }),
+      graphQl('mutation { addItem { ... on Order { id } } }', {}, { addItem: { id: 1 } }),
+      graphQl('mutation { addParcelToOrder { id } }', {}, { addParcelToOrder: { id: 1 } }),
+      graphQl('mutation { setParcelSize { id } }', {}, { setParcelSize: { id: 1, __typename: 'Size' } }),
+    ];
+    expect(sources(...earlier, graphQl(query, { id: 1 }))).toEqual([expected]);
+  });
+
   test('a location counts', () => {
     const created = entry('POST /carts', {}, {}, { given: { location: '/carts/31' } });
     expect(sources(created, entry('GET /carts/31'))).toEqual([0]);
@@ -136,7 +128,7 @@ describe('a value is linked to the response that gave it', () => {
 
 test('an address is new in each call if a write chose it, and not if a login names it', () => {
   const chosen = (entries: readonly object[]) =>
-    journeysOf(exchangesOf(entries))[0]!.forms[0]!.chosen.map(({ value }) => value);
+    [...scriptOf(stepsOf(exchangesOf(entries))).fresh].map(({ value }) => value);
   expect(chosen(shop)).toEqual(['ann@example.com', 'Tea']);
   expect(chosen(shop.slice(1))).toEqual(['Tea']);
 });
@@ -176,6 +168,11 @@ describe('a clean recording', () => {
     const values = exchanges.flatMap(({ request }) => fieldsOf(request));
     expect(JSON.stringify([exchanges, values])).not.toContain(SECRET);
     expect([...variables.keys()]).toEqual(names);
+  });
+
+  test('keeps the date of a token', () => {
+    const listed = entry('GET /tokens', undefined, { tokens: [{ createdAt: '2031-12-29T06:35:18.402Z' }] });
+    expect(cleaned(exchangesOf([listed])).given).toEqual([]);
   });
 
   test('keeps an ordinary word that is also a password', () => {

@@ -1,23 +1,25 @@
 /** A workload that replays the journeys of a HAR file. */
-import { basename } from 'node:path';
 import { inspect } from 'node:util';
+import { sum } from 'd3-array';
 import type { Counters } from '../../../reports/result/counters.ts';
+import { baselineRun } from '../../engine/author/baseline-runs.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
-import { calls, type CallFields, type CallsOptions } from '../services/calls.ts';
-import { fieldsOf } from '../services/journeys/fields.ts';
+import { calls, type CallContext, type CallFields, type CallsOptions } from '../services/calls.ts';
+import type { JourneyCall } from '../services/journeys/journey.ts';
 import { lazyWorkload } from '../services/lazy-workload.ts';
 import { cleaned } from './clean.ts';
-import { variableIn } from './credentials.ts';
+import { variablesIn } from './credentials.ts';
 import { freshValue } from './fresh.ts';
-import { readHar, refuse, type Exchange } from './har.ts';
-import { journeysOf, type Form } from './journeys.ts';
-import { nameOf } from './operations.ts';
+import { readHar, refuse } from './har.ts';
+import { scriptOf, type Form } from './script.ts';
 import { selected } from './select.ts';
-import { verdictsOf, type CallOf } from './trial.ts';
+import { stepsOf } from './steps.ts';
+import { countersOf, lossesOf, rawWarning } from './summary.ts';
+import { verdictsOf } from './trial-run.ts';
 
 /** Options of `recorded()`. */
 export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
@@ -27,7 +29,18 @@ export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSeco
   readonly variables?: { readonly [name: string]: string };
 }
 
-type Variables = ReadonlyMap<string, string>;
+/** What the trial has made of a file. It is plain data, which threads share. */
+interface Replay extends Pick<JourneyCall, 'to'> {
+  readonly journeys: readonly (Form & { readonly name: string })[];
+  /** By their placeholders. */
+  readonly variables: ReadonlyMap<string, string>;
+  readonly counters: Counters;
+}
+
+/** The mean pause for each request of a journey. It is the longest default of `calls()`. */
+const THINK_MS = 200;
+/** With more requests in all journeys together, the baseline runs would take minutes. */
+const MANY_REQUESTS = 40;
 
 /**
  * A workload that replays a HAR file. Its requests are split into journeys, and each call makes one of them.
@@ -38,7 +51,12 @@ type Variables = ReadonlyMap<string, string>;
 export function recorded(file: string, options: RecordedOptions = {}): Workload {
   checkArguments(file, options);
   const path = fileOfCaller(recorded, file);
-  return lazyWorkload((system) => workloadOf(path, system, options));
+  return lazyWorkload((system, shared) =>
+    workloadOf(
+      baselineRun(shared, 'recorded', () => replayOf(path, system, options)),
+      options,
+    ),
+  );
 }
 
 function checkArguments(file: string, options: RecordedOptions): void {
@@ -64,10 +82,10 @@ function checkArguments(file: string, options: RecordedOptions): void {
     wrong(`the variable ${name} must be a string`, `Write variables: { ${name}: '…' }.`);
 }
 
-function workloadOf(file: string, system: System, { url, variables, ...pace }: RecordedOptions): Workload {
+function replayOf(file: string, system: System, options: RecordedOptions): Replay {
   const place = shownPath(file);
-  const { exchanges: all, isClean } = readHar(file);
-  const { kept } = selected(all);
+  const { exchanges, isClean } = readHar(file);
+  const { kept } = selected(exchanges);
   if (kept.length === 0)
     refuse(
       place,
@@ -75,46 +93,38 @@ function workloadOf(file: string, system: System, { url, variables, ...pace }: R
       'Record again, while you use it.',
     );
   const raw = isClean ? undefined : cleaned(kept);
-  const exchanges = raw?.exchanges ?? kept;
-  const values: Variables = new Map([...(raw?.variables ?? []), ...Object.entries(variables ?? {})]);
-  const to = url?.replace(/\/$/, '') ?? entranceOf(system, place);
-  const callOf: CallOf = (form, { unique, random }) => {
-    const id = unique();
-    const fresh = form.chosen.map((one) => [one.value, freshValue(one, id, random)] as const);
-    const supplied = variablesOf(form).flatMap((name) =>
-      values.has(name) ? [[`\${${name}}`, values.get(name)!] as const] : [],
-    );
-    return { $journey: form.steps, to, fresh: [...fresh, ...supplied] };
-  };
-
-  const journeys = journeysOf(exchanges);
-  const verdicts = verdictsOf(journeys, system, callOf);
-  const working = journeys.flatMap(({ name }, i) =>
-    'form' in verdicts[i]! ? [{ name, form: verdicts[i].form }] : [],
-  );
-  const dropped = journeys.flatMap(({ name, forms }, i) => {
-    const verdict = verdicts[i]!;
-    if ('form' in verdict) return [];
-    const lacking = variablesOf(forms[0]!).filter((one) => !values.has(one));
-    return `${name} was dropped${lacking.length === 0 ? '' : `. It needs variables: { ${lacking.join(', ')} }`}: ${verdict.why}`;
-  });
-  if (working.length === 0)
+  const steps = stepsOf(raw?.exchanges ?? kept);
+  const given = [...(raw?.variables ?? []), ...Object.entries(options.variables ?? {})];
+  const variables = new Map(given.map(([name, value]) => [`\${${name}}`, value]));
+  const to = options.url?.replace(/\/$/, '') ?? entranceOf(system, place);
+  const verdicts = verdictsOf(scriptOf(steps), variables, system, to);
+  const journeys = verdicts.flatMap(({ name, form }) => (form === null ? [] : { name, ...form }));
+  const losses = lossesOf(verdicts, steps, variables);
+  if (journeys.length === 0)
     refuse(
       place,
-      `none of its journeys works without faults.\n  ${dropped[0]}`,
+      `none of its journeys works without faults.\n  ${losses[0]}`,
       'Record from the state that the set-up makes, and give recorded() the variables that it needs.',
     );
-  const draws = working.map(
-    ({ name, form }) =>
-      [name, (context: Parameters<CallOf>[1]) => callOf(form, context) as unknown as CallFields] as const,
-  );
-  const warnings = [...(isClean ? [] : [rawWarning(file)]), ...dropped];
-  const counters = countersOf(
-    exchanges,
-    working.map(({ form }) => form),
-    warnings,
-  );
-  return { ...calls(Object.fromEntries(draws), pace), counters };
+  const warnings = [...(isClean ? [] : [rawWarning(file)]), ...losses];
+  return { to, journeys, variables, counters: countersOf(steps, journeys, warnings) };
+}
+
+function workloadOf({ to, journeys, variables, counters }: Replay, options: RecordedOptions): Workload {
+  const draws = journeys.map(({ name, steps, chosen }) => {
+    const used = steps.flatMap(({ request }) => variablesIn(request));
+    const supplied = [...variables].filter(([placeholder]) => used.includes(placeholder));
+    const draw = ({ unique, random }: CallContext): CallFields => {
+      const id = unique();
+      const fresh = chosen.map((one) => [one.value, freshValue(one, id, random)] as const);
+      return { $journey: steps, to, fresh: [...fresh, ...supplied] } satisfies JourneyCall;
+    };
+    return [name, draw] as const;
+  });
+  const requests = sum(journeys, ({ steps }) => steps.length);
+  const { thinkMs = THINK_MS * Math.ceil(requests / journeys.length), perSecond } = options;
+  const workload = calls(Object.fromEntries(draws), perSecond === undefined ? { thinkMs } : { perSecond });
+  return { ...workload, counters, hasLongCalls: requests > MANY_REQUESTS };
 }
 
 function entranceOf({ services = [] }: System, place: string): string {
@@ -127,28 +137,4 @@ function entranceOf({ services = [] }: System, place: string): string {
     entrance?.name ??
     refuse(place, 'the scenario has no program to send it to', 'Write process: services({ … }).')
   );
-}
-
-function variablesOf({ steps }: Form): readonly string[] {
-  const values = steps.flatMap(({ request }) => fieldsOf(request).map(({ value }) => value));
-  return [...new Set(values.flatMap((value) => variableIn(value) ?? []))];
-}
-
-function rawWarning(file: string): string {
-  return `${basename(file)} is a raw recording. It may hold passwords and tokens, and so may repros and reports. Make a clean one: npx stormglass record --from ${shownPath(file)}`;
-}
-
-function countersOf(
-  exchanges: readonly Exchange[],
-  forms: readonly Form[],
-  warnings: readonly string[],
-): Counters {
-  const replayed = new Set(forms.flatMap(({ steps }) => steps.map(({ name }) => name)));
-  const summary = `${replayed.size} of ${new Set(exchanges.map(nameOf)).size} operations work, in ${forms.length === 1 ? 'one journey' : `${forms.length} journeys`}`;
-  return {
-    recorded: { [summary]: 1 },
-    ...(warnings.length > 0 && {
-      'recorded-warnings': Object.fromEntries(warnings.map((text) => [text, 1])),
-    }),
-  };
 }

@@ -1,78 +1,185 @@
-/** Tries the journeys in a run of their own, without faults, and with a fixed seed. */
-import { heartbeat } from '../../../sim/heartbeat.ts';
-import { scenario } from '../../engine/author/define.ts';
-import type { PlannedOperation, System, Workload } from '../../engine/author/scenario.ts';
-import { runSeed } from '../../engine/run/run-seed.ts';
-import type { CallContext } from '../services/calls.ts';
-import type { JourneyCall } from '../services/journeys/journey.ts';
-import type { Form, Journey } from './journeys.ts';
+/**
+ * Tries each journey without faults, and corrects the guesses about it. It only asks for requests and gets
+ * their responses; `trial-run.ts` sends them.
+ */
+import type { Words } from '../../../sim/distributions.ts';
+import { fieldsOf, type Field } from '../services/journeys/fields.ts';
+import { lackOf, liveRequest, mismatchOf, type LiveResponse } from '../services/journeys/replay-step.ts';
+import type { TrialRequest } from '../services/journeys/send-journey.ts';
+import { freshValue, type Chosen } from './fresh.ts';
+import { journeysOf, mayLack, nameOfJourney, type Journey } from './journeys.ts';
+import { formOf, freshIn, sessionIn, withNeeds, withOtherLinks, withOtherValues } from './script.ts';
+import type { Form, Script } from './script.ts';
 
-export type Verdict = { readonly form: Form } | { readonly why: string; readonly worksOnce: boolean };
-export type CallOf = (form: Form, context: Pick<CallContext, 'random' | 'unique'>) => JourneyCall;
+/** It gets a response, or the reason why there is none. */
+export type Asking<T> = Generator<TrialRequest, T, LiveResponse | string>;
 
-const SEED = 1;
-/** The run ends with its last call, so this is only a limit. */
-const LENGTH_MS = 3_600_000;
-const RESTART_MS = 1_000;
-/** A finding is ignored if it contains a given text, and every finding contains the empty one. */
-const EVERY_FINDING = '';
-
-/** The clients repeat a journey, so a form must work twice. */
-export function verdictsOf(journeys: readonly Journey[], system: System, callOf: CallOf): readonly Verdict[] {
-  const first = tried(journeys, system, callOf);
-  // A journey that works only once has used something up, such as a row of the set-up. Others may need that.
-  const spoiler = first.findIndex((one) => 'why' in one && one.worksOnce);
-  const isSpoiled = (one: Verdict, i: number): boolean => i > spoiler && 'why' in one && !one.worksOnce;
-  if (spoiler < 0 || !first.some(isSpoiled)) return first;
-  const again = journeys.filter((_, i) => isSpoiled(first[i]!, i));
-  const second = tried(again, system, callOf);
-  return first.map((one, i) => second[again.indexOf(journeys[i]!)] ?? one);
+export interface Verdict {
+  readonly name: string;
+  /** Null: nothing is left of the journey. */
+  readonly form: Form | null;
+  /** The steps that have failed. The journey has lost them, and the steps that need them. */
+  readonly failures: readonly Failure[];
 }
 
-function tried(journeys: readonly Journey[], system: System, callOf: CallOf): readonly Verdict[] {
-  const tries = journeys.flatMap(({ name, forms }) =>
-    forms.flatMap((form) => [
-      { name, form },
-      { name, form },
-    ]),
-  );
-  const workload: Workload = {
-    draw: ({ random }) => ({
-      mode: 'closed',
-      operations: tries.map(({ name, form }, i): PlannedOperation => {
-        const call = callOf(form, { random, unique: () => `t${i}` });
-        return { waitUs: 0, op: { f: name, ...call, isTrial: true } };
-      }),
-    }),
-  };
-  const spec = {
-    name: 'recorded',
-    process: system,
-    clients: 1,
-    durationMs: LENGTH_MS,
-    network: { lossPpm: 0 },
-  };
-  const trial = scenario({ ...spec, workload, properties: [] });
-  const errors: (string | null)[] = [];
-  const { unserved } = runSeed(trial, SEED, {
-    // A program that fails is started again. The seeds judge that.
-    plan: { ...trial.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
-    tellStory: false,
-    onProgress: heartbeat,
-    listener: {
-      completed: ({ outcome, value }) => errors.push(outcome === 'ok' ? (value as never) : 'it failed'),
-    },
-    eachSecond: (run) => errors.length < tries.length && run(),
-  });
-  const unsent = unserved ?? 'it did not end';
-  let next = 0;
-  const errorOfNext = (): string | null => ((next += 1) > errors.length ? unsent : errors[next - 1]!);
-  return journeys.map(({ forms }) => {
-    const results = forms.map((form) => ({ form, first: errorOfNext(), second: errorOfNext() }));
-    const working = results.find(({ first, second }) => first === null && second === null);
-    if (working !== undefined) return { form: working.form };
-    const once = results.find(({ first }) => first === null);
-    if (once === undefined) return { why: results[0]!.first!, worksOnce: false };
-    return { why: `it works only once. The second time, ${once.second}`, worksOnce: true };
-  });
+export interface Failure {
+  readonly at: number;
+  readonly why: string;
+  /** It has worked before, so it has used something up. */
+  readonly worksOnce: boolean;
+}
+
+/** One call of a journey. */
+interface Pass {
+  readonly id: string;
+  readonly all: readonly number[];
+  readonly given: Map<number, readonly Field[]>;
+  readonly values: Map<Chosen, string>;
+}
+
+const THINK_US = 1_000;
+/** Most rate limits count for a minute. */
+const RATE_LIMIT_US = 61_000_000;
+/** Corrections that undo each other would never end. */
+const CORRECTIONS_MAX = 3;
+
+export class Trial {
+  #script: Script;
+  readonly #variables: ReadonlyMap<string, string>;
+  readonly #random: Words;
+  /** By their steps. No journey tries these again. */
+  readonly #failures: Map<number, Failure>;
+  /** For each step, the earlier ones without which it has failed. */
+  readonly #hidden = new Map<number, readonly number[]>();
+  readonly #corrections = new Map<number, number>();
+  readonly #worked = new Set<number>();
+  readonly #sessions = new Map<number, readonly Field[]>();
+  #passes = 0;
+
+  /** @param variables by their placeholders. @param known those of an earlier trial */
+  constructor(
+    script: Script,
+    variables: ReadonlyMap<string, string>,
+    random: Words,
+    known: readonly Failure[],
+  ) {
+    this.#script = script;
+    this.#variables = variables;
+    this.#random = random;
+    this.#failures = new Map(known.map((one) => [one.at, one]));
+  }
+
+  *verdicts(): Asking<readonly Verdict[]> {
+    const verdicts: Verdict[] = [];
+    for (const [i, journey] of journeysOf(this.#script).entries()) {
+      // The clients repeat a journey, so it must work twice, and the last time without a correction.
+      for (let whole = 0, isSettled = false; whole < 2 || !isSettled;) {
+        const [script, failures] = [this.#script, this.#failures.size];
+        whole = (yield* this.#pass(journey)) ? whole + 1 : 0;
+        isSettled = script === this.#script && failures === this.#failures.size;
+      }
+      verdicts.push(this.#verdictOf(journey, i));
+    }
+    return verdicts;
+  }
+
+  #verdictOf(journey: Journey, position: number): Verdict {
+    const [script, all] = [this.#script, this.#stepsOf(journey)];
+    const left = journey.own.filter((at) => all.includes(at));
+    return {
+      name: nameOfJourney(script, left.length > 0 ? left : journey.own, position),
+      form: left.length > 0 ? formOf(script, all, sessionIn(script, all, journey.own)) : null,
+      failures: withNeeds(script, journey.own).flatMap((at) => this.#failures.get(at) ?? []),
+    };
+  }
+
+  #isPossible(at: number): boolean {
+    return withNeeds(this.#script, [at]).every((one) => !this.#failures.has(one));
+  }
+
+  #stepsOf({ own }: Journey): readonly number[] {
+    const possible = (some: readonly number[] = []): readonly number[] =>
+      withNeeds(
+        this.#script,
+        some.filter((at) => this.#isPossible(at)),
+      );
+    const all = new Set(possible(own));
+    for (const at of all) for (const other of possible(this.#hidden.get(at))) all.add(other);
+    return [...all].sort((a, b) => a - b);
+  }
+
+  /** @returns false if the journey must begin again */
+  *#pass(journey: Journey): Asking<boolean> {
+    const all = this.#stepsOf(journey);
+    const pass: Pass = { id: `t${(this.#passes += 1)}`, all, given: new Map(), values: new Map() };
+    const session = sessionIn(this.#script, all, journey.own);
+    const kept = session.every((at) => this.#sessions.has(at)) ? session : [];
+    for (const at of kept) pass.given.set(at, this.#sessions.get(at)!);
+    for (const at of all) {
+      if (kept.includes(at) || !this.#isPossible(at)) continue;
+      const why = yield* this.#send(this.#script, at, pass);
+      if (why === undefined) continue;
+      // The session may have ended.
+      this.#sessions.clear();
+      if (kept.length > 0 || !(yield* this.#correct(journey, at, why, pass))) return false;
+    }
+    if (session.every((at) => pass.given.has(at)))
+      for (const at of session) this.#sessions.set(at, pass.given.get(at)!);
+    return true;
+  }
+
+  /** Finds a way in which the step works, or gives it up. @returns false if the journey must begin again */
+  *#correct(journey: Journey, at: number, why: string, pass: Pass): Asking<boolean> {
+    if (yield* this.#adoptOneOf(withOtherValues(this.#script, at, why), at, pass)) return true;
+    const lacking = mayLack(this.#script, journey, at).find((some) =>
+      some.some((one) => !pass.all.includes(one) && this.#isPossible(one)),
+    );
+    if (lacking !== undefined) {
+      this.#hidden.set(at, [...(this.#hidden.get(at) ?? []), ...lacking]);
+      return false;
+    }
+    // This comes last, because the id of another thing may fit by chance.
+    if (yield* this.#adoptOneOf(withOtherLinks(this.#script, at, [...pass.given.keys()]), at, pass))
+      return true;
+    this.#failures.set(at, { at, why, worksOnce: this.#worked.has(at) });
+    return true;
+  }
+
+  /** A refused request has mostly changed nothing, so the pass goes on with the first script that works. */
+  *#adoptOneOf(scripts: readonly Script[], at: number, pass: Pass): Asking<boolean> {
+    const corrections = this.#corrections.get(at) ?? 0;
+    for (const script of corrections < CORRECTIONS_MAX ? scripts : []) {
+      if ((yield* this.#send(script, at, pass)) !== undefined) continue;
+      this.#script = script;
+      this.#corrections.set(at, corrections + 1);
+      return true;
+    }
+    return false;
+  }
+
+  /** @returns why the step has failed; undefined: it has worked */
+  *#send(script: Script, at: number, pass: Pass): Asking<string | undefined> {
+    const step = script.steps[at]!;
+    const lack = lackOf(step, script.steps, pass.given);
+    if (lack !== undefined) return lack;
+    const sent = {
+      method: step.method,
+      request: liveRequest(step, pass.given, this.#valuesOf(script, pass)),
+    };
+    let response = yield { ...sent, afterUs: THINK_US };
+    if (typeof response !== 'string' && response.status === 429 && step.status !== 429)
+      response = yield { ...sent, afterUs: RATE_LIMIT_US };
+    if (typeof response === 'string') return `${step.name} got no response: ${response}`;
+    const mismatch = mismatchOf(step, response);
+    if (mismatch !== undefined) return mismatch;
+    pass.given.set(at, fieldsOf(response));
+    this.#worked.add(at);
+    return undefined;
+  }
+
+  #valuesOf(script: Script, { id, all, values }: Pass): ReadonlyMap<string, string> {
+    const fresh = freshIn(script, all);
+    for (const one of fresh) if (!values.has(one)) values.set(one, freshValue(one, id, this.#random));
+    return new Map([...fresh.map((one) => [one.value, values.get(one)!] as const), ...this.#variables]);
+  }
 }

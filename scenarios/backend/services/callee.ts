@@ -6,7 +6,7 @@ import type { ClientObstacles } from '../../engine/runtimes/unserved.ts';
 import { callExport } from './exports.ts';
 import type { HttpCall } from './http-calls.ts';
 import { DOWNLOAD, HttpCalls } from './http-calls.ts';
-import { isJourney, sendJourney } from './journeys/send-journey.ts';
+import { isRecorded, JourneySender } from './journeys/send-journey.ts';
 import { Login } from './login.ts';
 import type { Awaited } from './readiness.ts';
 import { Readiness } from './readiness.ts';
@@ -35,6 +35,7 @@ export class Callee {
   readonly #warn: (called: string, error: unknown) => void;
   readonly #readiness: Readiness;
   readonly #http: HttpCalls;
+  readonly #journeys: JourneySender;
   readonly #login: Login | null;
 
   constructor(
@@ -48,6 +49,7 @@ export class Callee {
     this.#warn = warn;
     this.#readiness = new Readiness(client);
     this.#http = new HttpCalls(client);
+    this.#journeys = new JourneySender(client);
     this.#login = login === null ? null : new Login((attempt) => this.#logIn(login, attempt));
     this.isWaiting = awaited.length > 0 || login !== null;
   }
@@ -79,7 +81,7 @@ export class Callee {
     const login = this.#login;
     if (name === DOWNLOAD) return this.#http.download((fields as { url: string }).url);
     if (isResend(fields)) return resend(this.#client, fields);
-    if (isJourney(fields)) return sendJourney(this.#client, fields);
+    if (isRecorded(fields)) return this.#journeys.send(fields);
     if (login === null) return call();
     const result = login.ensure().then(call);
     result.then(

@@ -23,12 +23,16 @@ export interface SeedSharer {
 export interface PlanAmender {
   /** The result may depend only on the arguments, and must be plain data. */
   amendPlan(plan: ScenarioPlan, context: AmendContext): ScenarioPlan;
+  /** The plan of every seed, if the system is too broken for any other. */
+  onlyPlan?(context: AmendContext): ScenarioPlan | null;
   /** The turn that tries its last pair; 0: it has none. */
   lastTurn?(context: AmendContext): number;
 }
 
 /** @param items the faults of a scenario, then its properties. They amend the plan in this order */
 export function amendedPlan(seed: number, items: readonly object[], context: AmendContext): ScenarioPlan {
+  const only = onlyPlanOf(items, context);
+  if (only !== undefined) return only;
   const amended = (own: AmendContext): ScenarioPlan =>
     items.filter(isAmender).reduce((plan, item) => item.amendPlan(plan, own), context.drawn(seed));
   const share = items.find(isSharer)?.shareSeed(seed, context);
@@ -39,8 +43,13 @@ export function amendedPlan(seed: number, items: readonly object[], context: Ame
 
 /** The seed by which all pairs of these items have had their run. 0: they have none. */
 export function lastSeedOf(items: readonly object[], context: AmendContext): number {
+  if (onlyPlanOf(items, context) !== undefined) return 1;
   const turns = Math.max(0, ...items.filter(isAmender).map((item) => item.lastTurn?.(context) ?? 0));
   return items.find(isSharer)?.lastSeed(turns, context) ?? turns;
+}
+
+function onlyPlanOf(items: readonly object[], context: AmendContext): ScenarioPlan | undefined {
+  return items.filter(isAmender).flatMap((item) => item.onlyPlan?.(context) ?? [])[0];
 }
 
 function isSharer(item: object): item is SeedSharer {

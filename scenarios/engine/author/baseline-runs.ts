@@ -1,9 +1,9 @@
 /** Keeps the outcomes of the runs that a scenario makes before it can draw plans. Threads may share them. */
 import { deserialize, serialize } from 'node:v8';
-import type { Scenario } from './scenario.ts';
+import type { Scenario, SharedRuns } from './scenario.ts';
 
 /** @param run returns data that `structuredClone` keeps, and the same in every thread */
-export function baselineRun<T>({ baselineRuns }: Scenario, key: string, run: () => T): T {
+export function baselineRun<T>({ baselineRuns }: SharedRuns, key: string, run: () => T): T {
   const outcome = (baselineRuns?.get(key) as T | undefined) ?? run();
   baselineRuns?.set(key, outcome);
   return outcome;

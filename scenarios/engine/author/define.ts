@@ -177,11 +177,11 @@ function withUsualDuration(written: WrittenSpec): ScenarioSpec {
   return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
 }
 
-function withGeneratedWorkload(spec: ScenarioSpec): ScenarioSpec {
+function withGeneratedWorkload(spec: ScenarioSpec, baselineRuns: Map<string, unknown>): ScenarioSpec {
   if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
   const client = spec.process.client ?? spec.process.emptyClient;
   const system = client === undefined ? spec.process : { ...spec.process, client };
-  return { ...spec, process: system, workload: spec.workload.forSystem(system) };
+  return { ...spec, process: system, workload: spec.workload.forSystem(system, { baselineRuns }) };
 }
 
 /**
@@ -190,7 +190,8 @@ function withGeneratedWorkload(spec: ScenarioSpec): ScenarioSpec {
  * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
  */
 export function scenario(written: WrittenSpec): Scenario {
-  const spec = withGeneratedWorkload(withUsualDuration(written));
+  const baselineRuns = new Map<string, unknown>();
+  const spec = withGeneratedWorkload(withUsualDuration(written), baselineRuns);
   const name = spec.name;
   if (typeof name !== 'string' || !/^[A-Za-z0-9][A-Za-z0-9/-]*$/.test(name)) {
     throw new ScenarioError(
@@ -307,7 +308,7 @@ export function scenario(written: WrittenSpec): Scenario {
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
     workload: spec.workload,
-    baselineRuns: new Map(),
+    baselineRuns,
     lastSeed: () => lastSeedOf([...nemeses, ...properties], { scenario: defined, drawn }),
     plan(seed) {
       const plan = amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn });

@@ -177,16 +177,24 @@ export interface Afterwards {
   readonly baseline?: Baseline | undefined;
 }
 
+/** Where a scenario keeps the outcomes of its baseline runs. @internal */
+export type SharedRuns = Pick<Scenario, 'baselineRuns'>;
+
 /** Draws the operations of one client. */
 export interface Workload {
   /** Client functions that the operations call by name. */
   readonly functions?: readonly string[];
   /** A generated workload may have to ask the system. It needs no module of the user. @internal */
-  forSystem?(system: System): Workload;
+  forSystem?(system: System, shared?: SharedRuns): Workload;
   /** A workload of routes draws the request of one of them. @internal */
   drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
   /** What a generated workload says of itself in the summary. Known after the first draw. @internal */
   readonly counters?: Counters | undefined;
+  /**
+   * Each call makes many requests, and the same ones each time. So a few calls show all that a function does.
+   * Known after the first draw. @internal
+   */
+  readonly hasLongCalls?: boolean | undefined;
   draw(context: {
     readonly client: number;
     readonly clients: number;

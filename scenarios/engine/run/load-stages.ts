@@ -10,7 +10,7 @@ import { startOf } from '../author/plan-parts.ts';
 import type { LoadStage, ScenarioPlan } from '../author/scenario.ts';
 
 /** Clients look at multiples of this time, so they begin a stage together. */
-const LOOK_US = 50_000;
+export const LOOK_US = 50_000;
 /** The stage of calls that name none. It begins with the healing. */
 export const AFTER_STAGES = Infinity;
 

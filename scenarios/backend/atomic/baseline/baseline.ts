@@ -55,5 +55,7 @@ export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPla
     }
     return { ...kind, samples: [first, ...others.slice(0, 1)] };
   };
-  return { ...baseline, kinds: kinds.map(withLimit), untried: [...refused, ...baseline.untried] };
+  // Each ladder takes a fresh world, which must repeat the long calls before its request.
+  const limited = workload.hasLongCalls === true ? kinds : kinds.map(withLimit);
+  return { ...baseline, kinds: limited, untried: [...refused, ...baseline.untried] };
 }

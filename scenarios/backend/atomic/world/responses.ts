@@ -1,5 +1,6 @@
 /** Decides what a response has told its caller. */
 import type { Response } from '../../../../properties/atomic/outcome.ts';
+import { errorResult, listedError } from '../../services/graphql-errors.ts';
 import type { Resent } from '../../services/resend.ts';
 import { isGraphQl } from '../requests/fields.ts';
 import type { Call } from './lab.ts';
@@ -31,26 +32,11 @@ function httpResponse({ status, grpcStatus, body }: Resent, isOfGraphQl: boolean
     };
   if (status >= 400) return { status: String(status), result: status >= 500 ? 'failed' : 'refused', body };
   const value = parsed(body);
-  const { errors } = (value ?? {}) as { readonly errors?: unknown };
   // GraphQL does not say whether a mutation with errors has changed anything.
-  if (Array.isArray(errors) && errors.length > 0)
-    return { status: `${status} with errors`, result: 'failed', body };
-  if (isOfGraphQl && hasErrorResult(value))
+  if (listedError(value) !== undefined) return { status: `${status} with errors`, result: 'failed', body };
+  if (isOfGraphQl && errorResult(value) !== undefined)
     return { status: `${status} with an error result`, result: 'refused', body };
   return { status: String(status), result: saysNo(value) ? 'refused' : 'succeeded', body };
-}
-
-/** Many GraphQL schemas return a refusal as data: a member of a union, or a list `userErrors`. */
-function hasErrorResult(value: unknown): boolean {
-  const { data } = (value ?? {}) as { readonly data?: unknown };
-  return Object.values(data ?? {}).some((result) => {
-    const { __typename, errorCode, userErrors } = (result ?? {}) as { readonly [name: string]: unknown };
-    return (
-      /Error(Result)?$/.test(String(__typename)) ||
-      (typeof errorCode === 'string' && errorCode !== '') ||
-      (Array.isArray(userErrors) && userErrors.length > 0)
-    );
-  });
 }
 
 /** Such a request may count as not made. Its status is still compared as it is. */

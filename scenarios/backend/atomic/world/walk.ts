@@ -56,7 +56,11 @@ export function planWalk(workload: Workload, plan: ScenarioPlan): readonly Plann
     groupBy(operations, ({ op }) => functionOf(op));
   const drawn = plan.clients.flatMap(({ operations }) => [...byFunction(operations).keys()]);
   const names = workload.functions ?? [...new Set(drawn)];
-  const rounds = Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, names.length)));
+  // A long call makes its own things. Each fresh world repeats the walk, so that must be short.
+  const [rounds, callsAtFirst] =
+    workload.hasLongCalls === true
+      ? [2, 1]
+      : [Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, names.length))), 2];
   const each = Math.ceil(rounds / plan.clients.length) + 1;
   const loads = plan.clients.map((_, client) =>
     byFunction(
@@ -69,7 +73,7 @@ export function planWalk(workload: Workload, plan: ScenarioPlan): readonly Plann
   return Array.from({ length: rounds }, (_, round) => {
     const client = round % loads.length;
     return (round % 2 === 0 ? names : names.toReversed()).flatMap((name) => {
-      const next = loads[client]!.get(name)?.splice(0, round === 0 ? 2 : 1) ?? [];
+      const next = loads[client]!.get(name)?.splice(0, round === 0 ? callsAtFirst : 1) ?? [];
       return next.map(({ op }) => ({ client, op }));
     });
   }).flat();

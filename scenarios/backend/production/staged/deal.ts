@@ -2,6 +2,7 @@
 import { group } from 'd3-array';
 import type { CalmCalls } from '../calm-calls.ts';
 import type { CalmStep } from '../calm-steps.ts';
+import { inRuns, kindOf, START_US } from '../in-runs.ts';
 import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
 import { calmCallsUpTo, leadTo } from './needed-calls.ts';
@@ -25,8 +26,6 @@ const FAULT_TIME_MAX_US = 60_000_000;
 const ONCE_MAX = 12;
 /** The most pairs of a run that are repeated. */
 const REPEATED_MAX = 6;
-/** Programs start in this time. */
-export const START_US = 1_000_000;
 
 const empty: StagedRun = { atStart: [], rare: [], usual: [], repeated: [], recoveries: [] };
 
@@ -70,11 +69,6 @@ function whenOf(step: CalmStep, calm: CalmCalls): 'start' | 'rare' | 'usual' {
   return step.gapUs === null || step.lastUs < START_US ? 'start' : 'usual';
 }
 
-/** A restart would hide what other faults have left behind. After an answer that stops, a call may hang. */
-function kindOf({ how }: Pair): string {
-  return how === 'crash' || how === 'stop' ? how : 'answer';
-}
-
 /** The steps that most calls share come first, such as `BEGIN`. */
 function mayLeak(pairs: readonly Pair[]): readonly Pair[] {
   return pairs
@@ -85,20 +79,6 @@ function mayLeak(pairs: readonly Pair[]): readonly Pair[] {
 
 function fits(timesUs: readonly number[]): boolean {
   return timesUs.reduce((sum, us) => sum + us) <= FAULT_TIME_MAX_US;
-}
-
-function inRuns<T>(items: readonly T[], kind: (item: T) => string, hasRoom: (run: T[]) => boolean): T[][] {
-  const runs: T[][] = [];
-  const open = new Map<string, T[]>();
-  for (const item of items) {
-    const run = open.get(kind(item));
-    if (run !== undefined && hasRoom([...run, item])) run.push(item);
-    else {
-      runs.push([item]);
-      open.set(kind(item), runs.at(-1)!);
-    }
-  }
-  return runs;
 }
 
 /** Pairs with the same key go to different runs. */

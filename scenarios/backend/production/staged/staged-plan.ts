@@ -3,6 +3,7 @@ import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import { LOOK_US } from '../../../engine/run/load-stages.ts';
 import { longerLoad } from '../longer-load.ts';
 import { MEAN_PAUSE_US, type Wanted } from './needed-calls.ts';
 import type { StageDraft } from './stages.ts';
@@ -15,8 +16,6 @@ export interface Staged {
   readonly isBusyAtRest: boolean;
 }
 
-/** Clients notice the end of a stage after this time. */
-const CHANGE_US = 50_000;
 /**
  * The healing comes at a fixed time, and the pairs that have not had their turn by then are left. So a run
  * has so many times its likely length. Time that is left over costs nothing, unless programs poll.
@@ -26,7 +25,7 @@ const SLACK = { idle: 5, busy: 2 };
 export function stagedPlan(plan: ScenarioPlan, workload: Workload, staged: Staged): ScenarioPlan {
   const { episodes: own, phases } = plan.world;
   const slowerUs = slowerUsOf(plan);
-  const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + CHANGE_US + 2 * slowerUs);
+  const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + LOOK_US + 2 * slowerUs);
   const weatherUs = Math.max(phases.weatherUs, likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle));
   const episodes = [...own];
   const stages = staged.stages.map(({ faults, isCheck, isStart }): LoadStage => {

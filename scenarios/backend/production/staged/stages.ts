@@ -1,8 +1,9 @@
 /** Lists the stages of a run: for each pair the calls that lead to its step, and then a check. */
 import type { CalmCall } from '../calm-calls.ts';
+import { START_US } from '../in-runs.ts';
 import { episodeOf, faultTimeOf, lastsUs, recoversUs, timeOf, type Draft, type Pair } from '../pairs.ts';
 import { secondEpisodeOf, type Recovery } from '../recoveries.ts';
-import { START_US, type StagedRun } from './deal.ts';
+import type { StagedRun } from './deal.ts';
 import { callsFor, callsToCheck, callsToReach, calmCallsUpTo, leadTo } from './needed-calls.ts';
 import type { Callers, Needed } from './needed-calls.ts';
 

@@ -1,4 +1,5 @@
 /** A call of `recorded()`. It is plain data, so a repro replays without the recording. */
+import { errorResult, listedError } from '../graphql-errors.ts';
 import { parsed, type Field, type Message } from './fields.ts';
 
 export interface JourneyCall {
@@ -7,8 +8,6 @@ export interface JourneyCall {
   readonly to: string;
   /** By recorded value: the new one of this call. */
   readonly fresh: readonly (readonly [recorded: string, fresh: string])[];
-  /** The call waits for the service to start, has a timeout, and returns its error. */
-  readonly isTrial?: true;
 }
 
 export interface JourneyStep {
@@ -20,6 +19,8 @@ export interface JourneyStep {
   readonly status: number;
   /** Whether the recorded response had `errors`, as one of GraphQL may. */
   readonly hasErrors: boolean;
+  /** It belongs to a login. A client keeps the response under this number, for its later journeys. */
+  readonly session?: number;
 }
 
 /** A field of a request that takes its value from an earlier response. */
@@ -36,10 +37,8 @@ export function keyOf({ place, names }: Field): string {
   return `${place} ${names.map((name) => (/\d/.test(name) ? '*' : name)).join('.')}`;
 }
 
-/** The first message in the `errors` of GraphQL; undefined: there is none. */
+/** The first error of GraphQL in the body of a response; undefined: there is none. */
 export function firstError(body: string): string | undefined {
-  const [result] = [parsed(body)].flat() as ({ readonly errors?: unknown } | null | undefined)[];
-  const errors = result?.errors;
-  const [error] = Array.isArray(errors) ? (errors as ({ readonly message?: unknown } | null)[]) : [];
-  return error === undefined ? undefined : String(error?.message ?? JSON.stringify(error));
+  const [result] = [parsed(body)].flat();
+  return listedError(result) ?? errorResult(result);
 }

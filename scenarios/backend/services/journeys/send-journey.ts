@@ -1,96 +1,97 @@
-/** Sends the requests of a recorded journey with the `fetch` of a client's program. */
+/** Sends the requests of recorded journeys with the `fetch` of a client's program. */
 import { errorText, type Guest } from '../../../../sim/guest/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
 import { RouteError } from '../http-calls.ts';
-import { fieldsOf, withFields, type Field, type Message } from './fields.ts';
-import { firstError, keyOf, type JourneyCall, type JourneyStep } from './journey.ts';
+import { fieldsOf, type Field, type Message } from './fields.ts';
+import type { JourneyCall } from './journey.ts';
+import { lackOf, liveRequest, mismatchOf, type LiveResponse } from './replay-step.ts';
 
-const SHOWN_MAX = 200;
+/** A single request, with which `recorded()` tries a journey before the seeds. */
+export interface TrialRequest {
+  readonly method: string;
+  readonly request: Message;
+  readonly afterUs: number;
+}
+
+interface TrialCall extends Pick<JourneyCall, 'to'> {
+  readonly $trial: TrialRequest;
+}
+
 /** In a trial, the service has this long from the start of the run to listen, and then for each response. */
 const START_US = 90_000_000;
 const RESPONSE_MS = 30_000;
 const LOOK_US = 250_000;
 
-export function isJourney(fields: object): fields is JourneyCall {
-  return '$journey' in fields;
+export function isRecorded(fields: object): fields is JourneyCall | TrialCall {
+  return '$journey' in fields || '$trial' in fields;
 }
 
-/**
- * @returns null; in a trial that fails, the reason
- * @throws RouteError at the first response that differs from the recorded one
- */
-export async function sendJourney(client: Guest, call: JourneyCall): Promise<string | null> {
-  if (call.isTrial !== true) return sendSteps(client, call).then(() => null);
-  while (portOf(client, call.to) === undefined && client.clockUs < START_US)
-    await new Promise<void>((resolve) => client.work(LOOK_US, resolve));
-  return sendSteps(client, call).then(
-    () => null,
-    (error: unknown) => (error instanceof RouteError ? error.message : errorText(error)),
-  );
-}
+export class JourneySender {
+  readonly #client: Guest;
+  /** What the steps of logins have given, by `JourneyStep.session`. */
+  readonly #sessions = new Map<number, readonly Field[]>();
 
-async function sendSteps(client: Guest, call: JourneyCall): Promise<void> {
-  const fresh = new Map(call.fresh);
-  const given: (readonly Field[])[] = [];
-  for (const [i, step] of call.$journey.entries()) {
-    const request = withFields(
-      step.request,
-      (field) => linked(field, step, call.$journey, given) ?? renamed(field, fresh),
-    );
-    const response = await send(client, call, step, request);
-    const isUsed = call.$journey.some(({ links }) => links.some(({ from }) => from.step === i));
-    given.push(isUsed ? fieldsOf(response) : []);
+  constructor(client: Guest) {
+    this.#client = client;
   }
-}
 
-/** A segment of a path may join a name with others, as in `user:ann` or `ann.json`. */
-function renamed({ place, value }: Field, fresh: ReadonlyMap<string, string>): string {
-  const inParts = (): string => value.replace(/[\w-]+/g, (part) => fresh.get(part) ?? part);
-  return fresh.get(value) ?? (place === 'path' ? inParts() : value);
-}
+  /**
+   * @returns for a trial, the response or the reason why there is none
+   * @throws RouteError at the first response of a journey that differs from the recorded one
+   */
+  send(call: JourneyCall | TrialCall): Promise<LiveResponse | string | void> {
+    return '$trial' in call ? this.#try(call) : this.#travel(call);
+  }
 
-function linked(
-  field: Field,
-  step: JourneyStep,
-  steps: readonly JourneyStep[],
-  given: readonly (readonly Field[])[],
-): string | undefined {
-  const from = step.links.find(({ key, value }) => value === field.value && key === keyOf(field))?.from;
-  if (from === undefined) return undefined;
-  const alike = given[from.step]!.filter((one) => keyOf(one) === from.key);
-  // A live list may be shorter than the recorded one.
-  const found = alike[from.index] ?? alike.at(-1);
-  if (found !== undefined) return found.value;
-  const lack = `the response to ${steps[from.step]!.name} had nothing for ${from.key}`;
-  throw new RouteError(-1, `${step.name} was not sent, because ${lack}`);
-}
+  async #travel({ $journey: steps, to, fresh }: JourneyCall): Promise<void> {
+    const [values, given] = [new Map(fresh), new Map<number, readonly Field[]>()];
+    const ofLogin = steps.flatMap(({ session }, i) => (session === undefined ? [] : { session, i }));
+    const isLoggedIn = ofLogin.every(({ session }) => this.#sessions.has(session));
+    for (const { session, i } of isLoggedIn ? ofLogin : []) given.set(i, this.#sessions.get(session)!);
+    for (const [i, step] of steps.entries()) {
+      if (given.has(i)) continue;
+      const lack = lackOf(step, steps, given);
+      // Earlier requests of the journey may have had an effect, so its outcome is unknown.
+      if (lack !== undefined) throw new RouteError(-1, lack);
+      const response = await this.#fetch(to, step.method, liveRequest(step, given, values));
+      const mismatch = mismatchOf(step, response);
+      if (mismatch !== undefined) {
+        // A session that has ended shows as a 4xx, a redirect or an error of GraphQL.
+        if (response.status < 500 && response.status !== 429) this.#sessions.clear();
+        throw new RouteError(-1, mismatch);
+      }
+      const isUsed = steps.some(({ links }) => links.some(({ from }) => from.step === i));
+      given.set(i, isUsed || step.session !== undefined ? fieldsOf(response) : []);
+      if (i === ofLogin.at(-1)?.i)
+        for (const one of ofLogin) this.#sessions.set(one.session, given.get(one.i)!);
+    }
+  }
 
-async function send(client: Guest, call: JourneyCall, step: JourneyStep, request: Message): Promise<Message> {
-  const { fetch, AbortSignal } = client.globals['globalThis'] as typeof globalThis;
-  const base = call.to.includes('//') ? call.to : `http://${call.to}:${portOf(client, call.to) ?? 80}`;
-  const body = request.isBinary === true ? Buffer.from(request.body, 'latin1') : request.body;
-  const answer = await fetch(base + request.target, {
-    method: step.method,
-    // Checks against forged requests compare these with the host.
-    headers: request.headers.map(([name, value]) => [
-      name,
-      /^(origin|referer)$/.test(name) ? base + value : value,
-    ]),
-    body: request.body === '' ? null : body,
-    redirect: 'manual',
-    ...(call.isTrial === true && { signal: AbortSignal.timeout(RESPONSE_MS) }),
-  });
-  const text = await answer.text();
-  const error = step.hasErrors ? undefined : firstError(text);
-  if (answer.status === step.status && error === undefined)
-    return { target: '', headers: [...answer.headers], body: text };
-  const what =
-    answer.status === step.status
-      ? `errors: ${error}`
-      : `status ${answer.status}, and the recording has ${step.status}: ${text}`;
-  const said = what.replace(/\s+/g, ' ').replace(/: $/, '').slice(0, SHOWN_MAX);
-  // Earlier requests of the journey may have had an effect, so its outcome is unknown.
-  throw new RouteError(-1, `${step.name} got ${said}`);
+  async #try({ $trial: { method, request, afterUs }, to }: TrialCall): Promise<LiveResponse | string> {
+    const client = this.#client;
+    const sleep = (us: number): Promise<void> => new Promise((resolve) => client.work(us, resolve));
+    await sleep(afterUs);
+    while (portOf(client, to) === undefined && client.clockUs < START_US) await sleep(LOOK_US);
+    return this.#fetch(to, method, request, RESPONSE_MS).catch(errorText);
+  }
+
+  async #fetch(to: string, method: string, request: Message, timeoutMs?: number): Promise<LiveResponse> {
+    const { fetch, AbortSignal } = this.#client.globals['globalThis'] as typeof globalThis;
+    const base = to.includes('//') ? to : `http://${to}:${portOf(this.#client, to) ?? 80}`;
+    const body = request.isBinary === true ? Buffer.from(request.body, 'latin1') : request.body;
+    const answer = await fetch(base + request.target, {
+      method,
+      // Checks against forged requests compare these with the host.
+      headers: request.headers.map(([name, value]) => [
+        name,
+        /^(origin|referer)$/.test(name) ? base + value : value,
+      ]),
+      body: request.body === '' ? null : body,
+      redirect: 'manual',
+      ...(timeoutMs !== undefined && { signal: AbortSignal.timeout(timeoutMs) }),
+    });
+    return { status: answer.status, target: '', headers: [...answer.headers], body: await answer.text() };
+  }
 }
 
 function portOf(client: Guest, to: string): number | undefined {

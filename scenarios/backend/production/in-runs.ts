@@ -1,0 +1,29 @@
+/** Decides which pairs share a run, for both forms of the sweep. */
+import type { Pair } from './pairs.ts';
+
+/** Programs start in this time. */
+export const START_US = 1_000_000;
+
+/** A restart would hide what other faults have left behind. After an answer that stops, a call may hang. */
+export function kindOf({ how }: Pair): string {
+  return how === 'crash' || how === 'stop' ? how : 'answer';
+}
+
+/** Each run has items of one kind, in their order. @param hasRoom gets a run with its next item */
+export function inRuns<T>(
+  items: readonly T[],
+  kind: (item: T) => string,
+  hasRoom: (run: T[]) => boolean,
+): T[][] {
+  const runs: T[][] = [];
+  const open = new Map<string, T[]>();
+  for (const item of items) {
+    const run = open.get(kind(item));
+    if (run !== undefined && hasRoom([...run, item])) run.push(item);
+    else {
+      runs.push([item]);
+      open.set(kind(item), runs.at(-1)!);
+    }
+  }
+  return runs;
+}

@@ -1,0 +1,105 @@
+/** The steps of a recording, with the guesses about them that a trial may correct. */
+import type { JourneyStep } from '../services/journeys/journey.ts';
+import type { Chosen } from './fresh.ts';
+import type { Step } from './steps.ts';
+
+export interface Script {
+  readonly steps: readonly Step[];
+  /** The values that are new in each call. */
+  readonly fresh: ReadonlySet<Chosen>;
+}
+
+/** All that the calls of a journey need. It is plain data, which threads share. */
+export interface Form {
+  readonly steps: readonly JourneyStep[];
+  readonly chosen: readonly Chosen[];
+}
+
+/** A step that fails is sent with at most so many single values changed. */
+const TOGGLES_MAX = 6;
+
+export function scriptOf(steps: readonly Step[]): Script {
+  return { steps, fresh: new Set(steps.flatMap(({ chosen }) => chosen.filter((one) => one.seemsUnique))) };
+}
+
+/** The earlier steps that have given or chosen values of this one. */
+export function needsOf({ steps, fresh }: Script, at: number): readonly number[] {
+  const { links, chosen } = steps[at]!;
+  const choosers = chosen.filter((one) => fresh.has(one)).map(({ step }) => step);
+  return [...links.map(({ from }) => from.step), ...choosers].filter((step) => step < at);
+}
+
+/** In the order of the recording. */
+export function withNeeds(script: Script, some: readonly number[]): readonly number[] {
+  const all = new Set(some);
+  for (const at of all) for (const other of needsOf(script, at)) all.add(other);
+  return [...all].sort((a, b) => a - b);
+}
+
+/**
+ * The steps that log in to an account of the set-up. A client makes them once for all its journeys, because
+ * logins are slow and have rate limits. A journey that tests a login or a logout has its own session.
+ */
+export function sessionIn(script: Script, all: readonly number[], own: readonly number[]): readonly number[] {
+  const { steps, fresh } = script;
+  const ended = withNeeds(
+    script,
+    all.filter((at) => steps[at]!.effect === 'logout'),
+  );
+  const isShared = (at: number): boolean =>
+    /^(login|none)$/.test(steps[at]!.effect) &&
+    !own.includes(at) &&
+    !ended.includes(at) &&
+    !steps[at]!.chosen.some((one) => fresh.has(one));
+  return all
+    .filter((at) => steps[at]!.effect === 'login')
+    .map((at) => withNeeds(script, [at]))
+    .filter((login) => login.every(isShared))
+    .flat();
+}
+
+/** Scripts in which other values of this step are new. @param said its error, which may name the value */
+export function withOtherValues(script: Script, at: number, said: string): readonly Script[] {
+  const own = script.steps[at]!.chosen.filter(({ step }) => step === at);
+  const fresh = own.filter((one) => script.fresh.has(one));
+  const toggled = (some: readonly Chosen[]): Script => {
+    const next = new Set(script.fresh);
+    for (const one of some) if (!next.delete(one)) next.add(one);
+    return { ...script, fresh: next };
+  };
+  const singles = [...new Set([...own.filter(({ value }) => said.includes(value)), ...fresh, ...own])];
+  const groups = [fresh, own.filter((one) => !fresh.includes(one))].filter(({ length }) => length > 1);
+  return [...singles.slice(0, TOGGLES_MAX).map((one) => [one]), ...groups].map(toggled);
+}
+
+/** Scripts in which one link of this step has another source among these steps. */
+export function withOtherLinks(script: Script, at: number, among: readonly number[]): readonly Script[] {
+  const step = script.steps[at]!;
+  return step.links.flatMap((link, i) =>
+    link.others
+      .filter((from) => among.includes(from.step))
+      .map((from) => ({ ...step, links: step.links.with(i, { ...link, from }) }))
+      .map((changed) => ({ ...script, steps: script.steps.with(at, changed) })),
+  );
+}
+
+/** The values that these steps choose anew in each call. */
+export function freshIn({ steps, fresh }: Script, all: readonly number[]): readonly Chosen[] {
+  return all.flatMap((at) => steps[at]!.chosen.filter((one) => one.step === at && fresh.has(one)));
+}
+
+export function formOf(script: Script, all: readonly number[], session: readonly number[]): Form {
+  const steps = all.map((at): JourneyStep => {
+    const { name, method, request, status, hasErrors, links } = script.steps[at]!;
+    return {
+      ...{ name, method, request, status, hasErrors },
+      links: links.map(({ key, value, from }) => ({
+        key,
+        value,
+        from: { ...from, step: all.indexOf(from.step) },
+      })),
+      ...(session.includes(at) && { session: at }),
+    };
+  });
+  return { steps, chosen: freshIn(script, all) };
+}

@@ -1,0 +1,52 @@
+/** Says in the summary of a campaign what is left of a recording, and why. */
+import { basename } from 'node:path';
+import { group } from 'd3-array';
+import type { Counters } from '../../../reports/result/counters.ts';
+import { shownPath } from '../../engine/input/shown-path.ts';
+import { variablesIn } from './credentials.ts';
+import type { Form } from './script.ts';
+import type { Step } from './steps.ts';
+import type { Verdict } from './trial.ts';
+
+/** One sentence for each step that has failed. @param variables by their placeholders */
+export function lossesOf(
+  verdicts: readonly Verdict[],
+  steps: readonly Step[],
+  variables: ReadonlyMap<string, string>,
+): readonly string[] {
+  const losses = verdicts.flatMap(({ name, form, failures }) =>
+    failures.map((failure) => ({ name, form, failure })),
+  );
+  return [...group(losses, ({ failure }) => failure)].map(([{ at, why, worksOnce }, hit]) => {
+    const [first, ...more] = hit.filter(({ form }) => form === null);
+    const what =
+      first === undefined
+        ? `A part of ${hit[0]!.name} was dropped`
+        : `${first.name}${more.length === 0 ? ' was' : ` and ${more.length} more were`} dropped`;
+    const lacking = variablesIn(steps[at]!.request).filter((one) => !variables.has(one));
+    const need =
+      lacking.length === 0
+        ? ''
+        : `. It needs variables: { ${lacking.map((one) => one.slice(2, -1)).join(', ')} }`;
+    return `${what}${need}: ${worksOnce ? 'it works only once. The next time, ' : ''}${why}`;
+  });
+}
+
+export function rawWarning(file: string): string {
+  return `${basename(file)} is a raw recording. It may hold passwords and tokens, and so may repros and reports. Make a clean one: npx stormglass record --from ${shownPath(file)}`;
+}
+
+export function countersOf(
+  all: readonly Step[],
+  forms: readonly Form[],
+  warnings: readonly string[],
+): Counters {
+  const replayed = new Set(forms.flatMap(({ steps }) => steps.map(({ name }) => name)));
+  const summary = `${replayed.size} of ${new Set(all.map(({ name }) => name)).size} operations work, in ${forms.length === 1 ? 'one journey' : `${forms.length} journeys`}`;
+  return {
+    recorded: { [summary]: 1 },
+    ...(warnings.length > 0 && {
+      'recorded-warnings': Object.fromEntries(warnings.map((text) => [text, 1])),
+    }),
+  };
+}

@@ -1,0 +1,68 @@
+/**
+ * Says which thing a short id belongs to, from the names around it. In a new database the first row of each
+ * table has the id 1, so the value says nothing.
+ */
+import type { Field } from '../services/journeys/fields.ts';
+import { singular, WRAPPER } from '../services/known-values.ts';
+
+/** The words of a thing, such as `['order', 'line']`. The last one is the noun. */
+export type Thing = readonly string[];
+
+const idWord = /^(id|uuid|guid|slug|code|key|number|version|revision|rev|token|cursor|etag)$/;
+const verb = /^(get|list|find|create|add|new|insert|set|update|edit|delete|remove)$/;
+const namesNoThing = /^(|api|rest|trpc|graphql|variable|input|json|where|v?\d+)$/;
+const preposition = / (?:to|from|by|for|of|in|on|with)(?: |$)/;
+
+export function isId({ place, names, value }: Field): boolean {
+  // In a path, a plain word is mostly a part of the route.
+  if (place === 'path') return /[\d_-]/.test(value);
+  const name = names.at(-1) ?? '';
+  return name === '' || idWord.test(singular(wordsOf(name).at(-1) ?? ''));
+}
+
+/**
+ * The likeliest first. It is `user` for `userId`, for the `id` in a field `user`, for `/users/7`, and for the
+ * `id` of `createUser`. The `id` of `addNoteToOrder` belongs to a note, or else to an order.
+ * @param names the outermost first
+ */
+export function thingsIn(names: readonly string[]): readonly Thing[] {
+  return names
+    .filter((name) => !WRAPPER.test(name))
+    .toReversed()
+    .flatMap((name) => ` ${wordsOf(name).join(' ')}`.split(preposition))
+    .map((phrase) => phrase.split(' ').map(singular))
+    .map((words) => words.filter((word) => !verb.test(word) && !namesNoThing.test(word)))
+    .filter(({ length }) => length > 0);
+}
+
+/** The names of a field, without the word that makes it an id: `user` stays of `userId`. */
+export function ownerNames({ place, names }: Field): readonly string[] {
+  if (place === 'path') return names.slice(-1);
+  return [
+    ...names.slice(0, -1),
+    wordsOf(names.at(-1) ?? '')
+      .slice(0, -1)
+      .join('-'),
+  ];
+}
+
+/** From 0 for unrelated things to 3 for the same one. Each later thing of a list counts half. */
+export function likeness(wanted: readonly Thing[], given: readonly Thing[]): number {
+  return Math.max(
+    0,
+    ...wanted.flatMap((one, i) => given.map((other, j) => alike(one, other) / (1 << (i + j)))),
+  );
+}
+
+function alike(one: Thing, other: Thing): number {
+  const shared = one.filter((word) => other.includes(word)).length;
+  return (one.at(-1) === other.at(-1) ? 2 : 0) + shared / Math.max(one.length, other.length);
+}
+
+function wordsOf(name: string): readonly string[] {
+  return name
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .split(/[^a-z\d]+/)
+    .filter(Boolean);
+}

@@ -1,0 +1,70 @@
+/** Sends the requests of a trial in a run of their own, without faults, and with a fixed seed. */
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import { streamOf } from '../../../sim/random.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { System, Workload } from '../../engine/author/scenario.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import type { LiveResponse } from '../services/journeys/replay-step.ts';
+import type { Script } from './script.ts';
+import { Trial, type Asking, type Failure, type Verdict } from './trial.ts';
+
+const SEED = 1;
+/** The run ends with its last request, so these are only limits. */
+const [LENGTH_MS, REQUESTS_MAX] = [3_600_000, 20_000];
+const RESTART_MS = 1_000;
+/** A finding is ignored if it contains a given text, and every finding contains the empty one. */
+const EVERY_FINDING = '';
+
+/** @param to as in `JourneyCall`. @param variables by their placeholders */
+export function verdictsOf(
+  script: Script,
+  variables: ReadonlyMap<string, string>,
+  system: System,
+  to: string,
+): readonly Verdict[] {
+  const tried = (known: readonly Failure[]): readonly Verdict[] =>
+    answered(new Trial(script, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
+  const verdicts = tried([]);
+  // A write that works only once has used something up, such as a row of the set-up. Later steps may need that.
+  const failures = [...new Set(verdicts.flatMap((one) => one.failures))];
+  const spoilers = failures.filter(({ at, worksOnce }) => worksOnce && script.steps[at]!.effect === 'write');
+  return spoilers.length > 0 && spoilers.length < failures.length ? tried(spoilers) : verdicts;
+}
+
+/** Each request depends on the responses so far. So the plan has empty calls, which the client fills. */
+function answered<T>(asking: Asking<T>, system: System, to: string): T {
+  let next = asking.next();
+  const client: System['client'] = (...args) => {
+    const process = system.client!(...args);
+    const invoke = process.invoke.bind(process);
+    process.invoke = (id) =>
+      void (next.done !== true && invoke(id, { f: 'trial', $trial: next.value, to }, 0));
+    return process;
+  };
+  const operations = Array.from({ length: REQUESTS_MAX }, () => ({ waitUs: 0, op: { f: 'trial' } }));
+  const workload: Workload = { draw: () => ({ mode: 'closed', operations }) };
+  const trial = scenario({
+    name: 'recorded',
+    process: { ...system, client },
+    clients: 1,
+    durationMs: LENGTH_MS,
+    network: { lossPpm: 0 },
+    workload,
+    properties: [],
+  });
+  const { unserved = 'the run has ended before' } = runSeed(trial, SEED, {
+    // A program that fails is started again. The seeds judge that.
+    plan: { ...trial.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
+    tellStory: false,
+    onProgress: heartbeat,
+    listener: {
+      completed({ value }) {
+        if (next.done !== true)
+          next = asking.next((value as LiveResponse | string | null) ?? 'the client has ended');
+      },
+    },
+    eachSecond: (run) => next.done !== true && run(),
+  });
+  while (next.done !== true) next = asking.next(unserved);
+  return next.value;
+}

@@ -1,0 +1,146 @@
+/** The trial against small applications that are plain functions. */
+import { expect, test } from 'vitest';
+import { streamOf } from '../../../sim/random.ts';
+import { exchangesOf } from './har.ts';
+import { entry } from './entry.test-support.ts';
+import { scriptOf } from './script.ts';
+import { stepsOf } from './steps.ts';
+import { lossesOf } from './summary.ts';
+import { Trial } from './trial.ts';
+
+type Body = { readonly [name: string]: string };
+type App = (line: string, body: Body, nowUs: number) => number | object;
+
+function tried(entries: readonly object[], app: App) {
+  const steps = stepsOf(exchangesOf(entries));
+  const asking = new Trial(scriptOf(steps), new Map(), streamOf(1, 'test'), []).verdicts();
+  const sent: string[] = [];
+  let [next, nowUs] = [asking.next(), 0];
+  while (next.done !== true) {
+    const { method, request, afterUs } = next.value;
+    sent.push(`${method} ${request.target}`);
+    const result = app(sent.at(-1)!, JSON.parse(request.body || '{}') as Body, (nowUs += afterUs));
+    const [status, data] = typeof result === 'number' ? [result, {}] : [200, result];
+    next = asking.next({ status, target: '', headers: [], body: JSON.stringify(data) });
+  }
+  const forms = next.value.flatMap(({ form }) => form ?? []);
+  return {
+    sent,
+    forms,
+    journeys: forms.map((form) => form.steps.map(({ name }) => name)),
+    fresh: forms.flatMap(({ chosen }) => chosen.map(({ value }) => value)),
+    losses: lossesOf(next.value, steps, new Map()),
+  };
+}
+
+/** Refuses a value that it has seen before. */
+function onlyOnce(): (value: unknown) => number {
+  const seen = new Set();
+  return (value) => (seen.has(value) ? 409 : (seen.add(value), 200));
+}
+
+/** So many writes fill a journey. */
+const filling = (prefix: string, more?: object) =>
+  [...'abcde'].map((one) => entry(`POST ${prefix}/${one}`, {}, {}, more));
+
+test('a journey that works is sent twice', () => {
+  expect(tried([entry('POST /teams', { name: 'Red' })], () => 200).sent).toEqual([
+    'POST /teams',
+    'POST /teams',
+  ]);
+});
+
+test('a name that the application has built in stays, beside one that must be new', () => {
+  const once = onlyOnce();
+  const app: App = (_, { name, code }) => (code === 'flat-rate' ? once(name) : 400);
+  expect(tried([entry('POST /fees', { name: 'Post', code: 'flat-rate' })], app)).toMatchObject({
+    fresh: ['Post'],
+    losses: [],
+  });
+});
+
+test.each([
+  [entry('POST /links', { kind: 'short', customurl: 'sale' }), 'customurl'],
+  [entry('PUT /buckets/sale', {}), ''],
+])('a value that must be new is found under any name: %#', (one, name) => {
+  const once = onlyOnce();
+  expect(tried([one], (line, body) => once(body[name] ?? line))).toMatchObject({
+    fresh: ['sale'],
+    losses: [],
+  });
+});
+
+test('a request gets the earlier writes that it needs without showing it', () => {
+  let [carts, filled] = [0, ''];
+  const app: App = (line) => {
+    if (line === 'POST /carts') return { id: (carts += 1) };
+    if (line.endsWith('/c')) filled = line.replace(/c$/, 'pay');
+    return !line.endsWith('pay') || line === filled ? 200 : 422;
+  };
+  const { journeys, losses } = tried(
+    [entry('POST /carts', {}, { id: 9 }), ...filling('/carts/9'), entry('POST /carts/9/pay')],
+    app,
+  );
+  expect([losses, journeys[1]]).toEqual([[], [...journeys[0]!, 'POST /carts/{id}/pay']]);
+});
+
+test('an id is taken from another response if the likeliest one does not work', () => {
+  const entries = [
+    entry('POST /orders', {}, { id: 1 }),
+    entry('POST /notes', {}, { id: 1 }),
+    entry('POST /addNoteToOrder', { id: 1 }),
+  ];
+  const app: App = (line, { id }) =>
+    ({ 'POST /orders': { id: 70 }, 'POST /notes': { id: 5 } })[line] ?? (Number(id) === 70 ? 200 : 404);
+  expect(tried(entries, app).forms.at(-1)!.steps.at(-1)!.links).toMatchObject([{ from: { step: 0 } }]);
+});
+
+test('a request that fails takes only those with it that need it', () => {
+  const entries = [
+    entry('POST /teams', {}, { id: 4 }),
+    entry('POST /teams/4/files', {}, { id: 8 }),
+    entry('GET /files/8'),
+    entry('DELETE /teams/4'),
+  ];
+  expect(tried(entries, (line) => (line.endsWith('files') ? 404 : { id: 1 }))).toMatchObject({
+    journeys: [['POST /teams', 'DELETE /teams/{id}']],
+    losses: [
+      expect.stringMatching(/^A part of DELETE .* was dropped: POST \/teams\/\{id\}\/files got status 404/),
+    ],
+  });
+});
+
+test('a refusal that GraphQL returns as data is a failure', () => {
+  const pay = entry('POST /graphql', { query: 'mutation { pay }' }, { data: { pay: {} } });
+  expect(tried([pay], () => ({ data: { pay: { errorCode: 'EMPTY', message: 'No items' } } })).losses).toEqual(
+    ['POST /graphql pay (journey 1) was dropped: POST /graphql pay got errors: No items'],
+  );
+});
+
+test('the trial waits for the end of a rate limit', () => {
+  let freeAtUs = 0;
+  const app: App = (_, _body, nowUs) => (nowUs < freeAtUs ? 429 : ((freeAtUs = nowUs + 60e6), 200));
+  expect(tried([entry('POST /mails')], app).losses).toEqual([]);
+});
+
+test.each([
+  ['POST /posts', 0],
+  ['POST /logout', undefined],
+])('a later journey shares the login, unless it ends the session: %s', (last, session) => {
+  const token = 'a8f3k2j9d7s6h5g4f3d2';
+  const bearer = { headers: { authorization: `Bearer ${token}` } };
+  const entries = [
+    entry('POST /login', { password: 'x' }, { token }),
+    ...filling('', bearer),
+    entry(last, {}, {}, bearer),
+  ];
+  expect(tried(entries, () => ({ token })).forms.at(-1)!.steps[0]!.session).toBe(session);
+});
+
+test('it ends also if the application responds at random', () => {
+  const random = streamOf(1, 'app');
+  const entries = [...'abcdefghij'].map((one) =>
+    entry(`POST /${one}`, { name: `of-${one}`, kind: `is-${one}` }),
+  );
+  expect(tried(entries, () => (random.below(2) === 0 ? 200 : 500)).sent.length).toBeLessThan(500);
+});

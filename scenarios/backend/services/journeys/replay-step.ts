@@ -1,0 +1,54 @@
+/** Makes the live request of a recorded step, and compares its response. */
+import { withFields, type Field, type Message } from './fields.ts';
+import { firstError, keyOf, type JourneyStep, type Link } from './journey.ts';
+
+export interface LiveResponse extends Message {
+  readonly status: number;
+}
+
+/** The fields of the live responses, by their steps. */
+export type Given = ReadonlyMap<number, readonly Field[]>;
+
+const SHOWN_MAX = 200;
+
+/** Why a link of the step has no live value; undefined: each has one. */
+export function lackOf(step: JourneyStep, steps: readonly JourneyStep[], given: Given): string | undefined {
+  const from = step.links.find((link) => liveValue(link, given) === undefined)?.from;
+  return (
+    from &&
+    `${step.name} was not sent, because the response to ${steps[from.step]!.name} had nothing for ${from.key}`
+  );
+}
+
+/** @param fresh the new values, by the recorded ones */
+export function liveRequest(step: JourneyStep, given: Given, fresh: ReadonlyMap<string, string>): Message {
+  return withFields(step.request, (field) => {
+    const link = step.links.find(({ key, value }) => value === field.value && key === keyOf(field));
+    return (link && liveValue(link, given)) ?? renamed(field, fresh);
+  });
+}
+
+/** How the response differs from the recorded one; undefined: it does not. */
+export function mismatchOf(step: JourneyStep, { status, body }: LiveResponse): string | undefined {
+  const error = step.hasErrors ? undefined : firstError(body);
+  if (status === step.status && error === undefined) return undefined;
+  const what =
+    status === step.status
+      ? `errors: ${error}`
+      : `status ${status}, and the recording has ${step.status}: ${body}`;
+  return `${step.name} got ${what.replace(/\s+/g, ' ').replace(/: $/, '').slice(0, SHOWN_MAX)}`;
+}
+
+function liveValue({ from, value }: Link, given: Given): string | undefined {
+  const alike = given.get(from.step)?.filter((one) => keyOf(one) === from.key) ?? [];
+  // The set-up has made such a thing, and its place in a list may change. A number may be equal by chance.
+  if (!/^\d+$/.test(value) && alike.some((one) => one.value === value)) return value;
+  // A live list may be shorter than the recorded one.
+  return (alike[from.index] ?? alike.at(-1))?.value;
+}
+
+/** A segment of a path may join a name with others, as in `user:ann` or `ann.json`. */
+function renamed({ place, value }: Field, fresh: ReadonlyMap<string, string>): string {
+  const inParts = (): string => value.replace(/[\w-]+/g, (part) => fresh.get(part) ?? part);
+  return fresh.get(value) ?? (place === 'path' ? inParts() : value);
+}
