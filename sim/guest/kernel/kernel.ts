@@ -12,6 +12,7 @@
 import { basename } from 'node:path';
 import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
+import { heartbeat } from '../../heartbeat.ts';
 import { Hiccups } from '../../hiccups.ts';
 import type { HostPorts } from '../../host.ts';
 import type { Store } from '../../store.ts';
@@ -363,6 +364,8 @@ export class Kernel implements Process, ProgramHost {
 
   /** Gives each program a turn, sends what was written, and sets the timer for the next event. */
   #endEvent(): void {
+    // The limit is for one event. A virtual second of a large application may take longer.
+    heartbeat();
     if (!this.#standsStill) this.service.turn();
     for (const other of this.#others) if (!this.#standsStill) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
