@@ -79,6 +79,7 @@ function addVariable(variables: Map<string, string>, field: string, value: strin
   const base = (field || 'secret')
     .replace(/([a-z])([A-Z])/g, '$1_$2')
     .replace(/\W+/g, '_')
+    .replace(/^_(?=[a-z])/i, '')
     .toUpperCase();
   let name = base;
   for (let number = 2; variables.has(name); number += 1) name = `${base}_${number}`;

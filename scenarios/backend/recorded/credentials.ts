@@ -5,6 +5,7 @@ import { fieldsOf, parsed, type Field, type Message } from '../services/journeys
 const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
 const variable = /^\$\{(\w+)\}$/;
 const time = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/;
+const keyOfThing = /(for|by|sort|order|group|field|cache|object|foreign|partition|flag|feature)_?keys?$/i;
 const jwt = /\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g;
 const passwordInUrl = /:\/\/[\w.%-]{0,99}:([^\s@/"']{1,200})@/g;
 /** A shorter value of a cookie or of `?key=` is mostly a setting. */
@@ -60,7 +61,7 @@ export function isCredential(field: Field): boolean {
   if (place === 'path') return isSecret(name, value) && looksRandom(value);
   if (/^(x-)?idempotency/i.test(name)) return false;
   // Most such fields name a thing of the application, as the key of a flag does.
-  if (/^(keys?|hash|code)$/i.test(name))
+  if (/^(keys?|hash|code)$/i.test(name) || keyOfThing.test(name))
     return looksRandom(value) || (place === 'query' && value.length >= OPAQUE_LENGTH);
   const isInSecret = sessionName.test(name) || (isSecretName(names.at(-2) ?? '') && !/id$/i.test(name));
   return isSecret(name, value) || (isInSecret && !/^author/i.test(name) && looksRandom(value));

@@ -1,11 +1,11 @@
 /** Finds the values that a client chose, and guesses which must differ each time: names, addresses and ids. */
-import { min, rollup } from 'd3-array';
+import { group, min, rollup } from 'd3-array';
 import type { Words } from '../../../sim/distributions.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { keyOf, type Link } from '../services/journeys/journey.ts';
+import { keyOf } from '../services/journeys/journey.ts';
 import { isPassword } from './credentials.ts';
 import type { Exchange } from './har.ts';
-import { hasSucceeded, isLogin, writes } from './operations.ts';
+import { creates, hasSucceeded, isLogin, methodOf, nameOf, writes } from './operations.ts';
 
 export interface Chosen {
   readonly value: string;
@@ -21,61 +21,110 @@ const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const shortText = /^(?=.*[a-z])[^${}\n]{3,100}$/i;
 const uniqueName =
   /^(x-)?(user_?name|login|handle|nick(name)?|name|title|slug|code|sku|key|_?id|identifier|alias|domain|idempotency.?key|request.?id)$/i;
-const longerName = /(name|slug|code|key)$/i;
+const longerName = /(?<!(class|type|field|table|method|event)_?)(name|slug|code|key)$/i;
 
-/** A value is chosen by the first request that has it, if that one writes and is no login. */
-export function chosenValues(
-  exchanges: readonly Exchange[],
-  links: readonly (readonly Link[])[],
-): ReadonlyMap<string, Chosen> {
-  const [chosen, seen] = [new Map<string, Chosen>(), new Set<string>()];
-  const sent = exchanges.map(({ request }) => fieldsOf(request));
-  const uses = rollup(
-    sent.flat(),
-    (all) => ({ count: all.length, isInPath: all.some(({ place }) => place === 'path') }),
+/** A field is a setting only in a recording with so many requests that have it. */
+const SETTING_LEAST = 8;
+
+/**
+ * The keys of the fields that the client sends from the start, in most requests, and with one value. Tests may
+ * call both their application and their user `test`.
+ */
+export function settingsOf(sent: readonly (readonly Field[])[]): ReadonlySet<string> {
+  const uses = sent.flatMap((fields, step) => fields.map((field) => ({ ...field, step })));
+  const firstUses = rollup(
+    uses,
+    ([first]) => first!.step,
     ({ value }) => value,
   );
-  const isName = ({ names, value }: Field): boolean =>
-    uniqueName.test(names.at(-1) ?? '') ||
-    (longerName.test(names.at(-1) ?? '') && uses.get(value)!.count > 1);
-  for (const [step, exchange] of exchanges.entries()) {
-    if (!hasSucceeded(exchange)) continue;
-    const isLinked = (field: Field): boolean =>
-      links[step]!.some(({ key, value }) => value === field.value && key === keyOf(field));
-    const own = mayChoose(exchange, sent[step]!).filter((one) => !seen.has(one.value) && !isLinked(one));
-    // Names further inside mostly pick something that exists, such as a rule and its arguments.
-    const depth =
-      min(own.filter(isName), ({ place, names }) => (place === 'body' ? names.length : null)) ?? 1;
-    for (const field of own) {
-      const { value, place, names } = field;
-      const seemsUnique =
-        address.test(value) ||
-        (place !== 'path' && isName(field) && (names.length <= depth || uuid.test(value)));
-      if (seemsUnique || !chosen.has(value))
-        chosen.set(value, { value, step, seemsUnique, isInPath: uses.get(value)!.isInPath });
+  const settings = [...group(uses, keyOf)].filter(
+    ([, [first, ...later]]) =>
+      later.length + 1 >= Math.max(SETTING_LEAST, sent.length / 2) &&
+      first!.step === firstUses.get(first!.value) &&
+      shortText.test(first!.value) &&
+      !uniqueName.test(first!.names.at(-1) ?? '') &&
+      later.every(({ value }) => value === first!.value && !address.test(value)),
+  );
+  return new Set(settings.map(([key]) => key));
+}
+
+/**
+ * For each request, the chosen values that it has. A value is chosen by the first write that has it.
+ * @param sent the fields of each request, without settings and links
+ */
+export function chosenValues(
+  exchanges: readonly Exchange[],
+  sent: readonly (readonly Field[])[],
+): readonly (readonly Chosen[])[] {
+  const uses = group(sent.flat(), ({ value }) => value);
+  const [chosen, seen] = [new Map<string, Chosen>(), new Set<string>()];
+  return exchanges.map((exchange, step) => {
+    // Tests empty their database, and then create the same user again.
+    const isFree = ({ value }: Field): boolean => {
+      const chooser = exchanges[chosen.get(value)?.step ?? -1];
+      return chooser === undefined
+        ? !seen.has(value)
+        : creates(exchange) && nameOf(chooser) === nameOf(exchange);
+    };
+    const own = mayChoose(exchange, sent[step]!).filter(isFree);
+    const unique = likelyUnique(own, (value) => uses.get(value)!.length > 1);
+    for (const value of new Set(own.map((field) => field.value))) {
+      const isInPath = uses.get(value)!.some(({ place }) => place === 'path');
+      chosen.set(value, { value, step, seemsUnique: unique.has(value), isInPath });
     }
-    // A form may first ask whether a name is free, so what a read has sent stays new.
-    const asked = new Set(writes(exchange) || isLogin(exchange) ? [] : sent[step]!.map(({ value }) => value));
-    for (const { value } of [...sent[step]!, ...fieldsOf(exchange.response)])
-      if (!asked.has(value)) seen.add(value);
-  }
-  return chosen;
+    for (const value of knownAfter(exchange, sent[step]!)) seen.add(value);
+    const values = sent[step]!.flatMap(({ place, value }) =>
+      place === 'path' ? [value, ...value.split(/[^\w-]+/)] : value,
+    );
+    return [...new Set(values)].flatMap((value) => chosen.get(value) ?? []);
+  });
+}
+
+function likelyUnique(own: readonly Field[], isUsedAgain: (value: string) => boolean): ReadonlySet<string> {
+  const named = own.filter(({ place, names, value }) => {
+    const name = place === 'path' ? '' : (names.at(-1) ?? '');
+    return uniqueName.test(name) || (longerName.test(name) && isUsedAgain(value));
+  });
+  // Names further inside mostly pick something that exists, such as a rule and its arguments.
+  const depth = min(named, ({ place, names }) => (place === 'body' ? names.length : null)) ?? 1;
+  const outer = named.filter(({ names, value }) => names.length <= depth || uuid.test(value));
+  return new Set([...outer, ...own.filter(({ value }) => address.test(value))].map(({ value }) => value));
+}
+
+/** A form may first ask whether a name is free, so what a read has sent stays new. */
+function knownAfter(exchange: Exchange, sent: readonly Field[]): readonly string[] {
+  if (!hasSucceeded(exchange)) return [];
+  const own = new Set(sent.map(({ value }) => value));
+  const given = fieldsOf(exchange.response).map(({ value }) => value);
+  return writes(exchange) || isLogin(exchange)
+    ? [...own, ...given]
+    : given.filter((value) => !own.has(value));
 }
 
 function mayChoose(exchange: Exchange, sent: readonly Field[]): readonly Field[] {
-  if (!writes(exchange) || isLogin(exchange) || exchange.method === 'DELETE') return [];
+  const method = methodOf(exchange);
+  if (!writes(exchange) || !hasSucceeded(exchange) || isLogin(exchange) || method === 'DELETE') return [];
   const lastSegment = exchange.request.target.split('?')[0]!.split('/').at(-1);
   const hasPlace = ({ place, names, value }: Field): boolean => {
-    if (place === 'path') return exchange.method === 'PUT' && value === lastSegment;
+    if (place === 'path') return method === 'PUT' && value === lastSegment;
     return place === 'header'
       ? uniqueName.test(names.at(-1)!)
-      : place !== 'cookie' && names[0] !== 'operationName';
+      : place !== 'cookie' && !/^(operationName|_method)$/.test(names[0] ?? '');
   };
   return sent.filter((field) => hasPlace(field) && shortText.test(field.value) && !isPassword(field));
 }
 
-/** It keeps the form of the recorded value. @param id differs in each call */
-export function freshValue({ value, isInPath }: Chosen, id: string, random: Words): string {
+/**
+ * It keeps the form of the recorded value.
+ * @param all those of its journey, which may choose one value twice. @param call differs in each call
+ */
+export function freshValue(
+  { value, step, isInPath }: Chosen,
+  all: readonly Chosen[],
+  call: string,
+  random: Words,
+): string {
+  const id = call + 'z'.repeat(all.filter((one) => one.value === value && one.step < step).length);
   if (uuid.test(value))
     return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => random.below(16).toString(16));
   // Some names may have only letters. But in a path, a digit tells the checks that it is no part of the route.

@@ -118,7 +118,13 @@ function sourcesOf(
   const isNamedAlike = (one: Given): boolean => one.field.names.at(-1) === name;
   const sameCookie = candidates.find((one) => one.field.place === 'cookie' && isNamedAlike(one));
   if (field.place === 'cookie' && sameCookie !== undefined) return [sameCookie];
-  if (isUnique(field.value)) return sort(candidates, ({ isMade }) => !isMade);
+  if (isUnique(field.value) || candidates.some(isGeneratedId))
+    // A body is the same behind any proxy, and the path of a `location` may not be.
+    return sort(
+      candidates,
+      (one) => !one.isMade,
+      (one) => one.field.place === 'path',
+    );
   if (!isId(field)) return [];
   const hasOwnName = field.place !== 'path' && !/^_?ids?$/i.test(name ?? '');
   const score = (one: Given): number => {
@@ -130,6 +136,15 @@ function sourcesOf(
   const possible = candidates.filter((one) => score(one) > 0);
   // A test suite may empty its database, and then gets the same numbers again. So the latest counts.
   return sort(possible.toReversed(), (one) => -score(one));
+}
+
+/** An id of letters, such as `UOyxhdiFlo`. It is too short to look random. */
+function isGeneratedId({ field: { place, names, value } }: Given): boolean {
+  return (
+    place === 'body' &&
+    /id$/i.test(names.at(-1) ?? '') &&
+    /^(?=.*[a-z])(?=.+[A-Z\d])[a-zA-Z\d_-]{8,}$/.test(value)
+  );
 }
 
 /** No two things get such a value by chance. */

@@ -17,21 +17,33 @@ export function nameOf(exchange: Exchange, ids: readonly string[] = []): string 
   const segments = exchange.request.target.split('?')[0]!.split('/');
   const isId = (segment: string): boolean =>
     /^\d|%|@/.test(segment) || looksRandom(segment) || ids.includes(segment);
-  const path = segments.map((one) => (isId(one) ? '{id}' : one)).join('/');
-  return [exchange.method, path, ...(graphQlOf(exchange)?.slice(1) ?? [])].join(' ');
+  const isVersion = (i: number): boolean =>
+    /^(\/api)?\/\d(\.\d+)*$/.test(segments.slice(0, i + 1).join('/')) && i < segments.length - 1;
+  const path = segments.map((one, i) => (isId(one) && !isVersion(i) ? '{id}' : one)).join('/');
+  return [methodOf(exchange), path, ...(graphQlOf(exchange)?.slice(1) ?? [])].join(' ');
+}
+
+/** Forms and some SDKs send a POST, and name the real method inside. */
+export function methodOf({ method, request: { target, headers, body } }: Exchange): string {
+  if (method !== 'POST') return method;
+  const inHeader = headers.find(([name]) => name === 'x-http-method-override')?.[1];
+  const inField = /(?:[?&]_method=|"_method":\s*")(\w+)/.exec(`${target}&${body}`)?.[1];
+  return (inHeader ?? inField ?? method).toUpperCase();
 }
 
 export function writes(exchange: Exchange): boolean {
   const [kind] = graphQlOf(exchange) ?? [];
   if (kind !== undefined) return kind === 'mutation';
-  return !/^(GET|HEAD|OPTIONS)$/.test(exchange.method) && !asks.test(exchange.request.target.split('?')[0]!);
+  return (
+    !/^(GET|HEAD|OPTIONS)$/.test(methodOf(exchange)) && !asks.test(exchange.request.target.split('?')[0]!)
+  );
 }
 
 /** With GraphQL and its kind, each write is a POST, and only its verb says what it does. */
 export function creates(exchange: Exchange): boolean {
   const [, field] = graphQlOf(exchange) ?? [];
   const isCreation = field === undefined || /create|add(?!ress)|insert|new|regist|sign_?up/i.test(field);
-  return writes(exchange) && exchange.method === 'POST' && isCreation;
+  return writes(exchange) && methodOf(exchange) === 'POST' && isCreation;
 }
 
 export function hasSucceeded({ status, response }: Exchange): boolean {

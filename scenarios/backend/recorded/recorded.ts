@@ -116,7 +116,7 @@ function workloadOf({ to, journeys, variables, counters }: Replay, options: Reco
     const supplied = [...variables].filter(([placeholder]) => used.includes(placeholder));
     const draw = ({ unique, random }: CallContext): CallFields => {
       const id = unique();
-      const fresh = chosen.map((one) => [one.value, freshValue(one, id, random)] as const);
+      const fresh = chosen.map((one) => [one.value, freshValue(one, chosen, id, random), one.step] as const);
       return { $journey: steps, to, fresh: [...fresh, ...supplied] } satisfies JourneyCall;
     };
     return [name, draw] as const;

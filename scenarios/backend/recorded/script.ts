@@ -9,7 +9,7 @@ export interface Script {
   readonly fresh: ReadonlySet<Chosen>;
 }
 
-/** All that the calls of a journey need. It is plain data, which threads share. */
+/** All that the calls of a journey need. Steps name each other by their positions in the journey. */
 export interface Form {
   readonly steps: readonly JourneyStep[];
   readonly chosen: readonly Chosen[];
@@ -90,9 +90,9 @@ export function freshIn({ steps, fresh }: Script, all: readonly number[]): reado
 
 export function formOf(script: Script, all: readonly number[], session: readonly number[]): Form {
   const steps = all.map((at): JourneyStep => {
-    const { name, method, request, status, hasErrors, links } = script.steps[at]!;
+    const { chosen: _, effect: _effect, links, ...step } = script.steps[at]!;
     return {
-      ...{ name, method, request, status, hasErrors },
+      ...step,
       links: links.map(({ key, value, from }) => ({
         key,
         value,
@@ -101,5 +101,5 @@ export function formOf(script: Script, all: readonly number[], session: readonly
       ...(session.includes(at) && { session: at }),
     };
   });
-  return { steps, chosen: freshIn(script, all) };
+  return { steps, chosen: freshIn(script, all).map((one) => ({ ...one, step: all.indexOf(one.step) })) };
 }

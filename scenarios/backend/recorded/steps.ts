@@ -1,7 +1,7 @@
 /** Turns the requests of a recording into steps, which know what they take from earlier ones. */
-import { fieldsOf, type Message } from '../services/journeys/fields.ts';
-import { firstError, type JourneyStep } from '../services/journeys/journey.ts';
-import { chosenValues, type Chosen } from './fresh.ts';
+import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
+import { firstError, keyOf, type JourneyStep } from '../services/journeys/journey.ts';
+import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { linksOf, type GuessedLink } from './links.ts';
 import { endsSession, hasSucceeded, isLogin, nameOf, writes } from './operations.ts';
@@ -17,12 +17,18 @@ export interface Step extends JourneyStep {
 
 export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
   const links = linksOf(exchanges);
-  const allChosen = chosenValues(exchanges, links);
+  const sent = exchanges.map(({ request }) => fieldsOf(request));
+  const settings = settingsOf(sent);
+  const isOwn = (field: Field, i: number): boolean =>
+    !settings.has(keyOf(field)) &&
+    !links[i]!.some(({ key, value }) => value === field.value && key === keyOf(field));
+  const allChosen = chosenValues(
+    exchanges,
+    sent.map((fields, i) => fields.filter((field) => isOwn(field, i))),
+  );
   return exchanges.map((exchange, i) => {
     const { method, request, status, response } = exchange;
-    const chosen = [...new Set(fieldsOf(request).flatMap(({ value }) => allChosen.get(value) ?? []))].filter(
-      ({ step }) => step <= i,
-    );
+    const chosen = allChosen[i]!;
     const ids = [...links[i]!, ...chosen.filter(({ seemsUnique }) => seemsUnique)].map(({ value }) => value);
     return {
       name: nameOf(exchange, ids),
@@ -31,6 +37,7 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
       links: links[i]!,
       status,
       hasErrors: firstError(response.body) !== undefined,
+      settings: sent[i]!.map(keyOf).filter((key) => settings.has(key)),
       chosen,
       effect: effectOf(exchange),
     };

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { group } from 'd3-array';
 import type { Counters } from '../../../reports/result/counters.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
+import type { JourneyStep } from '../services/journeys/journey.ts';
 import { variablesIn } from './credentials.ts';
 import type { Form } from './script.ts';
 import type { Step } from './steps.ts';
@@ -41,12 +42,21 @@ export function countersOf(
   forms: readonly Form[],
   warnings: readonly string[],
 ): Counters {
-  const replayed = new Set(forms.flatMap(({ steps }) => steps.map(({ name }) => name)));
-  const summary = `${replayed.size} of ${new Set(all.map(({ name }) => name)).size} operations work, in ${forms.length === 1 ? 'one journey' : `${forms.length} journeys`}`;
+  // An operation of which only the refusals are left does not count.
+  const succeeding = new Set(all.filter(isSuccess).map(({ name }) => name));
+  const working = forms
+    .flatMap(({ steps }) => steps)
+    .filter((one) => isSuccess(one) || !succeeding.has(one.name));
+  const count = (steps: readonly JourneyStep[]): number => new Set(steps.map(({ name }) => name)).size;
+  const summary = `${count(working)} of ${count(all)} operations work, in ${forms.length === 1 ? 'one journey' : `${forms.length} journeys`}`;
   return {
     recorded: { [summary]: 1 },
     ...(warnings.length > 0 && {
       'recorded-warnings': Object.fromEntries(warnings.map((text) => [text, 1])),
     }),
   };
+}
+
+function isSuccess({ status, hasErrors }: JourneyStep): boolean {
+  return status < 400 && !hasErrors;
 }

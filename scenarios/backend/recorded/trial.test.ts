@@ -144,3 +144,30 @@ test('it ends also if the application responds at random', () => {
   );
   expect(tried(entries, () => (random.below(2) === 0 ? 200 : 500)).sent.length).toBeLessThan(500);
 });
+
+test('tests that create the same user again and again each get their own', () => {
+  const once = onlyOnce();
+  const users = new Set();
+  const app: App = (line, { app: id, username }) => {
+    if (id !== 'test') return 403;
+    if (line === 'POST /users') return (users.add(username), once(username));
+    return users.delete(username) ? 200 : 404;
+  };
+  const body = { app: 'test', username: 'test' };
+  const entries = [...'abcd'].flatMap((one) => [
+    entry('POST /users', body),
+    entry(`POST /leave/${one}`, body),
+  ]);
+  expect(tried(entries, app)).toMatchObject({ losses: [], fresh: ['test', 'test', 'test', 'test'] });
+});
+
+test('a short id of letters is linked, and a request is named by the method that it means', () => {
+  const entries = [
+    entry('POST /1/batch', {}, [{ objectId: 'UOyxhdiFlo' }]),
+    entry('POST /1/cars/UOyxhdiFlo', { _method: 'PUT' }),
+  ];
+  expect(tried(entries, () => [{ objectId: 'live' }])).toMatchObject({
+    journeys: [['POST /1/batch', 'PUT /1/cars/{id}']],
+    sent: expect.arrayContaining(['POST /1/cars/live']),
+  });
+});

@@ -4,6 +4,7 @@
  */
 import type { Words } from '../../../sim/distributions.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
+import type { Fresh } from '../services/journeys/journey.ts';
 import { lackOf, liveRequest, mismatchOf, type LiveResponse } from '../services/journeys/replay-step.ts';
 import type { TrialRequest } from '../services/journeys/send-journey.ts';
 import { freshValue, type Chosen } from './fresh.ts';
@@ -164,7 +165,7 @@ export class Trial {
     if (lack !== undefined) return lack;
     const sent = {
       method: step.method,
-      request: liveRequest(step, pass.given, this.#valuesOf(script, pass)),
+      request: liveRequest(step, at, pass.given, this.#valuesOf(script, pass)),
     };
     let response = yield { ...sent, afterUs: THINK_US };
     if (typeof response !== 'string' && response.status === 429 && step.status !== 429)
@@ -177,9 +178,9 @@ export class Trial {
     return undefined;
   }
 
-  #valuesOf(script: Script, { id, all, values }: Pass): ReadonlyMap<string, string> {
+  #valuesOf(script: Script, { id, all, values }: Pass): readonly Fresh[] {
     const fresh = freshIn(script, all);
-    for (const one of fresh) if (!values.has(one)) values.set(one, freshValue(one, id, this.#random));
-    return new Map([...fresh.map((one) => [one.value, values.get(one)!] as const), ...this.#variables]);
+    for (const one of fresh) if (!values.has(one)) values.set(one, freshValue(one, fresh, id, this.#random));
+    return [...fresh.map((one): Fresh => [one.value, values.get(one)!, one.step]), ...this.#variables];
   }
 }

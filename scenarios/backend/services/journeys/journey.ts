@@ -6,9 +6,11 @@ export interface JourneyCall {
   readonly $journey: readonly JourneyStep[];
   /** `http://api:3000`, or the name of a service: then its first port counts. */
   readonly to: string;
-  /** By recorded value: the new one of this call. */
-  readonly fresh: readonly (readonly [recorded: string, fresh: string])[];
+  readonly fresh: readonly Fresh[];
 }
+
+/** A recorded value, and its new one from this step on. */
+export type Fresh = readonly [recorded: string, fresh: string, step?: number];
 
 export interface JourneyStep {
   /** `POST /orders/{id}/items` */
@@ -16,6 +18,8 @@ export interface JourneyStep {
   readonly method: string;
   readonly request: Message;
   readonly links: readonly Link[];
+  /** The keys of the fields that never get a new value. */
+  readonly settings?: readonly string[];
   readonly status: number;
   /** Whether the recorded response had `errors`, as one of GraphQL may. */
   readonly hasErrors: boolean;

@@ -1,6 +1,6 @@
 /** Makes the live request of a recorded step, and compares its response. */
 import { withFields, type Field, type Message } from './fields.ts';
-import { firstError, keyOf, type JourneyStep, type Link } from './journey.ts';
+import { firstError, keyOf, type Fresh, type JourneyStep, type Link } from './journey.ts';
 
 export interface LiveResponse extends Message {
   readonly status: number;
@@ -20,11 +20,15 @@ export function lackOf(step: JourneyStep, steps: readonly JourneyStep[], given: 
   );
 }
 
-/** @param fresh the new values, by the recorded ones */
-export function liveRequest(step: JourneyStep, given: Given, fresh: ReadonlyMap<string, string>): Message {
+/** @param at the position of the step */
+export function liveRequest(step: JourneyStep, at: number, given: Given, all: readonly Fresh[]): Message {
+  const fresh = new Map(
+    all.flatMap(([recorded, value, from = 0]) => (from <= at ? [[recorded, value]] : [])),
+  );
   return withFields(step.request, (field) => {
     const link = step.links.find(({ key, value }) => value === field.value && key === keyOf(field));
-    return (link && liveValue(link, given)) ?? renamed(field, fresh);
+    if (link !== undefined) return liveValue(link, given)!;
+    return step.settings?.includes(keyOf(field)) === true ? field.value : renamed(field, fresh);
   });
 }
 

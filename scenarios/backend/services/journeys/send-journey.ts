@@ -44,7 +44,7 @@ export class JourneySender {
   }
 
   async #travel({ $journey: steps, to, fresh }: JourneyCall): Promise<void> {
-    const [values, given] = [new Map(fresh), new Map<number, readonly Field[]>()];
+    const given = new Map<number, readonly Field[]>();
     const ofLogin = steps.flatMap(({ session }, i) => (session === undefined ? [] : { session, i }));
     const isLoggedIn = ofLogin.every(({ session }) => this.#sessions.has(session));
     for (const { session, i } of isLoggedIn ? ofLogin : []) given.set(i, this.#sessions.get(session)!);
@@ -53,7 +53,7 @@ export class JourneySender {
       const lack = lackOf(step, steps, given);
       // Earlier requests of the journey may have had an effect, so its outcome is unknown.
       if (lack !== undefined) throw new RouteError(-1, lack);
-      const response = await this.#fetch(to, step.method, liveRequest(step, given, values));
+      const response = await this.#fetch(to, step.method, liveRequest(step, i, given, fresh));
       const mismatch = mismatchOf(step, response);
       if (mismatch !== undefined) {
         // A session that has ended shows as a 4xx, a redirect or an error of GraphQL.
