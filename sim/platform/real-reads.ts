@@ -10,9 +10,14 @@ import { fileURLToPath } from 'node:url';
 
 const { lstatSync, readdirSync, readFileSync, realpathSync, statSync } = fs;
 
-/** A read can learn these things about a path. Times are left out: programs do not see the real ones. */
+/** A read can learn these things about a path. Programs do not see its real times. */
 const looks = {
   content: (path: string): string => createHash('sha256').update(readFileSync(path)).digest('base64'),
+  /** Stands for the content, as in git's index. No program can set the time of the last change. */
+  stamp(path: string): string {
+    const { size, ino, mtimeMs, ctimeMs } = statSync(path);
+    return `${size} ${ino} ${mtimeMs} ${ctimeMs}`;
+  },
   names: (path: string): string => readdirSync(path).sort().join('/'),
   entry(path: string): string {
     const own = lstatSync(path, { throwIfNoEntry: false });
@@ -38,19 +43,32 @@ const lookOf = {
 
 export type Read = readonly [look: Look, path: string, seen: string];
 
+interface RecordOptions {
+  /** A further folder whose reads are left out. */
+  readonly cache?: string;
+  /** Files of packages are not hashed. That is faster, but a new installation counts as a change. */
+  readonly stampsPackages?: boolean;
+}
+
+/** Caches follow from other files, and `/proc` has the processor time for the watchdog. */
+const LEFT_OUT = /^\/proc\/|[\\/]\.cache[\\/]stormglass\b/;
+const IN_PACKAGE = /[\\/]node_modules[\\/]/;
+
 let isPaused = false;
 
 /**
  * Call it before other modules are loaded, because some keep the functions of `node:fs`.
- * @param isLeftOut whether a path belongs to a cache
  * @returns lists the reads so far
  */
-export function recordReads(isLeftOut: (path: string) => boolean): () => readonly Read[] {
+export function recordReads({ cache, stampsPackages = false }: RecordOptions): () => readonly Read[] {
   const reads = new Map<string, Read>();
   const here = process.cwd();
-  const note = (look: Look, given: unknown): void => {
+  const isLeftOut = (path: string): boolean =>
+    LEFT_OUT.test(path) || (cache !== undefined && path.startsWith(cache));
+  const note = (asked: Look, given: unknown): void => {
     if (isPaused || !(typeof given === 'string' || given instanceof URL)) return;
     const path = resolve(here, typeof given === 'string' ? given : fileURLToPath(given));
+    const look = stampsPackages && asked === 'content' && IN_PACKAGE.test(path) ? 'stamp' : asked;
     const key = `${look} ${path}`;
     if (!reads.has(key) && !isLeftOut(path)) reads.set(key, [look, path, seenAt(look, path)]);
   };

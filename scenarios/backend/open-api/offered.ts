@@ -1,7 +1,8 @@
 /** Gets a document that a service offers, in a run of its own: without faults, and with a fixed seed. */
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../engine/author/define.ts';
-import type { PlannedOperation, System } from '../../engine/author/scenario.ts';
+import type { PlannedOperation, Scenario, System } from '../../engine/author/scenario.ts';
+import { cachedRun } from '../../engine/run/run-cache.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { DOWNLOAD } from '../services/http-calls.ts';
 import { ApiDocument, refuse } from './document.ts';
@@ -29,15 +30,20 @@ export function offeredAt(address: string, system: System): ApiDocument {
     workload: { draw: () => ({ mode: 'closed', operations }) },
     properties: [],
   });
+  const text = cachedRun(download, address, download.plan(SEED), () => textAt(address, download));
+  return ApiDocument.inText(text, address);
+}
+
+function textAt(address: string, download: Scenario): string {
   const answers: { readonly status: number; readonly text: string }[] = [];
   const { findings, unserved } = runSeed(download, SEED, {
     tellStory: false,
     onProgress: heartbeat,
     listener: { completed: ({ outcome, value }) => outcome === 'ok' && answers.push(value as never) },
-    eachSecond: (run) => answers.length < urls.length && run(),
+    eachSecond: (run) => answers.length < beside.length && run(),
   });
   const [text] = answers.flatMap((one) => (one.status === 200 ? (documentIn(one.text) ?? []) : []));
-  if (text !== undefined) return ApiDocument.inText(text, address);
+  if (text !== undefined) return text;
   const [[finding], [answer]] = [findings, answers];
   if (answer !== undefined)
     refuse(

@@ -10,6 +10,7 @@ import { Kernel, machineCodec, projectOf } from '../../../sim/guest/index.ts';
 import { hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
+import { withSettings } from '../../engine/run/run-inputs.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
 import { noteGivenSecrets } from '../../engine/secrets/given.ts';
 import { serviceWords } from '../../engine/secrets/parts.ts';
@@ -85,7 +86,7 @@ export function services(
   for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
   noteGivenSecrets(programs);
   const setUp = setUpOf(options.setup, hosts, from);
-  return {
+  const system: System = {
     name: 'services',
     runtime:
       setUp === null
@@ -115,6 +116,15 @@ export function services(
     },
     ...clientsOf(options, all, hosts, from),
   };
+  return withSettings(system, () => {
+    setUp?.ensure();
+    // `names` and `prepare` follow from the services, and the programs have the result of `env`.
+    return [
+      { ...options, from, setup: programs.map(({ name }) => setUp?.dataOf(name)?.id) },
+      all.map((service) => ({ ...service, env: null })),
+      programs.map((program) => ({ ...program, names: null, prepare: null })),
+    ];
+  });
 }
 
 /**

@@ -12,10 +12,7 @@ const [ordered, file] = process.argv.slice(2) as [string, string];
 const order = deserialize(readFileSync(ordered)) as SetUpOrder;
 // After Ctrl-C, its writer could not remove it.
 rmSync(ordered);
-// Caches follow from other files, and `/proc` has the processor time for the watchdog.
-const reads = recordReads(
-  (path) => path.startsWith(dirname(file)) || /^\/proc\/|[\\/]\.cache[\\/]stormglass\b/.test(path),
-);
+const reads = recordReads({ cache: dirname(file) });
 const { runJobs } = await import('./run-jobs.ts');
 const { envFilesRead } = await import('../../../sim/platform/env-files.ts');
 const { PRIVATE_OUTPUT } = await import('../services/set-up.ts');

@@ -2,6 +2,7 @@
 import { Session, type Profiler } from 'node:inspector';
 import { serialize } from 'node:v8';
 import { countWith, type CountedScript, type ScriptWatch } from '../../../sim/guest/index.ts';
+import { stopCachingRuns } from '../run/run-cache.ts';
 import { usedMs } from '../run/thread-time.ts';
 import type { Reply } from './worker-messages.ts';
 
@@ -32,6 +33,8 @@ const watch: ScriptWatch = {
 
 /** Returns a function that runs a seed, and counts. */
 export function counting(runSeed: () => Reply): () => Reply {
+  // Baseline runs count, too.
+  stopCachingRuns();
   return () => {
     session ??= start();
     seeds += 1;

@@ -1,52 +1,8 @@
-/**
- * The entry of a worker thread: answers the main thread's requests one by one. Importing it anywhere else
- * does nothing useful.
- */
-import { parentPort, workerData } from 'node:worker_threads';
-import { joinThreads } from '../../../sim/platform/shared-map.ts';
-import { ownThread } from '../run/thread-time.ts';
-import { leakDetector } from '../runtimes/leak-detector.ts';
-import type { Request, ThreadState } from './worker-messages.ts';
-import { heartbeats } from './worker-messages.ts';
-import { WorkerService } from './worker-service.ts';
+/** The entry of a worker thread. It records its reads before any other module can keep `node:fs`. */
+import { recordReads } from '../../../sim/platform/real-reads.ts';
 
-const port = parentPort;
-if (port === null) throw new Error('worker.ts is the entry of a worker thread');
-joinThreads();
-const { life } = workerData as { life: SharedArrayBuffer };
-const signs = new Int32Array(life);
-Atomics.store(signs, heartbeats.thread, ownThread());
-const service = new WorkerService(signs, (batch) => port.postMessage(batch));
-const report = (type: ThreadState['type']): void => port.postMessage({ type });
-
-port.on('message', (request: Request) => {
-  if (request.type !== 'describe' && process.listenerCount('uncaughtException') === 0) {
-    process.on('uncaughtException', reportBackgroundError);
-  }
-  void service.serve(request, (reply) => {
-    if (leakDetector.any) {
-      report('busy');
-      setImmediate(restIfDone);
-    }
-    port.postMessage(reply);
-  });
-});
-
-/** All remaining callbacks have had their turn by now. The thread is idle if only its ports keep it alive. */
-function restIfDone(): void {
-  if (process.getActiveResourcesInfo().some((kind) => kind !== 'MessagePort')) return;
-  leakDetector.any = false;
-  report('rested');
-}
-
-/**
- * An error between two requests belongs to no run. It must not stop the worker, because then the number of
- * workers would decide which run is lost. The verdict already reports work that a process left behind.
- */
-function reportBackgroundError(error: unknown): void {
-  if (leakDetector.any) return;
-  const what = error instanceof Error ? error.stack : String(error);
-  process.stderr.write(
-    `Work that the scenario started while it was loaded failed outside of any run: ${what}\n`,
-  );
-}
+const reads = recordReads({ stampsPackages: true });
+const { startCachingRuns } = await import('../run/run-cache.ts');
+// Sources have no hash that tells their version.
+if (!import.meta.url.endsWith('.ts')) startCachingRuns(reads);
+await import('./worker-port.ts');

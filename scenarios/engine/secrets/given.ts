@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Program } from '../../../sim/guest/index.ts';
 import { isEnvFile, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
+import { unrecorded } from '../../../sim/platform/real-reads.ts';
 import { formsIn, type SecretForm } from './forms.ts';
 import { isPlainWords } from './parts.ts';
 
@@ -18,7 +19,8 @@ export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'
     isDivisible && !isPlainWords(text)
       ? given.some((one) => one.includes(text))
       : form.startsWith('value,') && given.includes(text);
-  const files = envFilesHere().filter(([file, content]) => formsIn(file, content).some(isGiven));
+  // No run depends on this list, and each new file in the folder would empty the cache of runs.
+  const files = unrecorded(envFilesHere).filter(([file, content]) => formsIn(file, content).some(isGiven));
   for (const [file, content] of files) noteEnvFile(file, content);
   return files.length > 0;
 }
