@@ -6,6 +6,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { recordReads } from '../../../sim/platform/real-reads.ts';
+import { optimizeLater, tuneEngine } from '../../engine/campaign/engine.ts';
 import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
 
 const [ordered, file] = process.argv.slice(2) as [string, string];
@@ -16,6 +17,9 @@ const reads = recordReads({ cache: dirname(file) });
 const { runJobs } = await import('./run-jobs.ts');
 const { envFilesRead } = await import('../../../sim/platform/env-files.ts');
 const { PRIVATE_OUTPUT } = await import('../services/set-up.ts');
+// Jobs run only once, so little of their code is worth optimizing.
+tuneEngine();
+optimizeLater();
 // Programs cannot run inside a promise.
 setImmediate(() => {
   const outcome = runJobs(order);

@@ -1,5 +1,12 @@
 /** V8 settings for a process that runs many worlds. */
 import { setFlagsFromString } from 'node:v8';
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import { runningVersion } from '../../../sim/platform/node-version.ts';
+
+/** Tells workers that the process is ours. */
+const IS_TUNED = 'stormglass: the engine is tuned';
+/** Express with a few drivers has some hundred files, and NestJS with an ORM has thousands. */
+const MANY_FILES = 1_000;
 
 /** In megabytes for each of two halves. */
 export const largeFromTheBeginning = '--min-semi-space-size=16';
@@ -26,7 +33,30 @@ export const largeFromTheBeginning = '--min-semi-space-size=16';
 export function tuneEngine(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');
   setFlagsFromString('--max-valid-polymorphic-map-count=16');
-  setFlagsFromString('--wasm-tiering-budget=40000000');
+  setFlagsFromString('--wasm-tiering-budget=400000000');
   // The heap of this thread exists already.
   setFlagsFromString(largeFromTheBeginning);
+  setEnvironmentData(IS_TUNED, true);
+}
+
+/**
+ * Adapts the settings of `tuneEngine` to the programs of a worker.
+ * @param files how many of their files it has compiled
+ */
+export function tuneForPrograms(files: number): void {
+  if (getEnvironmentData(IS_TUNED) !== true) return;
+  // Each boot makes new shapes. With room for sixteen, V8 optimizes the same code again for as many boots.
+  if (files === 1) setFlagsFromString('--max-valid-polymorphic-map-count=4');
+  if (files === MANY_FILES) optimizeLater();
+}
+
+/**
+ * Lets a function run ten times as long before V8 optimizes it. A large application has thousands of warm
+ * functions, and each boot makes new classes, for which their optimized code does not fit. So the compiler
+ * costs more than it saves. Small programs would get slower with this.
+ */
+export function optimizeLater(): void {
+  setFlagsFromString(
+    runningVersion.startsWith('20.') ? '--interrupt-budget=700000' : '--invocation-count-for-turbofan=30000',
+  );
 }

@@ -1,8 +1,10 @@
 /** Answers the main thread's requests one by one. Only `worker.ts` imports it. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { onCompiled } from '../../../sim/guest/index.ts';
 import { joinThreads } from '../../../sim/platform/shared-map.ts';
 import { ownThread } from '../run/thread-time.ts';
 import { leakDetector } from '../runtimes/leak-detector.ts';
+import { tuneForPrograms } from './engine.ts';
 import type { Request, ThreadState } from './worker-messages.ts';
 import { heartbeats } from './worker-messages.ts';
 import { WorkerService } from './worker-service.ts';
@@ -10,6 +12,7 @@ import { WorkerService } from './worker-service.ts';
 const port = parentPort;
 if (port === null) throw new Error('worker.ts is the entry of a worker thread');
 joinThreads();
+onCompiled(tuneForPrograms);
 const { life } = workerData as { life: SharedArrayBuffer };
 const signs = new Int32Array(life);
 Atomics.store(signs, heartbeats.thread, ownThread());

@@ -45,11 +45,19 @@ const kinds = new Map<string, Kind>();
 const codes = new Map<string, Code>();
 const texts = new Map<string, string>();
 
+let compiled: (files: number) => void = () => {};
+
+/** Calls `listener` after each file, with the number of files that this thread has compiled. */
+export function onCompiled(listener: typeof compiled): void {
+  compiled = listener;
+}
+
 export function codeOf(file: string): Code {
   let code = codes.get(file);
   if (code === undefined) {
     codes.set(file, (code = ownWork(() => compile(file))));
     heartbeat();
+    compiled(codes.size);
   }
   return code;
 }

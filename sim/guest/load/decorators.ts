@@ -35,6 +35,8 @@ export function withDecorators(code: string, assigns: boolean): string {
   const value = assigns ? 'null' : String.raw`function \(\) \{return ${onlyDeclared};\}`;
   const described = String.raw`(_descriptor\d*) = _applyDecoratedDescriptor\([^[]*\[[^\]]*\], \{[^}]*initializer: ${value} \}`;
   const empty = new Set([...text.matchAll(new RegExp(described, 'g'))].map(([, name]) => name));
+  // The next pattern is slow, and most files have no decorators.
+  if (empty.size === 0) return text;
   return text.replace(
     /[\p{ID_Continue}$]+ = _initializerWarningHelper\((_descriptor\d*), this\);/gu,
     (field, name: string) => (empty.has(name) ? '' : field),

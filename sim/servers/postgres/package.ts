@@ -109,7 +109,15 @@ export function dataDirectory(): SavedFiles {
 export function initdb(main: string, file: string): void {
   // Threads of one process have the same process number.
   const own = `${file}.${randomUUID()}`;
-  const args = ['--input-type=module', '--eval', script, pathToFileURL(main).href, own];
+  // The process ends before optimized code would pay.
+  const args = [
+    '--wasm-tiering-budget=400000000',
+    '--input-type=module',
+    '--eval',
+    script,
+    pathToFileURL(main).href,
+    own,
+  ];
   // Without a time limit: on a busy machine it takes as long as it takes.
   const ended = spawnSync(process.execPath, args, {
     env: { ...process.env, TZ: 'UTC' },
