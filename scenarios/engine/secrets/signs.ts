@@ -10,7 +10,7 @@ const settingWord =
   /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
 const switchWord = /^(USE|ENABLE|DISABLE|REQUIRE|ALLOW|SKIP|SHOW|HIDE|IS)$/;
 const booleanOrTime =
-  /^(true|false|yes|no|on|off|none|bcrypt|argon2\w{0,2}|\d{1,2}|\d{1,6} ?(ms|s|m|h|d|w|y|seconds?|mins?|minutes?|hours?|days?|weeks?))$/i;
+  /^(true|false|yes|no|on|off|none|bcrypt|argon2\w{0,2}|0|1|\d{1,6} ?(ms|s|m|h|d|w|y|seconds?|mins?|minutes?|hours?|days?|weeks?))$/i;
 const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)[\w./-]+$|^[\w./-]+\.(pem|crt|json|p8)$/;
 
 /** `token=a`, `"password": "a"` and `--key a`. */
@@ -33,10 +33,12 @@ export function isSecretName(name: string): boolean {
   );
 }
 
-/** A number is a setting in TOKEN_VALIDITY or SALT, but not in PASSWORD. */
+/** A number is a setting in TOKEN_VALIDITY, SALT or PASSWORD_STRENGTH, but not in PASSWORD. */
 export function isSecret(name: string, value: string): boolean {
+  // PASSWORD_ADMIN=123456 is a password, although its name goes on.
+  const amount = /PASS/i.test(name) ? /^\d{1,3}$/ : /^\d{1,10}$/;
   const isAmount =
-    /^\d{1,10}$/.test(value) && !/(SECRET|PASS\w*|PWD?|TOKEN|KEY|PIN|AUTH|ID)(_?\d+)?$/i.test(name);
+    amount.test(value) && !/(SECRET|PASS(WORD|WD|PHRASE)?S?|PWD?|TOKEN|KEY|PIN|AUTH|ID)(_?\d+)?$/i.test(name);
   return isSecretName(name) && !isAmount && !booleanOrTime.test(value) && !path.test(value);
 }
 
