@@ -11,15 +11,15 @@ export type ValueOf = (name: string) => string | undefined;
 const text = z.string();
 const texts = z.array(text);
 const line = z.union([text, texts]);
-const pairs = z.union([texts, z.record(text, text.optional())]);
+const pairs = z.record(text, text.nullish());
 const optional = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).partial();
 const serviceSchema = optional({
   image: text,
   container_name: text,
   hostname: text,
   build: z.union([text, optional({ context: text, dockerfile: text, target: text, args: pairs })]),
-  command: line,
-  entrypoint: line,
+  command: line.nullable(),
+  entrypoint: line.nullable(),
   healthcheck: optional({ test: line }),
   stop_signal: text,
   stop_grace_period: text,
@@ -40,7 +40,10 @@ const documentSchema = optional({
 });
 type Written = z.infer<typeof serviceSchema>;
 
-/** Paths are relative to the project. A variable without a value is undefined. */
+/**
+ * Paths are relative to the project. A null removes the earlier value of a variable or a command. A variable
+ * whose value only the user knows is undefined.
+ */
 export type Service = Partial<ReturnType<typeof longForm>>;
 
 export interface ComposeDocument {
@@ -93,8 +96,11 @@ function checked(
       const result = fill(value, (cause) => {
         throw badFile(path, lineOf(at), `this value ${cause}`);
       });
-      return result !== value && isVariable(at) ? unlessEmpty(result, at) : result;
+      return holdsVariables(at.slice(0, -1)) ? variableOf(value, result, at) : result;
     }
+    if (value === null && takesNull(at)) return null;
+    if (holdsVariables(at) && Array.isArray(value) && value.every((one) => typeof one === 'string'))
+      return Object.fromEntries(value.map((one, index) => filled(one, [...at, index]) as [string, unknown]));
     if (Array.isArray(value)) return value.map((one, index) => filled(one, [...at, index]));
     if (typeof value !== 'object' || value === null) return undefined;
     return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, filled(one, [...at, key])]));
@@ -106,13 +112,22 @@ function checked(
   throw badFile(path, lineOf(at), `${at.join('.') || 'the file'} does not have a form that Compose takes`);
 }
 
-function isVariable(at: KeyPath): boolean {
-  return at.at(-2) === 'environment' || at.at(-2) === 'args';
+function holdsVariables(at: KeyPath): boolean {
+  return at.at(-1) === 'environment' || at.at(-1) === 'args';
 }
 
-/** Only the user's own .env fills such a `${NAME}`. So the value is unknown, and not empty. */
-function unlessEmpty(value: string, at: KeyPath): string | undefined {
-  return typeof at.at(-1) === 'number' ? value.replace(/^([^=]*)=$/, '$1') : value || undefined;
+/** Compose ignores a null in all other places. */
+function takesNull(at: KeyPath): boolean {
+  return holdsVariables(at.slice(0, -1)) || at.at(-1) === 'command' || at.at(-1) === 'entrypoint';
+}
+
+/** The value of a variable. For an item of a list, its name and its value. */
+function variableOf(written: string, filled: string, at: KeyPath): unknown {
+  // Only the user's own .env fills such a `${NAME}`. So the value is unknown, and not empty.
+  const known = (value: string | null) => (value === '' && written !== filled ? undefined : value);
+  if (typeof at.at(-1) !== 'number') return known(filled);
+  const [name, value = null] = filled.split(/=(.*)/s);
+  return [name, known(value)];
 }
 
 /** The first version of the format has its services at the top. */
@@ -138,13 +153,13 @@ function longForm(written: Written, folder: string) {
     build: build && {
       ...build,
       context: build.context === undefined ? undefined : located(build.context),
-      args: valuesOf(build.args),
+      args: build.args ?? {},
     },
     extends: base && {
       service: base.service,
       file: base.file === undefined ? undefined : located(base.file),
     },
-    environment: valuesOf(environment),
+    environment: environment ?? {},
     env_file: [env_file].flat().map((file) => {
       const { path, format } = typeof file === 'string' ? { path: file, format: undefined } : file;
       return { path: located(path), isRaw: format === 'raw', givesValues: true };
@@ -168,10 +183,6 @@ function longForm(written: Written, folder: string) {
     depends_on: byName(depends_on),
     networks: byName(networks),
   };
-}
-
-function valuesOf(given: z.infer<typeof pairs> = {}): Record<string, string | undefined> {
-  return Array.isArray(given) ? Object.fromEntries(given.map((pair) => pair.split(/=(.*)/s, 2))) : given;
 }
 
 function withNamesOnly({ environment = {}, env_file = [] }: Service): Service {

@@ -16,8 +16,9 @@ function mergedMapping(earlier: Mapping, later: Mapping): Mapping {
   const entries = Object.entries(later).map(([key, value]) => {
     const old = Object.hasOwn(earlier, key) ? earlier[key] : undefined;
     if (isMapping(old) && isMapping(value)) return [key, mergedMapping(old, value)] as const;
+    if (value === undefined) return [key, old] as const;
     const joins = Array.isArray(old) && Array.isArray(value) && !commands.includes(key);
-    return [key, joins ? [old, value].flat() : (value ?? old)] as const;
+    return [key, joins ? [old, value].flat() : value] as const;
   });
   return { ...earlier, ...Object.fromEntries(entries) };
 }

@@ -48,6 +48,23 @@ describe('files merge', () => {
     expect(api!.env).toEqual({ KEPT: 'k', EMPTIED: '', UNKNOWN: 'u' });
   });
 
+  test.each(['{ KEPT: null }', '[KEPT]'])('a variable loses its value with %s', (change) => {
+    expect(overridden(`api: { environment: ${change} }`)['api']!.env).toMatchObject({
+      KEPT: null,
+      RESET: 'r',
+    });
+    const text = `services: { api: { env_file: a.env, environment: ${change} } }`;
+    expect(containersOf({ 'a.yaml': text, 'a.env': 'KEPT=k' })['api']!.env).toEqual({ KEPT: null });
+  });
+
+  test('a null removes a command and an argument of the build, but no list or mapping', () => {
+    const { api } = overridden(
+      'api: { command: null, build: { args: { A: null } }, ports: null, environment: null }',
+    );
+    expect([api!.command, api!.build!.args.get('A')]).toEqual([undefined, null]);
+    expect(api).toMatchObject({ ports: [{ target: '1' }], env: { KEPT: 'k' } });
+  });
+
   test('!reset removes a service', () => {
     expect(Object.keys(overridden('redis: !reset null'))).toEqual(['api']);
   });

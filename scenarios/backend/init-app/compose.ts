@@ -90,7 +90,7 @@ function clearedIn({ cleared }: ComposeDocument, service: string): KeyPath[] {
 
 /** @param file the first one that defines the service */
 function containerOf(project: Project, file: string, name: string, service: Service): Container {
-  const { image, command, entrypoint, container_name, hostname, env_file = [] } = service;
+  const { image, command = null, entrypoint = null, container_name, hostname, env_file = [] } = service;
   const fromFiles = env_file
     .filter(({ path }, at) => project.has(path) && env_file.findLastIndex((one) => one.path === path) === at)
     .map(({ path, isRaw, givesValues }) => {
@@ -98,14 +98,16 @@ function containerOf(project: Project, file: string, name: string, service: Serv
       return givesValues ? variables : namesOnly(variables);
     });
   const env = merged(...fromFiles, variablesOf(service.environment));
+  for (const [key, value] of Object.entries(service.environment ?? {}))
+    if (value === null) env.set(key, null);
   checkCount(file, env.size);
   const inNetworks = Object.values(service.networks ?? {}).flatMap((one) => one?.aliases ?? []);
   return {
     name,
     aliases: [name, container_name, hostname, ...inNetworks].filter((alias) => alias !== undefined),
     ...(image !== undefined && { image }),
-    ...(command !== undefined && { command }),
-    ...(entrypoint !== undefined && { entrypoint }),
+    ...(command !== null && { command }),
+    ...(entrypoint !== null && { entrypoint }),
     ...(service.healthcheck?.test !== undefined && { healthcheck: service.healthcheck.test }),
     ...(service.stop_signal && { stopSignal: service.stop_signal }),
     ...(service.stop_grace_period && { stopGracePeriod: service.stop_grace_period }),
