@@ -85,6 +85,7 @@ function writeScenario(folder: string, { compose, entry, service }: Choices, out
     ...paragraphs('Hosts:', hostsOf(app)),
     ...paragraphs('Set-up:', setupOf(app)),
     ...paragraphs('Calls:', [callsOf(app, folder)]),
+    ...paragraphs('Login:', loginOf(app, folder)),
     '',
     ...written,
     '',
@@ -123,9 +124,23 @@ function setupOf({ servers, upAndDown, setup }: App): string[] {
   ];
 }
 
-function callsOf({ document, url, firstPath }: App, folder: string): string {
+function callsOf({ document, drafted, login, url, firstPath }: App, folder: string): string {
   if (document === undefined)
     return `only GET ${firstPath}, because no OpenAPI document was found. Record your API tests with "npx stormglass record -- npm test", or add what your users do to ${folder}/client.mjs.`;
   const where = 'file' in document ? document.file : url + document.path;
-  return `from the OpenAPI document at ${where}. If they need a login, write it in ${folder}/client.mjs.`;
+  const source =
+    drafted.length > 0
+      ? `from the routes in your sources, because no OpenAPI document was found. ${where} lists ${drafted.length}. A recording has truer values: "npx stormglass record -- npm test".`
+      : `from the OpenAPI document at ${where}.`;
+  return login === undefined
+    ? `${source} If the calls need a login, write it in ${folder}/client.mjs.`
+    : source;
+}
+
+function loginOf({ document, login }: App, folder: string): string[] {
+  if (document === undefined || login === undefined) return [];
+  const { signUp, logIn } = login;
+  return signUp === undefined
+    ? [`POST ${logIn.path}. No sign-up was found, so put an account into ${folder}/client.mjs.`]
+    : [`POST ${signUp.path}, then POST ${logIn.path}`];
 }

@@ -1,11 +1,9 @@
 /** Finds the OpenAPI document of an application: a file, or the path at which it offers one. */
 import type { Variables } from './env-files.ts';
+import { valueOf } from './expressions.ts';
+import { joinedPath, Mounts } from './mounts.ts';
 import type { Project } from './project.ts';
-import { joinedPath, mountOf } from './routes.ts';
 import type { Sources } from './sources.ts';
-
-/** An expression is followed through about this many constants. */
-const maxDepth = 3;
 
 export type ApiDocument =
   | { readonly file: string }
@@ -33,18 +31,20 @@ const showing = new RegExp(
 
 /**
  * A document that a framework makes from the code is preferred, because a file may be older than the code.
+ * @param module the module of NestJS that has the login. Of several documents, its session opens that one
  */
 export function findApiDocument(
   project: Project,
   sources: Sources,
   variables: Variables,
+  module?: string,
 ): ApiDocument | undefined {
   const at = (file: string, expressions: readonly string[]): ApiDocument => {
-    const parts = expressions.map((expression) => valueOf(expression, { file, sources, variables }, 0));
+    const parts = expressions.map((expression) => valueOf(expression, { file, sources, variables }));
     const path = joinedPath(parts.map((part) => part ?? '?'));
     return /^[\w./-]+$/.test(path) ? { path } : { unknownIn: file };
   };
-  const generated = ofFramework(sources);
+  const generated = ofFramework(sources, module);
   const offered = generated && at(generated.file, generated.path);
   if (offered !== undefined && 'path' in offered) return offered;
   const file =
@@ -56,13 +56,14 @@ export function findApiDocument(
   const page = sources.first(sending) ?? sources.first(showing);
   return page === undefined
     ? (offered ?? passedOver(project))
-    : at(page.file, [`'${mountOf(sources, page.file)}'`, page.groups[0]!]);
+    : at(page.file, [`'${new Mounts(sources).of(page.file)}'`, page.groups[0]!]);
 }
 
 /** The file that offers the document, and the expressions that make its path. */
-function ofFramework(sources: Sources): { file: string; path: string[] } | undefined {
+function ofFramework(sources: Sources, module = '(?!)'): { file: string; path: string[] } | undefined {
   const fastify = sources.first(/['"]@fastify\/swagger-ui['"]/)?.file;
-  const call = generating.map((offer) => sources.first(offer)).find(Boolean);
+  const ofModule = new RegExp(String.raw`include: \[[^\]]*\b${module}\b[^]{0,500}?${generating[0]!.source}`);
+  const call = [ofModule, ...generating].map((offer) => sources.first(offer)).find(Boolean);
   if (call === undefined) {
     const usual = usualPaths.flatMap(([sign, path]) => {
       const file = sources.first(sign)?.file;
@@ -107,37 +108,4 @@ function flawOf(text: string): string | undefined {
   return /\bpaths["']?[ \t]*:(\s|#.*\n|\{)*["']?\//.test(text)
     ? undefined
     : 'it lists no route under "paths"';
-}
-
-interface Scope {
-  readonly file: string;
-  readonly sources: Sources;
-  readonly variables: Variables;
-}
-
-/** The text of a string, a constant, a variable or a setting. */
-function valueOf(given: string, scope: Scope, depth: number): string | undefined {
-  const { file, sources, variables } = scope;
-  const expression = given.trim().replace(/ as \w+$|[,!]$/, '');
-  const inner = (text: string | undefined): string | undefined =>
-    text === undefined || depth > maxDepth ? undefined : valueOf(text, scope, depth + 1);
-  const [, literal] = /^['"`]([^'"`]*)['"`]$/.exec(expression) ?? [];
-  if (literal !== undefined) {
-    const parts = literal.split(/\$\{(.*?)\}/).map((part, at) => (at % 2 === 0 ? part : inner(part)));
-    return parts.includes(undefined) ? undefined : parts.join('');
-  }
-  if (/^\w+$/.test(expression)) {
-    const declaration = new RegExp(String.raw`\b(?:const|let) ${expression}(?:: \w+)? =\s*([^;\n]+)`);
-    return inner(declaration.exec(sources.texts.get(file)!)?.[1] ?? sources.first(declaration)?.groups[0]);
-  }
-  // `env.swagger.route` and `get('app.apiPrefix')` mostly stand for SWAGGER_ROUTE and API_PREFIX.
-  const keys = (/\(['"]([\w.]+)['"]/.exec(expression)?.[1] ?? /^[\w.]*/.exec(expression)![0]).split('.');
-  const words = keys.map((key) => key.replace(/([a-z])([A-Z])/g, '$1_$2').toUpperCase());
-  const names = words.map((_, at) => words.slice(at).join('_'));
-  const [, settings = ''] =
-    [...sources.texts].find(([path]) => path.includes(`/${keys.at(-2)}.config.`)) ?? [];
-  return (
-    names.map((name) => variables.get(name) ?? sources.variables.get(name)).find(Boolean) ??
-    inner(new RegExp(String.raw`\b${keys.at(-1)}: (['"].*)`).exec(settings)?.[1])
-  );
 }

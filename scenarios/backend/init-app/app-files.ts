@@ -3,8 +3,10 @@
  * TypeScript beside it, and might then put its own files elsewhere.
  */
 import type { App, Forwarded } from './app.ts';
+import { draftFile, draftText } from './code-routes/draft.ts';
 import { object, quote } from './literals.ts';
 import { localhostFile } from './localhost.ts';
+import { loginText } from './login-text.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
 import { fitsWorkflow, workflowText } from './workflow-text.ts';
@@ -20,16 +22,17 @@ export const workflowFile = 'nightly.yml';
 
 /** @param folder where they go, relative to the project; their paths are relative to it */
 export function appFiles(app: App, folder: string, inRepository: string): AppFile[] {
-  const { document, upAndDown, forwarded } = app;
+  const { drafted, upAndDown, forwarded } = app;
   return [
     {
       path: scenarioFile,
       about: 'the scenario: hosts, variables, load, faults',
       text: scenarioText(app, folder),
     },
-    document === undefined
-      ? { path: 'client.mjs', about: 'what clients do: add your calls', text: visiting(app) }
-      : { path: 'client.mjs', about: 'how a client logs in: fill it in', text: loggingIn(app) },
+    { path: 'client.mjs', ...clientOf(app) },
+    ...(drafted.length > 0
+      ? [{ path: draftFile, about: 'your routes, as your sources show them', text: draftText(drafted) }]
+      : []),
     ...(upAndDown
       ? [{ path: 'migrate.mjs', about: 'applies your SQL migrations', text: migrating(upAndDown) }]
       : []),
@@ -53,6 +56,13 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
         ]
       : []),
   ];
+}
+
+function clientOf(app: App): Omit<AppFile, 'path'> {
+  if (app.document === undefined) return { about: 'what clients do: add your calls', text: visiting(app) };
+  return app.login === undefined
+    ? { about: 'how a client logs in: fill it in', text: loggingIn(app) }
+    : { about: 'how a client logs in: check it', text: loginText(app.url, app.login) };
 }
 
 function visiting({ url, firstPath }: App): string {

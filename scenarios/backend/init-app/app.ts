@@ -3,6 +3,8 @@
  * project.
  */
 import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
+import type { CodeRoute } from './code-routes/code-route.ts';
+import type { Login } from './login.ts';
 import type { PackageManager } from './manifest.ts';
 import type { Stopping } from './stopping.ts';
 
@@ -49,6 +51,9 @@ export interface App {
   /** The first client asks for this path. */
   readonly firstPath: string;
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
+  /** The routes of the document that `init app` writes. Empty: it writes none. */
+  readonly drafted: readonly CodeRoute[];
+  readonly login: Login | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
   readonly upAndDown: (SqlClient & { readonly folder: string }) | undefined;
   /** Undefined if the application needs no help with localhost. */

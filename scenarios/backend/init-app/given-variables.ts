@@ -8,8 +8,9 @@ import type { Server } from './servers.ts';
 import type { Sources } from './sources.ts';
 
 const documentSwitch = /^ENABLE_(SWAGGER|(API_)?DOCS|OPENAPI)$|^(SWAGGER|(API_)?DOCS?|OPENAPI)_ENABLED?$/;
-const rateLimit =
-  /^((API|APP|AUTH|HTTP|COMMON|GLOBAL)_)?(RATE_?LIMIT(ER)?|THROTTLER?)_(MAX|LIMIT|POINTS|(MAX_)?REQUESTS)$/;
+const rateLimit = /(^|_)(RATE_?LIMIT(ER)?|THROTTLER?)_(\w+_)?(MAX|LIMIT|POINTS|REQUESTS)$/;
+/** The clients of a run would use up a usual limit in a few seconds, and test nothing after that. */
+const highLimit = '10000';
 const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
 const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
 /** The clients of these also take a `connectionString`. */
@@ -31,9 +32,8 @@ export function givenVariables(
     ...personal,
   );
   for (const name of all.keys()) if (documentSwitch.test(name)) all.set(name, 'true');
-  // The clients of a run would use up a usual limit in a few seconds, and test nothing after that.
   for (const [name, value] of all)
-    if (rateLimit.test(name) && /^[1-9]\d{0,3}$/.test(value ?? '')) all.set(name, '10000');
+    if (limitsClients(name) && /^[1-9]\d{0,3}$/.test(value ?? '')) all.set(name, highLimit);
   // services() refuses what is no name of a zone, such as UTC+0.
   if (zoneNamed(all.get('TZ') ?? '') === null) all.set('TZ', 'UTC');
   if (isNext(programs)) return all.set('NODE_ENV', 'production').set('NEXT_TELEMETRY_DISABLED', '1');
@@ -58,7 +58,7 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
   const isNeeded = (name: string, fallback: string | null): boolean => {
     const kind = kindOf(name);
     if (given.has(name) || isUnwanted(name)) return false;
-    if (required.has(name)) return true;
+    if (required.has(name) || limitsClients(name)) return true;
     if (listenVariable.test(name)) return /^(localhost|127\.0\.0\.1)$/.test(fallback ?? '');
     if (kind === undefined) return fallback === null && signingSecret.test(name);
     if (addressed.has(kind) || !servers.some((server) => server.kind === kind)) return false;
@@ -69,6 +69,7 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
     );
   };
   const valueOf = (name: string, fallback: string | null): string | null => {
+    if (limitsClients(name)) return highLimit;
     if (serverOfUrl(fallback)) return fallback;
     // Without a value, an optional login would stay empty, and the schema would refuse it.
     const login = kindOf(name)?.login;
@@ -83,6 +84,14 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
       .flatMap(({ kind }) => urlsByUse(sources, kind))
       .filter(([name]) => !given.get(name)),
   ]);
+}
+
+/** Other limits protect what the application itself calls, or are times. */
+function limitsClients(name: string): boolean {
+  return (
+    rateLimit.test(name) &&
+    !/MAIL|SMS|SMTP|QUEUE|JOB|WORKER|HOOK|OUT(BOUND|GOING)|DELAY|WAIT|RETRY|WINDOW/.test(name)
+  );
 }
 
 function isUnwanted(name: string): boolean {

@@ -41,6 +41,15 @@ export function readManifest(project: Project): Manifest {
   ]);
 }
 
+/** A package of a workspace is often just `server`, and the root has the product's name. Empty: none. */
+export function workspaceName(project: Project): string {
+  const { workspaceRoot } = project;
+  if (workspaceRoot === undefined) return '';
+  return (
+    manifestSchema.safeParse(jsonIn(project.peek(posix.join(workspaceRoot, 'package.json')))).data?.name ?? ''
+  );
+}
+
 /** Undefined if the text is not JSON. */
 export function jsonIn(text: string): unknown {
   try {

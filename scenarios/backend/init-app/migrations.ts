@@ -92,12 +92,14 @@ function firstFound<T>(...searches: readonly (() => T[])[]): T[] {
 }
 
 /** The script with the shortest name wins, and these count as so many more characters. */
-const penalty = { withoutVerb: 100, deployed: 200 };
+const penalty = { mayBeOneStep: 50, withoutVerb: 100, deployed: 200 };
 
 function fromScripts({ manifest, finder }: Reading, name: RegExp, isWanted: (step: Step) => boolean): Step[] {
   const rank = (script: string): number => {
     let sum = script.length;
     if (!/run|up|latest|deploy|all/.test(script)) sum += penalty.withoutVerb;
+    // With Kysely and knex, `up` applies only the next migration.
+    if (/\bup$/.test(script)) sum += penalty.mayBeOneStep;
     if (/prod|docker/.test(script)) sum += penalty.deployed;
     return sum;
   };
@@ -120,7 +122,9 @@ function withVerb(step: Step): Step {
 function usualCommand({ project, manifest, sources, finder }: Reading): Step[] {
   if (!project.files.some((path) => /(^|\/)migrations?\/.*\.([cm]?[jt]s|sql)$/.test(path))) return [];
   const packages = packagesOf(manifest);
-  const knexfile = project.files.find((path) => /(^|\/)knexfile\.\w+$/.test(path));
+  const knexfile = project.files.find(
+    (path) => /(^|\/)knexfile\.\w+$/.test(path) && !isOnlyForSqlite(project.peek(path)),
+  );
   const dataSource = sources.first(/export (default|const \w+(: \w+)? =) new DataSource\(/)?.file;
   const commands = [
     ['@adonisjs/lucid', ['node', 'ace', 'migration:run', '--force']],
@@ -134,6 +138,12 @@ function usualCommand({ project, manifest, sources, finder }: Reading): Step[] {
   ] as const;
   const [, command] = commands.find(([name, words]) => words && packages.includes(name)) ?? [];
   return command ? finder.stepsOf(command) : [];
+}
+
+/** Such settings serve the developer's own database. */
+function isOnlyForSqlite(settings: string): boolean {
+  const clients = settings.match(/\bclient: .*/g) ?? [];
+  return clients.length > 0 && clients.every((client) => /^client: ['"][\w-]*sqlite/.test(client));
 }
 
 function prismaSeed({ manifest, finder, project }: Reading): Step[] {

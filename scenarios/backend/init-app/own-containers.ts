@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Container } from './compose.ts';
-import type { Manifest } from './manifest.ts';
+import { workspaceName, type Manifest } from './manifest.ts';
 import type { Project } from './project.ts';
 import { imageName, serverKinds, serverOfContainer, sideTool, unsupportedContainer } from './server-kinds.ts';
 
@@ -23,7 +23,10 @@ export function ownContainers(
   );
   const built = unknown.filter((one) => hasOwnCode(project, one));
   if (service === undefined && built.length > 0) return built;
-  const main = service === undefined ? publishedImage(manifest, unknown) : named(unknown, service);
+  const main =
+    service === undefined
+      ? publishedImage([manifest.name, workspaceName(project)], unknown)
+      : named(unknown, service);
   if (main === undefined) return [];
   return built.includes(main) ? built : unknown.filter((one) => one === main || isSameImage(one, main));
 }
@@ -45,14 +48,17 @@ function hasOwnCode(project: Project, container: Container): boolean {
  * A product ships its compose file with its published image. Keycloak and Hasura need the database, too, so
  * the names must also show that it is this project.
  */
-function publishedImage(manifest: Manifest, unknown: readonly Container[]): Container | undefined {
+function publishedImage(names: readonly string[], unknown: readonly Container[]): Container | undefined {
   const coreOf = (name: string): string =>
     name
       .toLowerCase()
       .split(/[^a-z\d]+/)
       .filter((word) => word !== '' && !usualWord.test(word))
       .join('-');
-  const own = [manifest.name, posix.basename(manifest.name)].map(coreOf).filter(Boolean);
+  const own = names
+    .flatMap((name) => [name, posix.basename(name)])
+    .map(coreOf)
+    .filter(Boolean);
   const fitting = unknown.filter((one) => {
     const image = imageName(one);
     const isTool = sideTool.test(image) || serverKinds.some(({ pool }) => pool?.image.test(image));

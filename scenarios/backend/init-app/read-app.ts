@@ -7,6 +7,8 @@ import { urlOf } from './addresses.ts';
 import { findApiDocument } from './api-document.ts';
 import type { App } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
+import { draftFile, routesToDraft } from './code-routes/draft.ts';
+import { findRoutes } from './code-routes/find-routes.ts';
 import {
   committedVariables,
   exampleFile,
@@ -20,6 +22,7 @@ import { grammarOfEnv } from './env-loader.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { quote } from './literals.ts';
+import { findLogin } from './login.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations, jobsWithoutTables } from './migrations.ts';
 import {
@@ -75,7 +78,11 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const clients = kindsWithClient(packages, sources);
   const found = findServers(containers, clients, merged(sources.variables, given), hosts);
   const { servers, notes: onUndeclared } = deployedServers(project, found, programs.main.container, given);
-  const document = findApiDocument(project, sources, given);
+  const routes = findRoutes(sources, given);
+  const login = findLogin(routes, sources);
+  const document = findApiDocument(project, sources, given, login?.logIn.module);
+  const usable = document !== undefined && ('file' in document || 'path' in document) ? document : undefined;
+  const drafted = usable === undefined ? routesToDraft(routes) : [];
   const launcher = new Launcher({
     project,
     manifest,
@@ -143,8 +150,10 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     forwarded: launcher.forwarded,
     url: launcher.url,
     ready: ready ?? true,
-    firstPath: ready ?? healthPath(sources) ?? '/',
-    document: document !== undefined && ('file' in document || 'path' in document) ? document : undefined,
+    firstPath: ready ?? healthPath(sources, routes) ?? '/',
+    document: drafted.length > 0 ? { file: posix.join(folder, draftFile) } : usable,
+    drafted,
+    login,
     modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),
     addons: addons.allowed,
     node: node.seen,

@@ -1,13 +1,11 @@
 /** Finds the port of an application, and the paths of its routes. */
-import { posix } from 'node:path';
+import type { CodeRoute } from './code-routes/code-route.ts';
 import type { CommandLine } from './compose.ts';
 import type { Variables } from './env-files.ts';
+import { joinedPath, Mounts } from './mounts.ts';
 import type { Programs } from './programs.ts';
 import { optionIn } from './shell.ts';
 import type { Sources } from './sources.ts';
-
-/** The imports of a router are followed this far. */
-const maxDepth = 4;
 
 const portVariables = [
   'PORT',
@@ -52,35 +50,17 @@ export function checkedPath(healthcheck: CommandLine | undefined): string | unde
 }
 
 /** A route that looks like one for health. */
-export function healthPath(sources: Sources): string | undefined {
+export function healthPath(sources: Sources, routes: readonly CodeRoute[]): string | undefined {
+  const known = routes.find(
+    ({ method, path }) => method === 'get' && /^[^{]*\/(health(z|-?check)?|ping)$/.test(path),
+  );
+  if (known !== undefined) return known.path;
   const route = sources.first(
     /(?:\.get|\.use|Controller|Get)\(\s*['"`]\/?((?:[\w-]+\/)*(?:health(?:z|-?check)?|ping))['"`]/,
   );
-  if (route !== undefined) return joinedPath([mountOf(sources, route.file), route.groups[0]!]);
+  if (route !== undefined) return joinedPath([new Mounts(sources).of(route.file), route.groups[0]!]);
   const pages = [...sources.texts.keys()].map(
     (file) => /(?:app|pages)(\/api\/(?:health\w*|ping))[./]/.exec(file)?.[1],
   );
   return pages.find(Boolean);
-}
-
-export function joinedPath(parts: readonly string[]): string {
-  return `/${parts.join('/')}`.replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
-}
-
-/** The path at which other files mount the router of this one, as far as their text shows it. */
-export function mountOf(sources: Sources, file: string, depth = 0): string {
-  const stem = (path: string): string => path.replace(/\.[cm]?[jt]s$/, '').replace(/\/(index)?$/, '');
-  const imports = /(?:import|const) \{? ?(\w+) ?\}? (?:from |= require\()['"](\.[^'"]*)/g;
-  for (const {
-    file: user,
-    groups: [name, path],
-  } of depth < maxDepth ? sources.all(imports) : []) {
-    if (stem(posix.join(posix.dirname(user), path!)) !== stem(file)) continue;
-    const mount = new RegExp(
-      String.raw`(?:\.use\(|path: )(?:['"\x60]([\w./-]*)['"\x60],\s*)?(?:route: )?${name}\b`,
-    );
-    const match = mount.exec(sources.texts.get(user)!);
-    if (match !== null) return joinedPath([mountOf(sources, user, depth + 1), match[1] ?? '']);
-  }
-  return '';
 }

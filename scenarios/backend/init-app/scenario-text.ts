@@ -1,6 +1,7 @@
 /** The text of an application's scenario. */
 import { posix } from 'node:path';
 import type { App, AppProgram, AppServer } from './app.ts';
+import { draftFile } from './code-routes/draft.ts';
 import { fields, indented, key, list, object, quote } from './literals.ts';
 
 /** @param folder where the scenario is, relative to the project */
@@ -45,7 +46,7 @@ export function scenarioText(app: App, folder: string): string {
     document === undefined
       ? 'calls({ visit: {} })'
       : 'file' in document
-        ? `openApi(${path(document.file)}, { url: ${quote(app.url)} })`
+        ? `openApi(${app.drafted.length > 0 ? quote(`./${draftFile}`) : path(document.file)}, { url: ${quote(app.url)} })`
         : `openApi(${quote(app.url + document.path)})`;
   const imports = new Set([
     document ? 'openApi' : 'calls',

@@ -1,0 +1,83 @@
+/** Reads the fields of a schema of zod, Joi or yup. */
+import { itemsAfter, itemsAt, outline, quotedWords } from './brackets.ts';
+import { objectOf, optionalFields, type Field, type Schema } from './code-route.ts';
+import type { Code, Definitions } from './definitions.ts';
+
+/** Schemas may contain themselves. */
+export const maxDepth = 3;
+
+const objectStart =
+  /\b(?:z|Joi|joi|yup|Yup)\s*\.(?:strictO|looseO|o)bject\((?:\)\s*\.(?:keys|shape)\()?\s*\{/;
+const types = [
+  [/\.array\(/, 'array'],
+  [/(\.o|O)bject\(|\.record\(/, 'object'],
+  [/\.(number|int)\(/, 'integer'],
+  [/\.bool(ean)?\(/, 'boolean'],
+] as const;
+const formats = [
+  [/\.email\(/, 'email'],
+  [/\.[ug]uid\w*\(/, 'uuid'],
+  [/\.ur[il]\(/, 'uri'],
+  [/\.(date(time)?|isoDate)\(/, 'date-time'],
+] as const;
+
+/** The fields of the first schema of an object in the code. */
+export function validatorFields({ file, text }: Code, definitions: Definitions, depth = 0): Field[] {
+  if (depth > maxDepth) return [];
+  const fields = itemsAfter(text, objectStart).flatMap((item): Field[] => {
+    const [, name, written = name!] = /^['"]?(\w+)['"]?(?::\s*(.*))?$/s.exec(item) ?? [];
+    if (name === undefined) return [];
+    const base = definitions.of(/^\w*/.exec(written)![0], file)?.text ?? '';
+    const rule = base + written;
+    const calls = outline(rule);
+    const isRequired = /\b(joi|yup)\b/i.test(calls)
+      ? /\.required\(/.test(calls)
+      : !/\.(optional|nullish|default)\(/.test(calls);
+    return [{ name, isRequired, schema: schemaOf({ file, text: rule }, definitions, depth) }];
+  });
+  return /\}\)\s*\.partial\(\)/.test(text) ? optionalFields(fields) : fields;
+}
+
+function schemaOf(code: Code, definitions: Definitions, depth: number): Schema {
+  const calls = outline(code.text);
+  const given = (call: RegExp): string => {
+    const match = call.exec(calls);
+    return match === null ? '' : itemsAt(code.text, match.index + match[0].length - 1).join();
+  };
+  const type = types.find(([sign]) => sign.test(calls))?.[1] ?? 'string';
+  if (type === 'object') return objectOf(validatorFields(code, definitions, depth + 1));
+  if (type === 'array' && depth <= maxDepth) {
+    const text = given(/\.(items|of)\(/) || given(/\.array\(/);
+    return { type, items: schemaOf({ ...code, text }, definitions, depth + 1) };
+  }
+  if (type !== 'string') return { type };
+  return textSchema({
+    choices: choicesIn({ ...code, text: given(/\.(enum|nativeEnum|literal|valid|oneOf)\(/) }, definitions),
+    format: formats.find(([sign]) => sign.test(calls))?.[1],
+    least: given(/\.(min|length)\(/),
+    most: given(/\.(max|length)\(/),
+  });
+}
+
+/** The values of a list, or of the list or enum that the code names. */
+export function choicesIn({ file, text }: Code, definitions: Definitions): string[] {
+  return quotedWords(definitions.of(text, file)?.text ?? text);
+}
+
+/** The lengths are source text. Only a number counts. */
+export function textSchema(rules: {
+  readonly choices: readonly string[];
+  readonly format: string | undefined;
+  readonly least: string;
+  readonly most: string;
+}): Schema {
+  const { choices, format } = rules;
+  const [minLength, maxLength] = [parseInt(rules.least, 10), parseInt(rules.most, 10)];
+  return {
+    type: 'string',
+    ...(choices.length > 0 && { enum: choices }),
+    ...(format !== undefined && { format }),
+    ...(minLength > 1 && { minLength }),
+    ...(maxLength > 0 && { maxLength }),
+  };
+}
