@@ -120,7 +120,7 @@ function setupOf({ servers, upAndDown, setup }: App): string[] {
   return [
     ...(schema.length > 2 ? [`${schema.length} files of SQL, up to ${schema.at(-1)}`] : schema),
     ...(upAndDown === undefined ? [] : [`the files of SQL in ${upAndDown.folder}`]),
-    ...setup.map(({ run, args }) => [run, ...args].join(' ')),
+    ...setup.map(({ run, args, ready }) => [run, ...args].join(' ') + (ready ? ', until it listens' : '')),
   ];
 }
 

@@ -4,6 +4,7 @@
  */
 import type { App, Forwarded } from './app.ts';
 import { draftFile, draftText } from './code-routes/draft.ts';
+import { copyingText, imageFile } from './image-files.ts';
 import { object, quote } from './literals.ts';
 import { localhostFile } from './localhost.ts';
 import { loginText } from './login-text.ts';
@@ -22,7 +23,7 @@ export const workflowFile = 'nightly.yml';
 
 /** @param folder where they go, relative to the project; their paths are relative to it */
 export function appFiles(app: App, folder: string, inRepository: string): AppFile[] {
-  const { drafted, upAndDown, forwarded } = app;
+  const { copies, drafted, upAndDown, forwarded } = app;
   return [
     {
       path: scenarioFile,
@@ -42,6 +43,15 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
             path: localhostFile,
             about: 'leads localhost to the hosts of the scenario',
             text: forwarding(forwarded),
+          },
+        ]
+      : []),
+    ...(copies.length > 0
+      ? [
+          {
+            path: imageFile,
+            about: 'renames settings as your Dockerfile does',
+            text: copyingText(copies, folder),
           },
         ]
       : []),

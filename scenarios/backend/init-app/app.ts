@@ -4,6 +4,7 @@
  */
 import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
 import type { CodeRoute } from './code-routes/code-route.ts';
+import type { Copy } from './dockerfile.ts';
 import type { Login } from './login.ts';
 import type { PackageManager } from './manifest.ts';
 import type { Stopping } from './stopping.ts';
@@ -58,7 +59,9 @@ export interface App {
   readonly upAndDown: (SqlClient & { readonly folder: string }) | undefined;
   /** Undefined if the application needs no help with localhost. */
   readonly forwarded: readonly Forwarded[] | undefined;
-  readonly setup: readonly AppProgram[];
+  /** The files that the image renames. */
+  readonly copies: readonly Copy[];
+  readonly setup: readonly (AppProgram & { readonly ready?: true })[];
   /** A replacement is a package, or a file beside the scenario. */
   readonly modules: Values;
   readonly addons: readonly string[];

@@ -1,4 +1,5 @@
 /** Finds what the image of a Dockerfile starts, and with which variables. */
+import { posix } from 'node:path';
 import {
   Arg,
   DockerfileParser,
@@ -14,6 +15,11 @@ import { interpolate, type Variables } from './env-files.ts';
 import { dockerfileValue } from './env-quoting.ts';
 import { badFile, type Project } from './project.ts';
 
+export interface Copy {
+  readonly from: string;
+  readonly to: string;
+}
+
 export interface Image {
   readonly env: Variables;
   readonly command?: CommandLine;
@@ -22,6 +28,9 @@ export interface Image {
   readonly stopSignal?: string;
   readonly port?: string;
   readonly node?: number;
+  readonly workdir?: string;
+  /** Each leads from the context of the build to the working folder. */
+  readonly copies?: readonly Copy[];
 }
 
 export const noImage: Image = { env: new Map() };
@@ -38,6 +47,19 @@ export function findDockerfile(project: Project): string | undefined {
     .filter((path) => /^(\.?docker\/)?([\w-]+\.)?(Docker|Container)file(\.[\w-]+)?$/i.test(path))
     .filter((path) => /^FROM .*node/im.test(project.peek(path)) && !/mail|test|e2e/i.test(path))
     .sort((a, b) => rank(a) - rank(b))[0];
+}
+
+/** The Dockerfile at the root of the workspace, if it names the folder of this package. */
+export function findSharedDockerfile(project: Project): string | undefined {
+  const { workspaceRoot = '.', root } = project;
+  if (workspaceRoot === '.') return undefined;
+  const path = posix.join(workspaceRoot, 'Dockerfile');
+  const folder = root.split(/[\\/]/).slice(-workspaceRoot.split('/').length).join('/');
+  const lastStage = project
+    .peek(path)
+    .split(/^FROM /im)
+    .at(-1)!;
+  return lastStage.split(/[\s"]+/).some((word) => `/${word}/`.includes(`/${folder}/`)) ? path : undefined;
 }
 
 /**
@@ -82,7 +104,11 @@ function writtenValue(property: Property): string {
   return dockerfileValue(property.getUnescapedValue() ?? '');
 }
 
-function changesBy(instruction: Instruction, { env }: Image, fill: (text: string) => string): Partial<Image> {
+function changesBy(
+  instruction: Instruction,
+  { env, workdir = '/', copies = [] }: Image,
+  fill: (text: string) => string,
+): Partial<Image> {
   if (instruction instanceof Env) {
     const own = instruction.getProperties().filter((one) => !ofTheImage.test(one.getName()));
     const pairs = own.map((one) => [one.getName(), fill(writtenValue(one)) || null] as const);
@@ -92,6 +118,8 @@ function changesBy(instruction: Instruction, { env }: Image, fill: (text: string
   const words = instruction instanceof JSONInstruction ? instruction.getJSONStrings() : [];
   const line =
     words.length > 0 ? words.map((word) => word.getValue().slice(1, -1).replace(/\\(.)/g, '$1')) : text;
+  // A path is only a hint, so a form such as `${NAME%.js}` must not stop the command.
+  const pathOf = (word: string): string => word.replaceAll('"', '').replace(/\$\{\w+\}|\$\w+/g, fill);
   switch (instruction.getKeyword()) {
     case 'CMD':
       return { command: line };
@@ -101,6 +129,15 @@ function changesBy(instruction: Instruction, { env }: Image, fill: (text: string
       return { healthcheck: text };
     case 'STOPSIGNAL':
       return { stopSignal: fill(text).trim() };
+    case 'WORKDIR':
+      return { workdir: posix.resolve(workdir, pathOf(text)) };
+    case 'COPY': {
+      const [from, to, ...more] = (typeof line === 'string' ? line.trim().split(/\s+/) : line).map(pathOf);
+      if (to === undefined || more.length > 0 || instruction.getTextContent().includes('--from=')) return {};
+      return {
+        copies: [...copies, { from: from!, to: posix.relative(workdir, posix.resolve(workdir, to)) }],
+      };
+    }
     case 'EXPOSE':
       return { port: /^\d*/.exec(fill(text))![0] };
     default:

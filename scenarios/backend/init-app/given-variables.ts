@@ -39,7 +39,8 @@ export function givenVariables(
   if (isNext(programs)) return all.set('NODE_ENV', 'production').set('NEXT_TELEMETRY_DISABLED', '1');
   // A run has the sources, and no TLS. In production, a program often wants a build and TLS. One that needs
   // no build, and runs beside its database in Compose, wants neither.
-  const isProven = main.container !== undefined && !/ts$/.test(main.step.file ?? '');
+  const { file = '', runsSource = false, env } = main.step;
+  const isProven = main.container !== undefined && (!/ts$/.test(file) || (runsSource && env.has('NODE_ENV')));
   return all.set('NODE_ENV', examples.get('NODE_ENV') || (isProven && all.get('NODE_ENV')) || 'development');
 }
 

@@ -2,9 +2,11 @@
 import { pointAtHosts, type Self } from './addresses.ts';
 import type { AppProgram, Forwarded } from './app.ts';
 import type { Container } from './compose.ts';
+import type { Copy } from './dockerfile.ts';
 import { merged, type Variables } from './env-files.ts';
 import { environmentOf, type Environment } from './environment.ts';
 import { neededByCode } from './given-variables.ts';
+import { imageFile, renamedSettings } from './image-files.ts';
 import { findLocalhost, forwardedPorts, localhostFile } from './localhost.ts';
 import { packagesOf, type Manifest } from './manifest.ts';
 import { isMadeUpAddress } from './private-values.ts';
@@ -38,6 +40,7 @@ export class Launcher {
   readonly url: string;
   /** Undefined if the application needs no help with localhost. */
   readonly forwarded: readonly Forwarded[] | undefined;
+  readonly copies: readonly Copy[];
   readonly #found: Found;
   readonly #self: Self;
   readonly #secrets: Secrets;
@@ -63,7 +66,9 @@ export class Launcher {
     for (const server of servers) this.#secrets.concealedArguments(commandWords(server));
     this.#whyLocalhost = findLocalhost(found, reached, values);
     this.forwarded = this.#whyLocalhost === undefined ? undefined : forwardedPorts(servers);
+    this.copies = renamedSettings(found.project, programs);
     const preloads = [
+      ...(this.copies.length > 0 ? [`--require ./${folder}/${imageFile}`] : []),
       ...(looksForCompiler(found) ? ['--require ts-node/register'] : []),
       ...(this.forwarded ? [`--require ./${folder}/${localhostFile}`] : []),
     ];

@@ -18,6 +18,8 @@ export interface Migrations {
   readonly schema: readonly string[];
   /** A folder of SQL files that also have a part to undo them. */
   readonly upAndDown?: string;
+  /** The application must start once before the jobs, because nothing else makes its tables. */
+  readonly needsStart: boolean;
   readonly jobs: readonly Step[];
   readonly notes: readonly string[];
 }
@@ -29,28 +31,34 @@ interface Reading {
   readonly finder: StepFinder;
 }
 
+const makingTables =
+  /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/;
+
 /** @param started what the application's own commands run before it */
 export function findMigrations(reading: Reading, started: readonly Step[], database: Server): Migrations {
   const { project, sources } = reading;
   const initial = initialFiles(project, database.container);
   const migrations = migrationJobs(reading, started);
-  const selfMigrating = sources.first(
-    /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/,
-  );
+  const selfMigrating = sources.first(makingTables);
   const files = migrations.length > 0 || selfMigrating !== undefined ? [] : sqlFiles(reading, initial.schema);
   const hasUndo = files.some((file) =>
     /^-- ?(migrate:down|\+(goose|migrate) down|down migration)/im.test(project.peek(file)),
   );
   const seeds = seedJobs(reading, started);
   const outside = seeds.map((seed) => externalApiOf(reading, seed)).find(Boolean);
-  const hasTables = migrations.length + files.length + initial.schema.length > 0;
+  const usable = outside === undefined ? seeds : [];
+  const hasTables =
+    migrations.length + files.length + initial.schema.length > 0 ||
+    usable.some(({ file = '' }) => makingTables.test(sources.texts.get(file) ?? ''));
+  const generator = selfMigrating === undefined ? generatorOf(reading) : undefined;
   return {
     schema: [...initial.schema, ...(hasUndo ? [] : files)],
     ...(hasUndo && { upAndDown: posix.dirname(files[0]!) }),
-    jobs: [...migrations, ...(outside === undefined && hasTables ? seeds : [])],
+    needsStart: !hasTables && generator === undefined,
+    jobs: [...migrations, ...(hasTables || selfMigrating !== undefined ? usable : [])],
     notes: [
       ...initial.notes,
-      ...(hasTables ? [] : [withoutTables(reading, database, selfMigrating?.file)]),
+      ...(hasTables ? [] : [withoutTables(database, generator, selfMigrating?.file)]),
       ...(outside === undefined
         ? []
         : [
@@ -227,19 +235,21 @@ function journalOf(project: Project, folder: string): string[] | undefined {
   return data?.entries.map(({ tag }) => posix.join(folder, `${tag}.sql`)).filter((file) => files.has(file));
 }
 
+/** The command that writes the migrations which the project lacks. */
+function generatorOf({ manifest, project }: Reading): string | undefined {
+  if (packagesOf(manifest).includes('drizzle-kit')) return 'npx drizzle-kit generate';
+  return prismaSchema(project) === undefined ? undefined : 'npx prisma migrate dev';
+}
+
 function withoutTables(
-  { manifest, project }: Reading,
   { kind }: Server,
+  generator: string | undefined,
   selfMigrating: string | undefined,
 ): string {
-  if (selfMigrating !== undefined)
-    return `No command for migrations was found, but ${selfMigrating} makes the tables. If the application runs that file at its start, both replicas do so at once. If they collide, that is a finding. To look past it, write replicas: 1.`;
-  const packages = packagesOf(manifest);
   const schema = `${kind.name}({ schema })`;
-  const how = packages.includes('drizzle-kit')
-    ? `Write them as SQL with "npx drizzle-kit generate", and name those files in ${schema}.`
-    : prismaSchema(project) !== undefined
-      ? `Write them as SQL with "npx prisma migrate dev", and name those files in ${schema}.`
-      : `If the application does not make its tables, name a file of SQL in ${schema}, or add a job to setup.`;
-  return `No migrations were found, so the database begins empty. ${how}`;
+  if (generator !== undefined)
+    return `No migrations were found, so the database begins empty. Write them as SQL with "${generator}", and name those files in ${schema}.`;
+  return selfMigrating === undefined
+    ? `No migrations were found, so the set-up starts the application once. If that makes no tables, name a file of SQL in ${schema}, or add a job to setup.`
+    : `No command for migrations was found, but ${selfMigrating} makes the tables. So the set-up starts the application once. To test two replicas that migrate at once, remove that job.`;
 }

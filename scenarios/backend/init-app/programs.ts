@@ -1,6 +1,6 @@
 /** Finds the programs of an application: the one that serves, and its workers. */
 import type { CommandLine, Container } from './compose.ts';
-import { findDockerfile, noImage, readDockerfile, type Image } from './dockerfile.ts';
+import { findDockerfile, findSharedDockerfile, noImage, readDockerfile, type Image } from './dockerfile.ts';
 import { merged } from './env-files.ts';
 import { undoing } from './job-kinds.ts';
 import type { Manifest } from './manifest.ts';
@@ -47,10 +47,13 @@ export function findPrograms(
   const container =
     own.find(({ name }) => name === choices.service) ??
     own.filter((one) => rank(one) < 2).sort((a, b) => rank(a) - rank(b))[0];
-  const dockerfile = container?.build?.dockerfile ?? findDockerfile(project);
+  const ownFile = container?.build?.dockerfile ?? findDockerfile(project);
+  const dockerfile = ownFile ?? findSharedDockerfile(project);
   const imageOf = (one?: Container): Image => {
     const path = one?.build?.dockerfile ?? dockerfile;
-    return path === undefined ? noImage : readDockerfile(project, path, one?.build);
+    const read = path === undefined ? noImage : readDockerfile(project, path, one?.build);
+    // The command of a shared image names the scripts and paths of the workspace's root.
+    return (one?.build ?? ownFile) === undefined ? { ...read, command: [], entrypoint: [] } : read;
   };
   const image = imageOf(container);
   const procfile = new Map(

@@ -145,7 +145,13 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       host: hostName(name, hosts),
       stopping: stopping?.options,
     })),
-    setup: jobs.map((step) => launcher.programOf(step)),
+    copies: launcher.copies,
+    setup: [
+      ...(migrations?.needsStart
+        ? [{ ...launcher.programOf(programs.main.step), ready: true as const }]
+        : []),
+      ...jobs.map((step) => launcher.programOf(step)),
+    ],
     upAndDown,
     forwarded: launcher.forwarded,
     url: launcher.url,

@@ -31,7 +31,7 @@ export function scenarioText(app: App, folder: string): string {
   ];
   const jobs = [
     ...(app.upAndDown ? ["{ run: './migrate.mjs' }"] : []),
-    ...app.setup.map((job) => program(job)),
+    ...app.setup.map((job) => (job.ready ? program(job, 'ready: true') : program(job))),
   ];
   const options = [
     "client: './client.mjs',",

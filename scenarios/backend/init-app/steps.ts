@@ -12,6 +12,8 @@ import { leadingOptions, optionIn, simpleCommands } from './shell.ts';
 export interface Step {
   readonly file?: string;
   readonly tool?: string;
+  /** The command itself names a file of TypeScript, and no build of it. */
+  readonly runsSource?: true;
   readonly args: readonly string[];
   /** The command sets these variables. */
   readonly env: Variables;
@@ -190,7 +192,14 @@ export class StepFinder {
     const tool = toolOfFile(path);
     if (tool !== undefined) return this.#command([tool, ...args], setting);
     const file = sourceOf(this.#project, path === '.' ? this.#manifest.main || 'index' : path);
-    return [{ ...setting, ...(file === undefined ? { tool: posix.basename(path) } : { file }), args }];
+    return [
+      {
+        ...setting,
+        ...(file === undefined ? { tool: posix.basename(path) } : { file }),
+        ...(/\.[cm]?ts$/.test(path) && { runsSource: true }),
+        args,
+      },
+    ];
   }
 }
 

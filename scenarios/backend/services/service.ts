@@ -62,6 +62,11 @@ export interface Service {
 /** A program that runs to its end before the seeds, such as a migration. */
 export interface SetupJob extends Pick<Service, 'run' | 'args' | 'modules' | 'addons'> {
   readonly env?: Environment;
+  /**
+   * It is a server that migrates at its start. It is stopped once it listens and has got no data for 5 s, or
+   * has listened for 60 s. Default: it must end by itself.
+   */
+  readonly ready?: boolean;
   /** As for a service, but without functions: the set-up runs in another process. */
   readonly commands?: { readonly [name: string]: string | null };
 }
@@ -151,7 +156,13 @@ export function checkJob(name: string, given: string | SetupJob): SetupJob {
     modules: true,
     addons: true,
     commands: true,
+    ready: true,
   });
+  if (typeof (job.ready ?? false) !== 'boolean')
+    refuse(
+      `ready of the job "${name}" must be true or false; got ${inspect(job.ready)}`,
+      'Write ready: true.',
+    );
   if (Object.values(job.commands ?? {}).some((stub) => typeof stub === 'function'))
     refuse(`a command of the job "${name}" is a function`, 'Give the file of a Node program in its place.');
   return job;

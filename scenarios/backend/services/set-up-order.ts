@@ -21,7 +21,15 @@ export function setUpOf(
     const { env = {}, ...job } = checkJob(name, one);
     checkZone(name, env);
     const command = [job.run, ...(job.args ?? [])].join(' ');
-    return { ...filesOf(name, job, from), ...common, command, name, env, restartMs: null };
+    return {
+      ...filesOf(name, job, from),
+      ...common,
+      command,
+      name,
+      env,
+      restartMs: null,
+      ...(job.ready && { ready: true as const }),
+    };
   });
   const servers = programs.flatMap((program, host) => {
     const { entry, name, env, argv, restartMs } = program;

@@ -44,9 +44,20 @@ test('a Redis has the data again after a crash, also with an append-only file; v
   expect([...menus]).toEqual([expect.stringMatching(/^tea,oat,.*then$/)]);
 });
 
+test('a job with ready is stopped once it listens and is quiet, and the next one follows', async () => {
+  const server = `
+    import { createServer } from 'node:net';
+    import { ask } from './redis.mjs';
+    setTimeout(() => createServer().listen(3000), 7_000);
+    for (const second of [10, 14]) setTimeout(() => ask('APPEND menu ' + second), second * 1_000);`;
+  const setup = [{ run: 'server.mjs', ready: true }, 'second.mjs'];
+  expect(await menuOf(cafe(folderWith({ ...files, 'server.mjs': server }), { setup }))).toBe('1014,then');
+});
+
 test('wrong jobs are refused at once', () => {
   const from = folderWith(files);
   expect(() => cafe(from, { setup: 'first.mjs' })).toThrow('setup must be a list of jobs');
+  expect(() => cafe(from, { setup: [{ run: 'first.mjs', ready: '/up' }] })).toThrow('true or false');
   expect(() => cafe(from, { setup: ['none.mjs'] })).toThrow('there is no file none.mjs');
   expect(() => cafe(from, { setup: [{ run: 'first.mjs', replicas: 2 }] })).toThrow('replicas');
   expect(() => cafe(from, { setup: [{ run: 'first.mjs', commands: { git: () => '' } }] })).toThrow(

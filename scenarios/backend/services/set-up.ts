@@ -28,7 +28,7 @@ import { checkWritable, remove } from '../../engine/input/whole-file.ts';
 export type PlainProgram = Omit<Program, 'names' | 'prepare' | 'setUp'>;
 
 /** `command`: its file as the scenario names it, and its arguments. */
-export type Job = PlainProgram & { readonly command: string };
+export type Job = PlainProgram & { readonly command: string; readonly ready?: true };
 
 export interface SetUpOrder {
   /** The built-in servers. `kind` names their program, and `service` stands for all its replicas. */

@@ -10,6 +10,9 @@ import type { Job, SetUpOrder } from '../services/set-up.ts';
 
 /** A job looks this often whether it is its turn. Before the first look, the servers have started. */
 const LOOK_US = 100_000;
+/** A server may listen first and migrate then. One that polls its database never gets quiet. */
+const QUIET_US = 5_000_000;
+const LISTENS_US_MAX = 60_000_000;
 
 export class JobHosts {
   readonly system: System;
@@ -45,7 +48,7 @@ export class JobHosts {
       process: (ports) =>
         ports.node < servers.length
           ? this.#kernelOf(ports, programs[ports.node]!)
-          : this.#inTurn(ports, programs[ports.node]!),
+          : this.#inTurn(ports, programs[ports.node]!, jobs[ports.node - servers.length]!),
     };
   }
 
@@ -80,15 +83,31 @@ export class JobHosts {
     return kernel;
   }
 
-  #inTurn(ports: Ports, program: Program): Process {
+  #inTurn(ports: Ports, program: Program, { ready }: Job): Process {
     const kernel = (): Kernel | undefined => this.#kernels.get(ports.node);
     const wait = (): void => ports.timers.set(LOAD_TIMER, ports.clock.monotonicUs() + LOOK_US);
-    const look = (): void =>
-      this.job?.name === program.name ? this.#kernelOf(ports, program).start() : wait();
+    let [listensUs, quietUs] = [0, 0];
+    const stopIfSettled = (running: Kernel): void => {
+      if (running.endpoints.listening.length > 0)
+        [listensUs, quietUs] = [listensUs + LOOK_US, quietUs + LOOK_US];
+      if (quietUs < QUIET_US && listensUs < LISTENS_US_MAX) wait();
+      else running.call(() => running.service.life.exit(0));
+    };
+    const look = (): void => {
+      const running = kernel();
+      if (running?.service.life.hasEnded) return;
+      if (running !== undefined) return stopIfSettled(running);
+      if (this.job?.name !== program.name) return wait();
+      this.#kernelOf(ports, program).start();
+      if (ready) wait();
+    };
     return {
       start: wait,
       wake: (key) => (key === LOAD_TIMER ? look() : kernel()?.wake()),
-      receive: (from, message) => kernel()?.receive(from, message),
+      receive: (from, message) => {
+        quietUs = 0;
+        kernel()?.receive(from, message);
+      },
       synced: (token, error) => kernel()?.synced(token, error),
       describe: () => kernel()?.describe() ?? null,
     };

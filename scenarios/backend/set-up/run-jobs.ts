@@ -79,10 +79,13 @@ function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRu
 }
 
 function unfinished(hosts: JobHosts): CannotRun {
-  const what = `The set-up job ${hosts.job!.command} has not ended after ${LENGTH_MS / 60_000} simulated minutes.`;
+  const { command, ready } = hosts.job!;
+  const what = `The set-up job ${command} has not ${ready ? 'listened' : 'ended'} after ${LENGTH_MS / 60_000} simulated minutes.`;
   const { facts, missesHost } = hosts.whyRunning();
   const next = missesHost
     ? 'Only the built-in servers run during the set-up. Give the job their addresses, in its `env`.'
-    : 'A job must end by itself: close its connections, or call process.exit(0) after its work.';
+    : ready
+      ? MEND
+      : 'A job must end by itself: close its connections, or call process.exit(0) after its work. For a server that migrates at its start, write ready: true.';
   return new CannotRun('BAD_SETUP', [what, ...facts].join('\n  '), next);
 }
