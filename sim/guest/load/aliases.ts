@@ -73,6 +73,20 @@ export function compilesToRequire(file: string): boolean {
   return requires;
 }
 
+const lacking = new Map<string, boolean>();
+
+/** Whether the project compiles this file to CommonJS without `esModuleInterop`. */
+export function lacksInterop(file: string): boolean {
+  if (!compilesToRequire(file)) return false;
+  const folder = dirname(file);
+  if (!lacking.has(folder)) {
+    const { module = '', esModuleInterop = /^node/i.test(module) } =
+      getTsconfig(folder, 'tsconfig.json', parsedFiles)?.config.compilerOptions ?? {};
+    lacking.set(folder, !esModuleInterop);
+  }
+  return lacking.get(folder)!;
+}
+
 function moduleOption(folder: string): string {
   try {
     return getTsconfig(folder, 'tsconfig.json', parsedFiles)?.config.compilerOptions?.module ?? '';

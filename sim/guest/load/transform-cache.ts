@@ -18,7 +18,7 @@ import { dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { threadId } from 'node:worker_threads';
 import { realFolder } from '../../platform/real-paths.ts';
-import { assignsFields } from './aliases.ts';
+import { assignsFields, lacksInterop } from './aliases.ts';
 import type { Transformed } from './transform.ts';
 import { transform, transformerText } from './transform.ts';
 
@@ -46,7 +46,7 @@ export function transformed(file: string, source: string, isModule: boolean): Tr
 export function cacheIn(folder: string, file: string, source: string, isModule: boolean): Transformed {
   const entry = join(folder, digest(file));
   const isTypeScript = /\.[mc]?tsx?$/.test(file);
-  const kind = `${isModule} ${isTypeScript && assignsFields(file)}`;
+  const kind = `${isModule} ${isTypeScript && assignsFields(file)} ${lacksInterop(file)}`;
   const sum = digest(`${(transformer ??= transformerText())}\n${kind}\n${source}`);
   const known = read(entry, sum);
   if (known !== null) return known;

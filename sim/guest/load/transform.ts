@@ -5,10 +5,11 @@
 import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
-import { assignsFields } from './aliases.ts';
+import { assignsFields, lacksInterop } from './aliases.ts';
 import { dropTypeOfClass, hideDefaultValues, withDecorators } from './decorators.ts';
 import { arrangeFields } from './fields.ts';
 import { exportsOf, namesOf } from './names.ts';
+import { withPlainStarImports } from './star-imports.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
 
 /** The names that replace module syntax in the output: imports, and `import.meta`. */
@@ -158,7 +159,14 @@ function transformWithBabel(
   const [, problem] = /^exports\.__JITI_ERROR__ = (.*)$/.exec(code) ?? [];
   if (problem !== undefined) throw syntaxError(file, JSON.parse(problem) as Problem);
   const text = withDecorators(code.replaceAll('__esModuleOfSource', '__esModule'), assigns);
-  return { code: isModule ? asModule(text) : text, imports, exports, awaits, mapped: hasMap ? output : '' };
+  const body = isModule ? asModule(text) : text;
+  return {
+    code: lacksInterop(file) ? withPlainStarImports(body, source) : body,
+    imports,
+    exports,
+    awaits,
+    mapped: hasMap ? output : '',
+  };
 }
 
 /** Otherwise Babel maps to the sources that the file's own source map names. */
