@@ -129,7 +129,7 @@ function callsOf({ document, drafted, login, url, firstPath }: App, folder: stri
     return `only GET ${firstPath}, because no OpenAPI document was found. Record your API tests with "npx stormglass record -- npm test", or add what your users do to ${folder}/client.mjs.`;
   const where = 'file' in document ? document.file : url + document.path;
   const source =
-    drafted.length > 0
+    drafted.length > 0 && 'file' in document
       ? `from the routes in your sources, because no OpenAPI document was found. ${where} lists ${drafted.length}. A recording has truer values: "npx stormglass record -- npm test".`
       : `from the OpenAPI document at ${where}.`;
   return login === undefined

@@ -59,6 +59,14 @@ export function findApiDocument(
     : at(page.file, [`'${new Mounts(sources).of(page.file)}'`, page.groups[0]!]);
 }
 
+/** The document of NestJS has only the fields with `ApiProperty`. Its plugin adds the others in a build. */
+export function lacksFields(project: Project, sources: Sources): boolean {
+  if (sources.first(/SwaggerModule\.setup\(/) === undefined) return false;
+  return (
+    project.peek('nest-cli.json').includes('@nestjs/swagger') || sources.first(/\bApiProperty/) === undefined
+  );
+}
+
 /** The file that offers the document, and the expressions that make its path. */
 function ofFramework(sources: Sources, module = '(?!)'): { file: string; path: string[] } | undefined {
   const fastify = sources.first(/['"]@fastify\/swagger-ui['"]/)?.file;

@@ -1,7 +1,7 @@
 /** Projects as published products ship them: an image without a build, and a server in a package. */
 import { describe, expect, test } from 'vitest';
 import { appFiles } from './app-files.ts';
-import { appIn, appOf, folderWith, needing } from './project.test-support.ts';
+import { appIn, appOf, folderWith, needing, type Files } from './project.test-support.ts';
 
 const compose = (services: object) => ({
   'compose.yaml': JSON.stringify({ services: { ...services, db: { image: 'postgres' } } }),
@@ -103,4 +103,52 @@ test('no workflow holds a path that GitHub would evaluate', () => {
   const paths = (folder: string) => appFiles(appOf({}), 'stormglass', folder).map(({ path }) => path);
   expect(paths('apps/api')).toContain('nightly.yml');
   expect(paths('apps/${{ github.sha }}')).not.toContain('nightly.yml');
+});
+
+describe('the set-up', () => {
+  const jobsOf = (files: Files, scripts = {}) =>
+    appOf(files, { scripts, ...needing('pg', 'knex') }).setup.map(({ run, args, ready }) =>
+      [run, ...args, ...(ready ? ['ready'] : [])].join(' '),
+    );
+  const seed = { seed: 'node seed.js' };
+
+  test('starts an application that migrates by itself, and not a knexfile for SQLite', () => {
+    const files = {
+      'src/server.js': 'await knex.migrate.latest();',
+      'knexfile.js': "module.exports = { client: 'sqlite3' };",
+      'migrations/1.js': '',
+      'seed.js': '',
+    };
+    expect(jobsOf(files, seed)).toEqual(['src/server.js ready', 'seed.js']);
+  });
+
+  test('is the seed script alone if that makes the tables', () => {
+    expect(jobsOf({ 'seed.js': 'connect({ synchronize: true })' }, seed)).toEqual(['seed.js']);
+  });
+
+  test('applies all migrations, not the next one', () => {
+    const scripts = { 'migrate:up': 'node migrate.js up', 'migrate:latest': 'node migrate.js latest' };
+    expect(jobsOf({ 'migrate.js': '' }, scripts)).toEqual(['migrate.js latest']);
+  });
+});
+
+test('a package gets the service and the Dockerfile of its workspace, with renamed settings', () => {
+  const files = {
+    ...compose({ main: { image: 'acme/shop', environment: { SIZE: 'large' } } }),
+    Dockerfile: `FROM node\nARG DIR=/app\nWORKDIR $DIR\nCOPY apps/server apps/server
+      COPY --chown=a:a docker.json "\${DIR}"/settings.json\nCOPY docker.json /etc/other.json\nCMD ["node", "wrong.js"]`,
+    'docker.json': '{}',
+    'apps/server/package.json':
+      '{ "name": "server", "scripts": { "start": "NODE_ENV=production tsx run.ts" } }',
+    'apps/server/run.ts': 'limit(process.env.SHOP_RATE_LIMIT_LOGIN_MAX, process.env.MAIL_RATE_LIMIT_MAX);',
+    'apps/server/wrong.js': '',
+  };
+  const { main, copies, env } = appIn(`${folderWith(files, { workspaces: ['apps/*'] })}/apps/server`);
+  expect([main.run, copies]).toEqual(['run.ts', [{ from: '../../docker.json', to: '../../settings.json' }]]);
+  expect(Object.fromEntries(env)).toMatchObject({
+    SIZE: 'large',
+    NODE_ENV: 'production',
+    SHOP_RATE_LIMIT_LOGIN_MAX: '10000',
+  });
+  expect(env.has('MAIL_RATE_LIMIT_MAX')).toBe(false);
 });

@@ -4,7 +4,7 @@ import { isEnvFile } from '../../../sim/platform/env-files.ts';
 import { projectNode } from '../../engine/project/project-node.ts';
 import { findAddons } from './addons.ts';
 import { urlOf } from './addresses.ts';
-import { findApiDocument } from './api-document.ts';
+import { findApiDocument, lacksFields } from './api-document.ts';
 import type { App } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
 import { draftFile, routesToDraft } from './code-routes/draft.ts';
@@ -82,7 +82,8 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const login = findLogin(routes, sources);
   const document = findApiDocument(project, sources, given, login?.logIn.module);
   const usable = document !== undefined && ('file' in document || 'path' in document) ? document : undefined;
-  const drafted = usable === undefined ? routesToDraft(routes) : [];
+  const needsDraft = usable === undefined || ('path' in usable && lacksFields(project, sources));
+  const drafted = needsDraft ? routesToDraft(routes) : [];
   const launcher = new Launcher({
     project,
     manifest,
@@ -157,7 +158,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     url: launcher.url,
     ready: ready ?? true,
     firstPath: ready ?? healthPath(sources, routes) ?? '/',
-    document: drafted.length > 0 ? { file: posix.join(folder, draftFile) } : usable,
+    document: usable ?? (drafted.length > 0 ? { file: posix.join(folder, draftFile) } : undefined),
     drafted,
     login,
     modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),

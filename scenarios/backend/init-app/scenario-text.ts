@@ -41,15 +41,8 @@ export function scenarioText(app: App, folder: string): string {
     '// Programs find .env empty, so its secrets reach no run and no report.',
     'hideEnvFiles: true,',
   ];
-  const { document } = app;
-  const workload =
-    document === undefined
-      ? 'calls({ visit: {} })'
-      : 'file' in document
-        ? `openApi(${app.drafted.length > 0 ? quote(`./${draftFile}`) : path(document.file)}, { url: ${quote(app.url)} })`
-        : `openApi(${quote(app.url + document.path)})`;
   const imports = new Set([
-    document ? 'openApi' : 'calls',
+    app.document ? 'openApi' : 'calls',
     'atomicCalls',
     'healthy',
     'production',
@@ -73,11 +66,18 @@ ${indented(hosts.join('\n'), 3)}
 ${indented(options.join('\n'), 3)}
     },
   ),
-  workload: ${workload},
+  workload: ${workloadOf(app, path)},
   faults: production(),
   properties: [...healthy(), atomicCalls()],
 });
 `;
+}
+
+function workloadOf({ document, drafted, url }: App, path: (file: string) => string): string {
+  if (document === undefined) return 'calls({ visit: {} })';
+  const draft = drafted.length > 0 ? quote(`./${draftFile}`) : undefined;
+  if ('file' in document) return `openApi(${draft ?? path(document.file)}, { url: ${quote(url)} })`;
+  return `openApi(${quote(url + document.path)}${draft === undefined ? '' : `, { fieldsFrom: ${draft} }`})`;
 }
 
 function constants({ env, open, modules, addons }: App): string[] {

@@ -8,6 +8,7 @@ import type { CallFields, CallsOptions } from '../services/calls.ts';
 import { calls } from '../services/calls.ts';
 import { lazyWorkload } from '../services/lazy-workload.ts';
 import { ApiDocument, refuse } from './document.ts';
+import { withFieldsFrom } from './missing-fields.ts';
 import { offeredAt } from './offered.ts';
 import { drawRequest } from './requests.ts';
 import type { Route } from './routes.ts';
@@ -25,6 +26,8 @@ export interface OpenApiOptions extends CallsOptions {
   readonly only?: readonly string[];
   /** Routes not to call. */
   readonly except?: readonly string[];
+  /** The file of a second document. It gives the body of each route for which the first names no field. */
+  readonly fieldsFrom?: string;
 }
 
 const ADDRESS = /^https?:\/\/[^/]/;
@@ -39,12 +42,17 @@ const EXAMPLE = "Write openApi('../openapi.yaml', { url: 'http://api:3000' }).";
  */
 export function openApi(source: string, options: OpenApiOptions = {}): Workload {
   checkArguments(source, options);
+  const { fieldsFrom } = options;
+  const located = {
+    ...options,
+    ...(fieldsFrom !== undefined && { fieldsFrom: fileOfCaller(openApi, fieldsFrom) }),
+  };
   if (!ADDRESS.test(source)) {
     const file = fileOfCaller(openApi, source);
-    return lazyWorkload(() => callsOf(ApiDocument.inFile(file), options), true);
+    return lazyWorkload(() => callsOf(ApiDocument.inFile(file), located), true);
   }
   const url = options.url ?? new URL(source).origin;
-  return lazyWorkload((system) => callsOf(offeredAt(source, system), { ...options, url }), true);
+  return lazyWorkload((system) => callsOf(offeredAt(source, system), { ...located, url }), true);
 }
 
 function checkArguments(source: string, options: OpenApiOptions): void {
@@ -52,6 +60,7 @@ function checkArguments(source: string, options: OpenApiOptions): void {
     url: true,
     only: true,
     except: true,
+    fieldsFrom: true,
     thinkMs: true,
     perSecond: true,
     weights: true,
@@ -61,15 +70,22 @@ function checkArguments(source: string, options: OpenApiOptions): void {
     throw new ScenarioError(`openApi(): ${what}; got ${inspect(value)}.`, next);
   };
   if (typeof source !== 'string') wrong('it takes a file or an address', source);
-  const { url = source, only = [], except = [] } = options;
+  const { url = source, only = [], except = [], fieldsFrom = '' } = options;
+  if (typeof fieldsFrom !== 'string')
+    wrong('fieldsFrom takes a file', fieldsFrom, "Write fieldsFrom: './openapi.yaml'.");
   if (!ADDRESS.test(url) || !URL.canParse(url)) wrong('url must be the address of the service', options.url);
   for (const list of [only, except])
     if (!Array.isArray(list) || list.some((one) => typeof one !== 'string'))
       wrong('only and except take lists of routes', list, "Write except: ['DELETE /users/*'].");
 }
 
-function callsOf(document: ApiDocument, { url, only, except = [], ...options }: OpenApiOptions): Workload {
-  const all = routesOf(document);
+function callsOf(
+  document: ApiDocument,
+  { url, only, except = [], fieldsFrom, ...options }: OpenApiOptions,
+): Workload {
+  const listed = routesOf(document);
+  const all =
+    fieldsFrom === undefined ? listed : withFieldsFrom(ApiDocument.inFile(fieldsFrom), document, listed);
   if (all.length === 0) refuse(document.place, 'it has no route');
   const named = (patterns: readonly string[]): readonly Route[] =>
     patterns.flatMap((pattern) => routesLike(pattern, all, document));

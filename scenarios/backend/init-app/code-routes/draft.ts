@@ -21,7 +21,7 @@ export function draftText(routes: readonly CodeRoute[]): string {
   for (const route of routes)
     paths[route.path] = { ...paths[route.path], [route.method]: operationOf(route) };
   return `# Drafted from the text of your sources, so routes and fields may be missing or wrong.
-# The clients call what stands here. Correct it, and delete the routes that you do not want to test.
+# The clients make their calls from it. Correct it where a call never succeeds.
 ${stringify({ openapi: '3.0.3', paths }, { aliasDuplicateObjects: false })}`;
 }
 
