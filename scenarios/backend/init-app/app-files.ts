@@ -136,6 +136,9 @@ function forwarding(forwarded: readonly Forwarded[]): string {
 // If variables give all addresses, delete this file and its entry in NODE_OPTIONS.
 const { Server, Socket } = require('node:net');
 
+// A child process may start in another folder.
+process.env.NODE_OPTIONS &&= process.env.NODE_OPTIONS.replace(/\\S*${localhostFile}/, __filename);
+
 const servers = ${targets.length === 0 ? '{}' : object(targets)};
 const isLocal = (host) => ['localhost', '127.0.0.1', '::1'].includes(host);
 

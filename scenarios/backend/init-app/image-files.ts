@@ -32,6 +32,9 @@ export function copyingText(copies: readonly Copy[], folder: string): string {
 const { cpSync } = require('node:fs');
 const { join } = require('node:path');
 
+// Child processes share the disk, and may start in a folder from which they would not find this file.
+process.env.NODE_OPTIONS = process.env.NODE_OPTIONS.replace(/--require \\S*${imageFile}/, '');
+
 const inProject = (path) => join(__dirname, ${quote(up)}, path);
 
 ${copies.map(({ from, to }) => `cpSync(inProject(${quote(from)}), inProject(${quote(to)}));`).join('\n')}

@@ -126,6 +126,17 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
     ...[3, 4, 5, 6].map((i) => `  closed ${i}`),
     '  bye',
   ],
+  'logs-errors-while-it-ends.mjs': [
+    `console.log('Error: no licence');
+     for (let i = 1; i <= 6; i += 1) console.log('ERROR still open', i);
+     process.exit(1);`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (logs-errors-while-it-ends.mjs:3)',
+    'It printed last:',
+    '  Error: no licence',
+    '  …',
+    ...[2, 3, 4, 5, 6].map((i) => `  ERROR still open ${i}`),
+  ],
   // As drivers of databases make them.
   'prints-many-fields.mjs': [
     `const fields = Object.fromEntries(Array.from({ length: 300 }, (_, n) => ['field' + n, n]));

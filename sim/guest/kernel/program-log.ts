@@ -14,6 +14,8 @@ const KEPT_WRITES = 40;
 const WRITE_LINES_MAX = 200;
 const frame = /^\s+at .*(:\d+\)?|<anonymous>\)?)( \{)?$/;
 const errorMessage = /(Error|Exception)( \[\w+\])?: |\berror: |\b(ERROR|FATAL)\b/;
+/** A program may log further errors while it shuts down. This one is more often the cause. */
+const thrownError = /(Error|Exception)( \[\w+\])?: /;
 const severityField = /^\s+\w+: '(ERROR|FATAL)',?$/;
 
 export function printLines(
@@ -48,8 +50,9 @@ export function lastLinesOf({ printed }: Machine): readonly string[] {
   const lines = printed.flat().map((line) => plain(line).slice(0, LINE_MAX));
   const firstOfLast = lines.length - (printed.findLast((one) => one.length > 0)?.length ?? 0);
   const message = lines.findLastIndex(isErrorMessage);
+  const thrown = lines.findLastIndex((line) => thrownError.test(line));
   const shown = [...lines.keys()].filter(
-    (i) => i === firstOfLast || i === message || i >= lines.length - LAST_LINES,
+    (i) => i === firstOfLast || i === message || i === thrown || i >= lines.length - LAST_LINES,
   );
   return shown.flatMap((i, n) => (n > 0 && shown[n - 1] !== i - 1 ? ['…', lines[i]!] : lines[i]!));
 }

@@ -34,12 +34,14 @@ export class Definitions {
     if (!/^\w+(\.\w+)*$/.test(reference)) return undefined;
     const parts = reference.split('.');
     const all = this.#byName.get(parts.at(-1)!) ?? [];
-    if (all.length <= 1) return all[0];
+    if (all.length === 0) return undefined;
     const importing = new RegExp(String.raw`\b${parts[0]}\b[\w\s,}]{0,999}(?:from |= require\()['"]([^'"]+)`);
-    const path = importing.exec(this.#sources.texts.get(from) ?? '')?.[1] ?? from;
+    const path = importing.exec(this.#sources.texts.get(from) ?? '')?.[1];
+    if (path === undefined) return all.find(({ file }) => file === from);
+    if (all.length === 1) return all[0];
     const stem = (file: string): string => posix.basename(file).replace(/\.[cm]?[jt]s$/, '');
     const exact = posix.join(posix.dirname(from), posix.dirname(path));
     const named = all.filter(({ file }) => stem(file) === stem(path));
-    return named.find(({ file }) => file === from || posix.dirname(file) === exact) ?? named[0];
+    return named.find(({ file }) => posix.dirname(file) === exact) ?? named[0];
   }
 }

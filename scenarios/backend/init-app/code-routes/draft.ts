@@ -9,11 +9,19 @@ const endsSession = /(log|sign)[-_]?out|sessions?\/revoke/i;
 
 /** None, unless the code shows what at least one write needs. */
 export function routesToDraft(routes: readonly CodeRoute[]): CodeRoute[] {
-  const wanted = routes.filter(({ path }) => !endsSession.test(path));
+  // Beside an API, the other routes serve pages, which need the build of a frontend.
+  const hasApi = 2 * routes.filter(isOfApi).length > routes.length;
+  const wanted = routes
+    .filter((route) => !hasApi || isOfApi(route) || route.method !== 'get')
+    .filter(({ path }) => !endsSession.test(path));
   const distinct = new Map(wanted.map((route) => [`${route.method} ${route.path}`, route]));
   return wanted.some(({ method, fields }) => method !== 'get' && fields.length > 0)
     ? [...distinct.values()]
     : [];
+}
+
+function isOfApi({ path }: CodeRoute): boolean {
+  return path.startsWith('/api/');
 }
 
 export function draftText(routes: readonly CodeRoute[]): string {

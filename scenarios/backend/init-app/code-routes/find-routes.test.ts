@@ -19,11 +19,13 @@ const nest = {
     "app.setGlobalPrefix('api', { exclude: ['books/feed'] });\napp.enableVersioning({ defaultVersion: '1' });",
   'src/app.module.ts': "const SHOP = '/shop';\nconst routes = [{ path: SHOP, module: ShopModule }];",
   'src/shop.module.ts': '@Module({ controllers: [Books] })\nexport class ShopModule {}',
-  'src/books.ts': `@Controller({ path: 'books', version: '2' })
+  'src/books.ts': `import { Change, NewBook } from './dto';
+@Controller({ path: 'books', version: '2' })
 export class Books {
   @Post() add(@User() user: Person, @Body(new Pipe()) book: NewBook) {}
   @Patch(':id') change(@Body() book: Change) {}
-  @Get('feed') feed(@Query('page') page?: number) {}
+  @Get('feed') feed() {}
+  @Get() list(@Query('page') page?: number) {}
   @Get('files/*') file() {}
   @Post('logout') logOut() {}
 }`,
@@ -44,7 +46,7 @@ test('the controllers of NestJS, with prefixes, versions and classes', () => {
   expect(routesIn(nest)).toEqual([
     'post /api/v2/shop/books: title,kind?,authors,copies?',
     'patch /api/v2/shop/books/{id}: title?,copies?',
-    'get /v2/shop/books/feed: page?',
+    'get /api/v2/shop/books: page?',
   ]);
   const { requestBody } = parse(written(nest, 'openapi.yaml')).paths['/api/v2/shop/books'].post;
   expect(requestBody.content['application/json'].schema.properties).toEqual({
@@ -71,6 +73,7 @@ test('routers, through their mounts and handlers', () => {
     'src/routes/all.js':
       "apiRouter.use('/books', require('./books'));\nmodule.exports = { api: apiRouter, pages };",
     'src/routes/books.js': `const books = require('../handlers/books');
+const { rules } = require('..');
 router.route('/').get(list).post(check(rules.add), books.add);
 router.put('/:id', wrap(books.change));
 axios.post('/elsewhere', body);`,
