@@ -29,6 +29,8 @@ interface Reading {
   readonly manifest: Manifest;
   readonly sources: Sources;
   readonly finder: StepFinder;
+  /** The `NODE_ENV` of the jobs. */
+  readonly mode: string;
 }
 
 const makingTables =
@@ -45,8 +47,8 @@ export function findMigrations(reading: Reading, started: readonly Step[], datab
     /^-- ?(migrate:down|\+(goose|migrate) down|down migration)/im.test(project.peek(file)),
   );
   const seeds = seedJobs(reading, started);
-  const outside = seeds.map((seed) => externalApiOf(reading, seed)).find(Boolean);
-  const usable = outside === undefined ? seeds : [];
+  const obstacle = seeds.map((seed) => obstacleOf(reading, seed)).find(Boolean);
+  const usable = obstacle === undefined ? seeds : [];
   const hasTables =
     migrations.length + files.length + initial.schema.length > 0 ||
     usable.some(({ file = '' }) => makingTables.test(sources.texts.get(file) ?? ''));
@@ -59,18 +61,16 @@ export function findMigrations(reading: Reading, started: readonly Step[], datab
     notes: [
       ...initial.notes,
       ...(hasTables ? [] : [withoutTables(database, generator, selfMigrating?.file)]),
-      ...(outside === undefined
+      ...(obstacle === undefined
         ? []
-        : [
-            `The seed script is left out, because it calls ${outside}. To have first rows, add a script to setup.`,
-          ]),
+        : [`The seed script is left out, because ${obstacle}. To have first rows, add a script to setup.`]),
     ],
   };
 }
 
 /** Documents need no tables, so seeds may run without migrations. */
 export function jobsWithoutTables(reading: Reading, started: readonly Step[]): readonly Step[] {
-  const seeds = seedJobs(reading, started).filter((seed) => externalApiOf(reading, seed) === undefined);
+  const seeds = seedJobs(reading, started).filter((seed) => obstacleOf(reading, seed) === undefined);
   return [...migrationJobs(reading, started), ...seeds];
 }
 
@@ -158,6 +158,15 @@ function prismaSeed({ manifest, finder, project }: Reading): Step[] {
   const inManifest = z.object({ seed: z.string() }).safeParse(manifest['prisma']).data?.seed;
   const command = inManifest ?? /seed: ['"`](.+)['"`]/.exec(project.peek('prisma.config.ts'))?.[1];
   return finder.stepsOf(command ?? '').filter(({ file }) => file !== undefined);
+}
+
+/** Why a seed script cannot run. */
+function obstacleOf(reading: Reading, seed: Step): string | undefined {
+  const guard = /=== ?['"]production['"]\)\s*\{?[^}]{0,400}?(\bthrow |process\.exit\([1-9])/;
+  if (reading.mode === 'production' && guard.test(reading.sources.texts.get(seed.file ?? '') ?? ''))
+    return 'it refuses to run with NODE_ENV=production';
+  const api = externalApiOf(reading, seed);
+  return api && `it calls ${api}`;
 }
 
 function externalApiOf({ manifest, sources }: Reading, { file = '' }: Step): string | undefined {

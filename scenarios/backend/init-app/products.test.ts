@@ -126,6 +126,18 @@ describe('the set-up', () => {
     expect(jobsOf({ 'seed.js': 'connect({ synchronize: true })' }, seed)).toEqual(['seed.js']);
   });
 
+  test.each([
+    ['production', []],
+    ['development', ['seed.js']],
+  ])('has a seed script for development only there: %s', (mode, expected) => {
+    const files = {
+      '.env.example': `NODE_ENV=${mode}`,
+      'schema.sql': 'CREATE TABLE a ()',
+      'seed.js': "if (process.env.NODE_ENV === 'production') throw new Error('no');",
+    };
+    expect(jobsOf(files, seed)).toEqual(expected);
+  });
+
   test('applies all migrations, not the next one', () => {
     const scripts = { 'migrate:up': 'node migrate.js up', 'migrate:latest': 'node migrate.js latest' };
     expect(jobsOf({ 'migrate.js': '' }, scripts)).toEqual(['migrate.js latest']);

@@ -96,7 +96,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     folder,
   });
   const database = servers.find(({ kind }) => kind.holds === 'tables');
-  const reading = { project, manifest, sources, finder };
+  const reading = { project, manifest, sources, finder, mode };
   const migrations = database && findMigrations(reading, programs.steps, database);
   const hasDocuments = servers.some(({ kind }) => kind.holds === 'documents');
   const jobs = migrations?.jobs ?? (hasDocuments ? jobsWithoutTables(reading, programs.steps) : []);
