@@ -63,7 +63,13 @@ export function findAddons(project: Project, manifest: Manifest, sources: Source
   const replaced = [...standIns].filter(([name]) => all.includes(name));
   // Next.js compiles such a file with SWC when it starts.
   const compiles = isNext && project.files.some((file) => /^next\.config\.m?ts$/.test(file));
-  const allowed = [...all.filter((name) => onlyComputes(name)), ...(compiles ? ['next'] : [])];
+  const allowed = [
+    ...new Set([
+      ...all.filter((name) => onlyComputes(name)),
+      ...(compiles ? ['next'] : []),
+      ...(isNext ? ofNextPlugins(project, sources) : []),
+    ]),
+  ];
   const refused = direct.filter(
     (name) =>
       !standIns.has(name) &&
@@ -84,6 +90,16 @@ export function findAddons(project: Project, manifest: Manifest, sources: Source
       ...prismaNotes(project, manifest, sources),
     ],
   };
+}
+
+/** `next start` loads the plugins of the build with their addons, although it does not use those. */
+function ofNextPlugins(project: Project, sources: Sources): string[] {
+  const [, config = ''] = [...sources.texts].find(([file]) => file.startsWith('next.config.')) ?? [];
+  return [...config.matchAll(/(?:from |require\()['"]((?:@[\w.-]+\/)?\w[\w.-]*)/g)]
+    .flatMap(([, name]) => installedFor(project, name!) ?? [])
+    .flatMap((plugin) =>
+      Object.keys(plugin.manifest.dependencies).filter((name) => isNative(installedBelow(plugin, name))),
+    );
 }
 
 function isNative(found: Installed | undefined): boolean {

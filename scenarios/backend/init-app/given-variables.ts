@@ -91,7 +91,8 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
 function limitsClients(name: string): boolean {
   return (
     rateLimit.test(name) &&
-    !/MAIL|SMS|SMTP|QUEUE|JOB|WORKER|HOOK|OUT(BOUND|GOING)|DELAY|WAIT|RETRY|WINDOW/.test(name)
+    serverOfVariable(name) === undefined &&
+    !/MAIL|SMS|QUEUE|JOB|WORKER|HOOK|OUT(BOUND|GOING)|DELAY|WAIT|RETRY|WINDOW/.test(name)
   );
 }
 

@@ -164,3 +164,13 @@ test('a package gets the service and the Dockerfile of its workspace, with renam
   });
   expect(env.has('MAIL_RATE_LIMIT_MAX')).toBe(false);
 });
+
+test('the addons of a plugin of Next.js may load', () => {
+  const files = {
+    'next.config.js': "const plugin = require('words/plugin');",
+    'node_modules/words/package.json': JSON.stringify(needing('native', 'plain')),
+    'node_modules/native/package.json': '{ "napi": {} }',
+    'node_modules/plain/package.json': '{}',
+  };
+  expect(appOf(files, { scripts: { start: 'next start' }, ...needing('next') }).addons).toEqual(['native']);
+});
