@@ -3,8 +3,11 @@
  * TypeScript beside it, and might then put its own files elsewhere.
  */
 import type { App, Forwarded } from './app.ts';
+import { draftFile, draftText } from './code-routes/draft.ts';
+import { copyingText, imageFile } from './image-files.ts';
 import { object, quote } from './literals.ts';
 import { localhostFile } from './localhost.ts';
+import { loginText } from './login-text.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
 import { fitsWorkflow, workflowText } from './workflow-text.ts';
@@ -20,16 +23,17 @@ export const workflowFile = 'nightly.yml';
 
 /** @param folder where they go, relative to the project; their paths are relative to it */
 export function appFiles(app: App, folder: string, inRepository: string): AppFile[] {
-  const { document, upAndDown, forwarded } = app;
+  const { copies, drafted, upAndDown, forwarded } = app;
   return [
     {
       path: scenarioFile,
       about: 'the scenario: hosts, variables, load, faults',
       text: scenarioText(app, folder),
     },
-    document === undefined
-      ? { path: 'client.mjs', about: 'what clients do: add your calls', text: visiting(app) }
-      : { path: 'client.mjs', about: 'how a client logs in: fill it in', text: loggingIn(app) },
+    { path: 'client.mjs', ...clientOf(app) },
+    ...(drafted.length > 0
+      ? [{ path: draftFile, about: 'your routes, as your sources show them', text: draftText(drafted) }]
+      : []),
     ...(upAndDown
       ? [{ path: 'migrate.mjs', about: 'applies your SQL migrations', text: migrating(upAndDown) }]
       : []),
@@ -39,6 +43,15 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
             path: localhostFile,
             about: 'leads localhost to the hosts of the scenario',
             text: forwarding(forwarded),
+          },
+        ]
+      : []),
+    ...(copies.length > 0
+      ? [
+          {
+            path: imageFile,
+            about: 'renames settings as your Dockerfile does',
+            text: copyingText(copies, folder),
           },
         ]
       : []),
@@ -53,6 +66,13 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
         ]
       : []),
   ];
+}
+
+function clientOf(app: App): Omit<AppFile, 'path'> {
+  if (app.document === undefined) return { about: 'what clients do: add your calls', text: visiting(app) };
+  return app.login === undefined
+    ? { about: 'how a client logs in: fill it in', text: loggingIn(app) }
+    : { about: 'how a client logs in: check it', text: loginText(app.url, app.login) };
 }
 
 function visiting({ url, firstPath }: App): string {
@@ -115,6 +135,9 @@ function forwarding(forwarded: readonly Forwarded[]): string {
   return `// On your machine, the application and its servers share localhost. In a run, each has a host of its own.
 // If variables give all addresses, delete this file and its entry in NODE_OPTIONS.
 const { Server, Socket } = require('node:net');
+
+// A child process may start in another folder.
+process.env.NODE_OPTIONS &&= process.env.NODE_OPTIONS.replace(/\\S*${localhostFile}/, __filename);
 
 const servers = ${targets.length === 0 ? '{}' : object(targets)};
 const isLocal = (host) => ['localhost', '127.0.0.1', '::1'].includes(host);

@@ -3,6 +3,9 @@
  * project.
  */
 import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
+import type { CodeRoute } from './code-routes/code-route.ts';
+import type { Copy } from './dockerfile.ts';
+import type { Login } from './login.ts';
 import type { PackageManager } from './manifest.ts';
 import type { Stopping } from './stopping.ts';
 
@@ -49,11 +52,16 @@ export interface App {
   /** The first client asks for this path. */
   readonly firstPath: string;
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
+  /** The routes of the document that `init app` writes. Empty: it writes none. */
+  readonly drafted: readonly CodeRoute[];
+  readonly login: Login | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
   readonly upAndDown: (SqlClient & { readonly folder: string }) | undefined;
   /** Undefined if the application needs no help with localhost. */
   readonly forwarded: readonly Forwarded[] | undefined;
-  readonly setup: readonly AppProgram[];
+  /** The files that the image renames. */
+  readonly copies: readonly Copy[];
+  readonly setup: readonly (AppProgram & { readonly ready?: true })[];
   /** A replacement is a package, or a file beside the scenario. */
   readonly modules: Values;
   readonly addons: readonly string[];

@@ -18,6 +18,8 @@ export interface Migrations {
   readonly schema: readonly string[];
   /** A folder of SQL files that also have a part to undo them. */
   readonly upAndDown?: string;
+  /** The application must start once before the jobs, because nothing else makes its tables. */
+  readonly needsStart: boolean;
   readonly jobs: readonly Step[];
   readonly notes: readonly string[];
 }
@@ -27,42 +29,48 @@ interface Reading {
   readonly manifest: Manifest;
   readonly sources: Sources;
   readonly finder: StepFinder;
+  /** The `NODE_ENV` of the jobs. */
+  readonly mode: string;
 }
+
+const makingTables =
+  /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/;
 
 /** @param started what the application's own commands run before it */
 export function findMigrations(reading: Reading, started: readonly Step[], database: Server): Migrations {
   const { project, sources } = reading;
   const initial = initialFiles(project, database.container);
   const migrations = migrationJobs(reading, started);
-  const selfMigrating = sources.first(
-    /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/,
-  );
+  const selfMigrating = sources.first(makingTables);
   const files = migrations.length > 0 || selfMigrating !== undefined ? [] : sqlFiles(reading, initial.schema);
   const hasUndo = files.some((file) =>
     /^-- ?(migrate:down|\+(goose|migrate) down|down migration)/im.test(project.peek(file)),
   );
   const seeds = seedJobs(reading, started);
-  const outside = seeds.map((seed) => externalApiOf(reading, seed)).find(Boolean);
-  const hasTables = migrations.length + files.length + initial.schema.length > 0;
+  const obstacle = seeds.map((seed) => obstacleOf(reading, seed)).find(Boolean);
+  const usable = obstacle === undefined ? seeds : [];
+  const hasTables =
+    migrations.length + files.length + initial.schema.length > 0 ||
+    usable.some(({ file = '' }) => makingTables.test(sources.texts.get(file) ?? ''));
+  const generator = selfMigrating === undefined ? generatorOf(reading) : undefined;
   return {
     schema: [...initial.schema, ...(hasUndo ? [] : files)],
     ...(hasUndo && { upAndDown: posix.dirname(files[0]!) }),
-    jobs: [...migrations, ...(outside === undefined && hasTables ? seeds : [])],
+    needsStart: !hasTables && generator === undefined,
+    jobs: [...migrations, ...(hasTables || selfMigrating !== undefined ? usable : [])],
     notes: [
       ...initial.notes,
-      ...(hasTables ? [] : [withoutTables(reading, database, selfMigrating?.file)]),
-      ...(outside === undefined
+      ...(hasTables ? [] : [withoutTables(database, generator, selfMigrating?.file)]),
+      ...(obstacle === undefined
         ? []
-        : [
-            `The seed script is left out, because it calls ${outside}. To have first rows, add a script to setup.`,
-          ]),
+        : [`The seed script is left out, because ${obstacle}. To have first rows, add a script to setup.`]),
     ],
   };
 }
 
 /** Documents need no tables, so seeds may run without migrations. */
 export function jobsWithoutTables(reading: Reading, started: readonly Step[]): readonly Step[] {
-  const seeds = seedJobs(reading, started).filter((seed) => externalApiOf(reading, seed) === undefined);
+  const seeds = seedJobs(reading, started).filter((seed) => obstacleOf(reading, seed) === undefined);
   return [...migrationJobs(reading, started), ...seeds];
 }
 
@@ -92,12 +100,14 @@ function firstFound<T>(...searches: readonly (() => T[])[]): T[] {
 }
 
 /** The script with the shortest name wins, and these count as so many more characters. */
-const penalty = { withoutVerb: 100, deployed: 200 };
+const penalty = { mayBeOneStep: 50, withoutVerb: 100, deployed: 200 };
 
 function fromScripts({ manifest, finder }: Reading, name: RegExp, isWanted: (step: Step) => boolean): Step[] {
   const rank = (script: string): number => {
     let sum = script.length;
     if (!/run|up|latest|deploy|all/.test(script)) sum += penalty.withoutVerb;
+    // With Kysely and knex, `up` applies only the next migration.
+    if (/\bup$/.test(script)) sum += penalty.mayBeOneStep;
     if (/prod|docker/.test(script)) sum += penalty.deployed;
     return sum;
   };
@@ -120,7 +130,9 @@ function withVerb(step: Step): Step {
 function usualCommand({ project, manifest, sources, finder }: Reading): Step[] {
   if (!project.files.some((path) => /(^|\/)migrations?\/.*\.([cm]?[jt]s|sql)$/.test(path))) return [];
   const packages = packagesOf(manifest);
-  const knexfile = project.files.find((path) => /(^|\/)knexfile\.\w+$/.test(path));
+  const knexfile = project.files.find(
+    (path) => /(^|\/)knexfile\.\w+$/.test(path) && !isOnlyForSqlite(project.peek(path)),
+  );
   const dataSource = sources.first(/export (default|const \w+(: \w+)? =) new DataSource\(/)?.file;
   const commands = [
     ['@adonisjs/lucid', ['node', 'ace', 'migration:run', '--force']],
@@ -136,10 +148,25 @@ function usualCommand({ project, manifest, sources, finder }: Reading): Step[] {
   return command ? finder.stepsOf(command) : [];
 }
 
+/** Such settings serve the developer's own database. */
+function isOnlyForSqlite(settings: string): boolean {
+  const clients = settings.match(/\bclient: .*/g) ?? [];
+  return clients.length > 0 && clients.every((client) => /^client: ['"][\w-]*sqlite/.test(client));
+}
+
 function prismaSeed({ manifest, finder, project }: Reading): Step[] {
   const inManifest = z.object({ seed: z.string() }).safeParse(manifest['prisma']).data?.seed;
   const command = inManifest ?? /seed: ['"`](.+)['"`]/.exec(project.peek('prisma.config.ts'))?.[1];
   return finder.stepsOf(command ?? '').filter(({ file }) => file !== undefined);
+}
+
+/** Why a seed script cannot run. */
+function obstacleOf(reading: Reading, seed: Step): string | undefined {
+  const guard = /=== ?['"]production['"]\)\s*\{?[^}]{0,400}?(\bthrow |process\.exit\([1-9])/;
+  if (reading.mode === 'production' && guard.test(reading.sources.texts.get(seed.file ?? '') ?? ''))
+    return 'it refuses to run with NODE_ENV=production';
+  const api = externalApiOf(reading, seed);
+  return api && `it calls ${api}`;
 }
 
 function externalApiOf({ manifest, sources }: Reading, { file = '' }: Step): string | undefined {
@@ -217,19 +244,21 @@ function journalOf(project: Project, folder: string): string[] | undefined {
   return data?.entries.map(({ tag }) => posix.join(folder, `${tag}.sql`)).filter((file) => files.has(file));
 }
 
+/** The command that writes the migrations which the project lacks. */
+function generatorOf({ manifest, project }: Reading): string | undefined {
+  if (packagesOf(manifest).includes('drizzle-kit')) return 'npx drizzle-kit generate';
+  return prismaSchema(project) === undefined ? undefined : 'npx prisma migrate dev';
+}
+
 function withoutTables(
-  { manifest, project }: Reading,
   { kind }: Server,
+  generator: string | undefined,
   selfMigrating: string | undefined,
 ): string {
-  if (selfMigrating !== undefined)
-    return `No command for migrations was found, but ${selfMigrating} makes the tables. If the application runs that file at its start, both replicas do so at once. If they collide, that is a finding. To look past it, write replicas: 1.`;
-  const packages = packagesOf(manifest);
   const schema = `${kind.name}({ schema })`;
-  const how = packages.includes('drizzle-kit')
-    ? `Write them as SQL with "npx drizzle-kit generate", and name those files in ${schema}.`
-    : prismaSchema(project) !== undefined
-      ? `Write them as SQL with "npx prisma migrate dev", and name those files in ${schema}.`
-      : `If the application does not make its tables, name a file of SQL in ${schema}, or add a job to setup.`;
-  return `No migrations were found, so the database begins empty. ${how}`;
+  if (generator !== undefined)
+    return `No migrations were found, so the database begins empty. Write them as SQL with "${generator}", and name those files in ${schema}.`;
+  return selfMigrating === undefined
+    ? `No migrations were found, so the set-up starts the application once. If that makes no tables, name a file of SQL in ${schema}, or add a job to setup.`
+    : `No command for migrations was found, but ${selfMigrating} makes the tables. So the set-up starts the application once. To test two replicas that migrate at once, remove that job.`;
 }

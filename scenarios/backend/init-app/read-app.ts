@@ -4,9 +4,11 @@ import { isEnvFile } from '../../../sim/platform/env-files.ts';
 import { projectNode } from '../../engine/project/project-node.ts';
 import { findAddons } from './addons.ts';
 import { urlOf } from './addresses.ts';
-import { findApiDocument } from './api-document.ts';
+import { findApiDocument, lacksFields } from './api-document.ts';
 import type { App } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
+import { draftFile, routesToDraft } from './code-routes/draft.ts';
+import { findRoutes } from './code-routes/find-routes.ts';
 import {
   committedVariables,
   exampleFile,
@@ -20,6 +22,7 @@ import { grammarOfEnv } from './env-loader.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { quote } from './literals.ts';
+import { findLogin } from './login.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations, jobsWithoutTables } from './migrations.ts';
 import {
@@ -75,7 +78,12 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const clients = kindsWithClient(packages, sources);
   const found = findServers(containers, clients, merged(sources.variables, given), hosts);
   const { servers, notes: onUndeclared } = deployedServers(project, found, programs.main.container, given);
-  const document = findApiDocument(project, sources, given);
+  const routes = findRoutes(sources, given);
+  const login = findLogin(routes, sources);
+  const document = findApiDocument(project, sources, given, login?.logIn.module);
+  const usable = document !== undefined && ('file' in document || 'path' in document) ? document : undefined;
+  const needsDraft = usable === undefined || ('path' in usable && lacksFields(project, sources));
+  const drafted = needsDraft ? routesToDraft(routes) : [];
   const launcher = new Launcher({
     project,
     manifest,
@@ -88,7 +96,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     folder,
   });
   const database = servers.find(({ kind }) => kind.holds === 'tables');
-  const reading = { project, manifest, sources, finder };
+  const reading = { project, manifest, sources, finder, mode };
   const migrations = database && findMigrations(reading, programs.steps, database);
   const hasDocuments = servers.some(({ kind }) => kind.holds === 'documents');
   const jobs = migrations?.jobs ?? (hasDocuments ? jobsWithoutTables(reading, programs.steps) : []);
@@ -138,13 +146,21 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       host: hostName(name, hosts),
       stopping: stopping?.options,
     })),
-    setup: jobs.map((step) => launcher.programOf(step)),
+    copies: launcher.copies,
+    setup: [
+      ...(migrations?.needsStart
+        ? [{ ...launcher.programOf(programs.main.step), ready: true as const }]
+        : []),
+      ...jobs.map((step) => launcher.programOf(step)),
+    ],
     upAndDown,
     forwarded: launcher.forwarded,
     url: launcher.url,
     ready: ready ?? true,
-    firstPath: ready ?? healthPath(sources) ?? '/',
-    document: document !== undefined && ('file' in document || 'path' in document) ? document : undefined,
+    firstPath: ready ?? healthPath(sources, routes) ?? '/',
+    document: usable ?? (drafted.length > 0 ? { file: posix.join(folder, draftFile) } : undefined),
+    drafted,
+    login,
     modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),
     addons: addons.allowed,
     node: node.seen,

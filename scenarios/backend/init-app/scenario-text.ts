@@ -1,6 +1,7 @@
 /** The text of an application's scenario. */
 import { posix } from 'node:path';
 import type { App, AppProgram, AppServer } from './app.ts';
+import { draftFile } from './code-routes/draft.ts';
 import { fields, indented, key, list, object, quote } from './literals.ts';
 
 /** @param folder where the scenario is, relative to the project */
@@ -30,7 +31,7 @@ export function scenarioText(app: App, folder: string): string {
   ];
   const jobs = [
     ...(app.upAndDown ? ["{ run: './migrate.mjs' }"] : []),
-    ...app.setup.map((job) => program(job)),
+    ...app.setup.map((job) => (job.ready ? program(job, 'ready: true') : program(job))),
   ];
   const options = [
     "client: './client.mjs',",
@@ -40,15 +41,8 @@ export function scenarioText(app: App, folder: string): string {
     '// Programs find .env empty, so its secrets reach no run and no report.',
     'hideEnvFiles: true,',
   ];
-  const { document } = app;
-  const workload =
-    document === undefined
-      ? 'calls({ visit: {} })'
-      : 'file' in document
-        ? `openApi(${path(document.file)}, { url: ${quote(app.url)} })`
-        : `openApi(${quote(app.url + document.path)})`;
   const imports = new Set([
-    document ? 'openApi' : 'calls',
+    app.document ? 'openApi' : 'calls',
     'atomicCalls',
     'healthy',
     'production',
@@ -72,11 +66,18 @@ ${indented(hosts.join('\n'), 3)}
 ${indented(options.join('\n'), 3)}
     },
   ),
-  workload: ${workload},
+  workload: ${workloadOf(app, path)},
   faults: production(),
   properties: [...healthy(), atomicCalls()],
 });
 `;
+}
+
+function workloadOf({ document, drafted, url }: App, path: (file: string) => string): string {
+  if (document === undefined) return 'calls({ visit: {} })';
+  const draft = drafted.length > 0 ? quote(`./${draftFile}`) : undefined;
+  if ('file' in document) return `openApi(${draft ?? path(document.file)}, { url: ${quote(url)} })`;
+  return `openApi(${quote(url + document.path)}${draft === undefined ? '' : `, { fieldsFrom: ${draft} }`})`;
 }
 
 function constants({ env, open, modules, addons }: App): string[] {
