@@ -53,7 +53,7 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     if (!lists.has(scenario)) {
       checkWorkload(scenario, drawn(BASELINE_SEED));
       const quiet = quietPlan(drawn(BASELINE_SEED));
-      const baseline = baselineRun(scenario, ID, () => baselineOf(context, quiet));
+      const baseline = baselineRun(scenario, ID, () => baselineOf(context, quiet, options.bodies));
       lists.set(scenario, { quiet, baseline, parts: partsOf(subjectsOf(baseline, settingsFor(scenario))) });
     }
     return lists.get(scenario)!;

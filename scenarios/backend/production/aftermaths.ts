@@ -1,6 +1,7 @@
 /** Makes a run with given faults, and lists the requests that follow each of them. */
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
 import { factsOfRequest } from '../../../properties/data/facts.ts';
+import type { Handlers } from '../../../properties/property.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import { runsUserCode } from '../../../properties/services/service-at.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
@@ -58,13 +59,13 @@ function runAndList(context: AmendContext, drafts: readonly Draft[]): readonly A
     if (!last.isRoutine || openedAfter.get(taken.connection) === aftermaths.length)
       aftermaths.at(-1)?.after.push(last);
   };
-  runWithFaults(context, drafts, {
+  const listener: Handlers = {
     invoked: ({ id, op }) => functions.set(id, functionOf(op)),
     requestTaken: hear,
     dataUsed: hear,
     statementRan: hear,
     requestAnswered: hear,
     faultStarted: ({ episode }) => aftermaths.push({ episode, hit: last, after: [] }),
-  });
-  return aftermaths;
+  };
+  return runWithFaults(context, drafts, listener, () => aftermaths);
 }

@@ -18,6 +18,7 @@ import type {
   ScenarioPlan,
   Workload,
 } from '../../engine/author/scenario.ts';
+import { cachedRun } from '../../engine/run/run-cache.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
@@ -48,9 +49,11 @@ export function calmRunOf(context: AmendContext): RunRecord {
   const { scenario } = context;
   return baselineRun(scenario, 'calm', () => {
     const plan = calmPlanOf(context);
-    const recorder = recorderOf(scenario, plan);
-    runUnjudged(scenario, { plan, recorder });
-    return withoutResults(recorder.record(scenario.name, CALM_SEED, plan.world));
+    return cachedRun(scenario, 'calm', plan, () => {
+      const recorder = recorderOf(scenario, plan);
+      runUnjudged(scenario, { plan, recorder });
+      return withoutResults(recorder.record(scenario.name, CALM_SEED, plan.world));
+    });
   });
 }
 
@@ -71,12 +74,16 @@ function withoutResults(record: RunRecord): RunRecord {
   return { ...record, observations };
 }
 
-/** The same run with these faults, and with calls for as long as they last. Recording it would cost much. */
-export function runWithFaults(
+/**
+ * The same run with these faults, and with calls for as long as they last. Recording it would cost much.
+ * @param heard returns what the listener has collected
+ */
+export function runWithFaults<T>(
   { scenario, drawn }: AmendContext,
   drafts: readonly Draft[],
   listener: Handlers,
-): void {
+  heard: () => T,
+): T {
   const [first, { workload }] = [drawn(CALM_SEED), scenario];
   const untilUs = Math.max(...drafts.map(({ when }) => earliestUs(when))) + AFTER_FAULT_US;
   const slowed = (call: PlannedOperation): PlannedOperation => ({
@@ -100,7 +107,11 @@ export function runWithFaults(
     hearsNotes: true,
     watch: () => ({ on: listener }),
   };
-  runUnjudged(scenario, { plan: planWith(first, clients, drafts, untilUs) }, [listens]);
+  const plan = planWith(first, clients, drafts, untilUs);
+  return cachedRun(scenario, 'faults', plan, () => {
+    runUnjudged(scenario, { plan }, [listens]);
+    return heard();
+  });
 }
 
 function runUnjudged(scenario: Scenario, options: RunOptions, listeners: readonly Property[] = []): void {

@@ -1,8 +1,10 @@
 /** Says what a recorded request is: its name, and whether it reads, writes or logs in. */
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, parsed } from '../services/journeys/fields.ts';
-import { firstError } from '../services/journeys/journey.ts';
+import { firstError, type JourneyCall } from '../services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
+
+type Sent = Pick<Exchange, 'method' | 'request'>;
 
 /** Such a route takes a POST, but only reads. */
 const asks = /[/.](validate|search|exists|list|info|count|preview)(-\w+)?\/?$/i;
@@ -13,18 +15,32 @@ const proves = /pass|pwd|secret|mail|user_?name|grant|code$|(refresh|id)_?token/
  * Requests of one operation have the same name: `POST /orders/{id}/items`, `POST /graphql addItem`.
  * @param ids values that are ids, though they may not look so
  */
-export function nameOf(exchange: Exchange, ids: readonly string[] = []): string {
+export function nameOf(exchange: Sent, ids: readonly string[] = []): string {
   const segments = exchange.request.target.split('?')[0]!.split('/');
   const isId = (segment: string): boolean =>
-    /^\d|%|@/.test(segment) || looksRandom(segment) || ids.includes(segment);
+    /^\d|%|@/.test(segment) ||
+    looksRandom(segment) ||
+    [segment, ...segment.split(/[^\w-]+/)].some((part) => ids.includes(part));
   const isVersion = (i: number): boolean =>
     /^(\/api)?\/\d(\.\d+)*$/.test(segments.slice(0, i + 1).join('/')) && i < segments.length - 1;
   const path = segments.map((one, i) => (isId(one) && !isVersion(i) ? '{id}' : one)).join('/');
   return [methodOf(exchange), path, ...(graphQlOf(exchange)?.slice(1) ?? [])].join(' ');
 }
 
+/** The name of the step that has sent this live request. */
+export function stepNameOf(sent: Sent, { $journey: steps }: JourneyCall): string {
+  const own = nameOf(sent);
+  const parts = own.split(/[ /]/);
+  const fits = (name: string): boolean =>
+    name
+      .split(/[ /]/)
+      .every((part, i, all) => all.length === parts.length && (part === '{id}' || part === parts[i]));
+  const names = steps.map(({ name }) => name);
+  return names.includes(own) ? own : (names.find(fits) ?? own);
+}
+
 /** Forms and some SDKs send a POST, and name the real method inside. */
-export function methodOf({ method, request: { target, headers, body } }: Exchange): string {
+export function methodOf({ method, request: { target, headers, body } }: Sent): string {
   if (method !== 'POST') return method;
   const inHeader = headers.find(([name]) => name === 'x-http-method-override')?.[1];
   const inField = /(?:[?&]_method=|"_method":\s*")(\w+)/.exec(`${target}&${body}`)?.[1];
@@ -89,7 +105,7 @@ export function resultTypeOf(exchange: Exchange): string | undefined {
 }
 
 /** Empty: it is no request of GraphQL. */
-function documentOf({ request }: Exchange): string {
+function documentOf({ request }: Sent): string {
   const [sent] = [parsed(request.body)].flat() as ({ readonly query?: unknown } | null | undefined)[];
   const inUrl = fieldsOf({ ...request, headers: [], body: '' }).find(({ names }) => names[0] === 'query');
   const document = sent?.query ?? inUrl?.value;
@@ -97,7 +113,7 @@ function documentOf({ request }: Exchange): string {
 }
 
 /** The kind of its operation, and its first field. */
-function graphQlOf(exchange: Exchange): readonly [kind: string, field: string] | undefined {
+function graphQlOf(exchange: Sent): readonly [kind: string, field: string] | undefined {
   // The list of variables may have braces, too.
   const operation = /(?:^\s*|\b(query|mutation)\b[^{(]*(?:\([^)]*\)\s*)?)\{\s*(?:\w+\s*:\s*)?(\w+)/;
   const [, kind = 'query', field] = operation.exec(documentOf(exchange)) ?? [];

@@ -9,6 +9,7 @@ import { entry } from './entry.test-support.ts';
 import { exchangesOf, harText, readHar } from './har.ts';
 import { journeysOf } from './journeys.ts';
 import { linksOf } from './links.ts';
+import { stepNameOf } from './operations.ts';
 import { scriptOf } from './script.ts';
 import { selected } from './select.ts';
 import { stepsOf } from './steps.ts';
@@ -206,4 +207,12 @@ test.each([
 ])('a value in %s is replaced in its own encoding: %j', (type, body, expected) => {
   const message = { target: '/', headers: [['content-type', type] as const], body };
   expect(withFields(message, ({ value }) => (value === '7' ? 'x y&' : value)).body).toBe(expected);
+});
+
+test.each([
+  ['GET /orders/abc?full=1', 'GET /orders/{id}'],
+  ['POST /orders', 'POST /orders'],
+])('the live request %s is named after its step', (line, name) => {
+  const call = { $journey: stepsOf(exchangesOf(shop)), to: 'api', fresh: [] };
+  expect(stepNameOf(exchangesOf([entry(line)])[0]!, call)).toBe(name);
 });

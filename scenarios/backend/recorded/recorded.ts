@@ -97,7 +97,7 @@ function replayOf(file: string, system: System, options: RecordedOptions): Repla
   const given = [...(raw?.variables ?? []), ...Object.entries(options.variables ?? {})];
   const variables = new Map(given.map(([name, value]) => [`\${${name}}`, value]));
   const to = options.url?.replace(/\/$/, '') ?? entranceOf(system, place);
-  const verdicts = verdictsOf(scriptOf(steps), variables, system, to);
+  const verdicts = verdictsOf(file, scriptOf(steps), variables, system, to);
   const journeys = verdicts.flatMap(({ name, form }) => (form === null ? [] : { name, ...form }));
   const losses = lossesOf(verdicts, steps, variables);
   if (journeys.length === 0)

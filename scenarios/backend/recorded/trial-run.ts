@@ -2,7 +2,8 @@
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { streamOf } from '../../../sim/random.ts';
 import { scenario } from '../../engine/author/define.ts';
-import type { System, Workload } from '../../engine/author/scenario.ts';
+import type { Scenario, System } from '../../engine/author/scenario.ts';
+import { cachedRun } from '../../engine/run/run-cache.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
 import type { Script } from './script.ts';
@@ -17,15 +18,25 @@ const EVERY_FINDING = '';
 
 /** @param to as in `JourneyCall`. @param variables by their placeholders */
 export function verdictsOf(
+  file: string,
   script: Script,
   variables: ReadonlyMap<string, string>,
   system: System,
   to: string,
 ): readonly Verdict[] {
+  const world = worldOf(system, 1);
+  const inputs = { ...world.plan(SEED), configuration: [script.steps, [...variables], to] };
   const tried = (known: readonly Failure[]): readonly Verdict[] =>
     answered(new Trial(script, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
+  return cachedRun(world, file, inputs, () => withoutSpoilers(script, tried));
+}
+
+/** A write that works only once has used something up, such as a row of the set-up. Others may need that. */
+function withoutSpoilers(
+  script: Script,
+  tried: (known: readonly Failure[]) => readonly Verdict[],
+): readonly Verdict[] {
   const verdicts = tried([]);
-  // A write that works only once has used something up, such as a row of the set-up. Later steps may need that.
   const failures = [...new Set(verdicts.flatMap((one) => one.failures))];
   const spoilers = failures.filter(({ at, worksOnce }) => worksOnce && script.steps[at]!.effect === 'write');
   return spoilers.length > 0 && spoilers.length < failures.length ? tried(spoilers) : verdicts;
@@ -41,17 +52,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
       void (next.done !== true && invoke(id, { f: 'trial', $trial: next.value, to }, 0));
     return process;
   };
-  const operations = Array.from({ length: REQUESTS_MAX }, () => ({ waitUs: 0, op: { f: 'trial' } }));
-  const workload: Workload = { draw: () => ({ mode: 'closed', operations }) };
-  const trial = scenario({
-    name: 'recorded',
-    process: { ...system, client },
-    clients: 1,
-    durationMs: LENGTH_MS,
-    network: { lossPpm: 0 },
-    workload,
-    properties: [],
-  });
+  const trial = worldOf({ ...system, client }, REQUESTS_MAX);
   const { unserved = 'the run has ended before' } = runSeed(trial, SEED, {
     // A program that fails is started again. The seeds judge that.
     plan: { ...trial.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
@@ -67,4 +68,17 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
   });
   while (next.done !== true) next = asking.next(unserved);
   return next.value;
+}
+
+function worldOf(system: System, calls: number): Scenario {
+  const operations = Array.from({ length: calls }, () => ({ waitUs: 0, op: { f: 'trial' } }));
+  return scenario({
+    name: 'recorded',
+    process: system,
+    clients: 1,
+    durationMs: LENGTH_MS,
+    network: { lossPpm: 0 },
+    workload: { draw: () => ({ mode: 'closed', operations }) },
+    properties: [],
+  });
 }

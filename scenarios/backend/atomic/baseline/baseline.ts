@@ -5,6 +5,7 @@
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { AmendContext } from '../../../engine/author/amend-plan.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import { cachedRun } from '../../../engine/run/run-cache.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
 import type { Baseline, Kind } from '../requests/kinds.ts';
 import { withoutTrials } from '../requests/kinds.ts';
@@ -13,17 +14,26 @@ import type { Lab } from '../world/lab.ts';
 import type { Climb } from './ladders.ts';
 import { laddersOf, sampleAtLimit } from './ladders.ts';
 import { mayHaveLimit } from './survey.ts';
+import type { AtomicCallsOptions } from '../options.ts';
 import type { Task } from '../task.ts';
 import { withTask } from '../task.ts';
 import { planWalk } from '../world/walk.ts';
 
 export const BASELINE_SEED = 1;
 
+/** Undefined: a program has failed. */
+type Run = <Result>(task: Task) => Result | undefined;
+
 /**
- * It must not be called inside a promise or another run. @param quiet the plan of all trials, without a task
+ * It must not be called inside a promise or another run.
+ * @param quiet the plan of all trials, without a task. @param bodies as in the options
  */
-export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPlan): Baseline {
-  const run = <Result>(task: Task): Result | undefined => {
+export function baselineOf(
+  { scenario, drawn }: AmendContext,
+  quiet: ScenarioPlan,
+  bodies: AtomicCallsOptions['bodies'],
+): Baseline {
+  const run: Run = <Result>(task: Task) => {
     const { steered } = runSteered(scenario, BASELINE_SEED, withTask(quiet, task), { onProgress: heartbeat });
     return (steered as Lab<Result>).result;
   };
@@ -37,6 +47,17 @@ export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPla
   const refused = [...(walk === explored?.walk ? explored.refused : [])].map(
     ([route, why]) => `${route} never succeeded in the baseline run (${why})`,
   );
+  // Each ladder takes a fresh world, which must repeat the long calls before its request.
+  const climbs = workload.hasLongCalls !== true;
+  const inputs = { ...quiet, trials: { walk, bodies, climbs } };
+  const baseline = cachedRun(scenario, 'atomic', inputs, () => surveyed(run, walk, climbs));
+  return baseline.whyNone === undefined
+    ? { ...baseline, untried: [...refused, ...baseline.untried] }
+    : baseline;
+}
+
+/** @param climbs whether it looks for the limits of routes that depend on memory */
+function surveyed(run: Run, walk: Baseline['walk'], climbs: boolean): Baseline {
   const baseline = run<Baseline>({ type: 'survey', walk });
   // The first seed makes the same walk, and reports what has ended it.
   if (baseline === undefined)
@@ -55,7 +76,5 @@ export function baselineOf({ scenario, drawn }: AmendContext, quiet: ScenarioPla
     }
     return { ...kind, samples: [first, ...others.slice(0, 1)] };
   };
-  // Each ladder takes a fresh world, which must repeat the long calls before its request.
-  const limited = workload.hasLongCalls === true ? kinds : kinds.map(withLimit);
-  return { ...baseline, kinds: limited, untried: [...refused, ...baseline.untried] };
+  return climbs ? { ...baseline, kinds: kinds.map(withLimit) } : baseline;
 }

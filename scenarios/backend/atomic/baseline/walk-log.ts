@@ -2,6 +2,8 @@
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { stepNameOf } from '../../recorded/operations.ts';
+import { isJourney } from '../../services/journeys/journey.ts';
 import { fieldsOf, routeOf, USER } from '../requests/fields.ts';
 import { wordsOf } from '../world/gate.ts';
 import type { Instance } from '../requests/kinds.ts';
@@ -125,7 +127,9 @@ function pathOf({ walked: { steps } }: Logged): string {
 }
 
 function requestOf({ planned: { client, op }, http }: Walked, names: ReadonlySet<string>): Request {
-  const call = functionOf(op);
+  // Each step of a journey counts as a function of its own.
+  const call =
+    http !== null && isJourney(op) ? stepNameOf({ method: http.method, request: http }, op) : functionOf(op);
   if (http === null) return { client, route: shownCall(call), call, op };
   return { client, route: isRoute(call) ? call : routeOf(http, op, names), call, http };
 }

@@ -58,10 +58,11 @@ export interface Baseline {
 const GRAPHQL_QUERY = /"query"\s*:\s*"(\s|\\n)*(query\b[^"]*)?\{(\s|\\n)*[a-z_]/i;
 
 /** Whether the request should only read. */
-export function isSafe({ http }: Request): boolean {
+export function isSafe({ http, route }: Request): boolean {
   if (http === undefined) return false;
   const isQuery = GRAPHQL_QUERY.test(http.body) && !/(\b|\\n)mutation\b/.test(http.body);
-  return isQuery || ['GET', 'HEAD', 'OPTIONS'].includes(http.method);
+  // The route of a recorded POST has the method that it names in `_method`.
+  return isQuery || ['GET', 'HEAD', 'OPTIONS'].includes(http.method) || route.startsWith('GET ');
 }
 
 export function withoutTrials(walk: readonly PlannedCall[], whyNone: string): Baseline {

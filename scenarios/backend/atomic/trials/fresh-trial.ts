@@ -1,6 +1,7 @@
 /** The script of a fresh run: the walk up to one state, and one trial. Nothing is put back. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { isJourney } from '../../services/journeys/journey.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { Bench } from '../world/schedules.ts';
 import { aimFault, runSchedule } from '../world/schedules.ts';
@@ -87,6 +88,8 @@ function* breakCall(
       if (begun !== undefined)
         return (
           position.call === start.call &&
+          // A journey repeats nothing, and all its requests of GraphQL have one target.
+          !isJourney(calls[start.call]!.op) &&
           next?.method === request!.http?.method &&
           next?.target === begun.target
         );

@@ -36,6 +36,10 @@ export interface Link {
   readonly from: { readonly step: number; readonly key: string; readonly index: number };
 }
 
+export function isJourney(op: unknown): op is JourneyCall {
+  return typeof op === 'object' && op !== null && '$journey' in op;
+}
+
 /** The same in a recorded and a live message. In a path, the name of a field may itself be an id. */
 export function keyOf({ place, names }: Field): string {
   return `${place} ${names.map((name) => (/\d/.test(name) ? '*' : name)).join('.')}`;

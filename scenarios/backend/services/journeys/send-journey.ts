@@ -3,7 +3,7 @@ import { errorText, type Guest } from '../../../../sim/guest/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
 import { RouteError } from '../http-calls.ts';
 import { fieldsOf, type Field, type Message } from './fields.ts';
-import type { JourneyCall } from './journey.ts';
+import { isJourney, type JourneyCall } from './journey.ts';
 import { lackOf, liveRequest, mismatchOf, type LiveResponse } from './replay-step.ts';
 
 /** A single request, with which `recorded()` tries a journey before the seeds. */
@@ -23,7 +23,7 @@ const RESPONSE_MS = 30_000;
 const LOOK_US = 250_000;
 
 export function isRecorded(fields: object): fields is JourneyCall | TrialCall {
-  return '$journey' in fields || '$trial' in fields;
+  return isJourney(fields) || '$trial' in fields;
 }
 
 export class JourneySender {
