@@ -1,5 +1,6 @@
 /** Finds the values in requests that earlier responses gave. */
 import { group, sort } from 'd3-array';
+import { madeAt } from '../../../properties/map-entries.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import { keyOf, type Link } from '../services/journeys/journey.ts';
@@ -15,7 +16,7 @@ export interface GuessedLink extends Link {
 interface Given {
   readonly from: Link['from'];
   readonly field: Field;
-  /** None: it is no id. */
+  readonly isId: boolean;
   readonly things: readonly Thing[];
   /** Whether its request has created something. A list may have another order in the replay. */
   readonly isMade: boolean;
@@ -48,25 +49,18 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Gues
       const { value } = one.field;
       const alike = sentByValue.get(value)?.slice(0, CANDIDATES_MAX) ?? [];
       if (ofClients.has(value) || alike.some((field) => isEcho(field, wanted(field), one))) continue;
-      const candidates = given.get(value) ?? [];
-      given.set(value, candidates);
-      if (!mayBeSource(one.field)) continue;
-      // The request that has made a thing outlasts the lists that show it.
-      if (candidates.push(one) > CANDIDATES_MAX)
-        candidates.splice(
-          Math.max(
-            0,
-            candidates.findIndex(({ isMade }) => !isMade),
-          ),
-          1,
-        );
+      const candidates = madeAt(given, value, () => []);
+      if (one.field.place === 'cookie' || one.isId || isUnique(value)) addCandidate(candidates, one);
     }
     return links;
   });
 }
 
-function mayBeSource(field: Field): boolean {
-  return field.place === 'cookie' || isId(field) || isUnique(field.value);
+/** The request that has made a thing outlasts the lists that show it. */
+function addCandidate(candidates: Given[], one: Given): void {
+  if (candidates.push(one) <= CANDIDATES_MAX) return;
+  const oldestOfList = candidates.findIndex(({ isMade }) => !isMade);
+  candidates.splice(Math.max(0, oldestOfList), 1);
 }
 
 /** The segments of its path, and the field of GraphQL. */
@@ -88,16 +82,21 @@ function wantedBy(exchange: Exchange): (field: Field) => readonly Thing[] {
 
 function givenBy(exchange: Exchange, step: number): readonly Given[] {
   const [route, isMade, type] = [routeNames(exchange), creates(exchange), resultTypeOf(exchange)];
-  const counts = new Map<string, number>();
-  return fieldsOf(exchange.response).flatMap((field) => {
-    const key = keyOf(field);
-    const index = counts.get(key) ?? 0;
-    counts.set(key, index + 1);
-    const names = field.names.map((name, i) => (i === 1 && field.names[0] === 'data' && type) || name);
-    const things = isId(field) ? thingsIn([...route, ...ownerNames({ ...field, names })]) : [];
-    return field.value === ''
-      ? []
-      : { from: { step, key, index }, field, things, isMade, source: exchange.source };
+  const { response, source } = exchange;
+  return [...group(fieldsOf(response), keyOf)].flatMap(([key, fields]) => {
+    const first = fields[0]!;
+    const names = first.names.map((name, i) => (i === 1 && first.names[0] === 'data' && type) || name);
+    const [things, hasIdName] = [thingsIn([...route, ...ownerNames({ ...first, names })]), isId(first)];
+    return fields
+      .map((field, index) => ({
+        from: { step, key, index },
+        field,
+        isId: field.place === 'path' ? isId(field) : hasIdName,
+        things,
+        isMade,
+        source,
+      }))
+      .filter(({ field }) => field.value !== '');
   });
 }
 
@@ -130,7 +129,7 @@ function sourcesOf(
   const score = (one: Given): number => {
     const alike = likeness(wanted, one.things);
     const kinship = Math.max(alike, hasOwnName && isNamedAlike(one) ? points.sameName : 0);
-    if (one.source !== source || kinship < points.needed) return 0;
+    if (!one.isId || one.source !== source || kinship < points.needed) return 0;
     return kinship * (one.isMade ? points.made : 1);
   };
   const possible = candidates.filter((one) => score(one) > 0);

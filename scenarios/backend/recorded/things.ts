@@ -12,6 +12,8 @@ const idWord = /^(id|uuid|guid|slug|code|key|number|version|revision|rev|token|c
 const verb = /^(get|list|find|create|add|new|insert|set|update|edit|delete|remove)$/;
 const namesNoThing = /^(|api|rest|trpc|graphql|variable|input|json|where|v?\d+)$/;
 const preposition = / (?:to|from|by|for|of|in|on|with)(?: |$)/;
+/** Later ones would count too little to matter. */
+const THINGS_MAX = 4;
 
 export function isId({ place, names, value }: Field): boolean {
   // In a path, a plain word is mostly a part of the route.
@@ -32,7 +34,8 @@ export function thingsIn(names: readonly string[]): readonly Thing[] {
     .flatMap((name) => ` ${wordsOf(name).join(' ')}`.split(preposition))
     .map((phrase) => phrase.split(' ').map(singular))
     .map((words) => words.filter((word) => !verb.test(word) && !namesNoThing.test(word)))
-    .filter(({ length }) => length > 0);
+    .filter(({ length }) => length > 0)
+    .slice(0, THINGS_MAX);
 }
 
 /** The names of a field, without the word that makes it an id: `user` stays of `userId`. */
@@ -48,10 +51,10 @@ export function ownerNames({ place, names }: Field): readonly string[] {
 
 /** From 0 for unrelated things to 3 for the same one. Each later thing of a list counts half. */
 export function likeness(wanted: readonly Thing[], given: readonly Thing[]): number {
-  return Math.max(
-    0,
-    ...wanted.flatMap((one, i) => given.map((other, j) => alike(one, other) / (1 << (i + j)))),
-  );
+  let most = 0;
+  for (const [i, one] of wanted.entries())
+    for (const [j, other] of given.entries()) most = Math.max(most, alike(one, other) / (1 << (i + j)));
+  return most;
 }
 
 function alike(one: Thing, other: Thing): number {

@@ -183,6 +183,8 @@ function decoded(text: string): string {
 }
 
 export function parsed(text: string): unknown {
+  // Most texts are no JSON, and an error with its stack is slow.
+  if (!/^\s*([[{"\d-]|true|false|null)/.test(text)) return undefined;
   try {
     return JSON.parse(text);
   } catch {

@@ -47,6 +47,8 @@ export function keyOf({ place, names }: Field): string {
 
 /** The first error of GraphQL in the body of a response; undefined: there is none. */
 export function firstError(body: string): string | undefined {
+  // Parsing a long response costs much more than this search.
+  if (!/error/i.test(body)) return undefined;
   const [result] = [parsed(body)].flat();
   return listedError(result) ?? errorResult(result);
 }
