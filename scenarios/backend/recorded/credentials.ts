@@ -5,7 +5,8 @@ import { fieldsOf, parsed, type Field, type Message } from '../services/journeys
 const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
 const variable = /^\$\{(\w+)\}$/;
 const time = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/;
-const keyOfThing = /(for|by|sort|order|group|field|cache|object|foreign|partition|flag|feature)_?keys?$/i;
+const keyOfThing =
+  /^(sort|group|field|cache|object|foreign|partition|flag|feature)_?[kK]eys?$|[a-z](For|By)Key$/;
 const jwt = /\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g;
 const passwordInUrl = /:\/\/[\w.%-]{0,99}:([^\s@/"']{1,200})@/g;
 /** A shorter value of a cookie or of `?key=` is mostly a setting. */

@@ -13,6 +13,8 @@ export interface Chosen {
   readonly step: number;
   /** A guess, which the trial corrects: a name may also mean something that the application has built in. */
   readonly seemsUnique: boolean;
+  /** Its field is called `name`, `slug` or the like. */
+  readonly isName: boolean;
   readonly isInPath: boolean;
 }
 
@@ -20,7 +22,7 @@ const address = /^[^\s@]+@[^\s@]+\.\w+$/;
 const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const shortText = /^(?=.*[a-z])[^${}\n]{3,100}$/i;
 const uniqueName =
-  /^(x-)?(user_?name|login|handle|nick(name)?|name|title|slug|code|sku|key|_?id|identifier|alias|domain|idempotency.?key|request.?id)$/i;
+  /^(x-)?(user_?name|login|handle|nick(name)?|name|title|slug|code|sku|key|_?id|identifier|alias|domain|idempotency.?key|\w*request.?(id|key))$/i;
 const longerName = /(?<!(class|type|field|table|method|event)_?)(name|slug|code|key)$/i;
 
 /** A field is a setting only in a recording with so many requests that have it. */
@@ -59,18 +61,16 @@ export function chosenValues(
   const uses = group(sent.flat(), ({ value }) => value);
   const [chosen, seen] = [new Map<string, Chosen>(), new Set<string>()];
   return exchanges.map((exchange, step) => {
-    // Tests empty their database, and then create the same user again.
     const isFree = ({ value }: Field): boolean => {
       const chooser = exchanges[chosen.get(value)?.step ?? -1];
-      return chooser === undefined
-        ? !seen.has(value)
-        : creates(exchange) && nameOf(chooser) === nameOf(exchange);
+      return chooser === undefined ? !seen.has(value) : createsAgain(chooser, exchange);
     };
     const own = mayChoose(exchange, sent[step]!).filter(isFree);
     const unique = likelyUnique(own, (value) => uses.get(value)!.length > 1);
     for (const value of new Set(own.map((field) => field.value))) {
       const isInPath = uses.get(value)!.some(({ place }) => place === 'path');
-      chosen.set(value, { value, step, seemsUnique: unique.has(value), isInPath });
+      const isName = own.some((one) => one.value === value && uniqueName.test(one.names.at(-1) ?? ''));
+      chosen.set(value, { value, step, seemsUnique: unique.has(value), isName, isInPath });
     }
     for (const value of knownAfter(exchange, sent[step]!)) seen.add(value);
     const values = sent[step]!.flatMap(({ place, value }) =>
@@ -78,6 +78,18 @@ export function chosenValues(
     );
     return [...new Set(values)].flatMap((value) => chosen.get(value) ?? []);
   });
+}
+
+/** Tests empty their database, and then create the same user again. But two teams may invite one user. */
+function createsAgain(earlier: Exchange, later: Exchange): boolean {
+  const parentsOf = ({ request }: Exchange): string =>
+    fieldsOf(request)
+      .filter(
+        ({ place, names }) => place === 'path' || (place === 'body' && /.(Id|_id)$/.test(names.at(-1) ?? '')),
+      )
+      .map(({ value }) => value)
+      .join();
+  return creates(later) && nameOf(earlier) === nameOf(later) && parentsOf(earlier) === parentsOf(later);
 }
 
 function likelyUnique(own: readonly Field[], isUsedAgain: (value: string) => boolean): ReadonlySet<string> {

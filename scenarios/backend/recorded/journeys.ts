@@ -1,12 +1,13 @@
 /** Splits a recording into journeys: short sequences of requests that work without the others. */
 import { group } from 'd3-array';
+import { madeAt } from '../../../properties/map-entries.ts';
 import { needsOf, sessionIn, withNeeds, type Script } from './script.ts';
 import type { Step } from './steps.ts';
 
 export interface Journey {
   /** The steps that it tests. It also makes those that they need. */
   readonly own: readonly number[];
-  /** The steps of its session, which a recording may need without showing it: an item in the cart. */
+  /** All steps of its session. It may need some of them: a checkout needs an item in the cart. */
   readonly session: readonly number[];
 }
 
@@ -14,14 +15,16 @@ export interface Journey {
 const [OWN_MAX, WRITES_MAX] = [12, 6];
 /** A journey takes at most so many earlier writes at a time. */
 const EARLIER_MAX = 12;
+const VARIANTS_MAX = 8;
 
-/** Each operation is tested once for each status that it got. */
+/** Each operation is tested once for each status that it got, and for each of its first variants. */
 export function journeysOf(script: Script): readonly Journey[] {
   const { steps } = script;
-  const covered = new Set<string>();
+  const covered = new Map<string, Set<string>>();
   const isNew = (at: number): boolean => {
-    const outcome = `${steps[at]!.name} ${steps[at]!.status} ${steps[at]!.hasErrors}`;
-    return !covered.has(outcome) && Boolean(covered.add(outcome));
+    const { name, status, hasErrors, variant } = steps[at]!;
+    const variants = madeAt(covered, `${name} ${status} ${hasErrors}`, () => new Set());
+    return variants.size < VARIANTS_MAX && !variants.has(variant) && Boolean(variants.add(variant));
   };
   const hasRoom = (own: readonly number[]): boolean =>
     own.length < OWN_MAX && own.filter((at) => isWrite(steps[at]!)).length < WRITES_MAX;

@@ -7,7 +7,7 @@ import type { Exchange } from './har.ts';
 type Sent = Pick<Exchange, 'method' | 'request'>;
 
 /** Such a route takes a POST, but only reads. */
-const asks = /[/.](validate|search|exists|list|info|count|preview)(-\w+)?\/?$/i;
+const asks = /([/.](validate|search|exists)(-\w+)?|\.(list|info))\/?$/i;
 /** A login has such a field. */
 const proves = /pass|pwd|secret|mail|user_?name|grant|code$|(refresh|id)_?token/i;
 
@@ -24,7 +24,13 @@ export function nameOf(exchange: Sent, ids: readonly string[] = []): string {
   const isVersion = (i: number): boolean =>
     /^(\/api)?\/\d(\.\d+)*$/.test(segments.slice(0, i + 1).join('/')) && i < segments.length - 1;
   const path = segments.map((one, i) => (isId(one) && !isVersion(i) ? '{id}' : one)).join('/');
-  return [methodOf(exchange), path, ...(graphQlOf(exchange)?.slice(1) ?? [])].join(' ');
+  return [methodOf(exchange), path, ...(graphQlOf(exchange)?.slice(1) ?? procedureOf(exchange))].join(' ');
+}
+
+/** The method of JSON-RPC, or the name of a persisted query of GraphQL. */
+function procedureOf({ request: { target, body } }: Sent): readonly string[] {
+  const pattern = body.includes('"jsonrpc"') ? /"method":\s*"([\w.]+)/ : /operationName(?:=|":\s*")(\w+)/;
+  return pattern.exec(`${target} ${body}`)?.slice(1) ?? [];
 }
 
 /** The name of the step that has sent this live request. */
@@ -50,9 +56,9 @@ export function methodOf({ method, request: { target, headers, body } }: Sent): 
 export function writes(exchange: Exchange): boolean {
   const [kind] = graphQlOf(exchange) ?? [];
   if (kind !== undefined) return kind === 'mutation';
-  return (
-    !/^(GET|HEAD|OPTIONS)$/.test(methodOf(exchange)) && !asks.test(exchange.request.target.split('?')[0]!)
-  );
+  const method = methodOf(exchange);
+  if (method !== 'POST') return !/^(GET|HEAD|OPTIONS)$/.test(method);
+  return exchange.status === 201 || !asks.test(exchange.request.target.split('?')[0]!);
 }
 
 /** With GraphQL and its kind, each write is a POST, and only its verb says what it does. */
@@ -62,8 +68,8 @@ export function creates(exchange: Exchange): boolean {
   return writes(exchange) && methodOf(exchange) === 'POST' && isCreation;
 }
 
-export function hasSucceeded({ status, response }: Exchange): boolean {
-  return status < 400 && firstError(response.body) === undefined;
+export function hasSucceeded({ status, request, response }: Exchange): boolean {
+  return status < 400 && firstError(request, response) === undefined;
 }
 
 /** Such a request names an account that exists, and makes none. */

@@ -158,6 +158,8 @@ describe('a clean recording', () => {
     ],
     [entry('GET /a', undefined, {}, { headers: { 'x-access': `Bearer ${SECRET}` } }), ['AUTHORIZATION']],
     [entry('GET /a', undefined, {}, { headers: { referer: `https://a.example/?q=${SECRET}` } }), []],
+    [entry('POST /join', { lobbyKey: 'open-sesame', sortKey: 'name' }), ['LOBBY_KEY']],
+    [entry('PUT /user/info', { password: SECRET }), []],
     [entry(`GET /callback?code=${SECRET}`), ['CODE']],
     [entry('GET /a', undefined, {}, { given: { location: `done#access_token=${SECRET}` } }), []],
     [entry('GET /a', undefined, {}, { given: { link: `</a?access_token=${SECRET}>; rel=next` } }), []],

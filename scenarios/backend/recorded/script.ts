@@ -1,5 +1,6 @@
 /** The steps of a recording, with the guesses about them that a trial may correct. */
-import type { JourneyStep } from '../services/journeys/journey.ts';
+import { fieldsOf } from '../services/journeys/fields.ts';
+import { keyOf, type JourneyStep } from '../services/journeys/journey.ts';
 import type { Chosen } from './fresh.ts';
 import type { Step } from './steps.ts';
 
@@ -22,11 +23,11 @@ export function scriptOf(steps: readonly Step[]): Script {
   return { steps, fresh: new Set(steps.flatMap(({ chosen }) => chosen.filter((one) => one.seemsUnique))) };
 }
 
-/** The earlier steps that have given or chosen values of this one. */
+/** The earlier steps that have given or chosen values of this one, and its logins. */
 export function needsOf({ steps, fresh }: Script, at: number): readonly number[] {
-  const { links, chosen } = steps[at]!;
+  const { links, chosen, logins } = steps[at]!;
   const choosers = chosen.filter((one) => fresh.has(one)).map(({ step }) => step);
-  return [...links.map(({ from }) => from.step), ...choosers].filter((step) => step < at);
+  return [...links.map(({ from }) => from.step), ...choosers, ...logins].filter((step) => step < at);
 }
 
 /** In the order of the recording. */
@@ -68,7 +69,8 @@ export function withOtherValues(script: Script, at: number, said: string): reado
     return { ...script, fresh: next };
   };
   const singles = [...new Set([...own.filter(({ value }) => said.includes(value)), ...fresh, ...own])];
-  const groups = [fresh, own.filter((one) => !fresh.includes(one))].filter(({ length }) => length > 1);
+  const kept = own.filter((one) => !fresh.includes(one));
+  const groups = [fresh, kept.filter(({ isName }) => isName), kept].filter(({ length }) => length > 1);
   return [...singles.slice(0, TOGGLES_MAX).map((one) => [one]), ...groups].map(toggled);
 }
 
@@ -83,6 +85,17 @@ export function withOtherLinks(script: Script, at: number, among: readonly numbe
   );
 }
 
+/** Scripts in which one field of this step keeps its value: a user may have the name of a role. */
+export function withRecordedValue(script: Script, at: number): readonly Script[] {
+  const step = script.steps[at]!;
+  const earlier = step.chosen.filter((one) => one.step < at && script.fresh.has(one));
+  return fieldsOf(step.request)
+    .filter((field) => earlier.some(({ value }) => value === field.value))
+    .slice(0, TOGGLES_MAX)
+    .map((field) => ({ ...step, settings: [...(step.settings ?? []), keyOf(field)] }))
+    .map((changed) => ({ ...script, steps: script.steps.with(at, changed) }));
+}
+
 /** The values that these steps choose anew in each call. */
 export function freshIn({ steps, fresh }: Script, all: readonly number[]): readonly Chosen[] {
   return all.flatMap((at) => steps[at]!.chosen.filter((one) => one.step === at && fresh.has(one)));
@@ -90,7 +103,14 @@ export function freshIn({ steps, fresh }: Script, all: readonly number[]): reado
 
 export function formOf(script: Script, all: readonly number[], session: readonly number[]): Form {
   const steps = all.map((at): JourneyStep => {
-    const { chosen: _, effect: _effect, links, ...step } = script.steps[at]!;
+    const {
+      chosen: _,
+      effect: _effect,
+      logins: _logins,
+      variant: _variant,
+      links,
+      ...step
+    } = script.steps[at]!;
     return {
       ...step,
       links: links.map(({ key, value, from }) => ({

@@ -1,6 +1,12 @@
 /** Turns the requests of a recording into steps, which know what they take from earlier ones. */
 import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
-import { firstError, keyOf, type JourneyStep } from '../services/journeys/journey.ts';
+import {
+  firstError,
+  keyOf,
+  leadsToLogin,
+  redirectOf,
+  type JourneyStep,
+} from '../services/journeys/journey.ts';
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { linksOf, type GuessedLink } from './links.ts';
@@ -11,9 +17,15 @@ export interface Step extends JourneyStep {
   readonly links: readonly GuessedLink[];
   /** The values in its request that it or an earlier step chose. */
   readonly chosen: readonly Chosen[];
+  /** The logins that have kept a cookie of this step, and so gave nothing new. */
+  readonly logins: readonly number[];
+  /** What tells it from other requests of its operation, such as `status: 'paid'`. */
+  readonly variant: string;
   /** `none`: it reads, or it was refused. */
   readonly effect: 'none' | 'login' | 'logout' | 'write';
 }
+
+const choosesBranch = /^_?(state|status|action|intent|op|operation|command|cmd|event|type|kind)$/i;
 
 export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
   const links = linksOf(exchanges);
@@ -26,9 +38,15 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
     exchanges,
     sent.map((fields, i) => fields.filter((field) => isOwn(field, i))),
   );
+  const loginOfCookie = new Map<string, number>();
   return exchanges.map((exchange, i) => {
     const { method, request, status, response } = exchange;
     const chosen = allChosen[i]!;
+    const effect = effectOf(exchange);
+    const cookies = links[i]!.filter(({ key }) => key.startsWith('cookie')).map(({ value }) => value);
+    if (effect === 'login') for (const cookie of cookies) loginOfCookie.set(cookie, i);
+    const branches =
+      effect === 'write' ? sent[i]!.filter(({ names }) => choosesBranch.test(names.at(-1) ?? '')) : [];
     const ids = [...links[i]!, ...chosen.filter(({ seemsUnique }) => seemsUnique)].map(({ value }) => value);
     return {
       name: nameOf(exchange, ids),
@@ -36,10 +54,16 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
       request: withoutOrigin(/^(GET|HEAD)$/.test(method) ? { ...request, body: '' } : request),
       links: links[i]!,
       status,
-      hasErrors: firstError(response.body) !== undefined,
+      hasErrors: firstError(request, response) !== undefined,
+      leadsToLogin: leadsToLogin(status, response),
       settings: sent[i]!.map(keyOf).filter((key) => settings.has(key)),
       chosen,
-      effect: effectOf(exchange),
+      effect,
+      logins: cookies.flatMap((cookie) => loginOfCookie.get(cookie) ?? []),
+      variant: [
+        ...branches.map(({ value }) => value),
+        redirectOf(status, response).replace(/[^/]*\d[^/]*/g, ''),
+      ].join(),
     };
   });
 }

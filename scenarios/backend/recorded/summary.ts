@@ -34,7 +34,7 @@ export function lossesOf(
 }
 
 export function rawWarning(file: string): string {
-  return `${basename(file)} is a raw recording. It may hold passwords and tokens, and so may repros and reports. Make a clean one: npx stormglass record --from ${shownPath(file)}`;
+  return `${basename(file)} is a raw recording. It may hold passwords and tokens, and so may repros, reports and the cache. Make a clean one: npx stormglass record --from ${shownPath(file)}`;
 }
 
 export function countersOf(

@@ -1,9 +1,10 @@
 /** The trial against small applications that are plain functions. */
 import { expect, test } from 'vitest';
 import { streamOf } from '../../../sim/random.ts';
+import { mismatchOf } from '../services/journeys/replay-step.ts';
 import { exchangesOf } from './har.ts';
 import { entry } from './entry.test-support.ts';
-import { scriptOf } from './script.ts';
+import { scriptOf, withNeeds } from './script.ts';
 import { stepsOf } from './steps.ts';
 import { lossesOf } from './summary.ts';
 import { Trial } from './trial.ts';
@@ -170,4 +171,77 @@ test('a short id of letters is linked, and a request is named by the method that
     journeys: [['POST /1/batch', 'PUT /1/cars/{id}']],
     sent: expect.arrayContaining(['POST /1/cars/live']),
   });
+});
+
+test('a journey that cannot use a login twice gets its own', () => {
+  const token = 'a8f3k2j9d7s6h5g4f3d2';
+  const bearer = { headers: { authorization: `Bearer ${token}` } };
+  const entries = [
+    entry('POST /login', { password: 'x' }, { token }),
+    ...filling('', bearer),
+    entry('POST /cart', {}, {}, bearer),
+  ];
+  let logins = 0;
+  const once = onlyOnce();
+  const { forms, losses } = tried(entries, (line) => {
+    if (line === 'POST /login') logins += 1;
+    return line === 'POST /cart' ? once(logins) : { token };
+  });
+  expect([losses, forms.at(-1)!.steps.map(({ session }) => session)]).toEqual([[], [undefined, undefined]]);
+});
+
+test('a login that keeps its cookie stays in each journey', () => {
+  const [given, more] = [{ 'set-cookie': 'sid=abc' }, { headers: { cookie: 'sid=abc' } }];
+  const entries = [
+    entry('GET /login', undefined, {}, { given }),
+    entry('POST /login', {}, {}, more),
+    entry('POST /a', {}, {}, more),
+  ];
+  expect(withNeeds(scriptOf(stepsOf(exchangesOf(entries))), [2])).toEqual([0, 1, 2]);
+});
+
+test('a redirect to the login is a failure', () => {
+  const [step] = stepsOf(
+    exchangesOf([entry('POST /a', {}, {}, { status: 302, given: { location: '/done' } })]),
+  );
+  const to = (location: string) =>
+    mismatchOf(step!, { status: 302, target: '', headers: [['location', location]], body: '' });
+  expect([to('/login?next=a'), to('/other')]).toEqual(['POST /a got a redirect to the login', undefined]);
+});
+
+test.each([
+  [(one: string) => ({ status: one })],
+  [(one: string) => ({ operationName: one, extensions: {} })],
+  [(one: string) => ({ jsonrpc: '2.0', method: one })],
+])('requests that ask one route for different things are all tested: %#', (body) => {
+  const entries = ['pay', 'ship', 'pay'].map((one) => entry('POST /do', body(one)));
+  expect(tried(entries, () => 200).journeys.flat()).toHaveLength(2);
+});
+
+test.each<[string, object[], App]>([
+  [
+    'a user with the name of a role',
+    [entry('POST /users', { username: 'editor' }), entry('POST /grants', { role: 'editor' })],
+    (_, { role = 'editor' }) => (role === 'editor' ? 200 : 400),
+  ],
+  ['a row with an errorCode', [entry('GET /payments')], () => ({ data: [{ errorCode: 'declined' }] })],
+  [
+    'an application that is not ready at first',
+    [entry('GET /a')],
+    (_, _body, nowUs) => (nowUs < 1e6 ? 503 : 200),
+  ],
+])('nothing is dropped for %s', (_, entries, app) => {
+  expect(tried(entries, app).losses).toEqual([]);
+});
+
+test('names further inside get new values together', () => {
+  const taken = new Set<string>();
+  const body = { name: 'Acme', plan: 'free', owner: { username: 'ann' }, project: { slug: 'web' } };
+  const app: App = (_, { plan, owner, project }) => {
+    const names = [owner, project].map((one) => JSON.stringify(one));
+    if (plan !== 'free' || names.some((one) => taken.has(one))) return 400;
+    for (const one of names) taken.add(one);
+    return 200;
+  };
+  expect(tried([entry('POST /firms', body)], app).fresh).toEqual(['Acme', 'ann', 'web']);
 });

@@ -2,6 +2,7 @@
  * Tries each journey without faults, and corrects the guesses about it. It only asks for requests and gets
  * their responses; `trial-run.ts` sends them.
  */
+import { madeAt } from '../../../properties/map-entries.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import type { Fresh } from '../services/journeys/journey.ts';
@@ -9,8 +10,17 @@ import { lackOf, liveRequest, mismatchOf, type LiveResponse } from '../services/
 import type { TrialRequest } from '../services/journeys/send-journey.ts';
 import { freshValue, type Chosen } from './fresh.ts';
 import { journeysOf, mayLack, nameOfJourney, type Journey } from './journeys.ts';
-import { formOf, freshIn, sessionIn, withNeeds, withOtherLinks, withOtherValues } from './script.ts';
-import type { Form, Script } from './script.ts';
+import {
+  formOf,
+  freshIn,
+  sessionIn,
+  withNeeds,
+  withOtherLinks,
+  withOtherValues,
+  withRecordedValue,
+  type Form,
+  type Script,
+} from './script.ts';
 
 /** It gets a response, or the reason why there is none. */
 export type Asking<T> = Generator<TrialRequest, T, LiveResponse | string>;
@@ -41,6 +51,8 @@ interface Pass {
 const THINK_US = 1_000;
 /** Most rate limits count for a minute. */
 const RATE_LIMIT_US = 61_000_000;
+/** An application may listen before it is ready. */
+const RETRY_US = 3_000_000;
 /** Corrections that undo each other would never end. */
 const CORRECTIONS_MAX = 3;
 
@@ -55,6 +67,8 @@ export class Trial {
   readonly #corrections = new Map<number, number>();
   readonly #worked = new Set<number>();
   readonly #sessions = new Map<number, readonly Field[]>();
+  /** For each journey, the steps that have failed after a login that was kept. */
+  readonly #failedInSession = new Map<Journey, number[]>();
   #passes = 0;
 
   /** @param variables by their placeholders. @param known those of an earlier trial */
@@ -87,11 +101,18 @@ export class Trial {
   #verdictOf(journey: Journey, position: number): Verdict {
     const [script, all] = [this.#script, this.#stepsOf(journey)];
     const left = journey.own.filter((at) => all.includes(at));
+    const tried = withNeeds(script, journey.own).flatMap((at) => [at, ...(this.#hidden.get(at) ?? [])]);
     return {
       name: nameOfJourney(script, left.length > 0 ? left : journey.own, position),
-      form: left.length > 0 ? formOf(script, all, sessionIn(script, all, journey.own)) : null,
-      failures: withNeeds(script, journey.own).flatMap((at) => this.#failures.get(at) ?? []),
+      form: left.length > 0 ? formOf(script, all, this.#sessionOf(journey, all)) : null,
+      failures: withNeeds(script, tried).flatMap((at) => this.#failures.get(at) ?? []),
     };
+  }
+
+  /** A step that fails twice after a kept login may need a new one, as when each response rotates the cookie. */
+  #sessionOf(journey: Journey, all: readonly number[]): readonly number[] {
+    const failed = this.#failedInSession.get(journey) ?? [];
+    return new Set(failed).size < failed.length ? [] : sessionIn(this.#script, all, journey.own);
   }
 
   #isPossible(at: number): boolean {
@@ -113,7 +134,7 @@ export class Trial {
   *#pass(journey: Journey): Asking<boolean> {
     const all = this.#stepsOf(journey);
     const pass: Pass = { id: `t${(this.#passes += 1)}`, all, given: new Map(), values: new Map() };
-    const session = sessionIn(this.#script, all, journey.own);
+    const session = this.#sessionOf(journey, all);
     const kept = session.every((at) => this.#sessions.has(at)) ? session : [];
     for (const at of kept) pass.given.set(at, this.#sessions.get(at)!);
     for (const at of all) {
@@ -122,6 +143,7 @@ export class Trial {
       if (why === undefined) continue;
       // The session may have ended.
       this.#sessions.clear();
+      if (kept.length > 0) madeAt(this.#failedInSession, journey, () => []).push(at);
       if (kept.length > 0 || !(yield* this.#correct(journey, at, why, pass))) return false;
     }
     if (session.every((at) => pass.given.has(at)))
@@ -139,9 +161,12 @@ export class Trial {
       this.#hidden.set(at, [...(this.#hidden.get(at) ?? []), ...lacking]);
       return false;
     }
-    // This comes last, because the id of another thing may fit by chance.
-    if (yield* this.#adoptOneOf(withOtherLinks(this.#script, at, [...pass.given.keys()]), at, pass))
-      return true;
+    // These come last, because the id or the name of another thing may fit by chance.
+    const others = [
+      ...withOtherLinks(this.#script, at, [...pass.given.keys()]),
+      ...withRecordedValue(this.#script, at),
+    ];
+    if (yield* this.#adoptOneOf(others, at, pass)) return true;
     this.#failures.set(at, { at, why, worksOnce: this.#worked.has(at) });
     return true;
   }
@@ -168,7 +193,9 @@ export class Trial {
       request: liveRequest(step, at, pass.given, this.#valuesOf(script, pass)),
     };
     let response = yield { ...sent, afterUs: THINK_US };
-    if (typeof response !== 'string' && response.status === 429 && step.status !== 429)
+    if (typeof response === 'string' || response.status >= 500)
+      response = yield { ...sent, afterUs: RETRY_US };
+    else if (response.status === 429 && step.status !== 429)
       response = yield { ...sent, afterUs: RATE_LIMIT_US };
     if (typeof response === 'string') return `${step.name} got no response: ${response}`;
     const mismatch = mismatchOf(step, response);

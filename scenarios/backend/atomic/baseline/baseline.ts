@@ -66,15 +66,22 @@ function surveyed(run: Run, walk: Baseline['walk'], climbs: boolean): Baseline {
       'no trial was made, because a program failed in the baseline run when a request was sent again',
     );
   const { kinds, roles } = baseline;
+  const needsLadder = (kind: Kind): boolean =>
+    kind.usesMemory && kind.samples.length > 0 && (mayHaveLimit(kind, roles) || kind.lookups.length === 0);
+  if (!climbs) {
+    const skipped = kinds
+      .filter(needsLadder)
+      .map(({ name }) => `${name} was not repeated until it is refused`);
+    return { ...baseline, untried: [...baseline.untried, ...skipped] };
+  }
   const withLimit = (kind: Kind): Kind => {
     const [first, ...others] = kind.samples;
-    if (!kind.usesMemory || first === undefined || !(mayHaveLimit(kind, roles) || kind.lookups.length === 0))
-      return kind;
+    if (first === undefined || !needsLadder(kind)) return kind;
     for (const ladder of laddersOf(first, kind, kinds, roles)) {
       const found = run<Climb | null>({ type: 'ladder', walk, start: first.start, ladder });
       if (found != null) return { ...kind, samples: [first, sampleAtLimit(first, found)] };
     }
     return { ...kind, samples: [first, ...others.slice(0, 1)] };
   };
-  return climbs ? { ...baseline, kinds: kinds.map(withLimit) } : baseline;
+  return { ...baseline, kinds: kinds.map(withLimit) };
 }

@@ -23,6 +23,8 @@ export interface JourneyStep {
   readonly status: number;
   /** Whether the recorded response had `errors`, as one of GraphQL may. */
   readonly hasErrors: boolean;
+  /** Whether the recorded response redirected to a login page. */
+  readonly leadsToLogin?: boolean;
   /** It belongs to a login. A client keeps the response under this number, for its later journeys. */
   readonly session?: number;
 }
@@ -45,10 +47,23 @@ export function keyOf({ place, names }: Field): string {
   return `${place} ${names.map((name) => (/\d/.test(name) ? '*' : name)).join('.')}`;
 }
 
-/** The first error of GraphQL in the body of a response; undefined: there is none. */
-export function firstError(body: string): string | undefined {
+/** The first error of GraphQL in a response; undefined: there is none. */
+export function firstError(request: Message, { body }: Message): string | undefined {
   // Parsing a long response costs much more than this search.
   if (!/error/i.test(body)) return undefined;
   const [result] = [parsed(body)].flat();
-  return listedError(result) ?? errorResult(result);
+  // A row of a REST API may have an `errorCode`, too.
+  const isGraphQl = /graphql|operationName|"query":\s*"[^"]*\{/.test(request.target + request.body);
+  return listedError(result) ?? (isGraphQl ? errorResult(result) : undefined);
+}
+
+/** The address to which a response redirects, without its query. Empty: it is no redirect. */
+export function redirectOf(status: number, { headers }: Message): string {
+  const location = status >= 300 ? headers.find(([name]) => name === 'location') : undefined;
+  return location?.[1].split('?')[0] ?? '';
+}
+
+/** A form responds with a redirect both if it works, and if nobody is logged in. */
+export function leadsToLogin(status: number, response: Message): boolean {
+  return /(log|sign)[_-]?in\b/i.test(redirectOf(status, response));
 }

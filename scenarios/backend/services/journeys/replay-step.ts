@@ -1,6 +1,6 @@
 /** Makes the live request of a recorded step, and compares its response. */
 import { withFields, type Field, type Message } from './fields.ts';
-import { firstError, keyOf, type Fresh, type JourneyStep, type Link } from './journey.ts';
+import { firstError, keyOf, leadsToLogin, type Fresh, type JourneyStep, type Link } from './journey.ts';
 
 export interface LiveResponse extends Message {
   readonly status: number;
@@ -33,8 +33,11 @@ export function liveRequest(step: JourneyStep, at: number, given: Given, all: re
 }
 
 /** How the response differs from the recorded one; undefined: it does not. */
-export function mismatchOf(step: JourneyStep, { status, body }: LiveResponse): string | undefined {
-  const error = step.hasErrors ? undefined : firstError(body);
+export function mismatchOf(step: JourneyStep, response: LiveResponse): string | undefined {
+  const { status, body } = response;
+  if (step.leadsToLogin === false && leadsToLogin(status, response))
+    return `${step.name} got a redirect to the login`;
+  const error = step.hasErrors ? undefined : firstError(step.request, response);
   if (status === step.status && error === undefined) return undefined;
   const what =
     status === step.status

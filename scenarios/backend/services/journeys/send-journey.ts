@@ -30,6 +30,7 @@ export class JourneySender {
   readonly #client: Guest;
   /** What the steps of logins have given, by `JourneyStep.session`. */
   readonly #sessions = new Map<number, readonly Field[]>();
+  #serverErrors = 0;
 
   constructor(client: Guest) {
     this.#client = client;
@@ -51,20 +52,26 @@ export class JourneySender {
     for (const [i, step] of steps.entries()) {
       if (given.has(i)) continue;
       const lack = lackOf(step, steps, given);
-      // Earlier requests of the journey may have had an effect, so its outcome is unknown.
-      if (lack !== undefined) throw new RouteError(-1, lack);
+      if (lack !== undefined) throw this.#failure(lack, 0);
       const response = await this.#fetch(to, step.method, liveRequest(step, i, given, fresh));
       const mismatch = mismatchOf(step, response);
-      if (mismatch !== undefined) {
-        // A session that has ended shows as a 4xx, a redirect or an error of GraphQL.
-        if (response.status < 500 && response.status !== 429) this.#sessions.clear();
-        throw new RouteError(-1, mismatch);
-      }
+      if (mismatch !== undefined) throw this.#failure(mismatch, response.status);
       const isUsed = steps.some(({ links }) => links.some(({ from }) => from.step === i));
       given.set(i, isUsed || step.session !== undefined ? fieldsOf(response) : []);
       if (i === ofLogin.at(-1)?.i)
         for (const one of ofLogin) this.#sessions.set(one.session, given.get(one.i)!);
     }
+  }
+
+  /**
+   * A session that has ended mostly shows as a 4xx, a redirect or an error of GraphQL. Some applications
+   * respond with a 5xx, so every second one ends it, too.
+   */
+  #failure(why: string, status: number): RouteError {
+    const keepsSession = status === 429 || (status >= 500 && (this.#serverErrors += 1) % 2 === 1);
+    if (!keepsSession) this.#sessions.clear();
+    // Earlier requests of the journey may have had an effect, so its outcome is unknown.
+    return new RouteError(-1, why);
   }
 
   async #try({ $trial: { method, request, afterUs }, to }: TrialCall): Promise<LiveResponse | string> {
