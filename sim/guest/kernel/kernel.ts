@@ -12,6 +12,7 @@
 import { basename } from 'node:path';
 import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
+import { heartbeat } from '../../heartbeat.ts';
 import { Hiccups } from '../../hiccups.ts';
 import type { HostPorts } from '../../host.ts';
 import type { Store } from '../../store.ts';
@@ -373,6 +374,8 @@ export class Kernel implements Process, ProgramHost {
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
     this.#arm(Math.max(nextAt, this.hiccups.untilUs));
     runWaiting();
+    // The watchdog's limit is for one event. A second in which large programs boot has many long ones.
+    heartbeat();
     if (this.#failure === null) return;
     const failure = this.#failure;
     this.#failure = null;
