@@ -7,6 +7,7 @@ import { Wasm } from './api.ts';
 import type { Binary } from './binary.ts';
 import { F32, F64, I32, I64 } from './binary.ts';
 import { suspendingFunctions } from './call-sites.ts';
+import { compileHugeFunctions } from './huge-functions.ts';
 import { resumerOf } from './resuming.ts';
 import type { Rewritten } from './unwinding.ts';
 import { Frame, FRAMES_END, Inner, IS_UNWINDING, withUnwinding } from './unwinding.ts';
@@ -109,6 +110,7 @@ export class Stacks<Wait> {
       ...imports,
       env: this.#withInvokes(imports['env']!),
     });
+    compileHugeFunctions(rewritten, all[Inner.functions]!, this.#cells);
     this.#modules.push({ ...rewritten, all, continuations: new Map() });
     const exports = Object.fromEntries(
       Object.entries(all).filter(([name]) => !name.startsWith(Inner.prefix)),

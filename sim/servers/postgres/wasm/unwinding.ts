@@ -24,6 +24,13 @@ export interface Rewritten {
   readonly canSuspend: Uint8Array;
 }
 
+const HUGE_BYTES = 15_000;
+
+/** Such a function returns at once if the flag is set. So `huge-functions.ts` can call it without effect. */
+export function isHuge({ binary, canSuspend }: Rewritten, func: number): boolean {
+  return canSuspend[func] === 1 && binary.bodyOf(func).length >= HUGE_BYTES;
+}
+
 export function withUnwinding(module: Rewritten): Uint8Array {
   const { binary, canSuspend } = module;
   const code = new Writer(2 * (binary.sections.get(Section.code)?.length ?? 0));
@@ -52,6 +59,7 @@ function writeFunction(out: Writer, module: Rewritten, func: number): void {
     copied = end;
   };
   writeLocals(out, [...layout.locals.slice(parameters.length), ...SAVING_LOCALS]);
+  if (isHuge(module, func)) writeEarlyReturn(out, result);
   withSaving(out, module, func, layout, result, () => {
     for (const [site, { end, block }] of layout.sites.entries()) {
       copyUpTo(end);
@@ -101,9 +109,18 @@ export function withSaving(
   storeNumber(func, Frame.func);
   storeLocal(site, I32, Frame.site);
   locals.forEach((type, local) => storeLocal(local, type, Frame.locals + 8 * local));
-  // Nobody reads the result.
-  if (result !== VOID) out.op(Op.const, 0).op(ofType(Op.load, result), 0).number(0);
+  writeUnreadResult(out, result);
   out.byte(Op.end);
+}
+
+function writeEarlyReturn(out: Writer, result: number): void {
+  out.op(Op.const, 0).op(Op.loadByte, 0).number(IS_UNWINDING).op(Op.if, VOID);
+  writeUnreadResult(out, result);
+  out.byte(Op.return).byte(Op.end);
+}
+
+function writeUnreadResult(out: Writer, result: number): void {
+  if (result !== VOID) out.op(Op.const, 0).op(ofType(Op.load, result), 0).number(0);
 }
 
 /** Exports all globals, the table of indirect calls, and a new table that has each function at its index. */
