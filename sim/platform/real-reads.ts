@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const { lstatSync, readdirSync, readFileSync, realpathSync, statSync } = fs;
@@ -18,7 +18,14 @@ const looks = {
     const { size, ino, mtimeMs, ctimeMs } = statSync(path);
     return `${size} ${ino} ${mtimeMs} ${ctimeMs}`;
   },
-  names: (path: string): string => readdirSync(path).sort().join('/'),
+  names(path: string): string {
+    // The first entry of a cache makes this folder.
+    const isCache = (name: string): boolean => name === '.cache' && basename(path) === 'node_modules';
+    return readdirSync(path)
+      .filter((name) => !isCache(name))
+      .sort()
+      .join('/');
+  },
   entry(path: string): string {
     const own = lstatSync(path, { throwIfNoEntry: false });
     // Most paths that a search for a module tries do not exist, and an error costs more than the look.
