@@ -376,6 +376,8 @@ export class Kernel implements Process, ProgramHost {
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
     this.#arm(Math.max(nextAt, this.hiccups.untilUs));
     runWaiting();
+    // The watchdog's limit is for one event. A second in which large programs boot has many long ones.
+    heartbeat();
     if (this.#failure === null) return;
     const failure = this.#failure;
     this.#failure = null;
