@@ -129,6 +129,16 @@ export function notesOnDocument(document: ApiDocument | undefined, url: string):
   ];
 }
 
+/** The baseline run alone calls each route a dozen times. */
+const manyRoutes = 40;
+
+export function notesOnSize(routes: number): string[] {
+  if (routes <= manyRoutes) return [];
+  return [
+    `With ${routes} routes, the first seed may take many minutes. To begin with a part, give openApi() an option such as only: ['* */orders*'].`,
+  ];
+}
+
 export function notesOnNode({ wanted, seen }: { readonly wanted: number; readonly seen: number }): string[] {
   if (wanted <= parseInt(process.versions.node, 10)) return [];
   return [

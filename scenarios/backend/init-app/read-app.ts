@@ -32,6 +32,7 @@ import {
   notesOnImage,
   notesOnNode,
   notesOnServers,
+  notesOnSize,
 } from './notes.ts';
 import { generateCommand } from './prisma.ts';
 import { madeUpFor, withMadeUpAddresses } from './private-values.ts';
@@ -187,6 +188,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       ...notesOnBuild(project, sources, programs),
       ...notesOnCode(sources),
       ...notesOnDocument(document, launcher.url),
+      ...notesOnSize(drafted.length),
       ...notesOnNode(node),
     ],
   };

@@ -5,7 +5,7 @@ import { objectOf, type CodeRoute } from './code-route.ts';
 export const draftFile = 'openapi.yaml';
 
 /** After such a call, the other calls of the client would only get a 401. */
-const endsSession = /(log|sign)[-_]?out|sessions?\/revoke/i;
+const endsSession = /(log|sign)[-_]?out|sessions?\/revoke|(change|update)[-_]?password/i;
 
 /** None, unless the code shows what at least one write needs. */
 export function routesToDraft(routes: readonly CodeRoute[]): CodeRoute[] {
