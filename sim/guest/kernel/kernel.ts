@@ -364,8 +364,6 @@ export class Kernel implements Process, ProgramHost {
 
   /** Gives each program a turn, sends what was written, and sets the timer for the next event. */
   #endEvent(): void {
-    // The limit is for one event. A virtual second of a large application may take longer.
-    heartbeat();
     if (!this.#standsStill) this.service.turn();
     for (const other of this.#others) if (!this.#standsStill) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
