@@ -61,6 +61,8 @@ export interface Loader {
   begins(main: Module): void;
   /** `require` for an ECMAScript module. */
   requireModule(file: string): unknown;
+  /** The exports of TypeScript that still runs, for a `require` in a cycle. Undefined for other files. */
+  exportsSoFar(file: string): unknown;
   /** Evaluates a file without any program. */
   evaluateAlone(file: string, makeBuiltin: (name: string) => unknown): unknown;
   dlopen(module: Module, file: string): void;
@@ -179,6 +181,7 @@ export function makeModuleClass(loader: Loader): Made {
       parent?.filename == null || isWatched() ? null : tables.callsOf(Class, parent, request, filename);
     if (calls !== null) return calls;
     const known = cache[filename];
+    if (known?.loaded === false && parents.has(known)) return loader.exportsSoFar(filename) ?? known.exports;
     if (known !== undefined) return known.exports;
     loader.loads();
     const module = new Class(filename, parent);

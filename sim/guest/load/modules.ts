@@ -77,6 +77,7 @@ export class Modules {
       evaluate: (module, code) => this.#evaluate(module, code),
       begins: (main) => Object.assign(this.#globals['process'] as object, { mainModule: main }),
       requireModule: (file) => this.#requireModule(file),
+      exportsSoFar: (file) => (/ts/.test(extname(file)) ? this.#loaded.get(file)?.exports : undefined),
       evaluateAlone: (file, builtins) => new Modules(files, builtins, () => {}).#Module._load(file),
       dlopen: (module, file) => (this.#globals['process'] as NodeJS.Process).dlopen(module, file),
       syncBuiltinExports: () => this.#facades.forEach(syncBuiltin),
@@ -268,8 +269,9 @@ export class Modules {
     const exports = this.requireOf(from)(specifier);
     // In a cycle, only the module's own namespace gets the names that it exports later.
     const target = this.#files.find(from, specifier, 'require') ?? '';
-    const own = exports === this.#Module._cache[target]?.exports ? this.#loaded.get(target) : undefined;
-    if (own !== undefined) return own.exports as object;
+    const own = this.#loaded.get(target);
+    if (own !== undefined && [own.exports, this.#Module._cache[target]?.exports].includes(exports))
+      return own.exports as object;
     const isCompiled = (exports as { readonly __esModule?: unknown } | null)?.__esModule === true;
     return isCompiled ? (exports as object) : importedOf(exports, this.#Module._cache[target]?.loaded);
   }

@@ -124,3 +124,13 @@ test('a breakpoint in a TypeScript file stops on its line', async () => {
   }
   expect(stops).toEqual([['pay', 7]]);
 });
+
+test('a require in a cycle gets the exports that a file with imports fills later', async () => {
+  const cycle = {
+    'program.ts': `require('./a'); console.log(require('./b').ask());`,
+    'a.ts': `import { sep } from 'node:path'; require('./b'); exports.answer = () => sep;`,
+    'b.ts': `const a = require('./a'); exports.ask = () => a.answer();`,
+    'package.json': '{}',
+  };
+  expect((await runProgram(cycle, { file: 'program.ts' })).lines).toEqual(['/']);
+});
