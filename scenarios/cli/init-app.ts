@@ -109,7 +109,7 @@ function paragraphs(head: string, texts: readonly string[]): string[] {
 
 function hostsOf({ main, workers, servers }: App): string[] {
   return [
-    `${main.host}: ${main.run} (found by ${main.from}), two replicas`,
+    `${main.host}: ${main.run} (found by ${main.from})${servers.length > 0 ? ', two replicas' : ''}`,
     ...workers.map(({ host, run }) => `${host}: ${run}`),
     ...servers.map(({ host, title }) => `${host}: ${title}`),
   ];

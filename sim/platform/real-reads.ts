@@ -12,7 +12,9 @@ const { lstatSync, readdirSync, readFileSync, realpathSync, statSync } = fs;
 
 /** A read can learn these things about a path. Programs do not see its real times. */
 const looks = {
-  content: (path: string): string => createHash('sha256').update(readFileSync(path)).digest('base64'),
+  /** Reading a pipe would take its data from the caller. */
+  content: (path: string): string =>
+    statSync(path).isFile() ? createHash('sha256').update(readFileSync(path)).digest('base64') : 'no file',
   /** Stands for the content, as in git's index. No program can set the time of the last change. */
   stamp(path: string): string {
     const { size, ino, mtimeMs, ctimeMs } = statSync(path);

@@ -45,7 +45,7 @@ export function noLeaks(options: Exceptions): Property {
       const judged = judgedBy(
         context,
         id,
-        'rounds of calls and rest with clients that disconnect; seeds 1, 5, 9 … have rounds',
+        'rounds of calls and rest with clients that disconnect; only some seeds have rounds, such as seed 5',
       );
       const calls = Calls.of(context);
       const rests: Rest[] = [];

@@ -59,7 +59,7 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
   const isNeeded = (name: string, fallback: string | null): boolean => {
     const kind = kindOf(name);
     if (given.has(name) || isUnwanted(name)) return false;
-    if (required.has(name) || limitsClients(name)) return true;
+    if (required.has(name) || isLowLimit(name, fallback)) return true;
     if (listenVariable.test(name)) return /^(localhost|127\.0\.0\.1)$/.test(fallback ?? '');
     if (kind === undefined) return fallback === null && signingSecret.test(name);
     if (addressed.has(kind) || !servers.some((server) => server.kind === kind)) return false;
@@ -70,7 +70,7 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
     );
   };
   const valueOf = (name: string, fallback: string | null): string | null => {
-    if (limitsClients(name)) return highLimit;
+    if (isLowLimit(name, fallback)) return highLimit;
     if (serverOfUrl(fallback)) return fallback;
     // Without a value, an optional login would stay empty, and the schema would refuse it.
     const login = kindOf(name)?.login;
@@ -87,12 +87,17 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
   ]);
 }
 
+/** A default of 0 mostly turns the limit off. */
+function isLowLimit(name: string, fallback: string | null): boolean {
+  return limitsClients(name) && /^([1-9]\d{0,3})?$/.test(fallback ?? '');
+}
+
 /** Other limits protect what the application itself calls, or are times. */
 function limitsClients(name: string): boolean {
   return (
     rateLimit.test(name) &&
     serverOfVariable(name) === undefined &&
-    !/MAIL|SMS|QUEUE|JOB|WORKER|HOOK|OUT(BOUND|GOING)|DELAY|WAIT|RETRY|WINDOW/.test(name)
+    !/MAIL|SMS|QUEUE|JOB|WORKER|HOOK|OUT(BOUND|GOING)|DELAY|WAIT|RETRY|WINDOW|SKIP|ENABLE|DISABLE/.test(name)
   );
 }
 

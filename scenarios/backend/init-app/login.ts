@@ -20,6 +20,7 @@ const settingUp =
   /\/(set-?up|install|(create|register|first|init)[-_]?(admin|owner)|admin[-_]?(sign[-_]?up|register))$/i;
 const ofOtherProviders =
   /ldap|oidc|oauth|saml|sso|guest|google|facebook|apple|github|magic|passkey|webauthn/i;
+const setsUpOtherThing = /2fa|mfa|otp|two-?factor|password|smtp|database/i;
 
 export function findLogin(routes: readonly CodeRoute[], sources: Sources): Login | undefined {
   const posts = routes
@@ -31,7 +32,10 @@ export function findLogin(routes: readonly CodeRoute[], sources: Sources): Login
   const logIn = like(possible, loggingIn) ?? like(sure, /\/(sessions?|tokens?|auth)$/);
   if (logIn === undefined) return undefined;
   // A product that begins with an administrator mostly lets nobody else sign up.
-  const first = like(sure, settingUp);
+  const first = like(
+    sure.filter(({ path }) => !setsUpOtherThing.test(path)),
+    settingUp,
+  );
   const parent = sure.find(({ path }) => path === logIn.path.replace(/\/[^/]*$/, ''));
   const csrf = routes.find(({ method, path }) => method === 'get' && /\/[cx]srf([-_/]?token)?$/i.test(path));
   const header = sources.first(/['"]((?:x-)?[cx]srf-token)['"]/i)?.groups[0] ?? 'x-csrf-token';

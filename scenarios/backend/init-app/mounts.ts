@@ -52,9 +52,11 @@ export class Mounts {
     );
     for (const { file: user, name } of [{ file, name: router }, ...importers]) {
       if (name === undefined) continue;
+      // One import may name several routers.
+      const wanted = name.split('|').find((one) => one === key) ?? name;
       const mount = mountIn(
-        this.#sources.texts.get(user) ?? '',
-        String.raw`(?:${name})(?:\.(?:${key}|routes|default))?(?![\w.])`,
+        withPathsInline(this.#sources.texts.get(user) ?? ''),
+        String.raw`(?:${wanted})(?:\.(?:${key}|routes|default))?(?![\w.])`,
       );
       if (mount !== undefined) return joinedPath([this.of(user, mount.parent, depth + 1), mount.path, own]);
     }
@@ -64,6 +66,14 @@ export class Mounts {
 
 function stem(path: string): string {
   return path.replace(/\.[cm]?[jt]s$/, '').replace(/\/(index)?$/, '');
+}
+
+/** In `app.use(API, router)`, the first name may be a path or a middleware. */
+function withPathsInline(text: string): string {
+  return text.replace(/\.use\((\w+),/g, (whole, name: string) => {
+    const path = new RegExp(String.raw`\bconst ${name} = ${quotedPath}`).exec(text)?.[1];
+    return path === undefined ? whole : `.use('${path}',`;
+  });
 }
 
 /** @param router a pattern */

@@ -174,3 +174,15 @@ test('the addons of a plugin of Next.js may load', () => {
   };
   expect(appOf(files, { scripts: { start: 'next start' }, ...needing('next') }).addons).toEqual(['native']);
 });
+
+test('an application without a server has one replica, at the port of --listen', () => {
+  const app = appOf({}, { scripts: { start: 'node src/server.js --listen 0.0.0.0:4873' } });
+  const scenarioOf = (one: typeof app) => appFiles(one, 'stormglass', '')[0]!.text;
+  expect([app.url, scenarioOf(app).includes('replicas')]).toEqual(['http://api:4873', false]);
+  expect(scenarioOf(appOf(compose({})))).toContain('replicas: 2');
+});
+
+test('a rate limit that is off or high stays so', () => {
+  const code = "process.env.RATE_LIMIT_MAX || '0'; process.env.API_RATE_LIMIT || '1000000';";
+  expect([...appOf({ 'src/server.js': code }).env.keys()].join()).not.toContain('RATE');
+});

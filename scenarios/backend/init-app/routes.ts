@@ -23,6 +23,9 @@ export function findPort(
   const isPort = (text: string | null | undefined): text is string => /^[1-9]\d{1,4}$/.test(text ?? '');
   const fixed = [
     optionIn(main.step.args, /^(-p|--port)$/),
+    optionIn(main.step.args, /^--(listen|bind)$/)
+      ?.split(':')
+      .at(-1),
     /\.listen\((?:\{\s*port: )?(\d+)/.exec(sources.texts.get(main.step.file ?? '') ?? '')?.[1],
   ].find(isPort);
   if (fixed !== undefined)

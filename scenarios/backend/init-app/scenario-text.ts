@@ -24,9 +24,11 @@ export function scenarioText(app: App, folder: string): string {
     ];
     return `${key(host)}: ${kind}(${all.length > 0 ? object(all) : ''}),`;
   };
+  // Without a server, the data is in files or in memory, and replicas would not share it.
+  const replicas = app.servers.length > 0 ? ['replicas: 2'] : [];
   const hosts = [
     ...app.servers.map(server),
-    `${app.main.host}: ${program(app.main, 'replicas: 2', ...fields([['ready', app.ready]]))},`,
+    `${app.main.host}: ${program(app.main, ...replicas, ...fields([['ready', app.ready]]))},`,
     ...app.workers.map((worker) => `${key(worker.host)}: ${program(worker)},`),
   ];
   const jobs = [

@@ -31,7 +31,7 @@ const CALLS_PER_FUNCTION = 12;
 const CALLS_LEAST = 40;
 /** A step that a client sends less often would seem to belong to its start. */
 const CALLS_PER_CLIENT = 3;
-/** With two replicas, one of them then sends each step three times. `halfDone` learns from five calls or more. */
+/** One of two replicas then sends each step three times. `halfDone` learns from five calls or more. */
 const LONG_CALLS_PER_FUNCTION = 6;
 /** Time for a call, besides the pause before it. */
 const CALL_US = 100_000;

@@ -1,4 +1,4 @@
-/** Finds the values that a client chose, and guesses which must differ each time: names, addresses and ids. */
+/** Finds the values that a client chose, and guesses which must differ in each call. */
 import { group, min, rollup } from 'd3-array';
 import type { Words } from '../../../sim/distributions.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
@@ -29,8 +29,8 @@ const longerName = /(?<!(class|type|field|table|method|event)_?)(name|slug|code|
 const SETTING_LEAST = 8;
 
 /**
- * The keys of the fields that the client sends from the start, in most requests, and with one value. Tests may
- * call both their application and their user `test`.
+ * The keys of the fields that the client sends from the start, in most requests, and with one value. Tests
+ * may call both their application and their user `test`.
  */
 export function settingsOf(sent: readonly (readonly Field[])[]): ReadonlySet<string> {
   const uses = sent.flatMap((fields, step) => fields.map((field) => ({ ...field, step })));
@@ -139,7 +139,7 @@ export function freshValue(
   const id = call + 'z'.repeat(all.filter((one) => one.value === value && one.step < step).length);
   if (uuid.test(value))
     return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => random.below(16).toString(16));
-  // Some names may have only letters. But in a path, a digit tells the checks that it is no part of the route.
+  // Some names may have only letters. But in a path, the checks know an id by its digit.
   const mark = isInPath || /\d/.test(value) ? id : id.replace(/\d/g, (digit) => 'abdefghijk'[Number(digit)]!);
   return value.replace(/(?=[@.]|$)/, /[a-z]/.test(value) ? mark : mark.toUpperCase());
 }

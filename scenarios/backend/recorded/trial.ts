@@ -109,7 +109,7 @@ export class Trial {
     };
   }
 
-  /** A step that fails twice after a kept login may need a new one, as when each response rotates the cookie. */
+  /** A step that fails twice after a kept login may need a new one: its cookie may rotate. */
   #sessionOf(journey: Journey, all: readonly number[]): readonly number[] {
     const failed = this.#failedInSession.get(journey) ?? [];
     return new Set(failed).size < failed.length ? [] : sessionIn(this.#script, all, journey.own);

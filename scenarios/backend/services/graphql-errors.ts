@@ -1,4 +1,4 @@
-/** GraphQL responds with status 200 also to a request that has failed. These functions read its parsed body. */
+/** Finds errors in a parsed response of GraphQL, whose status is 200 even then. */
 
 type Fields = { readonly [name: string]: unknown };
 

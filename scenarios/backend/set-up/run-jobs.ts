@@ -19,6 +19,7 @@ const LENGTH_MS = 600_000;
 /** The processor time for one virtual second, in which a job may insert all its rows. */
 const PATIENCE_MS = 300_000;
 const MEND = 'Correct the job, or its entry in `setup`.';
+const MEND_SERVER = `${MEND} Your other services do not run during the set-up. If it needs them to start, remove the job.`;
 
 export function runJobs(order: SetUpOrder): SetUpOutcome {
   try {
@@ -75,7 +76,7 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {
   const what = `The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`;
   const lines = [...what.split('\n'), ...details];
-  return new CannotRun('BAD_SETUP', lines.join('\n  '), MEND);
+  return new CannotRun('BAD_SETUP', lines.join('\n  '), job?.ready ? MEND_SERVER : MEND);
 }
 
 function unfinished(hosts: JobHosts): CannotRun {
@@ -84,8 +85,6 @@ function unfinished(hosts: JobHosts): CannotRun {
   const { facts, missesHost } = hosts.whyRunning();
   const next = missesHost
     ? 'Only the built-in servers run during the set-up. Give the job their addresses, in its `env`.'
-    : ready
-      ? MEND
-      : 'A job must end by itself: close its connections, or call process.exit(0) after its work. For a server that migrates at its start, write ready: true.';
-  return new CannotRun('BAD_SETUP', [what, ...facts].join('\n  '), next);
+    : 'A job must end by itself: close its connections, or call process.exit(0) after its work. For a server that migrates at its start, write ready: true.';
+  return new CannotRun('BAD_SETUP', [what, ...facts].join('\n  '), ready ? MEND_SERVER : next);
 }

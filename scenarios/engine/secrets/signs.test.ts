@@ -8,6 +8,7 @@ test.each([
   ['PASSWORD_ADMIN', '123456', true],
   ['PASSWORD_STRENGTH', '2', false],
   ['passwordHistory', '100', false],
+  ['SESSIONS_PER_TOKEN', '10', false],
   ['TOKEN_VALIDITY', '3600', false],
 ])('whether the number in %s=%s is a secret', (name, value, expected) => {
   expect(isSecret(name, value)).toBe(expected);

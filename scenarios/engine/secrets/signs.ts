@@ -35,10 +35,12 @@ export function isSecretName(name: string): boolean {
 
 /** A number is a setting in TOKEN_VALIDITY, SALT or PASSWORD_STRENGTH, but not in PASSWORD. */
 export function isSecret(name: string, value: string): boolean {
+  if (/^\d{1,2}$/.test(value) && /(^|_)(MAX|MIN|PER)_/.test(name)) return false;
   // PASSWORD_ADMIN=123456 is a password, although its name goes on.
   const amount = /PASS/i.test(name) ? /^\d{1,3}$/ : /^\d{1,10}$/;
   const isAmount =
-    amount.test(value) && !/(SECRET|PASS(WORD|WD|PHRASE)?S?|PWD?|TOKEN|KEY|PIN|AUTH|ID)(_?\d+)?$/i.test(name);
+    amount.test(value) &&
+    !/(SECRET|PASS(WORD|WD|PHRASE|CODE)?S?|PWD?|TOKEN|KEY|PIN|AUTH|ID)(_?\d+)?$/i.test(name);
   return isSecretName(name) && !isAmount && !booleanOrTime.test(value) && !path.test(value);
 }
 

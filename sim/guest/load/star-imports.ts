@@ -10,11 +10,17 @@ const unwrap = '((all, own = Object.getPrototypeOf(all)) => (typeof own === "fun
 export function withPlainStarImports(code: string, source: string): string {
   const names = [...source.matchAll(/\bimport\s*\*\s*as\s+([\w$]+)/g)]
     .map(([, name]) => name!)
-    .filter((name) => !new RegExp(String.raw`${name.replaceAll('$', '\\$')}\.default\b`).test(source));
+    .filter((name) => !asksForDefault(name.replaceAll('$', '\\$'), source));
   // With a second import of that module, Babel writes `var _a = …;var a = _a;`.
   return code.replace(
     /\bvar ([\w$]+) = (jitiRequire\("[^"]*"\)|_[\w$]+);/g,
     (whole, name: string, value: string) =>
       names.includes(name) ? `var ${name} = ${unwrap}(${value});` : whole,
   );
+}
+
+/** @param name a pattern */
+function asksForDefault(name: string, source: string): boolean {
+  const asMember = String.raw`${name}( as \w+\))?(\??\.|\[['"])default\b`;
+  return new RegExp(String.raw`${asMember}|\bdefault:[^}]*\}\s*=\s*${name}`).test(source);
 }

@@ -48,3 +48,8 @@ export function sections(text: string, start: RegExp): { groups: (string | undef
     text: text.slice(match.index, all[at + 1]?.index),
   }));
 }
+
+/** Only comments that begin a line: elsewhere, their signs may stand in a path or a URL. */
+export function withoutComments(text: string): string {
+  return text.replace(/^[ \t]*(\/\/.*|\/\*[^]*?\*\/)/gm, '');
+}

@@ -106,3 +106,26 @@ test.each([
 ])('nothing is drafted from %j', (text) => {
   expect(appOf({ 'src/server.js': text }).document).toBeUndefined();
 });
+
+test('routers of one import, a path in a constant, a comment, a list and a secret', () => {
+  const files = {
+    'src/server.js': `import { userRouter, postRouter } from './r.js';
+const POSTS = '/posts';
+app.use('/users', userRouter);
+app.use(POSTS, postRouter);`,
+    'src/r.js': `const INVITE = process.env.INVITE || 'open-sesame';
+userRouter.post('/new', (req) => z.object({ invite: z.literal(INVITE) }).parse(req.body));
+// postRouter.post('/old', (req) => req.body.text);
+postRouter.post('/new', (req) => req.body.tags.map(String));`,
+  };
+  expect(routesIn(files).sort()).toEqual(['post /posts/new: tags', 'post /users/new: invite']);
+  expect(written(files, 'openapi.yaml')).toContain('array');
+  expect(written(files, 'openapi.yaml')).not.toContain('open-sesame');
+});
+
+test('the set-up of a second factor is no sign-up', () => {
+  const routes = ['login', 'register', '2fa/setup'].map(
+    (one) => `app.post('/${one}', (req) => req.body.password);`,
+  );
+  expect(appOf({ 'src/server.js': routes.join('\n') }).login?.signUp?.path).toBe('/register');
+});

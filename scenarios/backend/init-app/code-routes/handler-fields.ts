@@ -35,6 +35,14 @@ function readFields(text: string): Field[] {
   return [...single, ...destructured].map((name) => ({
     name,
     isRequired: true,
-    schema: { type: amount.test(name) ? 'integer' : 'string' },
+    schema: schemaOf(name, text),
   }));
+}
+
+function schemaOf(name: string, handler: string): Field['schema'] {
+  const asList = new RegExp(
+    String.raw`\b${name}\.(map|forEach|reduce|filter)\(|\bof (\w+\.body\.)?${name}\b`,
+  );
+  if (asList.test(handler)) return { type: 'array', items: { type: 'object' } };
+  return { type: amount.test(name) ? 'integer' : 'string' };
 }

@@ -2,7 +2,7 @@
 import type { Variables } from '../env-files.ts';
 import { valueOf } from '../expressions.ts';
 import type { Sources } from '../sources.ts';
-import { itemsAfter, quotedWords, sections } from './brackets.ts';
+import { itemsAfter, quotedWords, sections, withoutComments } from './brackets.ts';
 import { classFields } from './class-fields.ts';
 import type { CodeRoute, Field } from './code-route.ts';
 import type { Code, Definitions } from './definitions.ts';
@@ -34,7 +34,7 @@ export function nestRoutes(sources: Sources, variables: Variables, definitions: 
     });
   };
   return [...sources.texts].flatMap(([file, whole]) =>
-    sections(whole, /@Controller\(/g).flatMap(({ text }) => routesOf({ file, text })),
+    sections(withoutComments(whole), /@Controller\(/g).flatMap(({ text }) => routesOf({ file, text })),
   );
 }
 

@@ -1,7 +1,7 @@
 /** The routes of Express, and of the frameworks that write them alike: Fastify, Koa, Hono. */
 import { Mounts } from '../mounts.ts';
 import type { Sources } from '../sources.ts';
-import { itemsAt, outline } from './brackets.ts';
+import { itemsAt, outline, withoutComments } from './brackets.ts';
 import type { CodeRoute } from './code-route.ts';
 import type { Definitions } from './definitions.ts';
 import { handlerFields } from './handler-fields.ts';
@@ -13,7 +13,8 @@ const maxChain = 10_000;
 
 export function routerRoutes(sources: Sources, definitions: Definitions): CodeRoute[] {
   const mounts = new Mounts(sources);
-  return [...sources.texts].flatMap(([file, text]) =>
+  const texts = [...sources.texts].map(([file, text]) => [file, withoutComments(text)] as const);
+  return texts.flatMap(([file, text]) =>
     [...text.matchAll(call)].flatMap((match) => {
       const [whole, router, verb, path] = match;
       const open = match.index + whole.length - 1;

@@ -1,4 +1,5 @@
 /** Reads the fields of a schema of zod, Joi or yup. */
+import { looksRandom } from '../../../engine/secrets/signs.ts';
 import { itemsAfter, itemsAt, outline, quotedWords } from './brackets.ts';
 import { objectOf, optionalFields, type Field, type Schema } from './code-route.ts';
 import type { Code, Definitions } from './definitions.ts';
@@ -61,7 +62,9 @@ function schemaOf(code: Code, definitions: Definitions, depth: number): Schema {
 
 /** The values of a list, or of the list or enum that the code names. */
 export function choicesIn({ file, text }: Code, definitions: Definitions): string[] {
-  return quotedWords(definitions.of(text, file)?.text ?? text);
+  const code = definitions.of(text, file)?.text ?? text;
+  // The only valid value may be a secret, such as the code of an invitation.
+  return /\benv[.[]/.test(code) ? [] : quotedWords(code).filter((word) => !looksRandom(word));
 }
 
 /** The lengths are source text. Only a number counts. */
