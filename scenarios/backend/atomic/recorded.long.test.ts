@@ -42,10 +42,11 @@ test('a race in the middle of a journey is found, and named by its own route', a
     workload: recorded(`${from}/a.har`),
     properties: [atomicCalls({ except: ['POST /coupons'] })],
   });
-  const { findings } = await inMacrotask(() => runSeed(shop, 1));
+  const { findings, counters } = await inMacrotask(() => runSeed(shop, 1));
   expect(findings.map(({ message }) => message)).toEqual([
     expect.stringContaining('Two requests POST /coupons/{id}/redeem at once both get 200'),
   ]);
+  expect(Object.keys(counters!['calls']!).filter((key) => key.startsWith('open'))).toEqual([]);
   // The first journey tests the login. The second one needs it once for each client.
   const { kinds, walk } = shop.baselineRuns!.get('atomic-calls') as Baseline;
   expect(kinds.find(({ name }) => name === 'POST /login')!.instances).toHaveLength(walk.length / 2 + 2);

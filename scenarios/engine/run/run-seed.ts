@@ -196,7 +196,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     ...(plan.trials === undefined ? (scenario.mixed?.mixes ?? []) : []).map((mix) =>
       mix.counter(scenario, plan, count),
     ),
-    ...serviceCounters(scenario.system.services, count),
+    ...serviceCounters(scenario.system.services, count, plan.trials !== undefined),
     noteCounter(count),
   ];
   watchers.alsoShow([...listeners, ...counting.map((one) => one.on)]);

@@ -8,18 +8,23 @@ import type { ServiceFacts } from '../../../sim/faults.ts';
 /** A call that is younger when its run ends may just be on its way. In a short run, half of its length. */
 const HANGS_US = 10_000_000;
 
-/** @param services undefined: the system runs no programs */
+/**
+ * @param services undefined: the system runs no programs
+ * @param holdsLastCall `atomicCalls()` stops its last call between two requests, so that one does not hang
+ */
 export function serviceCounters(
   services: readonly ServiceFacts[] | undefined,
   count: Count,
+  holdsLastCall: boolean,
 ): readonly Counter[] {
   return services === undefined
     ? []
-    : [callCounter(count), crashCounter(services, count), stubCounter(count)];
+    : [callCounter(count, holdsLastCall), crashCounter(services, count), stubCounter(count)];
 }
 
 /** Section `calls`: `ok pay`, `fail pay`, `info pay`, and `open pay` for calls that hang at the end. */
-function callCounter(count: Count): Counter {
+function callCounter(count: Count, holdsLastCall: boolean): Counter {
+  let lastId = -1;
   const open = new Map<number, { readonly name: string; readonly node: number; readonly at: number }>();
   const forget = (_: unknown, { node }: { readonly node: number }): void => {
     for (const [id, call] of open) if (call.node === node) open.set(id, { ...call, at: Infinity });
@@ -28,7 +33,9 @@ function callCounter(count: Count): Counter {
     on: {
       invoked({ id, op }, { node, at }) {
         // The summary counts the trials of `atomicCalls()` apart.
-        if (!('$resend' in Object(op))) open.set(id, { name: functionOf(op), node, at });
+        if ('$resend' in Object(op)) return;
+        open.set(id, { name: functionOf(op), node, at });
+        lastId = id;
       },
       completed({ id, outcome }) {
         const call = open.get(id);
@@ -40,6 +47,7 @@ function callCounter(count: Count): Counter {
     },
     end(nowUs, isViolated) {
       if (isViolated) return;
+      if (holdsLastCall) open.delete(lastId);
       const sinceUs = nowUs - Math.min(HANGS_US, nowUs / 2);
       for (const { name, at } of open.values()) if (at <= sinceUs) count('calls', `open ${name}`);
     },
