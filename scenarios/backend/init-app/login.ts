@@ -20,7 +20,7 @@ const settingUp =
   /\/(set-?up|install|(create|register|first|init)[-_]?(admin|owner)|admin[-_]?(sign[-_]?up|register))$/i;
 const ofOtherProviders =
   /ldap|oidc|oauth|saml|sso|guest|google|facebook|apple|github|magic|passkey|webauthn/i;
-const setsUpOtherThing = /2fa|mfa|otp|two-?factor|password|smtp|database/i;
+const setsUpOtherThing = /2fa|mfa|otp|two-?factor|password|mail|database/i;
 
 export function findLogin(routes: readonly CodeRoute[], sources: Sources): Login | undefined {
   const posts = routes

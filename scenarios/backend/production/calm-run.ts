@@ -18,6 +18,7 @@ import type {
   ScenarioPlan,
   Workload,
 } from '../../engine/author/scenario.ts';
+import { listening } from '../../engine/run/listening.ts';
 import { cachedRun } from '../../engine/run/run-cache.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -99,14 +100,7 @@ export function runWithFaults<T>(
       operations: (isShort ? longerLoad(workload, first, i, isEnough) : one.operations).map(slowed),
     };
   });
-  const listens: Property = {
-    id: 'listener',
-    sentence: 'It only listens.',
-    assumes: [],
-    needs: 'virtual-time',
-    hearsNotes: true,
-    watch: () => ({ on: listener }),
-  };
+  const listens = { ...listening(listener), hearsNotes: true };
   const plan = planWith(first, clients, drafts, untilUs);
   return cachedRun(scenario, 'faults', plan, () => {
     runUnjudged(scenario, { plan }, [listens]);

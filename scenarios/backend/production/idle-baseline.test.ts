@@ -7,10 +7,12 @@ import {
   healthy,
   inMacrotask,
   production,
+  recorded,
   runSeed,
   scenario,
   services,
 } from '../../index.ts';
+import { entry } from '../recorded/entry.test-support.ts';
 
 const files = {
   'api.mjs': `import { createServer } from 'node:http'; createServer((_, response) => response.end()).listen(80);`,
@@ -45,3 +47,19 @@ test('a program in a crash loop gets only the baseline run, which reports its er
     { property: 'no-crashes', message: expect.stringContaining('bad configuration') },
   ]);
 });
+
+test.each([{ ready: true }, {}])(
+  'the trial of a recording gives up in a crash loop, with its error: %j',
+  async (more) => {
+    const from = folderWith({ ...files, 'a.har': JSON.stringify({ log: { entries: [entry('GET /a')] } }) });
+    const process = services({ api: { run: 'dead.mjs', ...more } }, { from });
+    const world = scenario({
+      name: 'dead',
+      clients: 1,
+      process,
+      workload: recorded(`${from}/a.har`),
+      properties: [],
+    });
+    await expect(inMacrotask(() => world.plan(1))).rejects.toThrow('api failed: bad configuration');
+  },
+);

@@ -1,8 +1,11 @@
 /** Sends the requests of a trial in a run of their own, without faults, and with a fixed seed. */
+import type { Property } from '../../../properties/property.ts';
+import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { streamOf } from '../../../sim/random.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
+import { listening } from '../../engine/run/listening.ts';
 import { cachedRun } from '../../engine/run/run-cache.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
@@ -13,6 +16,8 @@ const SEED = 1;
 /** The run ends with its last request, so these are only limits. */
 const [LENGTH_MS, REQUESTS_MAX] = [3_600_000, 20_000];
 const RESTART_MS = 1_000;
+/** A system that has given no response after so many crashes, or seconds, does not come up. */
+const [CRASHES_MAX, START_SECONDS_MAX] = [12, 180];
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
 
@@ -52,7 +57,15 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
       void (next.done !== true && invoke(id, { f: 'trial', $trial: next.value, to }, 0));
     return process;
   };
-  const trial = worldOf({ ...system, client }, REQUESTS_MAX);
+  const start = { crashes: [] as string[], seconds: 0, hasResponse: false };
+  const isDead = (): boolean =>
+    !start.hasResponse && (start.crashes.length >= CRASHES_MAX || start.seconds >= START_SECONDS_MAX);
+  const counting = listening({
+    exited: ({ code, message, error, details = error?.details ?? [] }, { node }) =>
+      code !== 0 &&
+      start.crashes.push([`${system.hostNames?.[node]} failed: ${message}`, ...details].join('\n  ')),
+  });
+  const trial = worldOf({ ...system, client }, REQUESTS_MAX, [counting]);
   const { unserved = 'the run has ended before' } = runSeed(trial, SEED, {
     // A program that fails is started again. The seeds judge that.
     plan: { ...trial.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
@@ -60,17 +73,27 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
     onProgress: heartbeat,
     listener: {
       completed({ value }) {
+        start.hasResponse ||= typeof value === 'object' && value !== null;
         if (next.done !== true)
           next = asking.next((value as LiveResponse | string | null) ?? 'the client has ended');
       },
     },
-    eachSecond: (run) => next.done !== true && run(),
+    eachSecond(run) {
+      if (next.done !== true && !isDead()) run();
+      start.seconds += 1;
+    },
   });
+  if (!start.hasResponse && start.crashes.length > 0)
+    throw new CannotRun(
+      'BAD_RECORDING',
+      `${start.crashes.at(-1)}\n  No recorded request got a response.`,
+      'Correct that program, or its `env`.',
+    );
   while (next.done !== true) next = asking.next(unserved);
   return next.value;
 }
 
-function worldOf(system: System, calls: number): Scenario {
+function worldOf(system: System, calls: number, properties: readonly Property[] = []): Scenario {
   const operations = Array.from({ length: calls }, () => ({ waitUs: 0, op: { f: 'trial' } }));
   return scenario({
     name: 'recorded',
@@ -79,6 +102,6 @@ function worldOf(system: System, calls: number): Scenario {
     durationMs: LENGTH_MS,
     network: { lossPpm: 0 },
     workload: { draw: () => ({ mode: 'closed', operations }) },
-    properties: [],
+    properties,
   });
 }

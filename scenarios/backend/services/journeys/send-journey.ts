@@ -17,7 +17,7 @@ interface TrialCall extends Pick<JourneyCall, 'to'> {
   readonly $trial: TrialRequest;
 }
 
-/** In a trial, the service has this long from the start of the run to listen, and then for each response. */
+/** In a trial, the service has this long to listen, and then for each response. */
 const START_US = 90_000_000;
 const RESPONSE_MS = 30_000;
 const LOOK_US = 250_000;
@@ -78,7 +78,7 @@ export class JourneySender {
     const client = this.#client;
     const sleep = (us: number): Promise<void> => new Promise((resolve) => client.work(us, resolve));
     await sleep(afterUs);
-    while (portOf(client, to) === undefined && client.clockUs < START_US) await sleep(LOOK_US);
+    for (let us = 0; us < START_US && portOf(client, to) === undefined; us += LOOK_US) await sleep(LOOK_US);
     return this.#fetch(to, method, request, RESPONSE_MS).catch(errorText);
   }
 

@@ -1,0 +1,12 @@
+import type { Handlers, Property } from '../../../properties/property.ts';
+
+/** A property that judges nothing, for a run that only collects facts. */
+export function listening(on: Handlers): Property {
+  return {
+    id: 'listener',
+    sentence: 'It only listens.',
+    assumes: [],
+    needs: 'virtual-time',
+    watch: () => ({ on }),
+  };
+}
