@@ -67,7 +67,7 @@ export class WorkerService {
     this.#load = load;
     onHeartbeat(() => void Atomics.add(life, heartbeats.beats, 1));
     const showOwnWork = (is: boolean): void => void Atomics.store(life, heartbeats.ownWork, Number(is));
-    // An earlier thread may have been ended in the middle of it.
+    // Our modules are loaded.
     showOwnWork(false);
     onOwnWork(showOwnWork);
   }

@@ -94,6 +94,8 @@ class WorkerThread implements RunWorker {
 
   #begin(): Worker {
     joinThreads();
+    // Our own modules load first. That time must not count against the user's file.
+    Atomics.store(this.#life, heartbeats.ownWork, 1);
     const worker = new Worker(new URL(entry(), import.meta.url), {
       workerData: { life: this.#life.buffer },
       // Reports go to standard output, so the output of processes under test must not.
