@@ -84,7 +84,7 @@ function scenarioFolder(): string {
 
 function read(file: string): Recording {
   if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
-    throw new InputError('BAD_RECORDING', `there is no file ${file}.`, examples.slice(1));
+    throw new InputError('BAD_RECORDING', `there is no file ${file}.`, ['check the path after --from']);
   try {
     return readHar(resolve(file));
   } catch (error) {
