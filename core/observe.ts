@@ -50,6 +50,8 @@ export type ReplicaObservation =
   | { kind: 'damageFound'; code: string; message: string }
   /** A replica that had lost its log has it again, durably, up to `index`, and takes part again. */
   | { kind: 'rejoined'; index: number }
+  /** A snapshot needs more than one slice. Entries are applied until `snapshotTaken`, and are not in it. */
+  | { kind: 'snapshotBegun'; index: number }
   /** A snapshot whose file had rotted was written again from memory. `file`: before its rename. */
   | { kind: 'snapshotRewritten'; index: number; term: number; file: string }
   /** A (pre-)candidacy began. `byTransfer`: because the leader asked for it. */

@@ -6,6 +6,7 @@
  * folder makes the names in it durable; a rename replaces its target atomically.
  */
 import {
+  close,
   closeSync,
   fstatSync,
   fsync,
@@ -16,6 +17,7 @@ import {
   readdirSync,
   readSync,
   renameSync,
+  statSync,
   unlinkSync,
   writeSync,
 } from 'node:fs';
@@ -25,6 +27,8 @@ import type { Disk, FileHandle } from '../ports.ts';
 import { isFull } from './disk-advice.ts';
 import { systemCode } from './host-error.ts';
 
+const largeFileBytes = 4 * 1024 * 1024;
+
 /** Called when an fsync has ended. */
 export type SyncEnded = (token: number, error: DiskError | null) => void;
 
@@ -32,6 +36,20 @@ function diskError(error: unknown, path: string): DiskError {
   const code = systemCode(error);
   const known = isFull(error) ? 'ENOSPC' : code === 'ENOENT' || code === 'EEXIST' ? code : 'EIO';
   return new DiskError(known, `${path} (${code})`);
+}
+
+/**
+ * The system frees the blocks of a removed file when its last descriptor is closed. For a large file that
+ * takes long, so one of libuv's threads closes it.
+ */
+function removeFile(path: string): void {
+  if (statSync(path).size < largeFileBytes) return unlinkSync(path);
+  const file = openSync(path, 'r');
+  try {
+    unlinkSync(path);
+  } finally {
+    close(file, () => {});
+  }
 }
 
 /** One replica's files below a folder. A handle is the descriptor of the open file. */
@@ -118,7 +136,7 @@ export class FileDisk implements Disk {
   }
 
   unlink(path: string): void {
-    this.#try(path, () => unlinkSync(this.#at(path)));
+    this.#try(path, () => removeFile(this.#at(path)));
   }
 
   fsync(file: FileHandle, token: number): void {

@@ -22,6 +22,8 @@
  */
 import { sessionTtl } from '../errors.ts';
 import type { MachineObservation } from '../observe.ts';
+import { atOnce } from '../slices.ts';
+import type { Steps } from '../slices.ts';
 import { isAcknowledged, noRanges } from './acknowledged.ts';
 import { answered } from './answer.ts';
 import type { Answer, Refusal } from './answer.ts';
@@ -84,7 +86,21 @@ export function createMachine(
   return new GroupMachine(rules, group, conflicts);
 }
 
-class GroupMachine implements Machine, Effects {
+/** A machine that takes and restores snapshots in slices. */
+export interface SlicingMachine extends Machine {
+  /** Returns the bytes of the state at this call. Entries may be applied between the steps. */
+  snapshotInSlices(sliceBytes: number, expectedBytes: number): Steps<Uint8Array>;
+  /** The old state serves until the last step replaces it. */
+  restoreInSlices(bytes: Uint8Array, deadlines: DeadlineSink, sliceBytes: number): Steps;
+}
+
+/** Slices must not bypass a `snapshot` or `restore` that the user has put on one of our machines. */
+export function takesSlices(machine: Machine): machine is SlicingMachine {
+  const own = GroupMachine.prototype;
+  return machine.snapshot === own.snapshot && machine.restore === own.restore;
+}
+
+class GroupMachine implements SlicingMachine, Effects {
   readonly encode = encodeCommand;
   readonly decode = decodeCommand;
   readonly describe = describeCommand;
@@ -352,15 +368,23 @@ class GroupMachine implements Machine, Effects {
   }
 
   snapshot(): Uint8Array {
-    return this.#state.snapshot();
+    return atOnce(this.#state.snapshot(Infinity, 0));
   }
 
-  /** @throws RangeError if the bytes are not a snapshot; the state is unusable then */
+  /** @throws RangeError if the bytes are not a snapshot */
   restore(bytes: Uint8Array, deadlines: DeadlineSink): void {
-    const before = this.#state;
-    this.#state = new MachineState(this.#rules, this.#conflicts);
-    this.#state.restore(bytes);
-    this.#state.takeDeadlines(before, deadlines);
+    atOnce(this.restoreInSlices(bytes, deadlines, Infinity));
+  }
+
+  snapshotInSlices(sliceBytes: number, expectedBytes: number): Steps<Uint8Array> {
+    return this.#state.snapshot(sliceBytes, expectedBytes);
+  }
+
+  *restoreInSlices(bytes: Uint8Array, deadlines: DeadlineSink, sliceBytes: number): Steps {
+    const state = new MachineState(this.#rules, this.#conflicts);
+    yield* state.restore(bytes, sliceBytes);
+    state.takeDeadlines(this.#state, deadlines);
+    this.#state = state;
   }
 
   expire(due: readonly DueDeadline[]): ExpireCommand {

@@ -66,14 +66,19 @@ const unitsPerAnswer = 512 * 1_024;
 /** The names of an item's fields, and its numbers, take less than this. */
 const unitsPerItem = 64;
 
-/** How many of these items go into one answer: at least one, if there is any. */
-export function itemsPerAnswer<T>(items: readonly T[], unitsOf: (item: T) => number): number {
+/** The first items that fit into one answer: at least one, if there is any. */
+export function oneAnswerOf<T>(
+  all: Iterable<T>,
+  unitsOf: (item: T) => number,
+): { readonly items: readonly T[]; readonly more: boolean } {
+  const items: T[] = [];
   let units = 0;
-  for (let count = 0; count < items.length; count += 1) {
-    if (units > unitsPerAnswer) return count;
-    units += unitsPerItem + unitsOf(items[count]!);
+  for (const item of all) {
+    if (units > unitsPerAnswer) return { items, more: true };
+    units += unitsPerItem + unitsOf(item);
+    items.push(item);
   }
-  return items.length;
+  return { items, more: false };
 }
 
 export function unitsOfValue(value: RegisterValue): number {

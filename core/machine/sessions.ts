@@ -14,6 +14,8 @@ import type { DeadlineSink, Reply } from './contract.ts';
 import { mixInteger, mixWord } from './digest.ts';
 import { readPlain, writePlain } from './plain-data.ts';
 import { replyOf } from './reply.ts';
+import type { Steps } from '../slices.ts';
+import { readEach, writeEach } from './sections.ts';
 
 /** One open session. `floor` and `ranges` say which numbers its client has acknowledged. */
 export interface Session {
@@ -147,39 +149,36 @@ export class Sessions {
   }
 
   /** Writes the sessions by id, without their replies. */
-  save(writer: ByteWriter): void {
-    const sessions = this.#ascending();
-    writer.u32(sessions.length);
-    for (const session of sessions) {
-      const { floor, ranges } = session;
-      writer.u53(session.id);
-      writer.u53(session.ttlUs);
-      writer.u53(session.version);
+  save(writer: ByteWriter): Steps {
+    const sessions = this.#ascending().map((session) => ({ ...session }));
+    return writeEach(writer, sessions, ({ id, ttlUs, version, floor, ranges }) => {
+      writer.u53(id);
+      writer.u53(ttlUs);
+      writer.u53(version);
       writer.u53(floor);
       writer.u32(ranges.length);
       for (const bound of ranges) writer.u53(bound);
-    }
+    });
   }
 
   /** Writes the remembered replies, by session and number. */
-  saveReplies(writer: ByteWriter): void {
-    const sessions = this.#ascending();
-    writer.u32(sessions.length);
-    for (const session of sessions) {
-      writer.u53(session.id);
-      writer.u32(session.replies.length);
-      for (const reply of session.replies) {
+  saveReplies(writer: ByteWriter): Steps {
+    const sessions = this.#ascending().map(({ id, replies }) => ({ id, replies: replies.slice() }));
+    return writeEach(writer, sessions, ({ id, replies }) => {
+      writer.u53(id);
+      writer.u32(replies.length);
+      for (const reply of replies) {
         writer.u53(reply.number);
         writer.u53(reply.place);
         writer.flag(reply.waits);
         writePlain(writer, reply.value);
       }
-    }
+    });
   }
 
   /** Adds saved sessions, without replies. @throws RangeError if the bytes hold none */
-  restore(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) {
+  restore(reader: ByteReader): Steps {
+    return readEach(reader, () => {
       const id = reader.u53();
       const session = this.begin(id, reader.u53());
       session.version = reader.u53();
@@ -188,12 +187,12 @@ export class Sessions {
       for (let bounds = reader.u32(); bounds > 0; bounds -= 1) ranges.push(reader.u53());
       session.ranges = ranges;
       this.#rehash(session);
-    }
+    });
   }
 
   /** Adds saved replies to the restored sessions. @throws RangeError if the bytes hold none */
-  restoreReplies(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) {
+  restoreReplies(reader: ByteReader): Steps {
+    return readEach(reader, () => {
       const session = this.#open.get(reader.u53());
       if (session === undefined) throw new RangeError('remembered replies of a session that is not open');
       for (let replies = reader.u32(); replies > 0; replies -= 1) {
@@ -203,7 +202,7 @@ export class Sessions {
         const value = readPlain(reader);
         this.remember(session, replyOf(session.id, number, value, place, waits));
       }
-    }
+    });
   }
 
   armAll(deadlines: DeadlineSink): void {

@@ -1,5 +1,6 @@
 /** The whole state of a machine: its parts, its digest, and its snapshots. */
 import { ByteReader, ByteWriter } from '../bytes.ts';
+import { limits } from '../errors.ts';
 import { levels } from '../level.ts';
 import { Barriers } from './barriers/barriers.ts';
 import type { DeadlineSink } from './contract.ts';
@@ -12,6 +13,8 @@ import { Sessions } from './sessions.ts';
 import { Settings } from './settings/settings.ts';
 import { Siblings } from './siblings/siblings.ts';
 import type { ConflictConfiguration } from './siblings/strategies.ts';
+import type { Steps } from '../slices.ts';
+import { inOneStep, readInSlices, writeInSlices } from './sections.ts';
 
 const snapshotVersion = 2;
 /** A section's byte in a snapshot is its place here, from 1. */
@@ -80,30 +83,34 @@ export class MachineState {
     return this.settings.areChanged || this.ephemeral.size > 0 ? levels.fleets : levels.first;
   }
 
-  snapshot(): Uint8Array {
-    const writer = new ByteWriter(4096);
+  /** Freezes the state at once. The steps encode it, whatever entries are applied between them. */
+  snapshot(sliceBytes: number, expectedBytes: number): Steps<Uint8Array> {
+    // With room to grow, the bytes are rarely copied.
+    const writer = new ByteWriter(Math.min(4096 + Math.ceil(expectedBytes * 1.5), limits.snapshotBytes));
     writer.u8(snapshotVersion);
     const written = [...this.#sections, ...this.#newerSections];
     writer.u8(written.length);
-    for (const section of written) {
-      writer.u8(sections.indexOf(section) + 1);
-      if (section === 'replies') this.sessions.saveReplies(writer);
-      else this[section].save(writer);
-    }
-    return writer.finish();
+    const parts = written.flatMap((section) => [
+      inOneStep(() => writer.u8(sections.indexOf(section) + 1)),
+      section === 'replies' ? this.sessions.saveReplies(writer) : this[section].save(writer),
+    ]);
+    return writeInSlices(writer, parts, sliceBytes);
   }
 
   /** Reads a snapshot into this state, which must be new. @throws RangeError if the bytes are no snapshot */
-  restore(bytes: Uint8Array): void {
+  restore(bytes: Uint8Array, sliceBytes: number): Steps {
     const reader = new ByteReader(bytes);
+    return readInSlices(reader, this.#readSections(reader), sliceBytes);
+  }
+
+  *#readSections(reader: ByteReader): Steps {
     const version = reader.u8();
     if (version !== snapshotVersion) throw new RangeError(`snapshot of version ${version}`);
     for (let left = reader.u8(); left > 0; left -= 1) {
       const tag = reader.u8();
       const section = sections[tag - 1];
       if (section === undefined) throw new RangeError(`no such section of a snapshot: ${tag}`);
-      if (section === 'replies') this.sessions.restoreReplies(reader);
-      else this[section].restore(reader);
+      yield* section === 'replies' ? this.sessions.restoreReplies(reader) : this[section].restore(reader);
     }
     if (reader.left > 0) throw new RangeError(`${reader.left} bytes behind a snapshot`);
   }

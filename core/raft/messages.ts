@@ -180,6 +180,8 @@ export interface Snapshot {
   /** The members as of `index`, as a list (members.ts). */
   readonly voters: readonly number[];
   readonly machine: Uint8Array;
+  /** CRC32C of `machine`. Without it, a leader computes it in one step whenever it sends the snapshot. */
+  readonly sum?: number;
 }
 
 /**

@@ -383,6 +383,21 @@ export class RaftNode {
   }
 
   /**
+   * The lowest index after which a follower needs entries that the log still has; `Infinity` for none.
+   * @param oldest a follower that is further behind does not count
+   */
+  neededAfter(oldest: number): number {
+    const { progress, log } = this.#s;
+    const held = progress.flatMap((one) => (one === undefined ? [] : [one.sending?.snapshot.index ?? one.match]));
+    return Math.min(...held.filter((index) => index >= log.base && index >= oldest));
+  }
+
+  /** Replaces the limit `uncompactedEntries`. */
+  limitLog(entries: number): void {
+    this.#s.logLimit = entries;
+  }
+
+  /**
    * Whether the log on disk may be replaced now: all that was issued is durable, and no truncation is
    * pending.
    */

@@ -35,7 +35,7 @@ export function refusalOf(s: RaftState, count: number, reserved: boolean): CoreE
   if (s.rules.transferRefusesCommands(s.transfer !== null)) return 'TRANSFERRING';
   const pendingMax = s.limits.pendingProposals - (reserved ? 0 : s.limits.reservedProposals);
   if (s.pendingProposals.length >= pendingMax) return 'TOO_MANY_PROPOSALS';
-  const entriesMax = s.limits.uncompactedEntries - (reserved ? 0 : s.limits.reservedEntries);
+  const entriesMax = s.logLimit - (reserved ? 0 : s.limits.reservedEntries);
   return s.log.length + count > entriesMax ? 'LOG_FULL' : null;
 }
 

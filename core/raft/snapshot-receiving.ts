@@ -20,6 +20,8 @@ export interface Assembly {
   readonly bytes: Uint8Array;
   /** Bytes held from the start, without a gap. */
   held: number;
+  /** CRC32C of those bytes. */
+  heldSum: number;
   /** Chunks that arrived too early: their ends by their starts, at most a window of them. */
   readonly early: Map<number, number>;
   /** Term of the leader that sent the last chunk. */
@@ -73,6 +75,7 @@ function take(assembly: Assembly, { offset, bytes }: SnapshotChunk, waitingMax: 
   for (let next = early.get(assembly.held); next !== undefined; next = early.get(assembly.held)) {
     early.delete(assembly.held);
     if (next === assembly.held) break;
+    assembly.heldSum = crc32c(assembly.bytes, assembly.held, next, assembly.heldSum);
     assembly.held = next;
   }
   for (const waiting of early.keys()) if (waiting < assembly.held) early.delete(waiting);
@@ -102,6 +105,7 @@ function assemblyFor(s: RaftState, m: SnapshotChunk): Assembly | null {
     sum,
     bytes: new Uint8Array(size),
     held: offset,
+    heldSum: 0,
     early: new Map(),
     leaderTerm: m.term,
   };
@@ -109,10 +113,10 @@ function assemblyFor(s: RaftState, m: SnapshotChunk): Assembly | null {
 }
 
 /** All bytes are here. @returns whether their checksum is right */
-function install(s: RaftState, m: SnapshotChunk, { index, term, sum, bytes }: Assembly): boolean {
+function install(s: RaftState, m: SnapshotChunk, { index, term, sum, bytes, heldSum }: Assembly): boolean {
   s.assembly = null;
-  if (!s.rules.snapshotIsWhole(crc32c(bytes), sum)) return false;
-  s.installing = { index, term, voters: m.voters, machine: bytes };
+  if (!s.rules.snapshotIsWhole(heldSum, sum)) return false;
+  s.installing = { index, term, voters: m.voters, machine: bytes, sum: heldSum };
   s.installRequest = s.installing;
   return true;
 }

@@ -41,7 +41,7 @@ export function sendSnapshot(s: RaftState, now: number, peer: number, progress: 
   progress.mode = 'snapshot';
   progress.next = snapshot.index + 1;
   progress.forgetInFlight(s.rules);
-  const sum = crc32c(snapshot.machine);
+  const sum = snapshot.sum ?? crc32c(snapshot.machine);
   const counts = { attempt: 0, most: 0, acknowledged: 0, next: 0, gaps: 0 };
   progress.sending = { snapshot, sum, ...counts, movedAt: now };
   s.snapshotBegun = true;

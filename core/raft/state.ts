@@ -46,6 +46,8 @@ export class RaftState {
   readonly rules: RaftRules;
   readonly timings: RaftTimings;
   readonly limits: RaftLimits;
+  /** Begins as `limits.uncompactedEntries`. A replica raises it as its state grows. */
+  logLimit: number;
   readonly random: Random;
   readonly observe: ((observation: Observation) => void) | null;
   readonly memberLog: MemberLog;
@@ -160,6 +162,7 @@ export class RaftState {
     this.rules = options.rules;
     this.timings = options.timings;
     this.limits = options.limits;
+    this.logLimit = options.limits.uncompactedEntries;
     this.random = options.random;
     this.observe = options.observe;
     this.term = recovered.term;

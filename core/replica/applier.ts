@@ -3,11 +3,13 @@ import { crc32c } from '../bytes.ts';
 import { limits } from '../errors.ts';
 import type { Applied, Effects, Machine } from '../machine/contract.ts';
 import type { Deadlines } from '../machine/deadlines.ts';
+import { takesSlices } from '../machine/machine.ts';
 import type { MachineObservation } from '../observe.ts';
 import type { Ports } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
+import type { Steps } from '../slices.ts';
 import { ChangeHistory } from './change-history.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Replies } from './replies.ts';
@@ -20,6 +22,8 @@ const expiriesPerEntry = 4_096;
 export class Applier {
   /** Index of the last entry that the machine's state contains. */
   applied = 0;
+  /** Bytes of all entries that this boot has applied. */
+  appliedBytes = 0;
   readonly machine: Machine;
   readonly history: ChangeHistory;
   readonly #ports: Ports;
@@ -67,11 +71,12 @@ export class Applier {
   }
 
   /** Applies the next entry. @param now when: deadlines that it starts count from then */
-  apply(now: number, { index, term, kind, command }: Entry): void {
+  apply(now: number, { index, term, kind, command, body }: Entry): void {
     this.#deadlines.nowUs = now;
     const { reply, session, repeated } =
       kind === 'command' ? this.machine.apply(index, command, this.#effects) : nothingDone;
     this.applied = index;
+    this.appliedBytes += body.length;
     this.#ports.emit({
       kind: 'applied',
       index,
@@ -86,14 +91,28 @@ export class Applier {
     this.#replies.applied(index, term, session, reply);
   }
 
-  /** Replaces the machine's state. @param file of a snapshot from the leader, before its rename */
-  restore({ index, term, machine }: Snapshot, from: 'disk' | 'leader', file: string): void {
-    this.#deadlines.nowUs = this.#ports.clock.monotonicUs();
-    this.machine.restore(machine, this.#deadlines);
+  /**
+   * Replaces the machine's state, in the last step.
+   * @param file of a snapshot from the leader, before its rename
+   */
+  *restore({ index, term, machine }: Snapshot, from: 'disk' | 'leader', file: string, sliceBytes: number): Steps {
+    yield* this.#load(machine, sliceBytes);
     this.applied = index;
     this.history.restartAt(index);
     const digest = this.machine.digest();
     this.#ports.emit({ kind: 'snapshotRestored', index, term, digest, from, file });
+  }
+
+  *#load(bytes: Uint8Array, sliceBytes: number): Steps {
+    const { machine } = this;
+    const deadlines = this.#deadlines;
+    deadlines.nowUs = this.#ports.clock.monotonicUs();
+    if (!takesSlices(machine)) return machine.restore(bytes, deadlines);
+    const steps = machine.restoreInSlices(bytes, deadlines, sliceBytes);
+    while (steps.next().done !== true) {
+      yield;
+      deadlines.nowUs = this.#ports.clock.monotonicUs();
+    }
   }
 
   /** Nothing expires before this time. */

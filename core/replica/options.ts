@@ -48,8 +48,10 @@ export interface ReplicaOptions {
   readonly rules?: RaftRules;
   readonly timings?: Partial<RaftTimings>;
   readonly limits?: Partial<RaftLimits>;
-  /** Applied entries between two snapshots. */
+  /** Applied entries between two snapshots (default: 1,000, and more as the state grows). */
   readonly snapshotEveryEntries?: number;
+  /** Bytes of a snapshot that the replica encodes before it handles messages again (default 512 KiB). */
+  readonly snapshotSliceBytes?: number;
   /** Entries kept in the log before a snapshot, for followers that are slightly behind. */
   readonly entriesKeptBehindSnapshot?: number;
   /** Bound of the clocks' drift that deadlines and leases of leaders allow for, in parts per million. */
@@ -114,9 +116,10 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
   const { electionMinUs, electionMaxUs } = { ...timings, ...options.timings };
   if (!(electionMinUs < electionMaxUs))
     wrong(`electionMinUs (${electionMinUs}) must be below electionMaxUs (${electionMaxUs})`);
-  const { watchHistory = 1 } = options;
-  if (!Number.isSafeInteger(watchHistory) || watchHistory < 1)
-    wrong(`watchHistory is a whole number from 1; got ${watchHistory}`);
+  for (const name of ['watchHistory', 'snapshotSliceBytes'] as const) {
+    const value = options[name] ?? 1;
+    if (!Number.isSafeInteger(value) || value < 1) wrong(`${name} is a whole number from 1; got ${value}`);
+  }
   if (limits.snapshotChunkBytes > operatorLimits.messageBytes / 2) {
     wrong(
       `a chunk of ${limits.snapshotChunkBytes} bytes does not fit a message of ${operatorLimits.messageBytes}`,

@@ -2,6 +2,7 @@ import type { RaftLimits } from '../raft/options.ts';
 import type { RaftNode } from '../raft/node.ts';
 import type { RaftRules } from '../raft/rules.ts';
 import type { Ports } from '../ports.ts';
+import type { Slices } from '../slices.ts';
 import type { Wal } from '../wal/wal.ts';
 import type { Applier } from './applier.ts';
 import type { Replies } from './replies.ts';
@@ -13,6 +14,7 @@ export interface Parts {
   readonly limits: RaftLimits;
   readonly raft: RaftNode;
   readonly wal: Wal;
+  readonly slices: Slices;
   readonly applier: Applier;
   readonly replies: Replies;
 }

@@ -58,6 +58,13 @@ class Alone {
     return this;
   }
 
+  wait(us: number): void {
+    for (const end = this.now + us; Math.max(this.now, this.#wakeAt) < end; this.settle()) {
+      this.now = Math.max(this.now, this.#wakeAt);
+      this.replica.wake(0);
+    }
+  }
+
   request(command: unknown, attempt = (this.#attempt += 1)): void {
     this.replica.receive(1, { type: 'request', boot: this.boot, attempt, command });
   }
@@ -141,6 +148,43 @@ describe('a replica', () => {
     }
     expect(alone.sent.filter((message) => message.type === 'refusal')).toEqual([]);
     expect(alone.all('snapshotTaken').length).toBeGreaterThan(3);
+  });
+
+  test('makes room in a log that has filled up between the slices of a snapshot', () => {
+    const limits = { uncompactedEntries: 40, reservedEntries: 8 };
+    const options = { snapshotEveryEntries: 5, entriesKeptBehindSnapshot: 10, snapshotSliceBytes: 1, limits };
+    const alone = new Alone(options).lead();
+    const session = alone.open();
+    for (let number = 1; number <= 40; number += 1) {
+      alone.put(session, number);
+      alone.settle();
+    }
+    expect(alone.sent.at(-1)).toMatchObject({ code: 'LOG_FULL' });
+    alone.wait(1_000_000);
+    alone.put(session, 41);
+    alone.settle();
+    expect(alone.sent.at(-1)).toMatchObject({ type: 'reply' });
+  });
+
+  test('loses nothing in a power cut after any slice', () => {
+    for (let slices = 0, isOver = false; !isOver; slices += 1) {
+      const options = { snapshotEveryEntries: 5, entriesKeptBehindSnapshot: 1, snapshotSliceBytes: 8 };
+      const alone = new Alone(options).lead();
+      const session = alone.open();
+      for (let number = 1; number <= 6; number += 1) {
+        alone.put(session, number);
+        alone.settle();
+      }
+      const { digest } = alone.replica.status;
+      expect([alone.all('snapshotBegun').length, alone.all('snapshotTaken').length]).toEqual([1, 0]);
+      alone.wait(slices * 1_000);
+      isOver = (alone.replica.describe() as { log: { base: number } }).log.base > 0;
+      alone.restart(alone.disk.afterPowerCut(loseAll));
+      expect(alone.lead().replica.status.digest, 'the log is applied in slices').not.toBe(digest);
+      alone.wait(100_000);
+      expect(alone.replica.status.digest).toBe(digest);
+      expect(slices).toBeLessThan(100);
+    }
   });
 
   test('refuses limits with which it could not work', () => {

@@ -12,6 +12,7 @@
  * | role, commit index, progress of followers | `raft/state.ts` | gone; learnt from the next leader |
  * | clients that wait for an answer | `replies.ts`, `reads.ts`, `watches.ts`, `transfers.ts` | gone; a retry finds the remembered reply |
  */
+import { crc32c } from '../bytes.ts';
 import type { ClientMessage, Request } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
 import { CoreError, limits as operatorLimits, timings as operatorTimings } from '../errors.ts';
@@ -33,6 +34,8 @@ import type { ProposedCommand } from '../raft/replication.ts';
 import { raftRules } from '../raft/rules.ts';
 import type { Role } from '../raft/state.ts';
 import { never } from '../never.ts';
+import { atOnce, Slices } from '../slices.ts';
+import type { Steps } from '../slices.ts';
 import { Applier } from './applier.ts';
 import { Changes } from './changes.ts';
 import { Reads } from './reads.ts';
@@ -45,11 +48,17 @@ import { watchRules, Watches } from './watches.ts';
 import type { WalEvent } from '../wal/contract.ts';
 import { Wal } from '../wal/wal.ts';
 
-/** Timer key of Raft's deadline, the only one that replicas use. */
+/** Timer key of Raft's deadline and of the next slice, the only one that replicas use. */
 const raftTimer = 0;
 const wakeInput = { kind: 'wake' } as const;
 /** Bound of the clocks' drift, in parts per million. */
 const defaultRhoPpm = 10_000;
+/** Encoding this takes a few milliseconds. */
+const defaultSliceBytes = 512 * 1_024;
+/** Applying an entry takes about as long as decoding this many bytes of a snapshot. */
+const sliceBytesPerEntry = 128;
+/** Slices begin at least this far apart. Real timers are no finer. */
+const sliceEveryUs = 1_000;
 
 /** A replica's role, and the indexes of its log. */
 export interface ReplicaProgress {
@@ -66,6 +75,8 @@ export class Replica implements Process {
   readonly #ports: Ports;
   readonly #replies: Replies;
   readonly #applier: Applier;
+  readonly #slices: Slices;
+  readonly #entriesPerSlice: number;
   readonly #memberHosts: MemberHosts | undefined;
   /** The highest level of an entry or a snapshot that this boot has met. */
   #level: number = levels.first;
@@ -74,6 +85,9 @@ export class Replica implements Process {
   /** Recovery's own writes are durable, so votes and acknowledgements may be sent. */
   #ready = false;
   #armedAt = -1;
+  /** The next slice runs no earlier. */
+  #sliceAt = 0;
+  #isApplyingPaused = false;
   // These parts are missing if recovery failed. The replica has stopped then.
   #wal!: Wal;
   #raft!: RaftNode;
@@ -100,6 +114,8 @@ export class Replica implements Process {
     this.#ports = ports;
     this.#replies = new Replies(ports);
     this.#applier = new Applier(ports, machine, deadlines, this.#replies, options);
+    this.#slices = new Slices(options.snapshotSliceBytes ?? defaultSliceBytes);
+    this.#entriesPerSlice = Math.ceil(this.#slices.bytes / sliceBytesPerEntry);
     this.#memberHosts = options.memberHosts;
     try {
       this.#recover(options);
@@ -120,6 +136,7 @@ export class Replica implements Process {
       (kind, body) => (kind === 'command' ? applier.machine.decode(body) : null),
       // A single voter has no peer that could repair it.
       ports.servers.length > 1,
+      this.#slices,
     );
     const { damage, snapshot, entries } = recovered;
     if (damage !== null) ports.emit({ kind: 'damageFound', code: damage.code, message: damage.message });
@@ -133,7 +150,7 @@ export class Replica implements Process {
       sums: entries.map((entry) => entry.sum),
       repairing: recovered.repairing,
     });
-    if (snapshot !== null) applier.restore(snapshot, 'disk', '');
+    if (snapshot !== null) atOnce(applier.restore(snapshot, 'disk', '', Infinity));
     this.#noteLevelOf(entries);
     const { founders = ports.servers } = options;
     const members = founders.includes(ports.node) ? foundersOf(founders) : nobody;
@@ -151,10 +168,10 @@ export class Replica implements Process {
       ...(options.leaseReads === true && { leaseRhoPpm: options.rhoPpm ?? defaultRhoPpm }),
       random: ports.random,
       observe: (observation: Observation) => ports.emit(observation),
-      recovered,
+      recovered: { ...recovered, snapshot: snapshot && { ...snapshot, sum: crc32c(snapshot.machine) } },
     };
     const raft = new RaftNode(ports.clock.monotonicUs(), raftOptions, options.hosts);
-    const parts = { ports, rules, limits, raft, wal, applier, replies };
+    const parts = { ports, rules, limits, raft, wal, slices: this.#slices, applier, replies };
     this.#wal = wal;
     this.#raft = raft;
     this.#snapshots = new Snapshots(parts, options);
@@ -245,6 +262,11 @@ export class Replica implements Process {
       const now = this.#ports.clock.monotonicUs();
       this.#raft.step(now, wakeInput);
       if (this.#raft.role === 'leader') this.#proposeExpiry(now);
+      this.#snapshots.takeIfFull();
+      if (now >= this.#sliceAt) {
+        this.#sliceAt = now + sliceEveryUs;
+        this.#slices.runNext();
+      }
       this.#flush(now);
     } catch (error) {
       this.#fail(error);
@@ -328,7 +350,7 @@ export class Replica implements Process {
     if (snapshotsWork) this.#snapshots.attend();
     if (snapshotsWork || raft.writePending || raft.repairing) this.#writeLog();
     raft.outbox.drain(this.#ports.transport);
-    const deadline = this.#nextDeadline(now);
+    const deadline = Math.min(this.#nextDeadline(now), this.#slices.areLeft ? this.#sliceAt : never);
     if (deadline !== this.#armedAt) {
       this.#armedAt = deadline;
       if (deadline === never) this.#ports.timers.cancel(raftTimer);
@@ -339,9 +361,18 @@ export class Replica implements Process {
   #applyCommitted(now: number): void {
     const raft = this.#raft;
     const applier = this.#applier;
-    const { commitIndex } = raft;
-    while (applier.applied < commitIndex) applier.apply(now, raft.entryAt(applier.applied + 1));
+    if (this.#isApplyingPaused) return;
+    const last = Math.min(raft.commitIndex, applier.applied + this.#entriesPerSlice);
+    while (applier.applied < last) applier.apply(now, raft.entryAt(applier.applied + 1));
     this.#snapshots.takeIfDue();
+    if (last < raft.commitIndex) this.#slices.start(this.#pauseApplying());
+  }
+
+  /** After a restart, the whole log is committed at once. It is applied in slices, too. */
+  *#pauseApplying(): Steps {
+    this.#isApplyingPaused = true;
+    yield;
+    this.#isApplyingPaused = false;
   }
 
   /** A leader that sleeps looks after what expires. */

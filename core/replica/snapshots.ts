@@ -1,12 +1,19 @@
 /**
  * Snapshots of this replica: when to take one, how a received one replaces the state, and how far the log on
- * disk may be shortened afterwards. One snapshot is saved at a time.
+ * disk may be shortened afterwards. One snapshot is taken, checked or saved at a time, in slices.
  */
 import { limits as operatorLimits } from '../errors.ts';
+import { takesSlices } from '../machine/machine.ts';
 import { isKnown, listOfMembers } from '../raft/members.ts';
 import type { Snapshot } from '../raft/messages.ts';
+import { sumInSlices } from '../slices.ts';
+import type { Steps } from '../slices.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Parts } from './parts.ts';
+import { intervalIsOver, logLimit } from './snapshot-interval.ts';
+
+/** The log waits for a follower through this many large snapshots. That bounds its bytes. */
+const heldBackMax = 2;
 
 /** A snapshot that is being made durable. */
 interface Saving {
@@ -22,58 +29,109 @@ interface Saving {
 /** A snapshot from the leader. It is saved, then the log on disk is replaced, then the machine's state. */
 interface Received {
   readonly snapshot: Snapshot;
-  state: 'waiting' | 'saving' | 'saved' | 'rebasing';
+  state: 'waiting' | 'saving' | 'saved' | 'rebasing' | 'loading';
   file: string;
 }
 
 export class Snapshots {
   readonly #parts: Parts;
-  readonly #every: number;
+  readonly #options: ReplicaOptions;
   /** Entries kept in the log before a snapshot. */
   readonly #kept: number;
-  /** With so many uncompacted entries a snapshot is taken before its interval. */
-  readonly #nearlyFull: number;
-  /** Index of the newest snapshot, durable or not. */
+  /** With so many uncompacted entries a leader refuses commands. */
+  #full = 0;
+  /** `applied` and `appliedBytes` at the newest snapshot, durable or not. */
   #last: number;
+  #lastBytes = 0;
+  /** The work that comes before `#saving`. */
+  #preparing: 'take' | 'check' | null = null;
   #saving: Saving | null = null;
   #received: Received | null = null;
   /** The log on disk should start after this index; 0: no change. */
   #compactTo = 0;
+  /** The indexes of the latest large snapshots, oldest first. */
+  #large: readonly number[] = [];
 
   constructor(parts: Parts, options: ReplicaOptions) {
     this.#parts = parts;
-    const { uncompactedEntries, reservedEntries } = parts.limits;
-    this.#every = options.snapshotEveryEntries ?? operatorLimits.snapshotEveryEntries;
-    this.#nearlyFull = ((uncompactedEntries - reservedEntries) * 3) >>> 2;
+    this.#options = options;
+    this.#limitLog();
     const kept = options.entriesKeptBehindSnapshot ?? operatorLimits.entriesKeptBehindSnapshot;
     this.#kept = Math.min(kept, this.#nearlyFull >>> 1);
     this.#last = parts.applier.applied;
   }
 
-  /** Called after entries were applied. */
-  takeIfDue(): void {
-    if (!this.#isDue() || this.#saving !== null || this.#received !== null) return;
-    const { raft, applier } = this.#parts;
-    const { applied, machine } = applier;
-    this.#last = applied;
-    const digest = machine.digest();
-    const members = this.#parts.rules.membersInSnapshot(raft.membersAt(applied), raft.members);
-    const [term, voters] = [raft.termAt(applied), listOfMembers(members)];
-    this.#save({ index: applied, term, voters, machine: machine.snapshot() }, 'take', digest);
+  /** The size of the newest durable snapshot. */
+  get #bytes(): number {
+    return this.#parts.raft.snapshot?.machine.length ?? 0;
+  }
+
+  #limitLog(): void {
+    const limit = logLimit(this.#options, this.#bytes);
+    this.#parts.raft.limitLog(limit);
+    this.#full = limit - this.#parts.limits.reservedEntries;
+  }
+
+  /** With so many uncompacted entries a snapshot is taken before its interval. */
+  get #nearlyFull(): number {
+    return (this.#full * 3) >>> 2;
+  }
+
+  get #isBusy(): boolean {
+    return this.#preparing !== null || this.#saving !== null;
   }
 
   /**
-   * A snapshot is due after a number of entries, and also before the log is full. Otherwise a log smaller
-   * than the interval would refuse commands for ever.
+   * A full log takes no more entries, so none would start the snapshot that makes room. It may have filled up
+   * during the last snapshot.
+   */
+  takeIfFull(): void {
+    const { raft, wal } = this.#parts;
+    const isShrinking = wal.busy || this.#compactTo > raft.base;
+    if (!isShrinking && raft.lastIndex - raft.base >= this.#full) this.takeIfDue();
+  }
+
+  /** Called after entries were applied. */
+  takeIfDue(): void {
+    if (this.#isBusy || this.#received !== null || !this.#isDue()) return;
+    const { ports, slices } = this.#parts;
+    if (!slices.start(this.#take())) ports.emit({ kind: 'snapshotBegun', index: this.#last });
+  }
+
+  /**
+   * A snapshot is due after its interval, and also before the log is full. Otherwise a log smaller than the
+   * interval would refuse commands for ever.
    */
   #isDue(): boolean {
     const { raft, applier } = this.#parts;
-    const since = applier.applied - this.#last;
-    const isNearlyFull = raft.lastIndex - raft.base >= this.#nearlyFull;
-    if (since < this.#every && !(isNearlyFull && since >= Math.max(1, this.#nearlyFull >>> 3))) return false;
+    const since = { entries: applier.applied - this.#last, bytes: applier.appliedBytes - this.#lastBytes };
+    const nearlyFull = this.#nearlyFull;
+    const needsRoom = raft.lastIndex - raft.base >= nearlyFull && since.entries >= Math.max(1, nearlyFull >>> 3);
+    if (!needsRoom && !intervalIsOver(this.#options, since, this.#bytes)) return false;
     // A new member does not know the others before it has the entry that made it one. A snapshot must name
     // them.
     return isKnown(raft.membersAt(applier.applied));
+  }
+
+  #beginInterval(): void {
+    const { applier } = this.#parts;
+    this.#last = applier.applied;
+    this.#lastBytes = applier.appliedBytes;
+  }
+
+  /** The first slice fixes all that the snapshot holds. */
+  *#take(): Steps {
+    const { raft, rules, applier, slices } = this.#parts;
+    const { applied: index, machine } = applier;
+    this.#preparing = 'take';
+    this.#beginInterval();
+    const digest = machine.digest();
+    const term = raft.termAt(index);
+    const voters = listOfMembers(rules.membersInSnapshot(raft.membersAt(index), raft.members));
+    const bytes = takesSlices(machine) ? yield* machine.snapshotInSlices(slices.bytes, this.#bytes) : machine.snapshot();
+    const sum = yield* sumInSlices(bytes, slices.bytes);
+    this.#preparing = null;
+    this.#save({ index, term, voters, machine: bytes, sum }, 'take', digest);
   }
 
   #save(snapshot: Snapshot, purpose: Saving['purpose'], digest = 0): string {
@@ -91,12 +149,12 @@ export class Snapshots {
    * Starts what Raft asks for: checking the snapshot that is sent to a follower, and saving a received one.
    */
   attend(): void {
-    const { raft } = this.#parts;
-    if (raft.takeSnapshotBegun()) this.#check(raft.snapshot!);
+    const { raft, slices } = this.#parts;
+    if (raft.takeSnapshotBegun() && !this.#isBusy && this.#received === null) slices.start(this.#check(raft.snapshot!));
     const request = raft.takeInstallRequest();
     if (request !== null) this.#received = { snapshot: request, state: 'waiting', file: '' };
     const received = this.#received;
-    if (received?.state !== 'waiting' || this.#saving !== null) return;
+    if (received?.state !== 'waiting' || this.#isBusy) return;
     received.state = 'saving';
     received.file = this.#save(received.snapshot, 'install');
   }
@@ -105,8 +163,11 @@ export class Snapshots {
    * Checks the snapshot's file when a follower needs the snapshot, which is sent from memory. A restart would
    * need the file, because the log before it is gone. If it has rotted, it is written again.
    */
-  #check(snapshot: Snapshot): void {
-    if (this.#saving !== null || this.#received !== null || this.#parts.wal.snapshotIsWhole()) return;
+  *#check(snapshot: Snapshot): Steps {
+    this.#preparing = 'check';
+    const isWhole = yield* this.#parts.wal.snapshotIsWhole(snapshot);
+    this.#preparing = null;
+    if (isWhole) return;
     const message = `the snapshot at ${snapshot.index} was durable and is damaged; it is written anew.`;
     this.#parts.ports.emit({ kind: 'damageFound', code: 'SNAPSHOT_CORRUPT', message });
     this.#save(snapshot, 'rewrite');
@@ -122,13 +183,23 @@ export class Snapshots {
     else if (purpose === 'rewrite') ports.emit({ kind: 'snapshotRewritten', index, term, file });
     else {
       raft.step(now, { kind: 'snapshotTaken', snapshot });
-      // A follower that is being sent a snapshot needs the entries after it next. If they were compacted
-      // under load, it would get one snapshot after another.
-      const full = raft.lastIndex - raft.base >= this.#nearlyFull;
-      const keptFrom = index - this.#kept;
-      this.#compactTo = full ? keptFrom : Math.min(keptFrom, raft.snapshotOnItsWay);
+      this.#limitLog();
+      this.#compactTo = Math.min(index - this.#kept, this.#neededAfter(snapshot));
       ports.emit({ kind: 'snapshotTaken', index, term, digest, file });
     }
+  }
+
+  /**
+   * The log keeps the entries after this index for followers. Otherwise, under load, a follower would get one
+   * snapshot after another. A large snapshot takes long, so its follower also needs time to catch up after it.
+   */
+  #neededAfter({ index, machine }: Snapshot): number {
+    const { raft, slices } = this.#parts;
+    const isLarge = machine.length > slices.bytes;
+    this.#large = isLarge ? [...this.#large.slice(-heldBackMax), index] : [];
+    if (raft.lastIndex - raft.base >= this.#nearlyFull) return Infinity;
+    if (!isLarge) return raft.snapshotOnItsWay;
+    return raft.neededAfter(this.#large.length > heldBackMax ? this.#large[0]! : 0);
   }
 
   /** Starts to replace the log on disk, if a snapshot allows it. @returns whether it did */
@@ -145,8 +216,9 @@ export class Snapshots {
 
   #compact(base: number): boolean {
     const { raft, wal } = this.#parts;
-    // While the snapshot is written again, the log is the only complete copy.
-    if (this.#saving?.purpose === 'rewrite' || !raft.canRebaseTo(base)) return false;
+    // If the snapshot has rotted, the log is the only complete copy.
+    const isInDoubt = this.#preparing === 'check' || this.#saving?.purpose === 'rewrite';
+    if (isInDoubt || !raft.canRebaseTo(base)) return false;
     this.#compactTo = 0;
     wal.rebase(base, raft.termAt(base), raft.term, raft.votedFor, raft.entriesForRebase(base));
     return true;
@@ -154,15 +226,22 @@ export class Snapshots {
 
   /** The log on disk starts after `base` now. */
   logReplaced(now: number, base: number): void {
-    const { raft, applier, replies } = this.#parts;
+    const { raft, slices } = this.#parts;
     const received = this.#received;
     // A snapshot may arrive while the log is being shortened after an earlier one.
     if (received?.state !== 'rebasing') return raft.step(now, { kind: 'compacted', base });
+    received.state = 'loading';
+    slices.start(this.#install(received));
+  }
+
+  *#install({ snapshot, file }: Received): Steps {
+    const { ports, raft, applier, replies, slices } = this.#parts;
+    replies.clear();
+    yield* applier.restore(snapshot, 'leader', file, slices.bytes);
+    raft.step(ports.clock.monotonicUs(), { kind: 'snapshotInstalled' });
     this.#received = null;
     this.#compactTo = 0;
-    this.#last = received.snapshot.index;
-    replies.clear();
-    applier.restore(received.snapshot, 'leader', received.file);
-    raft.step(now, { kind: 'snapshotInstalled' });
+    this.#beginInterval();
+    this.#limitLog();
   }
 }

@@ -6,7 +6,7 @@
 import { limits } from '../errors.ts';
 import { concerns } from '../machine/change.ts';
 import type { Change, ChangeBatch } from '../machine/change.ts';
-import { itemsPerAnswer, unitsOfValue } from '../machine/queries.ts';
+import { oneAnswerOf, unitsOfValue } from '../machine/queries.ts';
 import type { ChangesQuery } from '../machine/queries.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
@@ -99,8 +99,8 @@ export class Watches {
 }
 
 function batchOf(changes: readonly Change[]): ChangeBatch {
-  const count = itemsPerAnswer(changes, unitsOf);
-  return count === changes.length ? { changes } : { changes: changes.slice(0, count), more: true };
+  const { items, more } = oneAnswerOf(changes, unitsOf);
+  return more ? { changes: items, more } : { changes };
 }
 
 function unitsOf(change: Change): number {

@@ -5,10 +5,14 @@
  * renamed, then the folder is synced. Only then may the files that it replaces be removed. The folder has one
  * sync in flight at a time, so that it is clear which name it covers.
  */
+import { crc32c } from '../bytes.ts';
 import { assert } from '../errors.ts';
 import type { FileHandle } from '../ports.ts';
+import { eachRange } from '../slices.ts';
+import type { Steps } from '../slices.ts';
 import type { LogDisk } from './contract.ts';
 import { asideEnding, folderOfGroup } from './file-names.ts';
+import type { FileBytes } from './snapshot-file.ts';
 
 /** A file that is being written. */
 export interface NewFile {
@@ -61,6 +65,22 @@ export class LogFolder {
     }
   }
 
+  /** Whether a file has exactly these bytes. */
+  *holds(name: string, expected: FileBytes, sliceBytes: number): Steps<boolean> {
+    const handle = this.#disk.open(this.#pathOf(name));
+    try {
+      const size = this.#disk.size(handle);
+      let isSame = size === expected.length;
+      yield* eachRange(size, sliceBytes, (start, end) => {
+        const found = this.#disk.read(handle, start, end - start);
+        isSame &&= crc32c(found) === crc32c(expected.range(start, end));
+      });
+      return isSame;
+    } finally {
+      this.#disk.close(handle);
+    }
+  }
+
   remove(name: string): void {
     this.#disk.unlink(this.#pathOf(name));
   }
@@ -85,12 +105,22 @@ export class LogFolder {
     return token;
   }
 
-  /** Starts a file with `bytes[0, length)`. `synced` returns it when its name is durable. */
-  create(name: string, bytes: Uint8Array, length: number): NewFile {
+  /** Starts an empty file under its temporary name. */
+  create(name: string): NewFile {
     const path = this.#pathOf(name);
-    const file = { path, handle: this.#disk.create(path + asideEnding) };
-    this.#written.set(this.append(file, bytes, length), file);
-    return file;
+    return { path, handle: this.#disk.create(path + asideEnding) };
+  }
+
+  /** Adds `bytes[0, length)` to a new file. */
+  add({ handle }: NewFile, bytes: Uint8Array, length: number): void {
+    this.#disk.append(handle, bytes, length);
+  }
+
+  /** The new file has all its bytes. `synced` returns it when its name is durable. */
+  finish(file: NewFile): void {
+    const token = this.#nextToken();
+    this.#disk.fsync(file.handle, token);
+    this.#written.set(token, file);
   }
 
   /** A sync of the folder or of a new file ended. @returns the file whose name is durable now, if any */

@@ -54,14 +54,14 @@ export class RecordBuffer {
   /** @param after index of the entry before them. @returns the index of the last one */
   putEntries(entries: readonly Entry[], after: number): number {
     let last = after;
-    for (let i = 0; i < entries.length; i += 1) {
-      const entry = entries[i] as Entry;
-      last += 1;
-      if (entry.index !== last)
-        throw new Error(`invariant broken: entry ${entry.index} written after ${last - 1}`);
-      this.put('entry', entry.kind, entry.index, entry.term, entry.body, entry.sum);
-    }
+    for (let i = 0; i < entries.length; i += 1) last = this.putEntry(entries[i] as Entry, last);
     return last;
+  }
+
+  putEntry({ kind, index, term, body, sum }: Entry, after: number): number {
+    if (index !== after + 1) throw new Error(`invariant broken: entry ${index} written after ${after}`);
+    this.put('entry', kind, index, term, body, sum);
+    return index;
   }
 
   put(

@@ -5,6 +5,7 @@ import { CoreError } from '../errors.ts';
 import { DiskError } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
+import { atOnce } from '../slices.ts';
 import type { KeptLog, RecoveredLog, WalEvent, WriteBatch } from './contract.ts';
 import { loseAll, MemoryDisk } from './memory-disk.test-support.ts';
 import type { PowerCut } from './memory-disk.test-support.ts';
@@ -419,11 +420,11 @@ describe('snapshots and compaction', () => {
     drain(wal, disk);
     wal.rebase(2, 3, 4, 2, kept);
     drain(wal, disk);
-    expect(wal.snapshotIsWhole()).toBe(true);
+    expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(true);
     const bytes = disk.bytesOf('0/snapshot-0000000000000002');
     for (let at = 0; at < bytes.length; at += 1) {
       bytes[at] = (bytes[at] as number) ^ 4;
-      expect(wal.snapshotIsWhole()).toBe(false);
+      expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(false);
       bytes[at] = (bytes[at] as number) ^ 4;
     }
     bytes[20] = (bytes[20] as number) ^ 4;
@@ -431,7 +432,7 @@ describe('snapshots and compaction', () => {
     // Until the new snapshot is durable, the damaged one has the name.
     expect(codeOf(() => open(disk.afterPowerCut(loseAll)))).toBe('SNAPSHOT_CORRUPT');
     expect(drain(wal, disk)).toEqual([{ kind: 'snapshotSaved', index: 2, term: 3 }]);
-    expect(wal.snapshotIsWhole()).toBe(true);
+    expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(true);
     const { recovered } = open(disk.afterPowerCut(loseAll));
     expect(recovered).toMatchObject({ damage: null, repairing: false, snapshot: { index: 2 } });
   });
@@ -446,15 +447,15 @@ describe('snapshots and compaction', () => {
       throw new DiskError('EIO', 'a sector cannot be read');
     });
     const close = vi.spyOn(disk, 'close');
-    expect(wal.snapshotIsWhole()).toBe(false);
+    expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(false);
     expect(close).toHaveBeenCalledTimes(1);
     read.mockRestore();
-    expect(wal.snapshotIsWhole()).toBe(true);
+    expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(true);
     disk.unlink('0/snapshot-0000000000000002');
-    expect(wal.snapshotIsWhole()).toBe(false);
+    expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(false);
     wal.saveSnapshot(snapshotAt(2, 3));
     drain(wal, disk);
-    expect(wal.snapshotIsWhole()).toBe(true);
+    expect(atOnce(wal.snapshotIsWhole(snapshotAt(2, 3)))).toBe(true);
   });
 
   test('a snapshot without a segment means that the identity is lost', () => {

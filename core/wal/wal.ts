@@ -23,6 +23,8 @@ import { DiskError } from '../ports.ts';
 import type { Disk } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
+import { atOnce, eachRange, Slices } from '../slices.ts';
+import type { Steps } from '../slices.ts';
 import type { KeptLog, RecoveredLog, WalEvent, WriteBatch } from './contract.ts';
 import {
   asideEnding,
@@ -75,6 +77,7 @@ export class Wal {
   readonly #identity: WalIdentity;
   readonly #folder: LogFolder;
   readonly #records: RecordBuffer;
+  readonly #slices: Slices;
 
   #segment: Segment | null = null;
   #nextSegment: NextSegment | null = null;
@@ -95,7 +98,8 @@ export class Wal {
   /** Each new segment carries the mark of a repair, until `rejoin`. */
   #repairing = false;
 
-  private constructor(disk: Disk, identity: WalIdentity) {
+  private constructor(disk: Disk, identity: WalIdentity, slices: Slices) {
+    this.#slices = slices;
     this.#identity = identity;
     this.#folder = new LogFolder(disk, identity.group);
     this.#records = new RecordBuffer(identity);
@@ -107,6 +111,7 @@ export class Wal {
    * @param decode turns the bytes of a body into a command; called once per entry
    * @param mayRepair continue with what is left of a damaged log, marked *repairing*: for a replica with
    *   peers
+   * @param slices large files are written in these; by default, at once
    * @throws CoreError `IDENTITY_LOST` (term and vote are gone); without `mayRepair` also `LOG_CORRUPT`
    *   (something acknowledged is damaged) and `SNAPSHOT_CORRUPT` (no good snapshot for the log's start)
    */
@@ -115,8 +120,9 @@ export class Wal {
     identity: WalIdentity,
     decode: DecodeBody,
     mayRepair = false,
+    slices = new Slices(Infinity),
   ): { wal: Wal; recovered: RecoveredLog } {
-    const wal = new Wal(disk, identity);
+    const wal = new Wal(disk, identity, slices);
     const names = wal.#folder.names();
     const segments = segmentsAmong(names);
     const restart =
@@ -173,11 +179,18 @@ export class Wal {
    */
   saveSnapshot(snapshot: Snapshot): string {
     assert(this.#nextSnapshot === null, () => 'a snapshot was saved while another was being written');
-    const bytes = encodeSnapshot(snapshot, this.#identity);
     const { index, term } = snapshot;
-    const file = this.#folder.create(snapshotName(index), bytes, bytes.length);
+    const file = this.#folder.create(snapshotName(index));
     this.#nextSnapshot = { index, term, file };
+    this.#slices.start(this.#writeSnapshot(file, snapshot));
     return file.path + asideEnding;
+  }
+
+  *#writeSnapshot(file: NewFile, snapshot: Snapshot): Steps {
+    const sliceBytes = this.#slices.bytes;
+    const bytes = yield* encodeSnapshot(snapshot, this.#identity, sliceBytes);
+    yield* eachRange(bytes.length, sliceBytes, (start, end) => this.#folder.add(file, bytes.range(start, end), end - start));
+    this.#folder.finish(file);
   }
 
   /**
@@ -186,10 +199,12 @@ export class Wal {
    * others, "An Analysis of Latent Sector Errors in Disk Drives", SIGMETRICS 2007). On a real host the page
    * cache may hide rot until the file is evicted.
    */
-  snapshotIsWhole(): boolean {
-    assert(this.#nextSnapshot === null && this.#snapshotIndex > 0, () => 'no durable snapshot to read back');
+  *snapshotIsWhole(snapshot: Snapshot): Steps<boolean> {
+    assert(this.#nextSnapshot === null && this.#snapshotIndex === snapshot.index, () => 'no durable snapshot to read back');
+    const sliceBytes = this.#slices.bytes;
+    const expected = yield* encodeSnapshot(snapshot, this.#identity, sliceBytes);
     try {
-      return this.#readSnapshot(this.#snapshotIndex) !== null;
+      return yield* this.#folder.holds(snapshotName(snapshot.index), expected, sliceBytes);
     } catch (error) {
       if (error instanceof DiskError) return false;
       throw error;
@@ -324,8 +339,32 @@ export class Wal {
       baseTerm,
       repairing: this.#repairing,
     });
-    this.#records.putEntries(entries, base);
-    this.#createSegment(number, log, number, event);
+    const steps = this.#writeSegment(this.#createSegment(number, log, number, event), entries);
+    // Before it is ready, a replica has nothing else to do.
+    if (this.#starting) atOnce(steps);
+    else this.#slices.start(steps);
+  }
+
+  /** Writes the collected records, then these entries. No batch comes between, because the log is `busy`. */
+  *#writeSegment(segment: Segment, entries: readonly Entry[]): Steps {
+    const records = this.#records;
+    let last = this.#base;
+    for (const entry of entries) {
+      if (records.length >= this.#slices.bytes) {
+        this.#addRecords(segment);
+        yield;
+      }
+      last = records.putEntry(entry, last);
+    }
+    this.#addRecords(segment);
+    this.#folder.finish(segment.file);
+  }
+
+  #addRecords(segment: Segment): void {
+    const records = this.#records;
+    this.#folder.add(segment.file, records.bytes(), records.length);
+    segment.end += records.length;
+    records.length = 0;
   }
 
   /**
@@ -348,19 +387,19 @@ export class Wal {
     for (const record of log.unvouched) this.#records.repeat(record);
     const copied = this.#records.lastSequence;
     assert(copied === lastSequence, () => `copied up to ${copied}, not ${lastSequence}`);
-    this.#createSegment(number, log, log.counted[0] as number, null);
+    atOnce(this.#writeSegment(this.#createSegment(number, log, log.counted[0] as number, null), []));
   }
 
-  #createSegment(number: number, log: KeptLog, oldest: number, event: WalEvent | null): void {
+  #createSegment(number: number, log: KeptLog, oldest: number, event: WalEvent | null): Segment {
     this.#term = log.term;
     this.#votedFor = log.votedFor;
     this.#base = log.base;
     this.#lastIndex = log.base + log.entries.length;
-    const end = this.#records.length;
-    const file = this.#folder.create(segmentName(number), this.#records.bytes(), end);
+    const file = this.#folder.create(segmentName(number));
     // `number` must not come first. It is a floating-point number here, and V8 would store the first field
     // `number` of all other objects, such as replies, in the same way.
-    this.#nextSegment = { file, number, end, oldest, event };
+    this.#nextSegment = { file, number, end: 0, oldest, event };
+    return this.#nextSegment;
   }
 }
 

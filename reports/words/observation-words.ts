@@ -70,6 +70,7 @@ const raft = {
   logTruncated: (o) => `removed ${span(o.from, o.last)} from its log`,
   committed: (o) => `${o.leading ? 'committed' : 'heard committed'} up to ${o.index} in term ${o.term}`,
   applied: (o) => `applied entry ${o.index} (term ${o.term})${o.repeated ? ', a repeated request' : ''}`,
+  snapshotBegun: (o) => `began its snapshot at ${o.index}, in slices`,
   snapshotTaken: (o) => `made its snapshot at ${o.index} durable (state ${hex(o.digest)})`,
   snapshotRestored: (o) =>
     `restored the snapshot at ${o.index} from ${o.from === 'disk' ? 'its disk' : 'the leader'} (state ${hex(o.digest)})`,

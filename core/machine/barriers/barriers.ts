@@ -7,13 +7,16 @@
  * that ends sessions is handled in phases, as for locks: `removeSession` for each, then `timeOut`, then one
  * `settle`, which looks at every barrier once, parents first.
  */
-import type { ByteReader, ByteWriter } from '../../bytes.ts';
+import { ByteWriter } from '../../bytes.ts';
+import type { ByteReader } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
 import { answered } from '../answer.ts';
 import type { Answer } from '../answer.ts';
 import type { DeadlineSink, Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
 import type { Settings } from '../settings/settings.ts';
+import type { Steps } from '../../slices.ts';
+import { inOneStep, readEach } from '../sections.ts';
 import { Barrier } from './barrier.ts';
 import type { FullSpec, WaitingArrival } from './barrier.ts';
 import { answerArrivals, breakNow, breakUpTo, disarm, observeAnswer, trip } from './generation.ts';
@@ -307,16 +310,19 @@ export class Barriers {
   }
 
   /** Writes the whole state, in the order of creation. */
-  save(writer: ByteWriter): void {
-    writer.u32(this.#barriers.size);
-    for (const barrier of this.#barriers.values()) barrier.save(writer);
+  save(writer: ByteWriter): Steps {
+    // A copy of a barrier would cost as much as its bytes.
+    const frozen = new ByteWriter(64);
+    frozen.u32(this.#barriers.size);
+    for (const barrier of this.#barriers.values()) barrier.save(frozen);
+    return inOneStep(() => writer.raw(frozen.finish()));
   }
 
-  restore(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) {
+  restore(reader: ByteReader): Steps {
+    return readEach(reader, () => {
       const barrier = Barrier.restore(reader);
       this.#barriers.set(barrier.name, barrier);
-    }
+    });
   }
 
   armAll(deadlines: DeadlineSink): void {

@@ -49,6 +49,10 @@ export function newLock(name: string): Lock {
   return { name, owner: null, queue: [], hash: 0 };
 }
 
+export function copyOfLock({ name, owner, queue, hash }: Lock): Lock {
+  return { name, owner: owner && { ...owner }, queue: queue.slice(), hash };
+}
+
 export function lockHash({ name, owner, queue }: Lock): number {
   let hash = mixText(0x6c6f636b, name);
   if (owner !== null) {

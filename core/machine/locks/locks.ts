@@ -17,7 +17,9 @@ import type { Answer } from '../answer.ts';
 import type { DeadlineSink, Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
 import type { Settings } from '../settings/settings.ts';
-import { lockHash, newLock, readLock, writeLock } from './lock.ts';
+import type { Steps } from '../../slices.ts';
+import { inOrder, readEach, writeEach } from '../sections.ts';
+import { copyOfLock, lockHash, newLock, readLock, writeLock } from './lock.ts';
 import type { Lock, LockRequest, OwnedLock, Owner } from './lock.ts';
 import type { Inspected, LockOperation } from './operations.ts';
 import { decideAcquire, ownedBy } from './requests.ts';
@@ -299,20 +301,19 @@ export class Locks {
   }
 
   /** Writes the whole state: locks in the order in which they were acquired, then round trips. */
-  save(writer: ByteWriter): void {
-    writer.u32(this.#locks.size);
-    for (const lock of this.#locks.values()) writeLock(writer, lock);
-    this.#roundTrips.save(writer);
+  save(writer: ByteWriter): Steps {
+    const locks = writeEach(writer, Array.from(this.#locks.values(), copyOfLock), (lock) => writeLock(writer, lock));
+    return inOrder([locks, this.#roundTrips.save(writer)]);
   }
 
-  restore(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) {
+  *restore(reader: ByteReader): Steps {
+    yield* readEach(reader, () => {
       const lock = readLock(reader);
       this.#locks.set(lock.name, lock);
       if (lock.owner !== null) this.#held += 1;
       for (const { queuedAt } of lock.queue) this.#waiting.set(queuedAt, lock);
       this.#rehash(lock);
-    }
+    });
     this.#roundTrips.restore(reader);
   }
 

@@ -1,6 +1,8 @@
 /** The round trips that each session has reported with its renewals. Adaptive leases follow them. */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { mixInteger } from '../digest.ts';
+import type { Steps } from '../../slices.ts';
+import { writeEach } from '../sections.ts';
 import type { RoundTrips } from './adaptive-lease.ts';
 
 export class SessionRoundTrips {
@@ -26,13 +28,13 @@ export class SessionRoundTrips {
   }
 
   /** Writes the whole state, by session. */
-  save(writer: ByteWriter): void {
-    writer.u32(this.#bySession.size);
-    for (const [session, { s8, v4 }] of [...this.#bySession].sort(([a], [b]) => a - b)) {
+  save(writer: ByteWriter): Steps {
+    const ascending = [...this.#bySession].sort(([a], [b]) => a - b);
+    return writeEach(writer, ascending, ([session, { s8, v4 }]) => {
       writer.u53(session);
       writer.u53(s8);
       writer.u53(v4);
-    }
+    });
   }
 
   restore(reader: ByteReader): void {

@@ -7,6 +7,9 @@ import { byCodeUnit } from '../../text/by-code-unit.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { OperationTable } from '../operation-table.ts';
 import { readText, writeText } from '../plain-data.ts';
+import type { Steps } from '../../slices.ts';
+import { readEach, writeEach } from '../sections.ts';
+import { SortedMap } from '../sorted-map.ts';
 import type { RegisterOperation, RegisterValue } from './registers.ts';
 
 /** A `put`, or with `version` a `cas`, of a key that ends with the session. The responses are theirs. */
@@ -27,7 +30,7 @@ export function plainWriteOf({ key, value, version }: EphemeralWrite): RegisterO
 
 export class EphemeralKeys {
   /** The two maps hold the same pairs. */
-  readonly #sessionOf = new Map<string, number>();
+  readonly #sessionOf = new SortedMap<number>();
   readonly #keysOf = new Map<number, Set<string>>();
   digest = 0;
 
@@ -57,16 +60,15 @@ export class EphemeralKeys {
     return [...(this.#keysOf.get(session) ?? [])].sort(byCodeUnit);
   }
 
-  save(writer: ByteWriter): void {
-    writer.u32(this.size);
-    for (const key of [...this.#sessionOf.keys()].sort(byCodeUnit)) {
+  save(writer: ByteWriter): Steps {
+    return writeEach(writer, this.#sessionOf.freeze(), ([key, session]) => {
       writeText(writer, key);
-      writer.u53(this.#sessionOf.get(key)!);
-    }
+      writer.u53(session);
+    });
   }
 
-  restore(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) this.attach(readText(reader), reader.u53());
+  restore(reader: ByteReader): Steps {
+    return readEach(reader, () => this.attach(readText(reader), reader.u53()));
   }
 }
 

@@ -14,13 +14,15 @@
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
-import { byCodeUnit } from '../../text/by-code-unit.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import { mixPlain, readPlain, readText, textBytes, writePlain, writeText } from '../plain-data.ts';
-import { itemsPerAnswer, unitsOfValue } from '../queries.ts';
-import type { Page } from '../queries.ts';
+import { oneAnswerOf, unitsOfValue } from '../queries.ts';
+import type { KeyEntry, Page } from '../queries.ts';
 import type { Settings } from '../settings/settings.ts';
+import type { Steps } from '../../slices.ts';
+import { readEach, writeEach } from '../sections.ts';
+import { SortedMap } from '../sorted-map.ts';
 import { EphemeralKeys } from './ephemeral-keys.ts';
 import type { RegisterRules } from './rules.ts';
 
@@ -57,11 +59,10 @@ export function isRegisterValue(value: unknown): value is RegisterValue {
 }
 
 interface Register {
-  value: RegisterValue;
-  version: number;
+  readonly value: RegisterValue;
+  readonly version: number;
   /** The register's part of the digest. */
-  hash: number;
-  readonly keyHash: number;
+  readonly hash: number;
 }
 
 const absent = { value: null, version: 0 } as const;
@@ -73,7 +74,7 @@ export class Registers {
   readonly #rules: RegisterRules;
   readonly #settings: Settings;
   readonly ephemeral = new EphemeralKeys();
-  readonly #keys = new Map<string, Register>();
+  readonly #keys = new SortedMap<Register>();
   /** Each write updates it, so the cost of a write does not grow with the number of keys. */
   digest = 0;
 
@@ -113,17 +114,18 @@ export class Registers {
     for (const key of this.ephemeral.keysOf(session)) this.#remove(index, key, effects);
   }
 
-  /** A listing looks at every key, so its cost grows with the size of the group. */
   list(prefix: string, after: string | undefined): Page {
-    const keys: string[] = [];
-    for (const key of this.#keys.keys()) if (this.#rules.isListed(key, prefix, after)) keys.push(key);
-    keys.sort(byCodeUnit);
-    const count = itemsPerAnswer(keys, (key) => key.length + unitsOfValue(this.#keys.get(key)!.value));
-    const entries = keys.slice(0, count).map((key) => {
-      const { value, version } = this.#keys.get(key)!;
-      return { key, value, version };
-    });
-    return { entries, more: count < keys.length };
+    const listed = this.#listed(prefix, after);
+    const { items, more } = oneAnswerOf(listed, ({ key, value }) => key.length + unitsOfValue(value));
+    return { entries: items, more };
+  }
+
+  *#listed(prefix: string, after: string | undefined): Generator<KeyEntry, void> {
+    const first = after !== undefined && after > prefix ? after : prefix;
+    for (const [key, { value, version }] of this.#keys.from(first)) {
+      if (this.#rules.isListed(key, prefix, after)) yield { key, value, version };
+      else if (!key.startsWith(prefix)) return;
+    }
   }
 
   #refusal(register: Register | undefined, value: RegisterValue): RegisterRefusal | null {
@@ -138,17 +140,9 @@ export class Registers {
 
   /** @param register the key's current state */
   #set(key: string, register: Register | undefined, value: RegisterValue, version: number): void {
-    const keyHash = register === undefined ? mixText(0x72656773, key) : register.keyHash;
-    const hash = mixInteger(mixPlain(keyHash, value), version);
-    if (register === undefined) {
-      this.#keys.set(key, { value, version, hash, keyHash });
-      this.digest ^= hash;
-      return;
-    }
-    this.digest ^= register.hash ^ hash;
-    register.value = value;
-    register.version = version;
-    register.hash = hash;
+    const hash = mixInteger(mixPlain(mixText(0x72656773, key), value), version);
+    this.digest ^= register === undefined ? hash : register.hash ^ hash;
+    this.#keys.set(key, { value, version, hash });
   }
 
   #remove(index: number, key: string, effects: Effects): boolean {
@@ -162,23 +156,20 @@ export class Registers {
   }
 
   /** Writes the whole state, by key in code unit order. */
-  save(writer: ByteWriter): void {
-    const keys = [...this.#keys.keys()].sort(byCodeUnit);
-    writer.u32(keys.length);
-    for (const key of keys) {
-      const register = this.#keys.get(key)!;
+  save(writer: ByteWriter): Steps {
+    return writeEach(writer, this.#keys.freeze(), ([key, { value, version }]) => {
       writeText(writer, key);
-      writePlain(writer, register.value);
-      writer.u53(register.version);
-    }
+      writePlain(writer, value);
+      writer.u53(version);
+    });
   }
 
-  restore(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) {
+  restore(reader: ByteReader): Steps {
+    return readEach(reader, () => {
       const key = readText(reader);
       const value = readPlain(reader);
       if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
       this.#set(key, this.#keys.get(key), value, reader.u53());
-    }
+    });
   }
 }

@@ -3,6 +3,8 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits as defaults } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
 import { mixInteger } from '../digest.ts';
+import type { Steps } from '../../slices.ts';
+import { inOneStep } from '../sections.ts';
 import type { GroupLimits } from './operations.ts';
 
 /**
@@ -58,14 +60,19 @@ export class Settings {
     this.areChanged = true;
   }
 
-  save(writer: ByteWriter): void {
-    writer.u53(this.tokenOffset);
-    for (const name of names) writer.u53(this.limits[name]);
+  save(writer: ByteWriter): Steps {
+    const { tokenOffset, limits } = this;
+    return inOneStep(() => {
+      writer.u53(tokenOffset);
+      for (const name of names) writer.u53(limits[name]);
+    });
   }
 
-  restore(reader: ByteReader): void {
-    this.tokenOffset = reader.u53();
-    this.limits = limitsBy(() => reader.u53());
-    this.areChanged = true;
+  restore(reader: ByteReader): Steps {
+    return inOneStep(() => {
+      this.tokenOffset = reader.u53();
+      this.limits = limitsBy(() => reader.u53());
+      this.areChanged = true;
+    });
   }
 }

@@ -14,6 +14,9 @@ import { fitsName, mixPlain, readPlain, readText, writePlain, writeText } from '
 import { isRegisterValue } from '../registers/registers.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { RegisterValue } from '../registers/registers.ts';
+import type { Steps } from '../../slices.ts';
+import { readEach, writeEach } from '../sections.ts';
+import { SortedMap } from '../sorted-map.ts';
 import { clockOf, counterOf, isWithin, withDot } from './dotted-clock.ts';
 import type { VersionClock } from './dotted-clock.ts';
 import type { Context, SiblingOperation } from './operations.ts';
@@ -41,7 +44,7 @@ export class Siblings {
   readonly #rules: SiblingRules;
   readonly #settings: Settings;
   readonly #conflicts: ConflictConfiguration;
-  readonly #keys = new Map<string, Key>();
+  readonly #keys = new SortedMap<Key>();
   digest = 0;
 
   constructor(rules: SiblingRules, settings: Settings, conflicts: ConflictConfiguration) {
@@ -143,10 +146,8 @@ export class Siblings {
   }
 
   /** Writes the whole state, by key in code unit order. */
-  save(writer: ByteWriter): void {
-    const keys = [...this.#keys].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
-    writer.u32(keys.length);
-    for (const [key, { siblings, clock }] of keys) {
+  save(writer: ByteWriter): Steps {
+    return writeEach(writer, this.#keys.freeze(), ([key, { siblings, clock }]) => {
       writeText(writer, key);
       writer.u32(siblings.length);
       for (const { actor, counter, value, index, wallUs } of siblings) {
@@ -161,11 +162,11 @@ export class Siblings {
         writeText(writer, actor);
         writer.u53(counter);
       }
-    }
+    });
   }
 
-  restore(reader: ByteReader): void {
-    for (let left = reader.u32(); left > 0; left -= 1) {
+  restore(reader: ByteReader): Steps {
+    return readEach(reader, () => {
       const key = readText(reader);
       const siblings: Sibling[] = [];
       for (let some = reader.u32(); some > 0; some -= 1) {
@@ -176,7 +177,7 @@ export class Siblings {
       const clock: (readonly [actor: string, counter: number])[] = [];
       for (let some = reader.u32(); some > 0; some -= 1) clock.push([readText(reader), reader.u53()]);
       this.#set(key, this.#keys.get(key) ?? empty, siblings, clock, strategyOf(key, this.#conflicts));
-    }
+    });
   }
 }
 

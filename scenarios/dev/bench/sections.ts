@@ -7,6 +7,7 @@ import * as coordinationChaos from './sections/coordination-chaos.ts';
 import * as etcd from './sections/etcd.ts';
 import * as groups from './sections/groups.ts';
 import * as host from './sections/host.ts';
+import * as manyKeys from './sections/many-keys.ts';
 import * as manyWorlds from './sections/many-worlds.ts';
 import * as profile from './sections/profile.ts';
 import * as services from './sections/services.ts';
@@ -20,5 +21,5 @@ import * as trials from './sections/trials.ts';
 export const allSections: readonly Section[] = [
   ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, stores, trials, application],
   ...coreSections,
-  ...[checker, groups, host, etcd, shrink, profile],
+  ...[checker, groups, host, manyKeys, etcd, shrink, profile],
 ];

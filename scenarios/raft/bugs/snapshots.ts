@@ -1,7 +1,9 @@
 /** Mistakes in taking, sending and restoring snapshots. */
 import type { Machine } from '../../../core/machine/contract.ts';
-import { createMachine } from '../../../core/machine/machine.ts';
+import { createMachine, type SlicingMachine } from '../../../core/machine/machine.ts';
 import { machineRules } from '../../../core/machine/rules.ts';
+import type { Disk, FileHandle } from '../../../core/ports.ts';
+import { Replica } from '../../../core/replica/replica.ts';
 import { machineRule, raftRule, replace, type PlantedBug } from './bug.ts';
 
 /** If that change never comes to pass, the replica that restores the snapshot goes by it all the same. */
@@ -139,4 +141,58 @@ export const appliedIndexApart: PlantedBug = {
   breaks: ['exactly-once', 'state-machine-safety'],
   scenarios: ['majority-restarts', 'follower-behind-snapshot', 'minority-restarts'],
   parts: { options: { machine: lagging } },
+};
+
+function unfrozen(group: number): Machine {
+  const machine = createMachine(machineRules, group) as SlicingMachine;
+  replace(machine, 'snapshotInSlices', (inSlices) => function* (sliceBytes, expectedBytes) {
+    yield* inSlices(sliceBytes, expectedBytes);
+    return machine.snapshot();
+  });
+  return machine;
+}
+
+/** A replica that starts from the snapshot applies those entries a second time. */
+export const snapshotSeesLaterEntries: PlantedBug = {
+  id: 'snapshot-sees-later-entries',
+  mistake: 'A snapshot holds the effects of entries that were applied between its slices.',
+  source: 'our own: the state is not frozen when the snapshot begins',
+  breaks: ['state-machine-safety', 'exactly-once'],
+  scenarios: ['snapshot-slices'],
+  parts: { options: { machine: unfrozen } },
+};
+
+/** Each slice of a snapshot but the first is written one call late. */
+function delaySlices(disk: Disk): void {
+  const late = new Map<FileHandle, () => void>();
+  replace(disk, 'create', (create) => (path) => {
+    const file = create(path);
+    if (path.includes('snapshot')) late.set(file, () => {});
+    return file;
+  });
+  replace(disk, 'append', (append) => (file, bytes, length) => {
+    if (!late.has(file) || disk.size(file) === 0) return append(file, bytes, length);
+    late.get(file)!();
+    late.set(file, () => append(file, bytes, length));
+  });
+  replace(disk, 'fsync', (fsync) => (file, token) => {
+    fsync(file, token);
+    late.get(file)?.();
+    late.delete(file);
+  });
+}
+
+/** A power cut tears the snapshot after the log before it is gone. */
+export const lastSliceNotSynced: PlantedBug = {
+  id: 'last-slice-not-synced',
+  mistake: 'The fsync of a snapshot starts before its last slice is written.',
+  source: 'our own: an fsync covers only the writes before it',
+  breaks: ['committed-durable'],
+  scenarios: ['snapshot-slices'],
+  parts: {
+    make(ports, options) {
+      delaySlices(ports.disk);
+      return new Replica(ports, options);
+    },
+  },
 };

@@ -14,6 +14,7 @@ import { locks } from './locks.ts';
 import { many } from './many.ts';
 import { members } from './members.ts';
 import { sizes } from './sizes.ts';
+import { slices } from './slices.ts';
 import standardChaos from './standard-chaos.ts';
 import { stragglers } from './stragglers.ts';
 
@@ -38,6 +39,7 @@ export const catalogue: readonly CatalogueEntry[] = [
     ...disks,
     ...stragglers,
     ...followers,
+    ...slices,
     ...leaseReads,
     ...sizes,
     ...locks,

@@ -27,6 +27,20 @@ function reachAcross(
   return { ...reach(name, sentence, watch), acrossGroups: true };
 }
 
+function duringSnapshot(name: string, sentence: string, kind: 'applied' | 'crashed'): Reach {
+  return reach(name, sentence, (hit) => {
+    const taking = new Set<number>();
+    return {
+      snapshotBegun: (_, e) => void taking.add(e.node),
+      snapshotTaken: (_, e) => void taking.delete(e.node),
+      recovered: (_, e) => void taking.delete(e.node),
+      [kind](_: unknown, e: Envelope) {
+        if (taking.has(e.node)) hit();
+      },
+    };
+  });
+}
+
 class LeadersOfGroups {
   readonly #groups = new Map<number, Leaders>();
   readonly on = follow(this, Leaders.kinds);
@@ -167,6 +181,8 @@ export const builtInReaches: readonly Reach[] = [
   }),
   seen('log-truncated', 'Entries were removed from the end of a log.', 'logTruncated'),
   seen('snapshot-taken', 'A replica took a snapshot and compacted its log.', 'snapshotTaken'),
+  duringSnapshot('applied-during-snapshot', 'A replica applied entries while it took a snapshot in slices.', 'applied'),
+  duringSnapshot('crashed-during-snapshot', 'A server went down while it took a snapshot in slices.', 'crashed'),
   seen('snapshot-installed', "A leader's snapshot was installed on a follower.", 'snapshotRestored', {
     from: 'leader',
   }),

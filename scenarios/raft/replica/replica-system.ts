@@ -56,6 +56,8 @@ export interface ReplicaConfiguration {
   /** Chunks in flight to a follower, and pending reads of a replica. If missing, the core's limits apply. */
   readonly windowChunks?: number;
   readonly pendingReads?: number;
+  /** Bytes in one slice of a snapshot. If missing: the core's default. */
+  readonly sliceBytes?: number;
   /** Where clients read. If missing (old repros): at the leader. */
   readonly readsAt?: ReadsAt;
   /** Lifetime of clients' sessions; default 30 s. */
@@ -106,6 +108,8 @@ export interface ReplicaDraws {
   readonly chunkBytes?: Range;
   /** Chunks of a snapshot in flight to one follower (default 4). */
   readonly windowChunks?: Range;
+  /** Bytes of a snapshot that a replica encodes in one event (default 512 KiB). */
+  readonly sliceBytes?: Range;
   /** Limit of pending reads at one replica (default 1,024). */
   readonly pendingReads?: Range;
   /**
@@ -186,6 +190,7 @@ export function checkDraws(what: string, draws: ReplicaDraws): void {
     uncommittedBytes: true,
     chunkBytes: true,
     windowChunks: true,
+    sliceBytes: true,
     pendingReads: true,
     readsAt: true,
     sessionTtlMs: true,
@@ -253,6 +258,7 @@ export function configure(draws: ReplicaDraws, random: Random): ReplicaConfigura
       : {}),
     ...(draws.electionMs === undefined ? {} : { electionMinUs: given(draws.electionMs, 0, random) * 1_000 }),
     ...(draws.rhoPpm === undefined ? {} : { rhoPpm: draws.rhoPpm }),
+    ...(draws.sliceBytes === undefined ? {} : { sliceBytes: given(draws.sliceBytes, 0, random) }),
   };
 }
 
@@ -263,11 +269,12 @@ export function optionsOf(
   servers: readonly number[],
 ): ReplicaOptions {
   const { batchEntries, windowAppends, pendingProposals, uncompactedEntries, founders } = configuration;
-  const { leaseReads, electionMinUs, rhoPpm } = configuration;
+  const { leaseReads, electionMinUs, rhoPpm, sliceBytes } = configuration;
   return {
     ...more,
     ...(leaseReads !== undefined && { leaseReads }),
     ...(rhoPpm !== undefined && { rhoPpm }),
+    ...(sliceBytes !== undefined && { snapshotSliceBytes: sliceBytes }),
     ...(electionMinUs !== undefined && {
       timings: { electionMinUs, electionMaxUs: electionMinUs * 2, checkQuorumUs: electionMinUs * 2 },
     }),

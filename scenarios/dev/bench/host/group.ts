@@ -21,11 +21,11 @@ export interface GroupThroughput extends Throughput {
 }
 
 export class HostGroup implements LoadedSystem {
-  readonly #peers: readonly string[];
+  readonly peers: readonly string[];
   readonly #children: readonly ChildProcess[];
 
   private constructor(peers: readonly string[], children: readonly ChildProcess[]) {
-    this.#peers = peers;
+    this.peers = peers;
     this.#children = children;
   }
 
@@ -34,10 +34,10 @@ export class HostGroup implements LoadedSystem {
    * under load. They end when the benchmark ends.
    * @param folder an empty folder; the caller removes it
    */
-  static async start(folder: string): Promise<HostGroup> {
+  static async start(folder: string, { watchesPauses = false } = {}): Promise<HostGroup> {
     const peers = (await freePorts(REPLICAS)).map((port) => `127.0.0.1:${port}`);
     const children = peers.map((_, id) =>
-      fork(built('host/replica'), [String(id), peers.join(','), join(folder, `replica-${id}`)], {
+      fork(built('host/replica'), [String(id), peers.join(','), join(folder, `replica-${id}`), String(watchesPauses)], {
         detached: true,
         stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
       }),
@@ -52,7 +52,7 @@ export class HostGroup implements LoadedSystem {
    * @throws OperationError if a write is not acknowledged
    */
   async measure(clients: number, bytes: number, forMs: number, stop?: AbortSignal): Promise<GroupThroughput> {
-    const group = Array.from({ length: clients }, () => new GroupClient({ peers: this.#peers }));
+    const group = Array.from({ length: clients }, () => new GroupClient({ peers: this.peers }));
     const before: ReplicaCounts[] = [];
     const after: ReplicaCounts[] = [];
     const value = 'v'.repeat(bytes);
@@ -64,11 +64,11 @@ export class HostGroup implements LoadedSystem {
       const throughput = await drive(clients, forMs, (client) => group[client]!.put(`k${client}`, value), {
         onMeasured: async (phase) => {
           if (phase === 'begins') {
-            before.push(...(await this.#counts()));
+            before.push(...(await this.counts()));
             beganMs = performance.now();
           } else {
             endedMs = performance.now();
-            after.push(...(await this.#counts()));
+            after.push(...(await this.counts()));
           }
         },
         ...(stop !== undefined && { stop }),
@@ -86,7 +86,7 @@ export class HostGroup implements LoadedSystem {
     await Promise.all(this.#children.map(ended));
   }
 
-  #counts(): Promise<readonly ReplicaCounts[]> {
+  counts(): Promise<readonly ReplicaCounts[]> {
     return Promise.all(this.#children.map(countsOf));
   }
 }
