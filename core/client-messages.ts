@@ -72,6 +72,8 @@ export interface ToldMembers {
   readonly committed?: boolean;
   /** Replicas that have taken part, as far as the one that answers knows. */
   readonly met?: readonly number[];
+  /** They include all changes up to this entry. Only real hosts tell it. */
+  readonly commitIndex?: number;
 }
 
 /** One attempt to give the group other members; answered when they are in force, or refused by name. */

@@ -51,7 +51,7 @@ export function* eachRange(
   sliceBytes: number,
   copy: (start: number, end: number) => void,
 ): Steps {
-  for (let start = 0; ; ) {
+  for (let start = 0; ;) {
     const end = Math.min(length, start + sliceBytes * copyFactor);
     copy(start, end);
     if (end === length) return;

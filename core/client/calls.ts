@@ -1,10 +1,13 @@
 /** The calls of a client, and their attempts. */
 import type { ClientMessage } from '../client-messages.ts';
+import type { ChangeBatch } from '../machine/change.ts';
 import type { Command } from '../machine/commands.ts';
-import { frees } from '../machine/operations.ts';
+import { frees, isReadOperation } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
+import { isQuery } from '../machine/queries.ts';
 import type { Query } from '../machine/queries.ts';
 import { never } from '../never.ts';
+import type { ReadsAt } from './options.ts';
 import type { OwnOperation } from './outputs.ts';
 import type { GivenUp } from './withdrawal.ts';
 
@@ -76,12 +79,44 @@ export type CallState =
   /** Told to wait. The final answer comes by itself, or to the attempt at `dueUs`. */
   | 'parked';
 
+/** What sets the kinds of calls apart. */
+interface Traits {
+  /** The call has no session and no number. */
+  readonly isOutsideLog: boolean;
+  /** Any member can answer it. */
+  readonly isRead: boolean;
+  /** It counts towards the limit of calls in flight. */
+  readonly takesPlace: boolean;
+  /** The answer if the call was told to wait, and hears nothing more. `null`: the client asks again. */
+  readonly quietAnswer: ChangeBatch | null;
+}
+
+const logged: Traits = { isOutsideLog: false, isRead: false, takesPlace: true, quietAnswer: null };
+const traitsOf = {
+  operation: logged,
+  open: logged,
+  keepAlive: logged,
+  /** It concerns the group itself, not its data. */
+  group: { isOutsideLog: true, isRead: false, takesPlace: true, quietAnswer: null },
+  read: { isOutsideLog: true, isRead: true, takesPlace: true, quietAnswer: null },
+  /** A watch has a poll in flight all the time, so polls must not keep other calls waiting. */
+  poll: { isOutsideLog: true, isRead: true, takesPlace: false, quietAnswer: { changes: [] } },
+} satisfies Record<string, Traits>;
+
+export type CallKind = keyof typeof traitsOf;
+
+export function kindOf(op: ClientOperation, readsAt: ReadsAt): CallKind {
+  if (op.f === 'transfer' || op.f === 'members' || op.f === 'changeMembers') return 'group';
+  if (isQuery(op)) return op.f === 'changes' ? 'poll' : 'read';
+  return readsAt !== 'log' && isReadOperation(op) ? 'read' : 'operation';
+}
+
 /**
  * A request in progress: an operation, a read outside the log, or the client's own `open` and `keepAlive`.
  */
 export class PendingCall {
-  /** `group`: it concerns the group itself, not its data. */
-  readonly kind: 'operation' | 'read' | 'group' | 'open' | 'keepAlive';
+  readonly kind: CallKind;
+  readonly traits: Traits;
   /** The caller's id of an operation. */
   readonly id: number;
   readonly op: ClientOperation | null;
@@ -112,29 +147,25 @@ export class PendingCall {
   lastRefusal: unknown = null;
   /** Replicas that can never answer this read, although others may; and the last one's refusal. */
   unable: { readonly peers: readonly Peer[]; readonly refusal: unknown } | null = null;
-  /** The log index up to which a parked poll has seen no change. */
+  /** The log index at which it was last told to wait. */
   parkedAt = 0;
   /** The client made this call itself, to withdraw that acquire. */
   withdraws: GivenUp | null = null;
   /** Set for the cancel and the release of a withdrawal. The repeated acquire is no new operation. */
   own: OwnOperation | null = null;
 
-  constructor(kind: PendingCall['kind'], id: number, op: ClientOperation | null, giveUpAtUs: number) {
+  constructor(kind: CallKind, id: number, op: ClientOperation | null, giveUpAtUs: number) {
     this.kind = kind;
+    this.traits = traitsOf[kind];
     this.id = id;
     this.op = op;
     this.giveUpAtUs = giveUpAtUs;
   }
 }
 
-/** Whether the call has no session and no number. */
-export function isOutsideLog({ kind }: PendingCall): boolean {
-  return kind === 'read' || kind === 'group';
-}
-
-/** A watch has a poll in flight all the time, so polls must not keep other calls waiting. */
-export function isPollCall({ op }: PendingCall): boolean {
-  return op?.f === 'changes';
+/** Whether the call ends with its quiet answer when its time is up. */
+export function endsQuietly({ state, traits }: PendingCall): boolean {
+  return state === 'parked' && traits.quietAnswer !== null;
 }
 
 /**
@@ -145,14 +176,18 @@ export function waitsItsTurn({ kind, op }: PendingCall): boolean {
   return kind === 'operation' && !frees(op as Operation);
 }
 
-export function messageOf({ op, kind, command }: PendingCall, boot: number, attempt: number): ClientMessage {
+export function messageOf(
+  { op, traits, command }: PendingCall,
+  boot: number,
+  attempt: number,
+): ClientMessage {
   if (op?.f === 'transfer') return { type: 'transfer', boot, attempt, target: op.target };
   if (op?.f === 'members') return { type: 'members', boot, attempt };
   if (op?.f === 'changeMembers') {
     const { voters, learners, hosts = '', replaces, withinUs } = op;
     return { type: 'change', boot, attempt, voters, learners, hosts, replaces, withinUs };
   }
-  if (kind === 'read') return { type: 'read', boot, attempt, op };
+  if (traits.isRead) return { type: 'read', boot, attempt, op };
   return { type: 'request', boot, attempt, command };
 }
 
@@ -180,7 +215,7 @@ export class CallList {
   readonly all: PendingCall[] = [];
   /** Operations, which need a session. */
   operations = 0;
-  /** Calls outside the log that were started, except polls. */
+  /** Calls outside the log that were started, and take a place. */
   outsideLog = 0;
   /** Operations that withdraw an acquire. */
   withdrawals = 0;
@@ -195,7 +230,7 @@ export class CallList {
     takeOut(this.all, this.all.indexOf(call));
     if (call.kind === 'operation') this.operations -= 1;
     if (call.withdraws !== null) this.withdrawals -= 1;
-    if (isOutsideLog(call) && !isPollCall(call) && call.state !== 'waiting') this.outsideLog -= 1;
+    if (call.traits.isOutsideLog && call.traits.takesPlace && call.state !== 'waiting') this.outsideLog -= 1;
   }
 
   moveToEnd(call: PendingCall): void {

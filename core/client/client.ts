@@ -35,15 +35,7 @@ import {
   isWantOfRoom,
   renewsSession,
 } from './answers.ts';
-import {
-  CallList,
-  isOutsideLog,
-  isPollCall,
-  isWish,
-  patienceOf,
-  PendingCall,
-  waitsItsTurn,
-} from './calls.ts';
+import { CallList, endsQuietly, isWish, kindOf, patienceOf, PendingCall, waitsItsTurn } from './calls.ts';
 import type { Attempt, ClientOperation, Peer } from './calls.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { withDefaults } from './options.ts';
@@ -57,11 +49,9 @@ import { isCancelled, releaseAfter } from './withdrawal.ts';
 import type { GivenUp } from './withdrawal.ts';
 import type { ClientMessage, Refusal, ReplyMessage, ToldMembers } from '../client-messages.ts';
 import { limits } from '../errors.ts';
-import type { ChangeBatch } from '../machine/change.ts';
 import type { Command, RequestCommand } from '../machine/commands.ts';
-import { frees, isReadOperation } from '../machine/operations.ts';
+import { frees } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
-import { isQuery } from '../machine/queries.ts';
 import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 import type { Random } from '../ports.ts';
@@ -114,17 +104,11 @@ export class Client {
       return this.#outputs.done(id, 'ok', { error: 'BAD_COMMAND' }, 0, 0, 0, neverSent);
     const refusal = refusalOfSize(op);
     if (refusal !== null) return this.#outputs.done(id, 'ok', refusal, 0, 0, 0, neverSent);
-    const kind = this.#kindOf(op);
+    const kind = kindOf(op, this.#config.readsAt);
     this.#calls.add(
       new PendingCall(kind, id, op, giveUpAtUs ?? nowUs + patienceOf(op) + this.#config.giveUpUs),
     );
     this.#advance(nowUs);
-  }
-
-  #kindOf(op: ClientOperation): 'group' | 'read' | 'operation' {
-    if (op.f === 'transfer' || op.f === 'members' || op.f === 'changeMembers') return 'group';
-    if (isQuery(op)) return 'read';
-    return this.#config.readsAt !== 'log' && isReadOperation(op) ? 'read' : 'operation';
   }
 
   #submitCancel(nowUs: number, id: number, of: number, giveUpAtUs?: number): void {
@@ -169,12 +153,9 @@ export class Client {
     const calls = this.#calls.all;
     for (let i = 0; i < calls.length;) {
       const call = calls[i]!;
-      if (call.state === 'parked' && isPollCall(call) && nowUs >= Math.min(call.dueUs, call.giveUpAtUs)) {
-        this.#complete(call, 'ok', noChanges, call.parkedAt);
-        continue;
-      }
-      if (nowUs >= call.giveUpAtUs) {
-        this.#giveUp(call);
+      if (nowUs >= call.giveUpAtUs || (nowUs >= call.dueUs && endsQuietly(call))) {
+        if (endsQuietly(call)) this.#complete(call, 'ok', call.traits.quietAnswer, call.parkedAt);
+        else this.#giveUp(call);
         continue; // The list has shrunk, so the next one stands at i.
       }
       if (nowUs >= call.dueUs) this.#dispatcher.retry(nowUs, call);
@@ -228,7 +209,7 @@ export class Client {
   #leave(nowUs: number, peer: Peer): void {
     this.#dispatcher.lose(peer);
     for (const call of this.#calls.all) {
-      if (call.peer === peer && call.state === 'parked' && isPollCall(call)) call.dueUs = nowUs;
+      if (call.peer === peer && endsQuietly(call)) call.dueUs = nowUs;
       if (call.peer !== peer || (call.state !== 'hello' && call.state !== 'sent')) continue;
       call.state = 'backoff';
       call.hops = 0;
@@ -316,18 +297,15 @@ export class Client {
     for (let i = 0; i < calls.all.length; i += 1) {
       const call = calls.all[i]!;
       if (call.state !== 'waiting') continue;
-      if (isPollCall(call)) {
-        this.#dispatcher.attempt(nowUs, call);
-        continue;
-      }
-      const held = inFlight >= maxInFlight || (this.#crowded && waitsItsTurn(call));
+      const { isOutsideLog, takesPlace } = call.traits;
+      const held = (takesPlace && inFlight >= maxInFlight) || (this.#crowded && waitsItsTurn(call));
       if (held && !mayUseReserve(call, session)) continue;
-      if (isOutsideLog(call)) {
-        calls.outsideLog += 1;
-        this.#dispatcher.attempt(nowUs, call);
-      } else if (call.kind === 'operation' && session !== null) this.#startOperation(nowUs, session, call);
+      if (isOutsideLog) this.#dispatcher.attempt(nowUs, call);
+      else if (call.kind === 'operation' && session !== null) this.#startOperation(nowUs, session, call);
       else continue;
+      if (!takesPlace) continue;
       inFlight += 1;
+      if (isOutsideLog) calls.outsideLog += 1;
     }
     if (session !== null && this.#renewing === null && nowUs >= session.keepAliveAtUs) {
       this.#renewing = new PendingCall('keepAlive', 0, null, never);
@@ -368,7 +346,7 @@ export class Client {
     // A leader that is deposed in the middle of a change refuses it, and the next one may finish it.
     if (message.code === 'NOT_LEADER' && call.op?.f === 'changeMembers') call.maybe = true;
     if (message.code === 'NOT_MEMBER') this.#dispatcher.someAreStrangers = true;
-    if (call.kind === 'read' && isBeyondReplica(message.code)) return this.#askAnother(nowUs, call, peer);
+    if (call.traits.isRead && isBeyondReplica(message.code)) return this.#askAnother(nowUs, call, peer);
     if (isFinal(message.code)) {
       if (call.op !== null) this.#giveUp(call);
       return;
@@ -430,7 +408,7 @@ export class Client {
     const error = errorOf(value);
     call.roundTripUs = nowUs - answered.sentUs;
     // Reads, transfers and time in a queue are not round trips.
-    if (!isOutsideLog(call) && !call.reportedWaiting) this.#lastRoundTripUs = call.roundTripUs;
+    if (!call.traits.isOutsideLog && !call.reportedWaiting) this.#lastRoundTripUs = call.roundTripUs;
     if (isWaiting(value)) this.#park(nowUs, answered, message.place);
     else if (call.kind === 'open') this.#opened(nowUs, call, value);
     else if (call.op?.f === 'transfer' && !isTransferred(call.op.target, value)) {
@@ -439,7 +417,7 @@ export class Client {
       call.maybe = true;
       call.state = 'backoff';
       call.dueUs = nowUs + this.#config.attemptTimeoutUs;
-    } else if (isOutsideLog(call)) this.#complete(call, 'ok', value, message.place);
+    } else if (call.traits.isOutsideLog) this.#complete(call, 'ok', value, message.place);
     else if (error === 'SESSION_NOT_OPEN') this.#lose(call.session);
     else if (call.kind === 'keepAlive') {
       this.#session?.renewed(call.firstSentUs);
@@ -461,8 +439,8 @@ export class Client {
   #park(nowUs: number, answered: Attempt, place: number): void {
     const { call } = answered;
     call.open.push(answered);
-    if (isPollCall(call)) call.parkedAt = place;
-    else if (!call.reportedWaiting) {
+    call.parkedAt = place;
+    if (!call.traits.isOutsideLog && !call.reportedWaiting) {
       this.#session?.renewed(call.firstSentUs);
       if (call.withdraws === null) this.#outputs.waits(call.id, place);
     }
@@ -574,7 +552,6 @@ function stepOf(givenUp: GivenUp, op: Operation): PendingCall {
   return call;
 }
 
-const noChanges: ChangeBatch = { changes: [] };
 const cancelledTrue = { cancelled: true } as const;
 const neverSent: Sent = { firstUs: -1, roundTripUs: -1 };
 

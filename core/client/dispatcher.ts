@@ -98,7 +98,7 @@ export class Dispatcher {
 
   /** Whether any replica can answer this call. */
   #isAnywhere(call: PendingCall): boolean {
-    return call.kind === 'read' && (this.#config.readsAt === 'any' || call.unable !== null);
+    return call.traits.isRead && (this.#config.readsAt === 'any' || call.unable !== null);
   }
 
   /** The replica after the one that was asked last, without those that can never answer the call. */

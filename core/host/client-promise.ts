@@ -2,12 +2,9 @@
  * A client with promises. `execute` returns how an operation ended, also if that is unknown. The other
  * methods return the answer, or throw an `OperationError`.
  */
-import { setTimeout } from 'node:timers/promises';
-import { errorOf } from '../client/answers.ts';
 import type { ClientOperation } from '../client/client.ts';
 import { leaderOf } from '../client/election.ts';
 import type { Leader } from '../client/election.ts';
-import type { ToldMembers } from '../client-messages.ts';
 import type { Change, WatchSubject } from '../machine/change.ts';
 import type { Guard, Inspected } from '../machine/locks/operations.ts';
 import type { KeyEntry, Page } from '../machine/queries.ts';
@@ -24,9 +21,9 @@ import type { BarrierOptions } from './group-barrier.ts';
 import { shownMembers } from './group-members.ts';
 import type { GroupMembers } from './group-members.ts';
 import type { Held, WithLockOptions } from './held.ts';
-import { addedBy, isAsWished, mistakeIn, wishOf } from './member-list.ts';
 import type { MemberChange } from './member-list.ts';
-import { OperationError, refused, requireDone } from './operation-error.ts';
+import { changeMembers, currentMembers } from './member-requests.ts';
+import { refused, requireDone } from './operation-error.ts';
 import type { GroupStream, WatchOptions } from './streams.ts';
 
 /** Conditions of a write. */
@@ -236,31 +233,13 @@ export class GroupClient {
     await this.#answer({ f: 'transfer', target });
   }
 
-  /** The members of the group. @throws OperationError */
-  async members(): Promise<GroupMembers> {
-    await this.#requireMemberChanges();
-    return shownMembers((await this.#answer({ f: 'members' })) as ToldMembers);
-  }
-
   /**
-   * Any replica answers `members`, also one that is behind or was removed. Only a leader judges a change. It
-   * refuses one without voters, and tells its members with that.
+   * The members of the group, with every change that was acknowledged before this call. That takes a quorum;
+   * `groupStatus` needs none.
+   * @throws OperationError
    */
-  async #askLeaderForMembers(): Promise<ToldMembers> {
-    await this.#requireMemberChanges();
-    const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;
-    const { outcome, value } = await this.execute(nobody);
-    if (errorOf(value) !== 'NO_VOTERS')
-      requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, this.#driver.links.problem);
-    return value as ToldMembers;
-  }
-
-  async #requireMemberChanges(): Promise<void> {
-    const late = setTimeout(this.#driver.giveUpUs / 1_000, 'late', { ref: false });
-    if ((await Promise.race([this.#driver.links.connected, late])) === 'late') {
-      throw new OperationError('FAILED', 'fail', 'members did not happen. No replica could be reached.');
-    }
-    if (this.#driver.links.someAreOlder) throw refused('members', { error: 'MEMBER_TOO_OLD' });
+  async members(): Promise<GroupMembers> {
+    return shownMembers(await currentMembers(this.#driver));
   }
 
   /**
@@ -273,15 +252,7 @@ export class GroupClient {
    * @throws OperationError with the reason and what to do next; HostError `BAD_ADDRESS`
    */
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
-    this.#driver.network.requireAllowed(addedBy(change));
-    const reported = await this.#askLeaderForMembers();
-    const mistake = mistakeIn(reported, change);
-    if (mistake !== null) throw refused('changeMembers', { error: mistake });
-    const wish = wishOf(reported, change);
-    if (reported.committed === true && isAsWished(reported, wish)) return shownMembers(reported);
-    const asked = { replaces: reported.since, withinUs: withinMs * 1_000 };
-    const after = (await this.#answer({ f: 'changeMembers', ...wish, ...asked })) as ToldMembers;
-    return shownMembers(after);
+    return shownMembers(await changeMembers(this.#driver, change, withinMs));
   }
 
   /**

@@ -6,53 +6,38 @@
  * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
-import type { ClientMessage, Refusal, ReplyMessage, Request } from '../client-messages.ts';
-import { replicaCodec } from '../codec.ts';
 import { timings } from '../errors.ts';
-import type { CoreErrorCode } from '../errors.ts';
-import { levels, ownLevel } from '../level.ts';
-import { maySend } from '../message-table.ts';
+import { ownLevel } from '../level.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import { DiskError } from '../ports.ts';
-import { nobody } from '../raft/members.ts';
-import type { Members, Wish } from '../raft/members.ts';
-import type { RaftMessage } from '../raft/messages.ts';
 import { Replica } from '../replica/replica.ts';
 import { folderOfGroup } from '../wal/file-names.ts';
-import { isLoopback, parseAddress, showAddress } from './address.ts';
+import { showAddress } from './address.ts';
 import { systemClock, SystemTimers } from './clock.ts';
 import type { DataFolder } from './data-folder.ts';
 import { FileDisk } from './file-disk.ts';
 import type { SyncEnded } from './file-disk.ts';
-import type { Greeting } from './handshake.ts';
 import type { Ban } from './folder-bans.ts';
 import { HostError, systemCode } from './host-error.ts';
 import { Link } from './link.ts';
 import { Listener } from './listener.ts';
-import type { Caller } from './listener.ts';
 import { logTo } from './log-to.ts';
 import type { Log } from './log-to.ts';
 import { withCheckedMachine } from './machine-fit.ts';
-import { addressesOf, parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
+import { Membership } from './membership.ts';
 import type { Network } from './network.ts';
-import type { OutQueue } from './out-queue.ts';
 import { Admin } from './operator/admin.ts';
-import { decodeAdmin, encodeAdmin, isAdminFrame } from './operator/messages.ts';
-import type { AdminMessage } from './operator/messages.ts';
 import { warningsTo } from './operator/warnings.ts';
-import { operatorsWorkIn } from './operator-rights.ts';
 import { PeerMemory } from './peer-memory.ts';
 import { Peers } from './peers.ts';
-import { levelOfAddresses, refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
+import { ownClient, Router } from './router.ts';
 import type { ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
 import type { HostDisk, StartOptions } from './start.ts';
 import { systemRandom } from './system-random.ts';
 
 /** Clocks of real machines drift less than those of the worlds: 500 parts per million. */
 const rhoPpm = 500;
-/** The host's own requests have this number. Each connection of a client gets a higher one. */
-const ownClient = 1_000_000;
 /** A host has one group. */
 const group = 0;
 /** How often the peers are told how far the log has come. */
@@ -83,15 +68,10 @@ export class Host implements RunningReplica {
   readonly #admin: Admin;
   readonly #log: Log;
   readonly #notice: (line: string) => void;
-  /** `#peers` follows these members. */
-  #members: Members = nobody;
-  /** Connections of clients, by the number that the replica uses for them. */
-  readonly #clients = new Map<number, OutQueue>();
-  /** Connections with messages to send. */
-  readonly #touched = new Set<OutQueue | Link>();
+  readonly #router: Router;
+  readonly #membership: Membership;
   #leaving: NodeJS.Immediate | null = null;
   readonly #envelope: Envelope;
-  #lastClient = ownClient;
   #sentProgress = 0;
   readonly #progressTimer: NodeJS.Timeout;
   #onStopped: (stopped: Stopped) => void = () => {};
@@ -121,6 +101,24 @@ export class Host implements RunningReplica {
     this.#disk = makeDisk(folder.path, synced);
     folder.requireLog(this.#disk, folderOfGroup(group));
     this.#timers = new SystemTimers(systemClock, (key) => this.#event(() => this.#replica.wake(key)));
+    const notice = this.#notice;
+    const peers = (): Peers => this.#peers;
+    this.#router = new Router({
+      id,
+      replica: () => this.#replica,
+      admin: () => this.#admin,
+      peers,
+      event: (react) => this.#event(react),
+    });
+    this.#membership = new Membership(known, {
+      id,
+      address: this.address,
+      folder,
+      network,
+      members: () => this.#replica.members,
+      peers,
+      notice,
+    });
     this.#admin = this.#makeAdmin(cluster);
     let recovered = { lastIndex: 0, repairing: false };
     const founding = [...known.addresses.keys()];
@@ -134,7 +132,7 @@ export class Host implements RunningReplica {
         servers,
         clock: systemClock,
         timers: this.#timers,
-        transport: { send: (to, message) => this.#send(to, message) },
+        transport: { send: (to, message) => this.#router.send(to, message) },
         disk: this.#disk,
         random: systemRandom,
         emit: (observation, of = group) => {
@@ -146,25 +144,17 @@ export class Host implements RunningReplica {
       {
         rhoPpm,
         founders: founders === 0 ? [] : founding,
-        memberHosts: {
-          founders: showMemberList(known),
-          met: () => [id, ...folder.met],
-          refusal: (wish) =>
-            refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.levelOf(id)) ??
-            this.#refusalOfLevel(levelOfAddresses(wish), wish),
-          refusalOfLevel: (level) => this.#refusalOfLevel(level),
-        },
+        memberHosts: this.#membership,
         ...withCheckedMachine(options.replica),
       },
     );
     const report = { founders, starts: folder.starts, ...recovered, level: ownLevel };
-    const notice = this.#notice;
     this.#peers = new Peers(
       { id, address: this.address, cluster, report, network },
       folder,
       new PeerMemory(folder.path, notice),
       {
-        frame: (from, frame) => this.#frameOfPeer(from, frame),
+        frame: (from, frame) => this.#router.frameOfPeer(from, frame),
         reached: () => this.#replica.reached,
         isOldCopy: (text) => this.#ban({ code: 'FOLDER_OLD', text }),
         notice,
@@ -174,16 +164,18 @@ export class Host implements RunningReplica {
       network,
       self: { kind: 'accepted', id, instance, boot, cluster, report },
       refuses: (greeting) => this.#peers.refuses(greeting),
-      opened: (greeting, connection) => this.#opened(greeting, connection),
+      opened: (greeting, connection) => this.#router.opened(greeting, connection),
       frame: (from, caller, frame) =>
-        caller.role === 'replica' ? this.#peers.frame(from, frame) : this.#frameOfClient(from, caller, frame),
-      closed: (from, greeting, connection) => this.#closed(from, greeting, connection),
+        caller.role === 'replica'
+          ? this.#peers.frame(from, frame)
+          : this.#router.frameOfClient(from, caller, frame),
+      closed: (from, greeting, connection) => this.#router.closed(from, greeting, connection),
       notice,
     });
     this.#peers.follow(known.addresses, false);
     this.#progressTimer = setInterval(() => this.#sendProgress(), progressIntervalMs);
     this.#admin.start();
-    this.#event(() => this.#followMembers());
+    this.#event(() => this.#membership.follow());
   }
 
   #makeAdmin(cluster: string): Admin {
@@ -195,15 +187,15 @@ export class Host implements RunningReplica {
       log: this.#log,
       replica: () => this.#replica,
       event: (react) => this.#event(react),
-      send: (to, message) => this.#sendOn(this.#wayTo(to), encodeAdmin(message)),
-      request: (message) => this.#event(() => this.#replica.receive(ownClient, message)),
+      send: (to, message) => this.#router.sendAdmin(to, message),
+      request: (message) => this.#router.deliver(ownClient, message),
       levelOf: (id) => this.#peers.levelOf(id),
       isConnected: (id) => {
         const way = this.#peers.wayTo(id);
         return way instanceof Link ? way.isUp : way !== null;
       },
       met: () => this.#folder.met,
-      clients: () => this.#clients.size,
+      clients: () => this.#router.clients,
       ban: (ban) => this.#ban(ban),
     });
   }
@@ -273,48 +265,19 @@ export class Host implements RunningReplica {
   }
 
   /** Handles one input. Messages of inputs that arrive together are sent together. */
-  #event(react: () => void): void {
+  #event(react: (atUs: number) => void): void {
     if (this.#ended) return;
     this.#envelope.seq += 1;
     this.#envelope.at = systemClock.monotonicUs();
     try {
-      react();
+      react(this.#envelope.at);
       this.#folder.raiseFormat(this.#replica.level);
-      if (this.#replica.members !== this.#members) this.#followMembers();
+      this.#membership.follow();
       this.#admin.afterEvent(this.#replica.leader >= 0);
     } catch (error) {
       this.#fail(whyStopped(error));
     }
     if (!this.#ended) this.#leaveSoon();
-  }
-
-  /**
-   * Connects to the members in force. Before the group's first change, they are those that the start named.
-   */
-  #followMembers(): void {
-    const { members } = this.#replica;
-    this.#members = members;
-    if (members.since === 0) return;
-    this.#folder.raiseFormat(levels.memberChanges);
-    const { incoming, outgoing, learners, since, hosts } = members;
-    const reported = { voters: [...incoming, ...outgoing], learners, since };
-    const addresses = addressesOf(reported, parseMemberList(hosts));
-    const own = addresses.get(this.id);
-    if (own !== undefined && showAddress(own) !== this.address) {
-      this.#notice(
-        `the group looks for this replica at ${showAddress(own)}, and it listens on ${this.address}`,
-      );
-    }
-    this.#peers.follow(addresses, true);
-  }
-
-  #refusalOfLevel(level: number, wish?: Wish): CoreErrorCode | null {
-    const { members } = this.#replica;
-    // Older releases know neither TLS nor other machines.
-    const isBeyondOlder = this.#network.tls !== null || !isLoopback(parseAddress(this.address));
-    const assured = isBeyondOlder ? Math.max(levels.fleets, this.#folder.format) : this.#folder.format;
-    const leaving = members.incoming.filter((id) => wish?.voters.includes(id) === false);
-    return refusalOfLevel(level, assured, members, (id) => this.#peers.levelOf(id), leaving);
   }
 
   #sendProgress(): void {
@@ -332,8 +295,7 @@ export class Host implements RunningReplica {
       } catch (error) {
         return this.#fail(whyStopped(error));
       }
-      for (const way of this.#touched) way.flush();
-      this.#touched.clear();
+      this.#router.flush();
     });
   }
 
@@ -361,79 +323,6 @@ export class Host implements RunningReplica {
         break;
       }
     }
-  }
-
-  #send(to: number, message: unknown): void {
-    if (to === this.id) {
-      setImmediate(() => this.#event(() => this.#replica.receive(to, message)));
-      return;
-    }
-    if (to === ownClient) return this.#admin.answered(message as ReplyMessage | Refusal);
-    const way = this.#wayTo(to);
-    if (way !== null) this.#sendOn(way, replicaCodec.encode(message));
-  }
-
-  #wayTo(to: number): OutQueue | Link | null {
-    return to > ownClient ? (this.#clients.get(to) ?? null) : this.#peers.wayTo(to);
-  }
-
-  #sendOn(way: OutQueue | Link | null, frame: Uint8Array): void {
-    if (way === null) return;
-    way.send(frame);
-    this.#touched.add(way);
-  }
-
-  #opened(greeting: Greeting, connection: OutQueue): number {
-    if (greeting.role === 'client') {
-      this.#lastClient += 1;
-      this.#clients.set(this.#lastClient, connection);
-      return this.#lastClient;
-    }
-    this.#peers.opened(greeting, connection);
-    return greeting.id;
-  }
-
-  #frameOfPeer(from: number, frame: Uint8Array): boolean {
-    if (isAdminFrame(frame)) return this.#adminFrame(frame, (message) => this.#admin.ofPeer(from, message));
-    const message = replicaCodec.decode(frame) as RaftMessage;
-    if (!maySend('replica', message)) return false;
-    this.#event(() => {
-      this.#admin.contacts.heard(from, message, this.#envelope.at);
-      this.#replica.receive(from, message);
-    });
-    return true;
-  }
-
-  #adminFrame(frame: Uint8Array, handle: (message: AdminMessage) => void): boolean {
-    const message = decodeAdmin(frame);
-    if (message !== null) this.#event(() => handle(message));
-    return message !== null;
-  }
-
-  #frameOfClient(from: number, caller: Caller, frame: Uint8Array): boolean {
-    if (isAdminFrame(frame))
-      return this.#adminFrame(frame, (asked) => this.#admin.ofClient(from, caller, asked));
-    const message = replicaCodec.decode(frame) as ClientMessage;
-    if (!maySend('client', message)) return false;
-    const forbidden = caller.isOperator ? null : operatorsWorkIn(message);
-    if (forbidden === null) {
-      this.#admin.held.pass(frame.length, () => {
-        if (this.#clients.has(from)) this.#event(() => this.#replica.receive(from, message));
-      });
-    } else {
-      caller.complain(`a client was refused: NOT_OPERATOR: it asked to ${forbidden}`);
-      const { boot, attempt } = message as Request;
-      const refusal = { type: 'refusal', boot, attempt, code: 'NOT_OPERATOR', leader: -1 };
-      this.#event(() => this.#send(from, refusal));
-    }
-    return true;
-  }
-
-  #closed(from: number, greeting: Greeting, connection: OutQueue): void {
-    if (greeting.role !== 'client') return this.#peers.closed(greeting, connection);
-    this.#clients.delete(from);
-    this.#replica.forgetClient(from);
-    this.#admin.clientLeft(from);
   }
 }
 

@@ -78,6 +78,17 @@ export function isAsWished(reported: ToldMembers, wish: Wish): boolean {
   return hosts !== undefined && isSameWish({ voters, learners, hosts }, wish);
 }
 
+/** Whether these members are those before a change, or those after its first step: new voters as learners. */
+export function isOnTheWay(found: ToldMembers, before: ToldMembers, wish: Wish): boolean {
+  const { voters, learners, since } = before;
+  if (found.since === since) return true;
+  const newcomers = wish.voters.filter((id) => !voters.includes(id) && !learners.includes(id));
+  return (
+    newcomers.length > 0 &&
+    isAsWished(found, { voters, learners: [...learners, ...newcomers], hosts: wish.hosts })
+  );
+}
+
 /** The whole list that a change leads to. @throws HostError `BAD_ADDRESS` */
 export function wishOf(
   reported: ToldMembers,

@@ -35,7 +35,7 @@ describe('the members of a real group', () => {
     await one.put('a', 1);
     await group.stop(lost!);
     const joining = group.join(spare);
-    expect(idsOf(await group.addVoters(one, { remove: [0], add: [spare] }))).toEqual([1, 2, 3]);
+    expect(idsOf(await one.changeMembers({ remove: [0], add: [spare] }))).toEqual([1, 2, 3]);
     expect((await joining).id).toBe(3);
     // Now the new one is needed for a majority.
     await group.stop(group.running.find(({ id }) => id === 1)!);
@@ -46,10 +46,31 @@ describe('the members of a real group', () => {
     expect((await late.get('a')).value).toBe(2);
   });
 
+  test('change with one request, although the leader is lost after the first step', async () => {
+    await group.startAll();
+    const changed = group.client().changeMembers({ add: [spare] });
+    await expect.poll(() => group.running.map((one) => one.status().peers.length)).toEqual([3, 3, 3]);
+    await group.stop(await group.leader());
+    await group.join(spare);
+    expect(idsOf(await changed)).toEqual([0, 1, 2, 3]);
+  });
+
+  test('are not told by a replica that has missed a change', async () => {
+    const [behind, ...others] = await group.startAll();
+    await group.client().changeMembers({ addLearners: [spare] });
+    await group.stop(behind!);
+    await group.client().changeMembers({ remove: [3] });
+    for (const replica of others) await group.stop(replica);
+    await group.start(0);
+    await expect(group.client({ giveUpUs: 500_000 }).members()).rejects.toMatchObject({ code: 'FAILED' });
+    await group.start(1);
+    expect(idsOf(await group.client({ peers: [group.peers[0]!] }).members())).toEqual([0, 1, 2]);
+  });
+
   test('keep their places after a restart, with the flags that they were first started with', async () => {
     await group.startAll();
     const joining = group.join(spare);
-    await group.addVoters(group.client(), { remove: [1], add: [spare] });
+    await group.client().changeMembers({ remove: [1], add: [spare] });
     await joining;
     await group.client().put('a', 1);
     for (const replica of [...group.running]) await group.stop(replica);
@@ -64,7 +85,7 @@ describe('the members of a real group', () => {
     const joining = group.join(spare);
     expect(idsOf(await one.changeMembers({ addLearners: [spare] }))).toEqual([0, 1, 2, 'learner 3']);
     await joining;
-    expect(idsOf(await group.addVoters(one, { add: [spare] }))).toEqual([0, 1, 2, 3]);
+    expect(idsOf(await one.changeMembers({ add: [spare] }))).toEqual([0, 1, 2, 3]);
   });
 
   test('stay as they are if a wish is refused, and the error says what to do', async () => {
@@ -92,7 +113,7 @@ describe('the members of a real group', () => {
     await group.stop(first!);
     const next = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
     const joining = next.map((address, i) => group.join(address, `next-${i}`));
-    await group.addVoters(group.client(), { remove: [0, 1, 2], add: next });
+    await group.client().changeMembers({ remove: [0, 1, 2], add: next });
     await Promise.all([...others.map((replica) => group.stop(replica)), ...joining]);
     for (const client of [unused, reader, writer]) expect((await client.get('a')).value).toBe(1);
     // This one was away during the change, and tells members of long ago.
@@ -112,7 +133,7 @@ describe('the members of a real group', () => {
     await group.stop(all[2]!);
     const joining = group.join(group.peers[2]!);
     await group.noticed(/joined: waits until .* --remove 2 --add/);
-    await group.addVoters(group.client(), { remove: [2], add: [group.peers[2]!] });
+    await group.client().changeMembers({ remove: [2], add: [group.peers[2]!] });
     expect((await joining).id).toBe(3);
   });
 

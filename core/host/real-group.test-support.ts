@@ -7,14 +7,7 @@ import { basename, join } from 'node:path';
 import { expect, vi } from 'vitest';
 import type { KnownObservation } from '../observe.ts';
 import { GroupClient, joinGroup, startReplica } from './index.ts';
-import type {
-  ConnectOptions,
-  GroupMembers,
-  HostOptions,
-  MemberChange,
-  OperationError,
-  RunningReplica,
-} from './index.ts';
+import type { ConnectOptions, HostOptions, RunningReplica } from './index.ts';
 
 /** Below the ports that systems give to outgoing connections. */
 export async function freePorts(count: number): Promise<number[]> {
@@ -137,19 +130,6 @@ export class RealGroup {
     const client = new GroupClient({ peers: this.peers, cluster: this.cluster, giveUpUs, ...options });
     this.#clients.push(client);
     return client;
-  }
-
-  /**
-   * Adds voters, which takes several steps. If the leader changes between them, the new one refuses the rest,
-   * and the operator must ask again.
-   */
-  async addVoters(client: GroupClient, change: MemberChange, retries = 10): Promise<GroupMembers> {
-    try {
-      return await client.changeMembers(change);
-    } catch (error) {
-      if ((error as OperationError).code !== 'MEMBERS_CHANGED' || retries === 0) throw error;
-      return this.addVoters(client, change, retries - 1);
-    }
   }
 
   /** Waits for a notice. */

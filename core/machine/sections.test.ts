@@ -14,7 +14,7 @@ function work(bench: Bench, session: number, n: number): void {
     bench.ask(session, { f: 'putEphemeral', key: `e${n}`, value: 'v'.repeat(5_000) }),
     bench.ask(session, { f: 'delete', key: `e${n - 2}` }),
     bench.ask(session, { f: 'putSiblings', key: 's', actor: 'a', value: n }),
-    bench.ask(session, { f: 'createBarrier', barrier: `b${n}`, spec: { type: 'simple', parties: 2 } }),
+    bench.ask(session, { f: 'createBarrier', barrier: `b${n}` }),
     bench.ask(session, { f: 'setLimits', keys: 100 + n }),
   ];
   expect(JSON.stringify(answers)).not.toContain('error');
@@ -52,5 +52,9 @@ test('the old state serves until the last slice of a restore', () => {
 
 test('slices do not bypass a snapshot or a restore of the user', () => {
   const changes = [{}, { snapshot: () => new Uint8Array() }, { restore() {} }];
-  expect(changes.map((own) => takesSlices(Object.assign(createMachine(), own)))).toEqual([true, false, false]);
+  expect(changes.map((own) => takesSlices(Object.assign(createMachine(), own)))).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

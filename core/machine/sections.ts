@@ -11,7 +11,11 @@ import type { Steps } from '../slices.ts';
 import type { Frozen } from './sorted-map.ts';
 
 /** Writes the number of items, then each one. */
-export function* writeEach<Item>(writer: ByteWriter, items: Frozen<Item>, write: (item: Item) => void): Steps {
+export function* writeEach<Item>(
+  writer: ByteWriter,
+  items: Frozen<Item>,
+  write: (item: Item) => void,
+): Steps {
   writer.u32(items.length);
   for (const item of items) {
     write(item);
@@ -36,7 +40,11 @@ export function* inOrder(parts: readonly Steps[]): Steps {
 }
 
 /** Runs the steps that write items, as many in each slice as fill it. @returns the bytes */
-export function* writeInSlices(writer: ByteWriter, parts: readonly Steps[], sliceBytes: number): Steps<Uint8Array> {
+export function* writeInSlices(
+  writer: ByteWriter,
+  parts: readonly Steps[],
+  sliceBytes: number,
+): Steps<Uint8Array> {
   let end = sliceBytes;
   for (const items of parts) {
     while (items.next().done !== true) {

@@ -62,7 +62,8 @@ export class SortedMap<Value> {
 
   /** The entries from this key on. The map must not change while they are read. */
   *from(key: string): Generator<readonly [string, Value], void> {
-    for (const entry of entriesOf(this.#pages, countUpTo(this.#bounds, key))) if (entry[0] >= key) yield entry;
+    for (const entry of entriesOf(this.#pages, countUpTo(this.#bounds, key)))
+      if (entry[0] >= key) yield entry;
   }
 
   /** Copies only the list of pages. */
@@ -116,7 +117,7 @@ function* entriesOf<Value>(
 /** How many of the ascending texts are at most `key`. */
 function countUpTo(texts: readonly string[], key: string): number {
   let from = 0;
-  for (let above = texts.length; from < above; ) {
+  for (let above = texts.length; from < above;) {
     const middle = (from + above) >>> 1;
     if (texts[middle]! <= key) from = middle + 1;
     else above = middle;

@@ -388,7 +388,9 @@ export class RaftNode {
    */
   neededAfter(oldest: number): number {
     const { progress, log } = this.#s;
-    const held = progress.flatMap((one) => (one === undefined ? [] : [one.sending?.snapshot.index ?? one.match]));
+    const held = progress.flatMap((one) =>
+      one === undefined ? [] : [one.sending?.snapshot.index ?? one.match],
+    );
     return Math.min(...held.filter((index) => index >= log.base && index >= oldest));
   }
 

@@ -95,7 +95,12 @@ export class Applier {
    * Replaces the machine's state, in the last step.
    * @param file of a snapshot from the leader, before its rename
    */
-  *restore({ index, term, machine }: Snapshot, from: 'disk' | 'leader', file: string, sliceBytes: number): Steps {
+  *restore(
+    { index, term, machine }: Snapshot,
+    from: 'disk' | 'leader',
+    file: string,
+    sliceBytes: number,
+  ): Steps {
     yield* this.#load(machine, sliceBytes);
     this.applied = index;
     this.history.restartAt(index);

@@ -113,7 +113,11 @@ export class Changes {
       ...reported,
       ...(outgoing.length > 0 && { outgoing }),
       committed: this.#areCommitted,
-      ...(memberHosts && { hosts: since === 0 ? memberHosts.founders : hosts, met: memberHosts.met() }),
+      ...(memberHosts && {
+        hosts: since === 0 ? memberHosts.founders : hosts,
+        met: memberHosts.met(),
+        commitIndex: this.#parts.raft.commitIndex,
+      }),
     };
   }
 }

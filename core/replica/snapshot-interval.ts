@@ -16,7 +16,11 @@ export interface Growth {
   readonly bytes: number;
 }
 
-export function intervalIsOver(options: ReplicaOptions, { entries, bytes }: Growth, snapshotBytes: number): boolean {
+export function intervalIsOver(
+  options: ReplicaOptions,
+  { entries, bytes }: Growth,
+  snapshotBytes: number,
+): boolean {
   const { snapshotEveryEntries } = options;
   if (snapshotEveryEntries !== undefined) return entries >= snapshotEveryEntries;
   return entries >= defaults.snapshotEveryEntries && bytes + entries * entryOverheadBytes >= snapshotBytes;

@@ -106,7 +106,8 @@ export class Snapshots {
     const { raft, applier } = this.#parts;
     const since = { entries: applier.applied - this.#last, bytes: applier.appliedBytes - this.#lastBytes };
     const nearlyFull = this.#nearlyFull;
-    const needsRoom = raft.lastIndex - raft.base >= nearlyFull && since.entries >= Math.max(1, nearlyFull >>> 3);
+    const needsRoom =
+      raft.lastIndex - raft.base >= nearlyFull && since.entries >= Math.max(1, nearlyFull >>> 3);
     if (!needsRoom && !intervalIsOver(this.#options, since, this.#bytes)) return false;
     // A new member does not know the others before it has the entry that made it one. A snapshot must name
     // them.
@@ -128,7 +129,9 @@ export class Snapshots {
     const digest = machine.digest();
     const term = raft.termAt(index);
     const voters = listOfMembers(rules.membersInSnapshot(raft.membersAt(index), raft.members));
-    const bytes = takesSlices(machine) ? yield* machine.snapshotInSlices(slices.bytes, this.#bytes) : machine.snapshot();
+    const bytes = takesSlices(machine)
+      ? yield* machine.snapshotInSlices(slices.bytes, this.#bytes)
+      : machine.snapshot();
     const sum = yield* sumInSlices(bytes, slices.bytes);
     this.#preparing = null;
     this.#save({ index, term, voters, machine: bytes, sum }, 'take', digest);
@@ -150,7 +153,8 @@ export class Snapshots {
    */
   attend(): void {
     const { raft, slices } = this.#parts;
-    if (raft.takeSnapshotBegun() && !this.#isBusy && this.#received === null) slices.start(this.#check(raft.snapshot!));
+    if (raft.takeSnapshotBegun() && !this.#isBusy && this.#received === null)
+      slices.start(this.#check(raft.snapshot!));
     const request = raft.takeInstallRequest();
     if (request !== null) this.#received = { snapshot: request, state: 'waiting', file: '' };
     const received = this.#received;

@@ -17,7 +17,11 @@ export interface FileBytes {
 }
 
 /** Magic number, CRC32C of the rest, format, group and replica, and the snapshot. */
-export function* encodeSnapshot(snapshot: Snapshot, identity: WalIdentity, sliceBytes: number): Steps<FileBytes> {
+export function* encodeSnapshot(
+  snapshot: Snapshot,
+  identity: WalIdentity,
+  sliceBytes: number,
+): Steps<FileBytes> {
   const { machine } = snapshot;
   const header = new ByteWriter(64);
   header.u32(magic);
@@ -58,5 +62,7 @@ export function decodeSnapshot(bytes: Uint8Array, identity: WalIdentity): Snapsh
   const term = reader.u53();
   const voters: number[] = [];
   for (let left = reader.u32(); left > 0; left -= 1) voters.push(reader.u32());
-  return reader.u32() === reader.left ? { index, term, voters, machine: bytes.subarray(reader.offset) } : null;
+  return reader.u32() === reader.left
+    ? { index, term, voters, machine: bytes.subarray(reader.offset) }
+    : null;
 }

@@ -189,7 +189,9 @@ export class Wal {
   *#writeSnapshot(file: NewFile, snapshot: Snapshot): Steps {
     const sliceBytes = this.#slices.bytes;
     const bytes = yield* encodeSnapshot(snapshot, this.#identity, sliceBytes);
-    yield* eachRange(bytes.length, sliceBytes, (start, end) => this.#folder.add(file, bytes.range(start, end), end - start));
+    yield* eachRange(bytes.length, sliceBytes, (start, end) =>
+      this.#folder.add(file, bytes.range(start, end), end - start),
+    );
     this.#folder.finish(file);
   }
 
@@ -200,7 +202,10 @@ export class Wal {
    * cache may hide rot until the file is evicted.
    */
   *snapshotIsWhole(snapshot: Snapshot): Steps<boolean> {
-    assert(this.#nextSnapshot === null && this.#snapshotIndex === snapshot.index, () => 'no durable snapshot to read back');
+    assert(
+      this.#nextSnapshot === null && this.#snapshotIndex === snapshot.index,
+      () => 'no durable snapshot to read back',
+    );
     const sliceBytes = this.#slices.bytes;
     const expected = yield* encodeSnapshot(snapshot, this.#identity, sliceBytes);
     try {

@@ -103,7 +103,7 @@ describe('a state that differs', () => {
       onObservation: (seen) => seen.kind === 'snapshotRestored' && restoredFrom.push(seen.from),
     });
     const joining = group.join(spare);
-    await Promise.all([group.addVoters(client, { add: [spare] }), joining, write(200)]);
+    await Promise.all([client.changeMembers({ add: [spare] }), joining, write(200)]);
     await expect.poll(() => restoredFrom.slice(0, 2)).toEqual(['disk', 'leader']);
     // The removal takes several rounds of comparisons.
     await client.changeMembers({ remove: [0] });

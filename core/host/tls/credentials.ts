@@ -60,6 +60,7 @@ export function readPem(path: string): string {
 /** @throws HostError `BAD_TLS` if no handshake can be made with these files */
 export function credentialsOf(files: TlsFiles, texts: TlsTexts): Credentials {
   const authorities = certificatesIn(files.ca, texts.ca);
+  if (!authorities.some(isRoot)) throw badTls(lackOfRoot(files, authorities[0]));
   const [own, ...intermediates] = certificatesIn(files.cert, texts.cert);
   if (!own.checkPrivateKey(keyIn(files.key, texts.key))) {
     throw badTls(`${files.key} is not the key of the certificate in ${files.cert}`);
@@ -125,8 +126,23 @@ function flawOfReplica(files: TlsFiles, credentials: Credentials, now: number): 
   }
   const issuers = issuersOf(credentials);
   if (issuers.length === 0) return `was not signed by an authority in ${files.ca}`;
+  const known = new Set(issuers);
+  for (const one of known) {
+    for (const above of credentials.authorities) if (one.checkIssued(above)) known.add(above);
+  }
+  if (![...known].some(isRoot)) return `cannot be verified: ${lackOfRoot(files, [...known].at(-1)!)}`;
   if (issuers.some((issuer) => untimeliness(issuer, now) === null)) return null;
   return `has an authority that ${untimeliness(issuers[0]!, now)}`;
+}
+
+/** OpenSSL trusts a chain only if it ends at a self-signed certificate. */
+function isRoot({ subject, issuer }: X509Certificate): boolean {
+  return subject === issuer;
+}
+
+function lackOfRoot({ ca }: TlsFiles, { subject, issuer }: X509Certificate): string {
+  const [name, above] = [subject, issuer].map((lines) => String(lines).replaceAll('\n', ', '));
+  return `${ca} lacks the root certificate of ${name}, which was signed by ${above}. Add the root to that file`;
 }
 
 /** The trusted authorities that vouch for this process's own certificate. */

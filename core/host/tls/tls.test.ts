@@ -206,6 +206,7 @@ describe('TLS files', () => {
       [{ key: readFileSync(good.key, 'utf8') }, 'tls takes the paths of three files'],
       [{ cert: good.key }, 'holds no certificate'],
       [{ key: good.cert }, 'holds no private key'],
+      [{ ca: good.cert }, 'lacks the root certificate of CN=replica 0'],
       [{ ca: cut }, 'damaged or cut off'],
       [{ key: ours.files('replica', 0).key }, 'is not the key of the certificate'],
       [{ ca: theirs.files('replica', 0).ca }, 'was not signed by an authority in'],

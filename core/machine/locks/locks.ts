@@ -302,7 +302,9 @@ export class Locks {
 
   /** Writes the whole state: locks in the order in which they were acquired, then round trips. */
   save(writer: ByteWriter): Steps {
-    const locks = writeEach(writer, Array.from(this.#locks.values(), copyOfLock), (lock) => writeLock(writer, lock));
+    const locks = writeEach(writer, Array.from(this.#locks.values(), copyOfLock), (lock) =>
+      writeLock(writer, lock),
+    );
     return inOrder([locks, this.#roundTrips.save(writer)]);
   }
 

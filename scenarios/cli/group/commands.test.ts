@@ -45,6 +45,15 @@ test('put, get, delete, watch and limits', async () => {
   expect((await stormglass('limits', '--keys', 'many')).code).toBe(2);
 });
 
+test('watch ends quietly when its reader has had enough', async () => {
+  await group.startAll();
+  const watch = new Started(['watch', ...flags(), 'k']);
+  await watch.says(/watching/);
+  watch.child.stdout!.destroy();
+  await group.client().put('k', 1);
+  expect([await watch.ended, watch.output]).toEqual([0, 'watching; Ctrl-C ends it\n']);
+});
+
 test('status tells a healthy, a degraded and an unavailable group apart', async () => {
   const all = await group.startAll();
   const status = (...words: string[]) => stormglass('status', '--timeout', '20s', ...words);

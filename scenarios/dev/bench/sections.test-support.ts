@@ -12,7 +12,17 @@ import { formatSection } from './table.ts';
 
 /** Each of these takes seconds, however little it measures. */
 export const slowSections = allSections.filter(({ name }) =>
-  ['services', 'stores', 'trials', 'replication', 'checkers', 'checker', 'shrink', 'etcd'].includes(name),
+  [
+    'services',
+    'stores',
+    'trials',
+    'replication',
+    'checkers',
+    'checker',
+    'shrink',
+    'etcd',
+    'many-keys',
+  ].includes(name),
 );
 
 /** A hundredth of the work, measured once. */

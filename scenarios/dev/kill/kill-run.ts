@@ -7,8 +7,7 @@ import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '../../../core/host/clock.ts';
-import { GroupClient, OperationError } from '../../../core/host/index.ts';
-import type { MemberChange } from '../../../core/host/member-list.ts';
+import { GroupClient } from '../../../core/host/index.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 import { hangUpInQueue } from './hang-up.ts';
 import { judge } from './judge.ts';
@@ -222,7 +221,7 @@ class Torment {
     next.start();
     const operator = new GroupClient({ peers: addresses });
     try {
-      await changeMembers(operator, { remove: [lost!.id], add: [next.address] });
+      await operator.changeMembers({ remove: [lost!.id], add: [next.address] });
     } finally {
       operator.close();
     }
@@ -264,16 +263,6 @@ class Torment {
   /** Waits until every member knows a leader, and the group serves. */
   async #allAreBack(): Promise<boolean> {
     return (await recovers(() => this.#members.every((one) => one.isBack))) && this.#serves();
-  }
-}
-
-/** If another leader takes over in the middle of a change, the group tells the operator to ask again. */
-async function changeMembers(operator: GroupClient, change: MemberChange, tries = 5): Promise<void> {
-  try {
-    await operator.changeMembers(change);
-  } catch (error) {
-    if (tries === 1 || !(error instanceof OperationError) || error.code !== 'MEMBERS_CHANGED') throw error;
-    await changeMembers(operator, change, tries - 1);
   }
 }
 

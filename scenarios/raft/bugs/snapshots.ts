@@ -145,10 +145,15 @@ export const appliedIndexApart: PlantedBug = {
 
 function unfrozen(group: number): Machine {
   const machine = createMachine(machineRules, group) as SlicingMachine;
-  replace(machine, 'snapshotInSlices', (inSlices) => function* (sliceBytes, expectedBytes) {
-    yield* inSlices(sliceBytes, expectedBytes);
-    return machine.snapshot();
-  });
+  replace(
+    machine,
+    'snapshotInSlices',
+    (inSlices) =>
+      function* (sliceBytes, expectedBytes) {
+        yield* inSlices(sliceBytes, expectedBytes);
+        return machine.snapshot();
+      },
+  );
   return machine;
 }
 

@@ -15,13 +15,19 @@ const faults = [
   outages({ perMs: 5_000, lastMs: [1_000, 3_000], atMs: [500, 3_000] }),
   partitions({ everyMs: [2_000, 5_000], lastMs: [300, 1_500] }),
 ];
-const reach = ['applied-during-snapshot', 'crashed-during-snapshot', 'snapshot-installed', 'restarted-from-snapshot'];
+const reach = [
+  'applied-during-snapshot',
+  'crashed-during-snapshot',
+  'snapshot-installed',
+  'restarted-from-snapshot',
+];
 const process = replica({ snapshotEvery: [10, 60], keptBehind: [0, 10], sliceBytes: [16, 200] });
 
 export const slices: readonly Scenario[] = [
   replicated({
     name: 'snapshot-slices',
-    summary: 'Snapshots are taken, written, checked and loaded in slices, with writes and crashes between them.',
+    summary:
+      'Snapshots are taken, written, checked and loaded in slices, with writes and crashes between them.',
     durationMs: 8_000,
     process,
     workload: mix({ put: 6, get: 2, delete: 1, cas: 1 }, { keys: [20, 80], thinkMs: [20, 80] }),

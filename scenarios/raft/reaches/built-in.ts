@@ -181,8 +181,16 @@ export const builtInReaches: readonly Reach[] = [
   }),
   seen('log-truncated', 'Entries were removed from the end of a log.', 'logTruncated'),
   seen('snapshot-taken', 'A replica took a snapshot and compacted its log.', 'snapshotTaken'),
-  duringSnapshot('applied-during-snapshot', 'A replica applied entries while it took a snapshot in slices.', 'applied'),
-  duringSnapshot('crashed-during-snapshot', 'A server went down while it took a snapshot in slices.', 'crashed'),
+  duringSnapshot(
+    'applied-during-snapshot',
+    'A replica applied entries while it took a snapshot in slices.',
+    'applied',
+  ),
+  duringSnapshot(
+    'crashed-during-snapshot',
+    'A server went down while it took a snapshot in slices.',
+    'crashed',
+  ),
   seen('snapshot-installed', "A leader's snapshot was installed on a follower.", 'snapshotRestored', {
     from: 'leader',
   }),

@@ -37,10 +37,14 @@ export class HostGroup implements LoadedSystem {
   static async start(folder: string, { watchesPauses = false } = {}): Promise<HostGroup> {
     const peers = (await freePorts(REPLICAS)).map((port) => `127.0.0.1:${port}`);
     const children = peers.map((_, id) =>
-      fork(built('host/replica'), [String(id), peers.join(','), join(folder, `replica-${id}`), String(watchesPauses)], {
-        detached: true,
-        stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-      }),
+      fork(
+        built('host/replica'),
+        [String(id), peers.join(','), join(folder, `replica-${id}`), String(watchesPauses)],
+        {
+          detached: true,
+          stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+        },
+      ),
     );
     return new HostGroup(peers, children);
   }

@@ -32,7 +32,13 @@ const running = await startReplica({
 process.on('message', () => {
   const { leader, term } = running;
   const peakMegabytes = process.resourceUsage().maxRSS / 1_024;
-  process.send!({ leader, fsyncs, term, longestPauseMs: longestPause(), peakMegabytes } satisfies ReplicaCounts);
+  process.send!({
+    leader,
+    fsyncs,
+    term,
+    longestPauseMs: longestPause(),
+    peakMegabytes,
+  } satisfies ReplicaCounts);
 });
 // The benchmark has ended.
 process.on('disconnect', () => void running.stop());

@@ -48,7 +48,8 @@ function highestTerm(counts: readonly { readonly term: number }[]): number {
 async function write(client: GroupClient, from: number, to: number, stop: AbortSignal): Promise<void> {
   let next = from;
   const writer = async (): Promise<void> => {
-    for (let i = next++; i < to && !stop.aborted; i = next++) await client.put(`k/${i}`, String(i).padEnd(100, 'v'));
+    for (let i = next++; i < to && !stop.aborted; i = next++)
+      await client.put(`k/${i}`, String(i).padEnd(100, 'v'));
   };
   await Promise.all(Array.from({ length: AT_A_TIME }, writer));
   await breathe(stop);
