@@ -10,6 +10,7 @@ import type { Members } from './members.ts';
 import { quorumIndexOf, voteResult } from './quorum.ts';
 import type { Configuration, VoteResult } from './quorum.ts';
 import { sleepRules } from './sleep-rules.ts';
+import type { FallingAsleepRules } from './sleep-rules.ts';
 
 /** Identifies a snapshot while it is sent: its end, and the size and checksum of its bytes. */
 export interface SnapshotIdentity {
@@ -517,4 +518,7 @@ export const raftRules = {
 };
 
 /** Replacements for `raftRules` have this type. */
-export type RaftRules = typeof raftRules;
+export type RaftRules = typeof raftRules & {
+  /** Replaced to plant mistakes. @internal */
+  readonly fallingAsleep?: FallingAsleepRules;
+};

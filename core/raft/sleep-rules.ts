@@ -96,3 +96,29 @@ export const sleepRules = {
     return true;
   },
 };
+
+/**
+ * The decisions between the request for sleep and the last answer to it. They stand apart from `sleepRules`,
+ * because users' replacements of those do not have them.
+ */
+export const fallingAsleepRules = {
+  /** A leader that sleeps does not check its quorum, so without one it would never step down. */
+  leaderMaySleep(agreed: VoteResult): boolean {
+    return agreed === 'won';
+  },
+
+  /** A host that went after its member had agreed will not change again, and so could not wake the leader. */
+  agreementCounts(hostIsGone: boolean): boolean {
+    return !hostIsGone;
+  },
+
+  /**
+   * The leader sends an empty append to a follower that is slow to agree. If that woke the follower, a slow
+   * link would keep the group awake.
+   */
+  appendIsLate(entries: number): boolean {
+    return entries === 0;
+  },
+};
+
+export type FallingAsleepRules = typeof fallingAsleepRules;

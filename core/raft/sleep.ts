@@ -24,6 +24,8 @@ import { probe } from './replication.ts';
 import { rearmElection } from './roles.ts';
 import { send, sendWhenTermDurable } from './sending.ts';
 import { never } from '../never.ts';
+import { fallingAsleepRules } from './sleep-rules.ts';
+import type { FallingAsleepRules } from './sleep-rules.ts';
 import type { Sleeper } from './sleeper.ts';
 import type { RaftState } from './state.ts';
 
@@ -84,6 +86,7 @@ function isIdle(s: RaftState): boolean {
   );
 }
 
+const fallingAsleep = (s: RaftState): FallingAsleepRules => s.rules.fallingAsleep ?? fallingAsleepRules;
 const isGone = (s: RaftState, peer: number): boolean => s.sleeper!.hosts.bootOf(peer) === 0;
 
 /** At the leader, with each answer to a round. */
@@ -93,12 +96,11 @@ export function sleepIfAgreed(s: RaftState): void {
   const agreed: boolean[] = [];
   agreed[s.id] = true;
   for (const peer of s.peers) {
-    // A host that went after its member had agreed will not change again, and so could not wake this leader.
-    if (isGone(s, peer)) continue;
-    if (s.reads.answered[peer]! < sleeper.askedSince) return;
-    agreed[peer] = true;
+    if (s.reads.answered[peer]! < sleeper.askedSince) {
+      if (!isGone(s, peer)) return;
+    } else if (fallingAsleep(s).agreementCounts(isGone(s, peer))) agreed[peer] = true;
   }
-  if (s.rules.voteResult(s.members, agreed) !== 'won') return;
+  if (!fallingAsleep(s).leaderMaySleep(s.rules.voteResult(s.members, agreed))) return;
   sleeper.fallAsleep(s.peers);
   s.heartbeatDeadline = never;
   s.quorumDeadline = never;
@@ -155,7 +157,7 @@ function wakes(s: RaftState, isOfLeader: boolean, m: RaftMessage | ClientMessage
  */
 function isLate(s: RaftState, sleeper: Sleeper, m: RaftMessage | ClientMessage): boolean {
   if (m.type === 'heartbeat') return m.term === s.term && s.rules.heartbeatIsLate(m.round, sleeper.round);
-  return m.type === 'append' && m.term === s.term && m.entries.length === 0;
+  return m.type === 'append' && m.term === s.term && fallingAsleep(s).appendIsLate(m.entries.length);
 }
 
 /**

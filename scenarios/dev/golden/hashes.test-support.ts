@@ -12,7 +12,7 @@ export const committedRuns = committed('runs.txt')
   .map((line) => line.split(' '));
 
 /** The groups of these scenarios must fall asleep, so their clients ask little. */
-const idleScenarios = ['groups-left-alone', 'one-link-down-asleep'];
+const idleScenarios = ['groups-left-alone', 'falling-asleep', 'one-link-down-asleep'];
 
 /**
  * A difference means that the same plans now run differently. If that is intended:

@@ -148,4 +148,9 @@ export const others = [
   ['progress', 'removed-leader-stays', 'group-grows-and-shrinks', 2],
   ['vote-once', 'reused-id-empty-log', 'members-replaced', 1],
   ['configuration-order', 'snapshot-uncommitted-config', 'changes-undone', 1],
+  ['state-machine-safety', 'snapshot-sees-later-entries', 'snapshot-slices', 1],
+  ['committed-durable', 'last-slice-not-synced', 'snapshot-slices', 1],
+  ['idle-groups-rest', 'sleeps-without-quorum', 'falling-asleep', 1],
+  ['idle-groups-rest', 'gone-member-agrees', 'falling-asleep', 5],
+  ['idle-groups-rest', 'empty-append-wakes', 'falling-asleep', 1],
 ] as const;

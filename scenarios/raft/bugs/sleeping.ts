@@ -1,4 +1,5 @@
 /** Mistakes about groups that sleep. */
+import { fallingAsleepRules, type FallingAsleepRules } from '../../../core/raft/sleep-rules.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import { raftRule } from './bug.ts';
 import type { PlantedBug } from './bug.ts';
@@ -119,4 +120,30 @@ export const leaderWorksAsleep: PlantedBug = {
   breaks: ['leader-stays'],
   scenarios: ['one-link-down-asleep'],
   parts: raftRule({ taskWakes: () => false }),
+};
+
+function whileFallingAsleep(replaced: Partial<FallingAsleepRules>): Omit<PlantedBug, 'id' | 'mistake'> {
+  const parts = raftRule({ fallingAsleep: { ...fallingAsleepRules, ...replaced } });
+  return { source: ownRule, breaks: ['idle-groups-rest'], scenarios: ['falling-asleep'], parts };
+}
+
+/** A leader that is cut off while it asks for sleep never steps down. */
+export const sleepsWithoutQuorum: PlantedBug = {
+  id: 'sleeps-without-quorum',
+  mistake: 'A leader falls asleep when all members that it hears agree, even if they are no quorum.',
+  ...whileFallingAsleep({ leaderMaySleep: () => true }),
+};
+
+/** A leader that is cut off between two answers never steps down. */
+export const goneMemberAgrees: PlantedBug = {
+  id: 'gone-member-agrees',
+  mistake: 'A member that agreed to sleep still counts for the quorum after its host is gone.',
+  ...whileFallingAsleep({ agreementCounts: () => true }),
+};
+
+/** The follower rouses its leader, and the same happens a second later. */
+export const emptyAppendWakes: PlantedBug = {
+  id: 'empty-append-wakes',
+  mistake: 'A late empty append wakes a follower that has just fallen asleep.',
+  ...whileFallingAsleep({ appendIsLate: () => false }),
 };

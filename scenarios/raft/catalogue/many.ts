@@ -5,6 +5,7 @@ import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { duplicatingLinks, lossyLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
+import { raftSafety } from '../../../properties/index.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { scenario } from '../../engine/author/define.ts';
@@ -126,6 +127,23 @@ export const many: readonly Scenario[] = [
     ],
     properties: [...safetyAndProgress, idleGroupsRest],
     reach: ['groups-led-apart', 're-elected', 'healed'],
+  }),
+  /**
+   * Groups ask for sleep a second after their election, and just then the healing cuts off a host. A round
+   * trip may take longer than a heartbeat, so some followers have agreed by then, and others have not.
+   */
+  scenario({
+    name: 'falling-asleep',
+    summary: 'Groups fall asleep over slow links, and a host is cut off in that moment.',
+    nodes: 3,
+    clients: 0,
+    durationMs: 1_400,
+    healMs: { quorum: 4_500, all: 4_500 },
+    process: replicaGroups({ count: 12, voters: 3, sleeps: true, showsTraffic: true }),
+    network: { delay: { minUs: 10_000, maxUs: 45_000, tailPpm: 0, tailMaxUs: 0 } },
+    faults: [],
+    properties: [...raftSafety, idleGroupsRest],
+    reach: ['groups-led-apart', 'healed'],
   }),
   /** Each fault has ended long before the next one, so every leader always reaches one of its followers. */
   scenario({
