@@ -72,7 +72,9 @@ export interface ToldMembers {
   readonly committed?: boolean;
   /** Replicas that have taken part, as far as the one that answers knows. */
   readonly met?: readonly number[];
-  /** They include all changes up to this entry. Only real hosts tell it. */
+  /** Every replica that ever had a vote. Only real hosts send it. */
+  readonly voted?: readonly number[];
+  /** The replica's commit index. Only real hosts send it. */
   readonly commitIndex?: number;
 }
 

@@ -8,7 +8,7 @@ import { crc32c } from './bytes.ts';
 export type Steps<Result = void> = Generator<void, Result, void>;
 
 /** A slice copies or sums this many times the bytes that it could encode. */
-const copyFactor = 4;
+export const copyFactor = 4;
 
 /** The unfinished work of one replica. Its jobs take turns. */
 export class Slices {

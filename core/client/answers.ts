@@ -42,3 +42,8 @@ export function isFinal(code: string): boolean {
 export function isBeyondReplica(code: string): boolean {
   return code === 'WATCH_BEHIND' || code === 'MEMBER_TOO_OLD';
 }
+
+/** Older releases do not send their commit index, so their members must be taken on trust. */
+export function isOutOfDate({ commitIndex }: { readonly commitIndex?: number }, asOf = 0): boolean {
+  return commitIndex !== undefined && commitIndex < asOf;
+}

@@ -20,8 +20,8 @@ export type ClientOperation =
   | Operation
   | Query
   | { readonly f: 'transfer'; readonly target: number }
-  /** Asks who belongs to the group: `ToldMembers`. */
-  | { readonly f: 'members' }
+  /** Asks who belongs to the group: `ToldMembers`. A replica with a commit index below `asOf` is skipped. */
+  | { readonly f: 'members'; readonly asOf?: number }
   /**
    * Gives the group other members. It ends *ok* with the members in force, and with `error` if these are not
    * the wished ones. `replaces` is the `since` of the members that they replace.

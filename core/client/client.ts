@@ -30,6 +30,7 @@ import {
   isBeyondReplica,
   isElsewhere,
   isFinal,
+  isOutOfDate,
   isTransferred,
   isWaiting,
   isWantOfRoom,
@@ -417,6 +418,10 @@ export class Client {
       call.maybe = true;
       call.state = 'backoff';
       call.dueUs = nowUs + this.#config.attemptTimeoutUs;
+    } else if (call.op?.f === 'members' && isOutOfDate(value as ToldMembers, call.op.asOf)) {
+      this.#dispatcher.turnFrom(peer);
+      call.state = 'backoff';
+      call.dueUs = nowUs + this.#retryAfterUs();
     } else if (call.traits.isOutsideLog) this.#complete(call, 'ok', value, message.place);
     else if (error === 'SESSION_NOT_OPEN') this.#lose(call.session);
     else if (call.kind === 'keepAlive') {

@@ -83,10 +83,9 @@ export function isOnTheWay(found: ToldMembers, before: ToldMembers, wish: Wish):
   const { voters, learners, since } = before;
   if (found.since === since) return true;
   const newcomers = wish.voters.filter((id) => !voters.includes(id) && !learners.includes(id));
-  return (
-    newcomers.length > 0 &&
-    isAsWished(found, { voters, learners: [...learners, ...newcomers], hosts: wish.hosts })
-  );
+  // If one has had its vote, the change was done, and somebody has made it a learner again.
+  const areNew = newcomers.length > 0 && newcomers.every((id) => found.voted?.includes(id) === false);
+  return areNew && isAsWished(found, { voters, learners: [...learners, ...newcomers], hosts: wish.hosts });
 }
 
 /** The whole list that a change leads to. @throws HostError `BAD_ADDRESS` */

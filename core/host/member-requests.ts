@@ -8,26 +8,14 @@ import { addedBy, isAsWished, isOnTheWay, mistakeIn, wishOf } from './member-lis
 import type { MemberChange } from './member-list.ts';
 import { OperationError, refused, requireDone } from './operation-error.ts';
 
-const askAgainMs = 50;
-
 /**
- * Any replica tells its members, also one that is behind or was removed. So a linearizable read comes
- * first, and the answer must include the entry that it saw. An older release does not say what its answer
- * includes, but a client asks the replica that answered last.
+ * Any replica tells its members, also one that is behind or was removed. So a linearizable read comes first,
+ * and the answer must include the entry that it saw.
  */
 export async function currentMembers(driver: ClientDriver): Promise<ToldMembers> {
   await requireMemberChanges(driver);
-  const endMs = performance.now() + driver.giveUpUs / 1_000;
-  let needed: number | undefined;
-  do {
-    const { place } = await ask(driver, { f: 'get', key: '' });
-    needed ??= place;
-    const told = (await ask(driver, { f: 'members' })).value as ToldMembers;
-    if ((told.commitIndex ?? needed) >= needed) return told;
-    await setTimeout(askAgainMs);
-  } while (performance.now() < endMs);
-  const why = `The replica that answered lacks entry ${needed}; stormglass status shows which one is behind.`;
-  throw new OperationError('FAILED', 'fail', `members did not happen. ${why}`);
+  const { place } = await ask(driver, { f: 'get', key: '' });
+  return (await ask(driver, { f: 'members', asOf: place })).value as ToldMembers;
 }
 
 /**

@@ -63,6 +63,8 @@ describe('the members of a real group', () => {
     for (const replica of others) await group.stop(replica);
     await group.start(0);
     await expect(group.client({ giveUpUs: 500_000 }).members()).rejects.toMatchObject({ code: 'FAILED' });
+    const ahead = { f: 'members', asOf: 1_000 } as const;
+    expect((await group.client({ giveUpUs: 500_000 }).execute(ahead)).outcome).not.toBe('ok');
     await group.start(1);
     expect(idsOf(await group.client({ peers: [group.peers[0]!] }).members())).toEqual([0, 1, 2]);
   });

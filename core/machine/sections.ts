@@ -58,7 +58,7 @@ export function* writeInSlices(
   return writer.length <= sliceBytes ? writer.finish() : writer.buffer.subarray(0, writer.length);
 }
 
-/** A writer that runs out of room copies all its bytes in one step. So it gets a larger buffer before that. */
+/** A writer that runs out of room copies all its bytes in one step. So it gets a larger buffer first. */
 function* makeRoom(writer: ByteWriter, sliceBytes: number): Steps {
   const { buffer, length } = writer;
   // The last item of a slice may be larger than the slice.

@@ -78,6 +78,7 @@ function quorumAnswered(s: RaftState): boolean {
   for (const peer of s.peers) {
     const progress = s.progress[peer]!;
     answered[peer] = progress.active;
+    progress.wasActive = progress.active;
     progress.active = false;
   }
   return s.rules.voteResult(s.members, answered) === 'won';

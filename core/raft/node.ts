@@ -384,12 +384,12 @@ export class RaftNode {
 
   /**
    * The lowest index after which a follower needs entries that the log still has; `Infinity` for none.
-   * @param oldest a follower that is further behind does not count
+   * @param oldest a follower that is further behind, or silent, does not count
    */
   neededAfter(oldest: number): number {
     const { progress, log } = this.#s;
     const held = progress.flatMap((one) =>
-      one === undefined ? [] : [one.sending?.snapshot.index ?? one.match],
+      one !== undefined && (one.active || one.wasActive) ? [one.sending?.snapshot.index ?? one.match] : [],
     );
     return Math.min(...held.filter((index) => index >= log.base && index >= oldest));
   }

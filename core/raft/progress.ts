@@ -29,6 +29,8 @@ export class Progress {
   silentSince = 0;
   /** Whether the follower answered since the last quorum check. */
   active = false;
+  /** The same for the period before that check. */
+  wasActive = false;
   /** Number of attempts to send snapshots in this term. */
   attempts = 0;
   /** The snapshot that is being sent. */

@@ -105,7 +105,7 @@ export class Changes {
   }
 
   #members(): ToldMembers {
-    const { incoming, outgoing, learners, since, hosts } = this.#parts.raft.members;
+    const { incoming, outgoing, learners, voted, since, hosts } = this.#parts.raft.members;
     const { memberHosts } = this.#options;
     const reported = { voters: incoming, learners, since };
     if (memberHosts === undefined && !this.#announces) return reported;
@@ -116,6 +116,7 @@ export class Changes {
       ...(memberHosts && {
         hosts: since === 0 ? memberHosts.founders : hosts,
         met: memberHosts.met(),
+        voted,
         commitIndex: this.#parts.raft.commitIndex,
       }),
     };

@@ -150,20 +150,27 @@ describe('a replica', () => {
     expect(alone.all('snapshotTaken').length).toBeGreaterThan(3);
   });
 
-  test('makes room in a log that has filled up between the slices of a snapshot', () => {
+  test.each([false, true])('makes room in a log that filled up during a snapshot (crash: %s)', (crashes) => {
     const limits = { uncompactedEntries: 40, reservedEntries: 8 };
     const options = { snapshotEveryEntries: 5, entriesKeptBehindSnapshot: 10, snapshotSliceBytes: 1, limits };
     const alone = new Alone(options).lead();
     const session = alone.open();
-    for (let number = 1; number <= 40; number += 1) {
+    const put = (number: number) => {
       alone.put(session, number);
       alone.settle();
-    }
-    expect(alone.sent.at(-1)).toMatchObject({ code: 'LOG_FULL' });
+      return alone.sent.at(-1);
+    };
+    for (let number = 1; number <= 40; number += 1) put(number);
     alone.wait(1_000_000);
-    alone.put(session, 41);
-    alone.settle();
-    expect(alone.sent.at(-1)).toMatchObject({ type: 'reply' });
+    expect(put(41)).toMatchObject({ code: 'LOG_FULL' });
+    if (crashes) {
+      for (let i = 0; i < 1_000 && alone.all('snapshotTaken').length < 2; i += 1) alone.wait(1_001);
+      alone.restart(alone.disk.afterPowerCut(loseAll));
+      alone.lead().wait(100_000);
+      expect(put(41)).toMatchObject({ code: 'LOG_FULL' });
+    }
+    alone.wait(1_000_000);
+    expect(put(41)).toMatchObject({ type: 'reply' });
   });
 
   test('loses nothing in a power cut after any slice', () => {

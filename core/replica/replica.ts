@@ -34,7 +34,7 @@ import type { ProposedCommand } from '../raft/replication.ts';
 import { raftRules } from '../raft/rules.ts';
 import type { Role } from '../raft/state.ts';
 import { never } from '../never.ts';
-import { atOnce, Slices } from '../slices.ts';
+import { atOnce, copyFactor, Slices } from '../slices.ts';
 import type { Steps } from '../slices.ts';
 import { Applier } from './applier.ts';
 import { Changes } from './changes.ts';
@@ -242,6 +242,7 @@ export class Replica implements Process {
         return;
       }
     }
+    if (code === 'LOG_FULL') this.#snapshots.makeRoom();
     this.#replies.refuse({ to, attempt }, code, raft.leader);
   }
 
@@ -262,7 +263,6 @@ export class Replica implements Process {
       const now = this.#ports.clock.monotonicUs();
       this.#raft.step(now, wakeInput);
       if (this.#raft.role === 'leader') this.#proposeExpiry(now);
-      this.#snapshots.takeIfFull();
       if (now >= this.#sliceAt) {
         this.#sliceAt = now + sliceEveryUs;
         this.#slices.runNext();
@@ -363,9 +363,11 @@ export class Replica implements Process {
     const applier = this.#applier;
     if (this.#isApplyingPaused) return;
     const last = Math.min(raft.commitIndex, applier.applied + this.#entriesPerSlice);
-    while (applier.applied < last) applier.apply(now, raft.entryAt(applier.applied + 1));
+    const bytesMax = applier.appliedBytes + this.#slices.bytes * copyFactor;
+    while (applier.applied < last && applier.appliedBytes < bytesMax)
+      applier.apply(now, raft.entryAt(applier.applied + 1));
     this.#snapshots.takeIfDue();
-    if (last < raft.commitIndex) this.#slices.start(this.#pauseApplying());
+    if (applier.applied < raft.commitIndex) this.#slices.start(this.#pauseApplying());
   }
 
   /** After a restart, the whole log is committed at once. It is applied in slices, too. */

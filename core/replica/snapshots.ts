@@ -36,10 +36,8 @@ interface Received {
 export class Snapshots {
   readonly #parts: Parts;
   readonly #options: ReplicaOptions;
-  /** Entries kept in the log before a snapshot. */
-  readonly #kept: number;
-  /** With so many uncompacted entries a leader refuses commands. */
-  #full = 0;
+  /** With so many uncompacted entries a snapshot is taken before its interval. */
+  #nearlyFull = 0;
   /** `applied` and `appliedBytes` at the newest snapshot, durable or not. */
   #last: number;
   #lastBytes = 0;
@@ -56,8 +54,6 @@ export class Snapshots {
     this.#parts = parts;
     this.#options = options;
     this.#limitLog();
-    const kept = options.entriesKeptBehindSnapshot ?? operatorLimits.entriesKeptBehindSnapshot;
-    this.#kept = Math.min(kept, this.#nearlyFull >>> 1);
     this.#last = parts.applier.applied;
   }
 
@@ -69,12 +65,13 @@ export class Snapshots {
   #limitLog(): void {
     const limit = logLimit(this.#options, this.#bytes);
     this.#parts.raft.limitLog(limit);
-    this.#full = limit - this.#parts.limits.reservedEntries;
+    this.#nearlyFull = ((limit - this.#parts.limits.reservedEntries) * 3) >>> 2;
   }
 
-  /** With so many uncompacted entries a snapshot is taken before its interval. */
-  get #nearlyFull(): number {
-    return (this.#full * 3) >>> 2;
+  /** Entries kept in the log before a snapshot. */
+  get #kept(): number {
+    const kept = this.#options.entriesKeptBehindSnapshot ?? operatorLimits.entriesKeptBehindSnapshot;
+    return Math.min(kept, this.#nearlyFull >>> 1);
   }
 
   get #isBusy(): boolean {
@@ -82,13 +79,14 @@ export class Snapshots {
   }
 
   /**
-   * A full log takes no more entries, so none would start the snapshot that makes room. It may have filled up
-   * during the last snapshot.
+   * A full log takes no more entries, so none would start the work that makes room. It may have filled up
+   * during the last snapshot, or a crash may have come before the compaction.
    */
-  takeIfFull(): void {
+  makeRoom(): void {
     const { raft, wal } = this.#parts;
-    const isShrinking = wal.busy || this.#compactTo > raft.base;
-    if (!isShrinking && raft.lastIndex - raft.base >= this.#full) this.takeIfDue();
+    if (wal.busy || this.#compactTo > raft.base) return;
+    this.takeIfDue();
+    if (!this.#isBusy && raft.snapshot !== null) this.#compactTo = raft.snapshot.index - this.#kept;
   }
 
   /** Called after entries were applied. */
@@ -120,7 +118,7 @@ export class Snapshots {
     this.#lastBytes = applier.appliedBytes;
   }
 
-  /** The first slice fixes all that the snapshot holds. */
+  /** The first slice freezes the state. */
   *#take(): Steps {
     const { raft, rules, applier, slices } = this.#parts;
     const { applied: index, machine } = applier;
@@ -195,7 +193,7 @@ export class Snapshots {
 
   /**
    * The log keeps the entries after this index for followers. Otherwise, under load, a follower would get one
-   * snapshot after another. A large snapshot takes long, so its follower also needs time to catch up after it.
+   * snapshot after another. After a large snapshot, a follower also needs time to catch up.
    */
   #neededAfter({ index, machine }: Snapshot): number {
     const { raft, slices } = this.#parts;

@@ -311,7 +311,7 @@ export class Barriers {
 
   /** Writes the whole state, in the order of creation. */
   save(writer: ByteWriter): Steps {
-    // A copy of a barrier would cost as much as its bytes.
+    // Encode now: copying would be no cheaper.
     const frozen = new ByteWriter(64);
     frozen.u32(this.#barriers.size);
     for (const barrier of this.#barriers.values()) barrier.save(frozen);

@@ -91,7 +91,7 @@ export const groupCommands = {
       json: flag('print one JSON document on each line'),
     },
     exits:
-      'Exit codes: 0 after SIGTERM · 1 refused, or too far behind · 2 bad usage · 4 the group did not answer · 130 Ctrl-C.',
+      'Exit codes: 0 after SIGTERM, or a closed pipe · 1 refused, or too far behind · 2 bad usage · 4 the group did not answer · 130 Ctrl-C.',
   },
   lock: {
     words: '<name>',

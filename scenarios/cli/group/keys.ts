@@ -76,7 +76,7 @@ export function watch(args: ArgumentsOf<'watch'>): Promise<number> {
       const changes = client.watch(target, { ...after, signal });
       await changes.ready;
       if (!signal.aborted) complain('watching; Ctrl-C ends it');
-      // A watch has no other end, so a reader that has had enough, as `head`, interrupts nothing.
+      // A closed pipe is a normal way to end a watch, as with `head`.
       process.stdout.prependOnceListener('error', () => (process.exitCode = done));
       for await (const change of changes) {
         process.stdout.write(`${args.json ? plainJson(change) : lineOf(change)}\n`);

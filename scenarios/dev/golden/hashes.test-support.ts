@@ -12,7 +12,7 @@ export const committedRuns = committed('runs.txt')
   .map((line) => line.split(' '));
 
 /** The groups of these scenarios must fall asleep, so their clients ask little. */
-const idleScenarios = ['groups-left-alone', 'falling-asleep', 'one-link-down-asleep'];
+const idleScenarios = ['groups-left-alone', 'one-link-down-asleep'];
 
 /**
  * A difference means that the same plans now run differently. If that is intended:
@@ -26,7 +26,8 @@ export function testCommittedRuns(seeds: readonly number[]): void {
       for (const seed of seeds) {
         const { findings, counts, faults, hash } = runSeed(scenario, seed);
         expect(findings).toEqual([]);
-        expect(counts.operationsOk).toBeGreaterThan(idleScenarios.includes(name) ? 0 : 50);
+        if (scenario.plan(seed).clients.length > 0)
+          expect(counts.operationsOk).toBeGreaterThan(idleScenarios.includes(name) ? 0 : 50);
         expect(Object.keys(faults)).toEqual(scenario.faults.map((fault) => fault.id));
         expect(hash, `seed ${seed}`).toBe(hashes[seed]);
       }
