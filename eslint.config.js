@@ -126,7 +126,7 @@ const layers = {
   ],
   properties: [['data'], ['run', 'history', 'raft', 'services', 'notes'], ['suspicions'], ['atomic']],
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
-  scenarios: [['engine'], ['backend', 'raft'], ['testing', 'dev'], ['cli']],
+  scenarios: [['engine'], ['backend', 'raft'], ['serve'], ['testing', 'dev'], ['cli']],
   'scenarios/engine': [
     ['input'],
     ['secrets', 'sources'],

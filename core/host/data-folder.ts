@@ -268,13 +268,25 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
   return { identity, boots, peers };
 }
 
-/** Checks that a new replica can use this folder. @throws HostError `FOLDER_…` */
-export function requireUsable(path: string): void {
+/**
+ * Checks that a replica that joins a group can use this folder.
+ * @param write is called while the folder is locked
+ * @throws HostError `FOLDER_…`
+ */
+export function requireUsable(path: string, write?: () => void): void {
   try {
     mkdirSync(path, { recursive: true });
     const lock = LockFile.take(path);
     try {
+      if (readJson(path, 'identity.json') !== null) {
+        throw new HostError(
+          'FOLDER_DAMAGED',
+          `${path} belongs to a replica, but has no joined.json.`,
+          'If that replica founded its group, start it with its id and the list of peers. Otherwise remove it from the group, and let a new one join in an empty folder.',
+        );
+      }
       requireNew(path);
+      write?.();
     } finally {
       lock.release();
     }
@@ -288,7 +300,9 @@ export function requireUsable(path: string): void {
  * replica.
  */
 function requireNew(path: string): void {
-  const strange = readdirSync(path).filter((name) => !/^(lock|boots\.json|.*\.aside)/.test(name));
+  const strange = readdirSync(path).filter(
+    (name) => !/^(lock|boots\.json|joined\.json|.*\.aside)/.test(name),
+  );
   if (strange.length === 0) return;
   throw new HostError(
     'FOLDER_DAMAGED',

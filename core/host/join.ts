@@ -58,14 +58,12 @@ export async function joinGroup({
   // The address may have changed since.
   const known: MemberList = { next: list.next, addresses: new Map(list.addresses).set(joined.id, own) };
   const origin = { id: joined.id, cluster: clusterOf(options), known, founders: 0 };
-  const host = await startAs(options, origin, { peers: [] });
-  try {
-    if (before === null) writeJoined(options.folder, { ...joined, hosts: showMemberList(known) });
-  } catch (error) {
-    await host.stop();
-    throw error;
-  }
-  return host;
+  // The id comes first. A start that fails halfway has met peers, so the group would not offer it again.
+  if (before === null)
+    requireUsable(options.folder, () =>
+      writeJoined(options.folder, { ...joined, hosts: showMemberList(known) }),
+    );
+  return startAs(options, origin, { peers: [] });
 }
 
 export function writeJoined(folder: string, joined: Joined): void {

@@ -17,7 +17,9 @@ export async function checkedRef(
 ): Promise<ScenarioRef> {
   const ref = refOf(repro, args.scenario ?? null);
   const source =
-    ref.from === 'file' ? { from: 'file' as const, file: ref.file } : { from: 'catalogue' as const };
+    ref.from === 'file'
+      ? { from: 'file' as const, file: ref.file }
+      : { from: 'catalogue' as const, names: [ref.name] };
   if (ref.from === 'file' && !existsSync(ref.file)) {
     throw new InputError(
       'SCENARIO_GONE',

@@ -23,7 +23,8 @@ export async function selectScenarios(
 ): Promise<readonly ScenarioDescription[]> {
   const files = file === undefined ? config.files : [resolve(file)];
   const own: Source[] = files.map((path) => ({ from: 'file', file: path }));
-  const sources: Source[] = own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue' }];
+  const sources: Source[] =
+    own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue', names }];
   return pick(names, await describeSources(sources, acquire, watchdogMs));
 }
 

@@ -26,7 +26,7 @@ export { namedNode, unnamedNode } from './program/seen-node.ts';
 export type { SeenNode } from './program/seen-node.ts';
 
 /* Find and read the code of programs. */
-export { isOwnCode } from './checkout/own-code.ts';
+export { isBuiltInProgram, isOwnCode } from './checkout/own-code.ts';
 export { projectOf } from './checkout/project.ts';
 export { takeAsSpelled } from './checkout/spelling.ts';
 export { aliasFileFor } from './load/aliases.ts';

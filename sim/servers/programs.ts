@@ -2,7 +2,7 @@
 import { basename, dirname, extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Program } from '../guest/index.ts';
-import { isOwnCode } from '../guest/index.ts';
+import { isBuiltInProgram } from '../guest/index.ts';
 
 /** @param name of its folder. The file has the extension of this one: `.js` after the build */
 export function serverProgram(name: string): string {
@@ -11,5 +11,5 @@ export function serverProgram(name: string): string {
 
 /** The name of the built-in server, or `program` for a user's own. */
 export function kindOf({ entry }: Pick<Program, 'entry'>): string {
-  return isOwnCode(entry) ? basename(dirname(entry)) : 'program';
+  return isBuiltInProgram(entry) ? basename(dirname(entry)) : 'program';
 }

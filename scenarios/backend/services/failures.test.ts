@@ -179,6 +179,18 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
     '"mongodb" is not a host here; the hosts are shop.',
     'It found nothing that listens at localhost:6379. Each service has its own host; the hosts are shop.',
   ],
+  // Its own port is no wrong address, before it listens there or afterwards.
+  'dials-itself.mjs': [
+    `import { connect, createServer } from 'node:net';
+     const refused = (port) => new Promise((resolve) => connect(port).on('error', resolve));
+     await refused(80);
+     await new Promise((resolve) => createServer().listen(80, function () { this.close(resolve); }));
+     await refused(80);
+     refused(6379).then(() => process.exit(1));`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (dials-itself.mjs:6)',
+    'It found nothing that listens at localhost:6379. Each service has its own host; the hosts are shop.',
+  ],
   'imports.ts': [
     `import { createServer } from 'node:http';
      import nobody from 'nobody-has-this';

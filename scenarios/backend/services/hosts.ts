@@ -1,7 +1,7 @@
 /** The hosts of a system of services: the program of each, and the names by which programs find them. */
 import type { Ports } from '../../../core/ports.ts';
 import type { Program } from '../../../sim/guest/index.ts';
-import { isOwnCode } from '../../../sim/guest/index.ts';
+import { isBuiltInProgram } from '../../../sim/guest/index.ts';
 import { attachServer, definitionOf, kindOf } from '../../../sim/servers/index.ts';
 import { serveExports } from './exports.ts';
 import type { Service } from './service.ts';
@@ -26,7 +26,7 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
   for (const service of all) {
     const { name, replicas = 1, env = {}, restartMs = null, exports = false } = service;
     const files = filesOf(name, service, from);
-    const prepare = isOwnCode(files.entry) ? attachServer : exports ? serveExports : undefined;
+    const prepare = isBuiltInProgram(files.entry) ? attachServer : exports ? serveExports : undefined;
     const stopping = { isPid1: service.pid1, stopSignal: service.stopSignal as Program['stopSignal'] };
     const hosts: number[] = [];
     for (let replica = 1; replica <= replicas; replica += 1) {
@@ -43,6 +43,7 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
         ...stopping,
         name: own,
         names,
+        argv: [...files.argv, ...(service.replicaArgs?.(replica) ?? [])],
         env: environment,
         restartMs,
         prepare,

@@ -16,6 +16,8 @@ export interface Service {
   readonly replicas?: number;
   readonly env?: Environment | ((replica: number) => Environment);
   readonly args?: readonly string[];
+  /** Further arguments of one replica, which follow `args`. Replicas count from 1. */
+  readonly replicaArgs?: (replica: number) => readonly string[];
   /**
    * Restart a program this long after it ends. Default: it stays down, and that is a violation unless it
    * exited normally.
@@ -98,6 +100,7 @@ export function checkService(name: string, given: string | Service): Service {
     replicas: true,
     env: true,
     args: true,
+    replicaArgs: true,
     restartMs: true,
     versions: true,
     stopSignal: true,
@@ -119,6 +122,11 @@ export function checkService(name: string, given: string | Service): Service {
     if (typeof value !== 'boolean')
       refuse(`${field} of "${name}" must be true or false; got ${inspect(value)}`, `Write ${field}: true.`);
   }
+  if (service.replicaArgs !== undefined && typeof service.replicaArgs !== 'function')
+    refuse(
+      `replicaArgs of "${name}" must be a function; got ${inspect(service.replicaArgs)}`,
+      "Write replicaArgs: (n) => ['--id', String(n)].",
+    );
   if (!stopSignals.includes(stopSignal))
     refuse(
       `stopSignal of "${name}" must be one of ${stopSignals.join(', ')}; got ${inspect(stopSignal)}`,

@@ -118,10 +118,10 @@ export function services(
   };
   return withSettings(system, () => {
     setUp?.ensure();
-    // `names` and `prepare` follow from the services, and the programs have the result of `env`.
+    // `names` and `prepare` follow from the services, and the programs have the results of the functions.
     return [
       { ...options, from, setup: programs.map(({ name }) => setUp?.dataOf(name)?.id) },
-      all.map((service) => ({ ...service, env: null })),
+      all.map((service) => ({ ...service, env: null, replicaArgs: null })),
       programs.map((program) => ({ ...program, names: null, prepare: null })),
     ];
   });

@@ -31,6 +31,7 @@ export const groupCommands = {
       http: text('serve /livez, /readyz and /metrics on this address, in plain HTTP: 127.0.0.1:9100'),
       heartbeat: text('time between two heartbeats of the leader (50ms)'),
       'election-timeout': text('a follower campaigns after one to two times this without a leader (150ms)'),
+      'snapshot-every': text('take a snapshot after this many entries (1000, and more as the state grows)'),
       observe: text('append what the replica observes to this file, as JSON Lines'),
     },
     exits:

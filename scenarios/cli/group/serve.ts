@@ -1,14 +1,17 @@
 /** `stormglass serve`: runs one replica of a real cluster as a process, until a signal stops it. */
+import { limits } from '../../../core/errors.ts';
 import { joinGroup, startReplica } from '../../../core/host/index.ts';
 import type { RunningReplica, StartOptions, Stopped } from '../../../core/host/index.ts';
 import { HostError } from '../../../core/host/host-error.ts';
 import type { Log } from '../../../core/host/log-to.ts';
+import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { exitCodes } from '../../../reports/result/verdict.ts';
 import { printed } from '../../../reports/words/style.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { ObservationFile } from '../../engine/recording/observation-file.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';
+import { wholeNumber } from '../../engine/input/whole-number.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError } from './connect.ts';
 import type { HttpRoutes } from './http-routes.ts';
@@ -24,7 +27,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
   const log: Log = (level, line) => outlet.say([lineOf(level, line)]);
   const options = {
     ...networkOf(given),
-    replica: { timings: timingsOf(given.heartbeat, given['election-timeout']) },
+    replica: replicaOptionsOf(given),
     onLog: log,
     onNotice: (line: string) => log('warn', line),
     ...(given.cluster !== undefined && { cluster: given.cluster }),
@@ -60,6 +63,17 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
   } finally {
     routes?.close();
   }
+}
+
+function replicaOptionsOf(given: ArgumentsOf<'serve'>): ReplicaOptions {
+  const timings = timingsOf(given.heartbeat, given['election-timeout']);
+  const every = given['snapshot-every'];
+  if (every === undefined) return { timings };
+  const [most, example] = [limits.uncompactedEntries / 2, '… --snapshot-every 1000'];
+  return {
+    timings,
+    snapshotEveryEntries: wholeNumber(every, '--snapshot-every', 'BAD_OPTION', most, example),
+  };
 }
 
 function lineOf(level: Parameters<Log>[0], line: string): string {

@@ -10,6 +10,7 @@ import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { importTypeScript } from './import-typescript.ts';
+import { serveName } from './scenario-ref.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from './scenario-ref.ts';
 
 const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
@@ -24,7 +25,7 @@ export interface LoadedScenario {
  * @throws InputError SCENARIO_FILE_NOT_FOUND, SCENARIO_FILE_KIND, SCENARIO_FILE_THREW, SCENARIO_FILE_EMPTY
  */
 export async function loadSource(source: Source): Promise<LoadedScenario[]> {
-  return source.from === 'catalogue' ? loadCatalogue() : loadFile(source.file);
+  return source.from === 'catalogue' ? loadCatalogue(source.names) : loadFile(source.file);
 }
 
 /**
@@ -32,7 +33,8 @@ export async function loadSource(source: Source): Promise<LoadedScenario[]> {
  * @throws InputError as `loadSource`, and SCENARIO_GONE if it is no longer there
  */
 export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
-  const source: Source = ref.from === 'catalogue' ? { from: 'catalogue' } : { from: 'file', file: ref.file };
+  const source: Source =
+    ref.from === 'catalogue' ? { from: 'catalogue', names: [ref.name] } : { from: 'file', file: ref.file };
   const all = await loadSource(source);
   const found =
     all.find((s) => s.ref.name === ref.name && s.ref.exportName === ref.exportName) ??
@@ -70,10 +72,12 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
   };
 }
 
-async function loadCatalogue(): Promise<LoadedScenario[]> {
+async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScenario[]> {
   // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
   const { catalogue } = await import('../../raft/catalogue/index.ts');
-  return catalogue.map((entry) => ({
+  // eslint-disable-next-line import-x/no-restricted-paths -- as above
+  const named = names.includes(serveName) ? [(await import('../../serve/scenario.ts')).entry] : [];
+  return [...catalogue, ...named].map((entry) => ({
     ref: {
       from: 'catalogue',
       name: entry.name,

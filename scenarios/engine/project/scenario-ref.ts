@@ -10,7 +10,16 @@ export interface ScenarioRef {
   readonly ignore?: readonly string[];
 }
 
-export type Source = { readonly from: 'catalogue' } | { readonly from: 'file'; readonly file: string };
+/**
+ * This scenario of the catalogue is loaded and run only if it is named. It runs programs, so a seed takes
+ * seconds, and it needs Node.
+ */
+export const serveName = 'serve';
+
+/** `names`: the scenarios that the user has asked for. */
+export type Source =
+  | { readonly from: 'catalogue'; readonly names?: readonly string[] }
+  | { readonly from: 'file'; readonly file: string };
 
 /** Facts about a scenario that need no run. */
 export interface ScenarioDescription {

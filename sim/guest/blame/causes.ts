@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
-import { isOwnCode } from '../checkout/own-code.ts';
+import { isBuiltInProgram, isOwnCode } from '../checkout/own-code.ts';
 import { realSite } from '../engine/call-sites.ts';
 import { internalError, noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
 import { framesIn, programStack, realStack } from '../errors/stack.ts';
@@ -65,7 +65,7 @@ function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
     if (ofAddon.test(text) && framesIn(stack)[0]?.includes('/node_modules/') === true)
       return addonNotFound(guest, text, stack);
   }
-  return isOwnCode(guest.program.entry) && isError(error) ? crashOfServer(guest, error) : null;
+  return isBuiltInProgram(guest.program.entry) && isError(error) ? crashOfServer(guest, error) : null;
 }
 
 /** A loader has found no build, or has replaced our refusal with its own error. */

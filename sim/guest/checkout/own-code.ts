@@ -13,3 +13,13 @@ const own = slashed(fileURLToPath(ownUrl));
 export function isOwnCode(file: string): boolean {
   return file.startsWith(ownUrl) || slashed(file).startsWith(own);
 }
+
+const simulator = slashed(fileURLToPath(new URL('../../', import.meta.url)));
+
+/**
+ * Whether a program is a part of the simulator, as its servers are. `stormglass serve` is not: it is judged
+ * like a user's program.
+ */
+export function isBuiltInProgram(entry: string): boolean {
+  return slashed(entry).startsWith(simulator);
+}

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { isIn, realFolder, realPath } from '../../platform/real-paths.ts';
 import type { Mount } from './mounts.ts';
 import { Mounts } from './mounts.ts';
-import { isOwnCode } from './own-code.ts';
+import { isBuiltInProgram } from './own-code.ts';
 import { foldersOfPackages, packageOf } from './packages.ts';
 import { makeShownIn } from './paths-in-text.ts';
 
@@ -34,7 +34,7 @@ export function projectOf(entry: string): Project {
     const here = realPath(realFolder());
     // A workspace keeps the tools of a project, such as knex or next, in a folder above it.
     const isInstalled = packagesFor(here).some((packages) => isIn(entry, realPath(packages)));
-    const isHere = (isIn(entry, here) && here !== dirname(here)) || isInstalled || isOwnCode(entry);
+    const isHere = (isIn(entry, here) && here !== dirname(here)) || isInstalled || isBuiltInProgram(entry);
     byEntry.set(entry, (project = projectIn(isHere ? here : (packageOf(entry)?.folder ?? dirname(entry)))));
   }
   return project;

@@ -1,5 +1,5 @@
 /** Lets a run measure the real time of callbacks, which take no simulated time. That changes no result. */
-import { isOwnCode } from '../checkout/own-code.ts';
+import { isBuiltInProgram } from '../checkout/own-code.ts';
 import type { Guest } from '../program/guest.ts';
 
 export interface CallbackTimer {
@@ -22,5 +22,5 @@ export function callbackBegins({ isAhead }: Guest): void {
 
 export function callbackEnded({ isAhead, program, ports }: Guest, hasLoaded: boolean): void {
   if (hasLoaded) timer?.begin();
-  else if (!isAhead && !isOwnCode(program.entry)) timer?.end(ports.node);
+  else if (!isAhead && !isBuiltInProgram(program.entry)) timer?.end(ports.node);
 }

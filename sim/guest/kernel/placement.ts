@@ -1,11 +1,11 @@
 /** Places a program in its project. */
-import { isOwnCode } from '../checkout/own-code.ts';
+import { isBuiltInProgram } from '../checkout/own-code.ts';
 import type { Project } from '../checkout/project.ts';
 import type { Program } from '../program/program.ts';
 
 /** The file that decides the project of a service. For a stub, that is the module with its answers. */
 export function mainOf({ entry, env }: Program): string {
-  return (isOwnCode(entry) ? env['STUB_ANSWERS'] : undefined) ?? entry;
+  return (isBuiltInProgram(entry) ? env['STUB_ANSWERS'] : undefined) ?? entry;
 }
 
 /** The program, with the paths that it sees in place of real ones in its environment and arguments. */

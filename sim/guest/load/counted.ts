@@ -2,7 +2,7 @@
  * Decides which code counts for coverage. V8 counts for each script, whoever runs it. So the application gets
  * scripts of its own, which clients, stubs and runs that do not count never use.
  */
-import { isOwnCode } from '../checkout/own-code.ts';
+import { isBuiltInProgram, isOwnCode } from '../checkout/own-code.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 
@@ -54,7 +54,7 @@ export function isCounted(file: string): boolean {
 
 function isApplication({ ports, program }: Guest, file: string): boolean {
   const isStandIn = program.modules?.some(({ standIn }) => standIn === file) === true;
-  return ports.servers.includes(ports.node) && !isOwnCode(program.entry) && !isStandIn;
+  return ports.servers.includes(ports.node) && !isBuiltInProgram(program.entry) && !isStandIn;
 }
 
 /**

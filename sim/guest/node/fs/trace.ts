@@ -3,7 +3,7 @@
  * has ever written.
  */
 import { resolve } from 'node:path/posix';
-import { isOwnCode } from '../../checkout/own-code.ts';
+import { isBuiltInProgram } from '../../checkout/own-code.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Origin } from '../../trace/notes.ts';
 import { currentOrigin } from '../../trace/origins.ts';
@@ -26,7 +26,7 @@ export class FileTrace {
 
   /** Null if the run is not recorded, and for the built-in servers. */
   static of(guest: Guest, volume: Volume): FileTrace | null {
-    return isTraced(guest) && !isOwnCode(guest.program.entry) ? new FileTrace(guest, volume) : null;
+    return isTraced(guest) && !isBuiltInProgram(guest.program.entry) ? new FileTrace(guest, volume) : null;
   }
 
   constructor(guest: Guest, volume: Volume) {

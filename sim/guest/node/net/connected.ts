@@ -58,6 +58,9 @@ export abstract class Connected extends Stream implements ActiveHandle {
     };
     if (!guest.sockets.listen(port, accepted, isLoopback)) return code('EADDRINUSE');
     this.#listensOn = port;
+    const address = addressText(guest, guest.ports.node, port);
+    guest.machine.setbacks.ownPorts.add(address);
+    guest.machine.setbacks.closedPorts.delete(address);
     guest.activeResources.handles.add(this);
     return 0;
   }
@@ -69,7 +72,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     options: ConnectOptions = {},
   ): Connection {
     const { guest, code } = this.around;
-    const { closedPorts } = guest.machine.setbacks;
+    const { closedPorts, ownPorts } = guest.machine.setbacks;
     const events: ConnectionEvents = {
       ...this.#events,
       connected: () => {
@@ -79,7 +82,8 @@ export abstract class Connected extends Stream implements ActiveHandle {
         this.complete(request, 0);
       },
       closed: (why) => {
-        if (why === 'refused') closedPorts.add(addressText(guest, host, port));
+        const address = addressText(guest, host, port);
+        if (why === 'refused' && !ownPorts.has(address)) closedPorts.add(address);
         this.trail?.learns(why!);
         this.complete(request, code(broken[why!]));
       },

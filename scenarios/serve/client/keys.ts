@@ -1,0 +1,75 @@
+/** Calls that read and write keys, and the watch that follows them. */
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { GroupClient, OperationError } from '../../../core/host/index.ts';
+import type { KeyChange } from '../../../core/host/index.ts';
+import { record } from '../../../sim/notes.ts';
+import { group, options } from './group.ts';
+
+interface Write {
+  readonly key: string;
+  readonly value: string;
+}
+
+const prefix = 'keys/';
+/** The index up to which the watch has reported the changes. */
+let watched = 0;
+
+export const get = ({ key }: Pick<Write, 'key'>): Promise<unknown> => group.get(key);
+
+export const remove = ({ key }: Pick<Write, 'key'>): Promise<unknown> => group.delete(key);
+
+export async function put({ key, value }: Write): Promise<{ readonly version: number }> {
+  const response = await group.put(key, value);
+  record('written', { index: response.version, key, value });
+  return response;
+}
+
+export async function create({ key, value }: Write): Promise<unknown> {
+  const response = await group.cas(key, 0, value);
+  if (response.done) record('written', { index: response.version, key, value });
+  return response;
+}
+
+/** Hangs if the watch has stopped. */
+export async function catchUp(): Promise<void> {
+  const { version } = await put({ key: `${prefix}mark`, value: '' });
+  while (watched < version) await sleep(50);
+}
+
+/** A new client finds the group, writes a large ephemeral key, and leaves. */
+export async function visit({
+  name,
+  bytes,
+}: {
+  readonly name: string;
+  readonly bytes: number;
+}): Promise<void> {
+  const visitor = new GroupClient(options);
+  try {
+    const [key, value] = [`visitors/${name}`, name.padEnd(bytes, name)];
+    await visitor.put(key, value, { ephemeral: true });
+    assert.ok((await group.get(key)).value === value, `${key} does not have the value that was written`);
+  } finally {
+    visitor.close();
+  }
+}
+
+async function watchKeys(): Promise<void> {
+  watched = (await group.list(prefix)).index;
+  for await (const change of group.watch({ prefix }, { after: watched })) {
+    const { index, key } = change as KeyChange;
+    record('watched', { after: watched, index, key, value: 'value' in change ? change.value : null });
+    watched = index;
+  }
+}
+
+/** The listing fails without a quorum, and the watch falls behind when all replicas restart. */
+function keepWatching(): void {
+  watchKeys().catch((error: unknown) => {
+    if (!(error instanceof OperationError)) throw error;
+    setTimeout(keepWatching, 100);
+  });
+}
+
+keepWatching();

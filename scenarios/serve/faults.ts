@@ -1,0 +1,37 @@
+/** The faults of production, and those that a storage system must survive as well. */
+import type { Nemesis } from '../../sim/faults.ts';
+import { crashes, majorityRestarts } from '../../sim/nemesis/crashes.ts';
+import { diskFullForAWhile, fsyncErrors, fullDisks } from '../../sim/nemesis/disk-trouble.ts';
+import { serversNamed } from '../../sim/nemesis/only.ts';
+import { drawUs, drawWhole } from '../../sim/nemesis/storm.ts';
+import { hosts } from '../../sim/targets.ts';
+import { production } from '../backend/production/production.ts';
+
+/** In every third run, the disk of the spare runs full at some write of its first start. */
+const fullDiskAtJoin: Nemesis = {
+  faults: [diskFullForAWhile],
+  drawEpisodes(context) {
+    const { random } = context;
+    const episode = {
+      fault: diskFullForAWhile.id,
+      when: { atUs: 1 },
+      durationUs: drawUs([4_000, 12_000], random),
+      target: hosts(...serversNamed(context, 'spare')),
+      args: { roomBytes: drawWhole([0, 700], random) },
+    };
+    return random.below(3) === 0 ? [episode] : [];
+  },
+};
+
+/** A restart hides a hang, so each of these faults misses more than half of the runs. */
+const seldom = { everyMs: [1, 50_000] } as const;
+
+export const faults: readonly Nemesis[] = [
+  // The fault sweep does not know the protocol of the core.
+  ...production({ without: ['sweep'] }),
+  crashes({ ...seldom, power: 1, aimedAtFsync: 1 }),
+  majorityRestarts(seldom),
+  fullDisks(seldom),
+  fsyncErrors(seldom),
+  fullDiskAtJoin,
+];

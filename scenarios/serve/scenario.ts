@@ -1,0 +1,76 @@
+/** `stormglass serve` as a service: the unchanged command and its clients, under the faults of production. */
+import { extname } from 'node:path';
+import { linearizable } from '../../properties/index.ts';
+import { atMostHolders } from '../../properties/notes/at-most-holders.ts';
+import { healthy } from '../backend/production/healthy.ts';
+import { calls } from '../backend/services/calls.ts';
+import type { CallContext } from '../backend/services/calls.ts';
+import { services } from '../backend/services/services.ts';
+import { atEnd } from '../engine/author/at-end.ts';
+import { scenario } from '../engine/author/define.ts';
+import { serveName } from '../engine/project/scenario-ref.ts';
+import type { CatalogueEntry } from '../raft/catalogue/index.ts';
+import { founders, spare } from './addresses.ts';
+import { faults } from './faults.ts';
+import { fencesInOrder, noFalseAlarms, watchesWithoutGaps } from './properties.ts';
+
+const extension = extname(import.meta.url);
+
+const serve = {
+  run: `../cli/main${extension}`,
+  args: [
+    ...['serve', '--insecure', '--bind=0.0.0.0:7000', '--dir=/data/groups/one'],
+    // A short run needs frequent snapshots, and fewer heartbeats make its idle time cheaper.
+    ...['--snapshot-every=50', '--heartbeat=150ms', '--election-timeout=450ms'],
+  ],
+  // Each host has one process, so the lock of its folder is always free.
+  commands: { flock: () => '' },
+};
+
+const system = services(
+  {
+    replica: { ...serve, replicas: 3, replicaArgs: (n) => [`--id=${n - 1}`, `--peers=${founders.join()}`] },
+    spare: { ...serve, replicaArgs: () => [`--join=${founders.join()}`, `--listen=${spare}`] },
+  },
+  { client: `./client/main${extension}`, from: import.meta.url },
+);
+
+const keyOf = ({ random }: CallContext): string => `keys/${random.below(3)}`;
+
+const workload = calls(
+  {
+    get: (call) => ({ key: keyOf(call) }),
+    put: (call) => ({ key: keyOf(call), value: call.unique() }),
+    create: (call) => ({ f: 'cas', key: keyOf(call), version: 0, value: call.unique() }),
+    remove: (call) => ({ f: 'delete', key: keyOf(call) }),
+    catchUp: {},
+    work: ({ random }) => ({ workMs: random.below(4) === 0 ? 1_500 : 50 }),
+    lead: ({ random }) => ({ workMs: random.below(300) }),
+    visit: ({ unique, random }) => ({ name: unique(), bytes: random.below(30_000) }),
+    replaceFounder: {},
+  },
+  { thinkMs: [100, 400], weights: { get: 12, put: 12, create: 3, remove: 3, catchUp: 2, work: 3, visit: 2 } },
+);
+
+export const entry: CatalogueEntry = {
+  name: serveName,
+  file: import.meta.url,
+  exportName: 'default',
+  scenario: scenario({
+    name: serveName,
+    summary:
+      'The command serve and its clients run as programs, through power cuts, full disks, deployments and a change of members. It runs only if you name it.',
+    process: system,
+    workload,
+    faults,
+    properties: [
+      ...healthy(),
+      linearizable('register'),
+      atMostHolders(1),
+      fencesInOrder,
+      watchesWithoutGaps,
+      noFalseAlarms,
+      atEnd('groupRecovers', { settleMs: 120_000 }),
+    ],
+  }),
+};
