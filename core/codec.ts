@@ -29,6 +29,17 @@ const headerBytes = 8;
 /** Kept between calls: one message is encoded at a time. */
 const scratch = new ByteWriter(4096);
 
+/** @returns a writer that holds the frame until the next call */
+export function writeFrame(message: unknown): ByteWriter {
+  scratch.reset();
+  scratch.u32(0);
+  scratch.u32(0);
+  writeMessage(scratch, message as ReplicaMessage);
+  scratch.patchU32(0, scratch.length - 4);
+  scratch.patchU32(4, scratch.sum(headerBytes));
+  return scratch;
+}
+
 /**
  * The codec of replicas and their clients (`Codec` in core/ports.ts). Anything that is not in the table
  * counts as plain data.
@@ -39,13 +50,7 @@ export const replicaCodec: Required<Omit<Codec, 'label' | 'identity'>> = {
   },
 
   encode(message: unknown): Uint8Array {
-    scratch.reset();
-    scratch.u32(0);
-    scratch.u32(0);
-    writeMessage(scratch, message as ReplicaMessage);
-    scratch.patchU32(0, scratch.length - 4);
-    scratch.patchU32(4, scratch.sum(headerBytes));
-    return scratch.finish();
+    return writeFrame(message).finish();
   },
 
   decode(frame: Uint8Array): unknown {

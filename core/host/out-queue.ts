@@ -3,6 +3,7 @@
  * as a network may.
  */
 import type { Socket } from 'node:net';
+import { inHeapMax } from '../byte-pool.ts';
 import { limits } from '../errors.ts';
 
 /** Bytes that may wait to be sent on one connection. */
@@ -38,13 +39,25 @@ export class OutQueue {
   /** Writes all frames at once. They are dropped if the connection is closed. */
   flush(): void {
     if (this.#waiting.length === 0) return;
-    const frames = this.#waiting;
+    const bytes = joined(this.#waiting, this.#waitingBytes);
     this.#waiting = [];
     this.#waitingBytes = 0;
-    if (this.#socket.writable) this.#socket.write(frames.length === 1 ? frames[0]! : Buffer.concat(frames));
+    if (this.#socket.writable) this.#socket.write(bytes);
   }
 
   hangUp(): void {
     this.#socket.destroy();
   }
+}
+
+/** `Buffer.concat` and `write` would give each small frame an ArrayBuffer, which core/byte-pool.ts avoids. */
+function joined(frames: readonly Uint8Array[], length: number): Uint8Array {
+  if (frames.length === 1 && length > inHeapMax) return frames[0]!;
+  const bytes = Buffer.allocUnsafe(length);
+  let at = 0;
+  for (const frame of frames) {
+    bytes.set(frame, at);
+    at += frame.length;
+  }
+  return bytes;
 }

@@ -1,6 +1,7 @@
 /** Takes frames from the connections of a host to its replica or its admin, and their messages back. */
 import type { ClientMessage, Refusal, ReplyMessage, Request } from '../client-messages.ts';
-import { replicaCodec } from '../codec.ts';
+import { BytePool } from '../byte-pool.ts';
+import { replicaCodec, writeFrame } from '../codec.ts';
 import { maySend } from '../message-table.ts';
 import type { RaftMessage } from '../raft/messages.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -27,6 +28,7 @@ interface Parts {
 }
 
 export class Router {
+  readonly #pool = new BytePool();
   readonly #host: Parts;
   /** Connections of clients, by the number that the replica uses for them. */
   readonly #clients = new Map<number, OutQueue>();
@@ -50,7 +52,7 @@ export class Router {
     }
     if (to === ownClient) return this.#host.admin().answered(message as ReplyMessage | Refusal);
     const way = this.#wayTo(to);
-    if (way !== null) this.#sendOn(way, replicaCodec.encode(message));
+    if (way !== null) this.#sendOn(way, this.#pool.copyOf(writeFrame(message)));
   }
 
   sendAdmin(to: number, message: AdminMessage): void {

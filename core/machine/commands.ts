@@ -11,6 +11,7 @@
  *
  * A command holds no point in time: every replica counts a time to live from when it applies the entry.
  */
+import { BytePool } from '../byte-pool.ts';
 import { ByteReader, ByteWriter } from '../bytes.ts';
 import { levels } from '../level.ts';
 import { noRanges, rangesAreOrdered } from './acknowledged.ts';
@@ -122,12 +123,13 @@ export function levelOfCommand(decoded: unknown): number {
 
 /** Kept between calls: one command is encoded at a time. */
 const scratch = new ByteWriter(512);
+const pool = new BytePool();
 
 /** The bytes of a command in the log: equal for equal commands. Never throws. */
 export function encodeCommand(command: unknown): Uint8Array {
   scratch.reset();
   writeCommand(scratch, command);
-  return scratch.finish();
+  return pool.copyOf(scratch);
 }
 
 export function writeCommand(writer: ByteWriter, command: unknown): void {

@@ -50,7 +50,7 @@ export interface ReplicaOptions {
   readonly limits?: Partial<RaftLimits>;
   /** Applied entries between two snapshots (default: 1,000, and more as the state grows). */
   readonly snapshotEveryEntries?: number;
-  /** Bytes of a snapshot that the replica encodes before it handles messages again (default 512 KiB). */
+  /** Bytes of a snapshot that the replica encodes before it handles messages again (default 256 KiB). */
   readonly snapshotSliceBytes?: number;
   /** Entries kept in the log before a snapshot, for followers that are slightly behind. */
   readonly entriesKeptBehindSnapshot?: number;

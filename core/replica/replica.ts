@@ -54,7 +54,7 @@ const wakeInput = { kind: 'wake' } as const;
 /** Bound of the clocks' drift, in parts per million. */
 const defaultRhoPpm = 10_000;
 /** Encoding this takes a few milliseconds. */
-const defaultSliceBytes = 512 * 1_024;
+const defaultSliceBytes = 256 * 1_024;
 /** Applying an entry takes about as long as decoding this many bytes of a snapshot. */
 const sliceBytesPerEntry = 128;
 /** Slices begin at least this far apart. Real timers are no finer. */

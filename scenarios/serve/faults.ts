@@ -1,10 +1,10 @@
 /** The faults of production, and those that a storage system must survive as well. */
 import type { Nemesis } from '../../sim/faults.ts';
-import { crashes, majorityRestarts } from '../../sim/nemesis/crashes.ts';
+import { crash, crashes, majorityRestarts, powerCut } from '../../sim/nemesis/crashes.ts';
 import { diskFullForAWhile, fsyncErrors, fullDisks } from '../../sim/nemesis/disk-trouble.ts';
 import { serversNamed } from '../../sim/nemesis/only.ts';
 import { drawUs, drawWhole } from '../../sim/nemesis/storm.ts';
-import { hosts } from '../../sim/targets.ts';
+import { drawTrigger, hosts, inFsync } from '../../sim/targets.ts';
 import { production } from '../backend/production/production.ts';
 
 /** In every third run, the disk of the spare runs full at some write of its first start. */
@@ -23,6 +23,25 @@ const fullDiskAtJoin: Nemesis = {
   },
 };
 
+/**
+ * In every third run, all replicas go down while one of them syncs a write, and stay down until the clients
+ * have given up. That write may or may not survive.
+ */
+const blackout: Nemesis = {
+  faults: [crash, powerCut],
+  drawEpisodes(context) {
+    const { random } = context;
+    const episode = {
+      fault: (random.below(2) === 0 ? crash : powerCut).id,
+      when: drawTrigger(inFsync, drawUs([1_000, 12_000], random), random),
+      durationUs: drawUs([5_500, 8_000], random),
+      target: hosts(...serversNamed(context, undefined)),
+      args: {},
+    };
+    return random.below(3) === 0 ? [episode] : [];
+  },
+};
+
 /** A restart hides a hang, so each of these faults misses more than half of the runs. */
 const seldom = { everyMs: [1, 50_000] } as const;
 
@@ -34,4 +53,5 @@ export const faults: readonly Nemesis[] = [
   fullDisks(seldom),
   fsyncErrors(seldom),
   fullDiskAtJoin,
+  blackout,
 ];

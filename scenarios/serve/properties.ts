@@ -79,6 +79,24 @@ export const watchesWithoutGaps = noteProperty({
   },
 });
 
+/** Notes: `failed { value }` for each write that "did not happen", and `watched`. Values are unique. */
+export const failedWritesUnseen = noteProperty({
+  id: 'failed-writes-unseen',
+  sentence: 'No watch reports a write whose client was told that it did not happen.',
+  judges: 'changes',
+  needs: ['watched'],
+  watch(run) {
+    const firstNotes = new Map<unknown, Note>();
+    run.on(['failed', 'watched'], (note) => {
+      run.tried();
+      const first = firstNotes.get(note.fields['value']) ?? note;
+      firstNotes.set(note.fields['value'], first);
+      if (first.name !== note.name)
+        fail(run, 'seen', 'A watch reported a write that had failed.', first, note);
+    });
+  },
+});
+
 /** No fault of the scenario damages synced data, swaps a folder, or changes the bytes of a connection. */
 const alarm =
   /\b(THREW|INTERNAL|STATE_DIFFERS|FOLDER_(?!UNUSABLE)\w+|\w*CORRUPT\w*)\b|is not the known one|no message of the protocol|does not speak this protocol|sent a frame/;

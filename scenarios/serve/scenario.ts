@@ -12,7 +12,7 @@ import { serveName } from '../engine/project/scenario-ref.ts';
 import type { CatalogueEntry } from '../raft/catalogue/index.ts';
 import { founders, spare } from './addresses.ts';
 import { faults } from './faults.ts';
-import { fencesInOrder, noFalseAlarms, watchesWithoutGaps } from './properties.ts';
+import { failedWritesUnseen, fencesInOrder, noFalseAlarms, watchesWithoutGaps } from './properties.ts';
 
 const extension = extname(import.meta.url);
 
@@ -69,6 +69,7 @@ export const entry: CatalogueEntry = {
       atMostHolders(1),
       fencesInOrder,
       watchesWithoutGaps,
+      failedWritesUnseen,
       noFalseAlarms,
       atEnd('groupRecovers', { settleMs: 120_000 }),
     ],

@@ -1,5 +1,6 @@
 /** Calls that read and write keys, and the watch that follows them. */
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GroupClient, OperationError } from '../../../core/host/index.ts';
 import type { KeyChange } from '../../../core/host/index.ts';
@@ -20,20 +21,28 @@ export const get = ({ key }: Pick<Write, 'key'>): Promise<unknown> => group.get(
 export const remove = ({ key }: Pick<Write, 'key'>): Promise<unknown> => group.delete(key);
 
 export async function put({ key, value }: Write): Promise<{ readonly version: number }> {
-  const response = await group.put(key, value);
+  const response = await group.put(key, value).catch(noteFailure(value));
   record('written', { index: response.version, key, value });
   return response;
 }
 
 export async function create({ key, value }: Write): Promise<unknown> {
-  const response = await group.cas(key, 0, value);
+  const response = await group.cas(key, 0, value).catch(noteFailure(value));
   if (response.done) record('written', { index: response.version, key, value });
   return response;
 }
 
+/** A read seldom comes in time to see a write that has happened after all, but a watch does. */
+function noteFailure(value: string): (error: OperationError) => never {
+  return (error) => {
+    if (error.outcome === 'fail') record('failed', { value });
+    throw error;
+  };
+}
+
 /** Hangs if the watch has stopped. */
 export async function catchUp(): Promise<void> {
-  const { version } = await put({ key: `${prefix}mark`, value: '' });
+  const { version } = await put({ key: `${prefix}mark`, value: randomUUID() });
   while (watched < version) await sleep(50);
 }
 
