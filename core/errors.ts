@@ -152,5 +152,10 @@ export class CoreError extends Error {
 
 /** Checks an invariant. The text is built only if it fails. */
 export function assert(condition: boolean, text: () => string): asserts condition {
-  if (!condition) throw new Error(`invariant broken: ${text()}`);
+  if (!condition) throw brokenInvariant(text());
+}
+
+/** Code that runs for each entry throws this itself, because the closure for `assert` costs an allocation. */
+export function brokenInvariant(text: string): Error {
+  return new Error(`invariant broken: ${text}`);
 }

@@ -46,6 +46,25 @@ describe('the members of a real group', () => {
     expect((await late.get('a')).value).toBe(2);
   });
 
+  test('change, although the first start of the new replica fails halfway', async () => {
+    await group.startAll();
+    const changed = group.client().changeMembers({ add: [spare] });
+    const options = { join: group.peers, address: spare, cluster: group.cluster };
+    const disk = () => {
+      throw new Error('no room');
+    };
+    await expect(joinGroup({ ...options, folder: join(group.root, 'joined'), disk })).rejects.toThrow(
+      'no room',
+    );
+    await group.join(spare);
+    expect(idsOf(await changed)).toEqual([0, 1, 2, 3]);
+  });
+
+  test('do not take the folder of a founder for that of a new replica', async () => {
+    await group.stop(await group.start(0));
+    await expect(group.join(spare, 'n0')).rejects.toThrow('belongs to a replica, but has no joined.json');
+  });
+
   test('change with one request, although the leader is lost after the first step', async () => {
     await group.startAll();
     const changed = group.client().changeMembers({ add: [spare] });

@@ -24,6 +24,8 @@ export class SortedMap<Value> {
   /** The keys of page i are below bound i, and those of later pages are not. The last page has no bound. */
   readonly #bounds: string[] = [];
   #generation = 0;
+  /** Results of earlier searches, while there is only one page. They may be out of date. */
+  readonly #hints = new Map<string, number>();
 
   constructor(pageKeys = 256) {
     this.#pageKeys = pageKeys;
@@ -31,14 +33,14 @@ export class SortedMap<Value> {
 
   get(key: string): Value | undefined {
     const { keys, values } = this.#pages[countUpTo(this.#bounds, key)]!;
-    const after = countUpTo(keys, key);
+    const after = this.#countUpTo(keys, key);
     return after > 0 && keys[after - 1] === key ? values[after - 1] : undefined;
   }
 
   set(key: string, value: Value): void {
     const place = countUpTo(this.#bounds, key);
     const { keys, values } = this.#writable(place);
-    const after = countUpTo(keys, key);
+    const after = this.#countUpTo(keys, key);
     if (after > 0 && keys[after - 1] === key) {
       values[after - 1] = value;
       return;
@@ -71,6 +73,17 @@ export class SortedMap<Value> {
     const pages = this.#pages.slice();
     this.#generation += 1;
     return { length: this.size, [Symbol.iterator]: () => entriesOf(pages, 0) };
+  }
+
+  /** Most maps are small, and one hash lookup costs less than a few comparisons of texts. */
+  #countUpTo(keys: readonly string[], key: string): number {
+    if (this.#bounds.length > 0) return countUpTo(keys, key);
+    const hint = this.#hints.get(key);
+    if (hint !== undefined && keys[hint - 1] === key) return hint;
+    if (this.#hints.size > this.#pageKeys) this.#hints.clear();
+    const count = countUpTo(keys, key);
+    if (count > 0) this.#hints.set(key, count);
+    return count;
   }
 
   #writable(place: number): Page<Value> {

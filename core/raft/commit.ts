@@ -1,5 +1,5 @@
 /** The commit index: the leader counts durable logs and tells the followers (paper 5.3, 5.4.2). */
-import { assert } from '../errors.ts';
+import { brokenInvariant } from '../errors.ts';
 import { countUpTo, dropFirst } from './progress.ts';
 import { startRound } from './reads.ts';
 import type { RaftState } from './state.ts';
@@ -18,7 +18,8 @@ export function leaderCommit(s: RaftState): void {
 /** Raises the commit index; it never goes back. */
 export function advanceCommit(s: RaftState, index: number): void {
   if (index <= s.commitIndex) return;
-  assert(index <= s.log.lastIndex, () => `commit of ${index} past the log's end ${s.log.lastIndex}`);
+  if (!(index <= s.log.lastIndex))
+    throw brokenInvariant(`commit of ${index} past the log's end ${s.log.lastIndex}`);
   if (s.role === 'leader') {
     for (let i = s.commitIndex + 1; i <= index; i += 1) {
       s.uncommittedBytes = s.rules.uncommittedAfterCommit(s.uncommittedBytes, s.log.at(i).body.length);

@@ -1,5 +1,5 @@
 /** The log in memory: entries base + 1 … lastIndex. A snapshot has the state up to `base`. */
-import { assert } from '../errors.ts';
+import { assert, brokenInvariant } from '../errors.ts';
 import type { Entry } from './entry.ts';
 
 export class RaftLog {
@@ -41,12 +41,14 @@ export class RaftLog {
 
   at(index: number): Entry {
     const entry = this.#entries[index - this.base - 1];
-    assert(entry !== undefined, () => `entry ${index} is not in (${this.base}, ${this.lastIndex}]`);
+    if (entry === undefined)
+      throw brokenInvariant(`entry ${index} is not in (${this.base}, ${this.lastIndex}]`);
     return entry;
   }
 
   append(entry: Entry): void {
-    assert(entry.index === this.lastIndex + 1, () => `append of ${entry.index} after ${this.lastIndex}`);
+    if (entry.index !== this.lastIndex + 1)
+      throw brokenInvariant(`append of ${entry.index} after ${this.lastIndex}`);
     // V8 does not inline `push` for arrays that began empty.
     this.#entries[this.#entries.length] = entry;
     this.lastIndex = entry.index;

@@ -1,6 +1,6 @@
 /** Replication at the leader: proposals, appends and their answers (paper 5.3, figure 2). */
 import { crc32c, noBytes } from '../bytes.ts';
-import { assert } from '../errors.ts';
+import { brokenInvariant } from '../errors.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import type { Entry } from './entry.ts';
 import { leaderCommit } from './commit.ts';
@@ -48,11 +48,9 @@ export function bytesRefusal(s: RaftState, bytes: number): CoreErrorCode | null 
 
 /** Appends 1 … `commandsPerProposal` commands as entries of the current term, and sends them. */
 export function propose(s: RaftState, now: number, commands: readonly ProposedCommand[]): void {
-  assert(s.role === 'leader', () => 'a proposal needs a leader');
-  assert(
-    commands.length >= 1 && commands.length <= s.limits.commandsPerProposal,
-    () => `a proposal of ${commands.length} commands`,
-  );
+  if (s.role !== 'leader') throw brokenInvariant('a proposal needs a leader');
+  if (commands.length < 1 || commands.length > s.limits.commandsPerProposal)
+    throw brokenInvariant(`a proposal of ${commands.length} commands`);
   for (const { kind, body, sum, command } of commands) {
     appendOwn(s, { index: s.log.lastIndex + 1, term: s.term, kind, body, sum, command });
   }

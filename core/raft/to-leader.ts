@@ -1,5 +1,5 @@
 /** A follower's steps for every message of its leader, and its acknowledgements. */
-import { assert } from '../errors.ts';
+import { brokenInvariant } from '../errors.ts';
 import type { AppendReply } from './messages.ts';
 import { becomeFollower, rearmElection } from './roles.ts';
 import { hold, send } from './sending.ts';
@@ -51,7 +51,8 @@ export function acknowledge(s: RaftState, to: number, index: number): void {
   if (s.rules.acknowledgementMayLeave(index, s.durableIndex, s.termDurable)) send(s, to, reply);
   else {
     const seq = s.coveringSeq;
-    assert(seq > s.persistedSeq, () => `entry ${index} is not durable, and no write will make it so`);
+    if (seq <= s.persistedSeq)
+      throw brokenInvariant(`entry ${index} is not durable, and no write will make it so`);
     holdAcknowledgement(s, to, reply, seq);
   }
 }

@@ -27,7 +27,9 @@ describe('list', () => {
     const document = JSON.parse((await stormglass('list', '--json')).out) as {
       scenarios: { name: string }[];
     };
-    expect(document.scenarios.map((s) => s.name)).toContain('standard-chaos');
+    expect(document.scenarios.map((s) => s.name)).toEqual(
+      expect.arrayContaining(['standard-chaos', 'serve']),
+    );
   });
 });
 

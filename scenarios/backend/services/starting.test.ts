@@ -28,6 +28,26 @@ function worldOf(
 const results = ({ calls: made }: Ran) =>
   [...new Set(made.map(({ outcome, value }) => `${outcome} ${JSON.stringify(value)}`))].sort();
 
+test('replicaArgs follow args', async () => {
+  const files = {
+    'web.mjs': `
+      import { createServer } from 'node:http';
+      createServer((_, response) => response.end(process.argv.slice(2).join())).listen(80);`,
+    'client.mjs': `export const look = async () => (await fetch('http://web-2/')).text();`,
+  };
+  const web = {
+    run: 'web.mjs',
+    replicas: 2,
+    ready: true,
+    args: ['a'],
+    replicaArgs: (n: number) => [`n${n}`],
+  };
+  expect(results(await ranOf(worldOf(files, { web }, { look: {} })))).toEqual(['ok "a,n2"']);
+  expect(() => worldOf(files, { web: { ...web, replicaArgs: [] as never } }, { look: {} })).toThrow(
+    'replicaArgs of "web" must be a function',
+  );
+});
+
 describe('ready', () => {
   const files = {
     'web.mjs': `
