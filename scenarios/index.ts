@@ -172,6 +172,7 @@ export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-
 
 /* The built-in Raft. */
 export { catalogue } from './raft/catalogue/index.ts';
+export { serveScenario } from './serve/scenario.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
 export { builtInReaches } from './raft/reaches/built-in.ts';

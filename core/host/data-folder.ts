@@ -230,7 +230,7 @@ export function makeFolder(path: string, cluster: string, replica: number): void
 
 function openLocked(path: string, cluster: string, replica: number, founding: Founding): Contents {
   const found = readJson(path, 'identity.json') as Partial<Identity> | null;
-  if (found === null) requireNew(path);
+  if (found === null) requireNew(path, founding.peers.length === 0);
   else if (typeof found.format !== 'number' || typeof found.instance !== 'string') {
     throw damaged(path, 'identity.json');
   }
@@ -285,7 +285,7 @@ export function requireUsable(path: string, write?: () => void): void {
           'If that replica founded its group, start it with its id and the list of peers. Otherwise remove it from the group, and let a new one join in an empty folder.',
         );
       }
-      requireNew(path);
+      requireNew(path, true);
       write?.();
     } finally {
       lock.release();
@@ -299,10 +299,12 @@ export function requireUsable(path: string, write?: () => void): void {
  * A folder without an identity must be empty. Otherwise a log that lost its identity would be used by a new
  * replica.
  */
-function requireNew(path: string): void {
-  const strange = readdirSync(path).filter(
-    (name) => !/^(lock|boots\.json|joined\.json|.*\.aside)/.test(name),
-  );
+function requireNew(path: string, joins: boolean): void {
+  const isOfFirstStart = (name: string): boolean =>
+    name === 'joined.json'
+      ? joins && (readJson(path, 'boots.json') as Boots | null)?.log !== true
+      : /^(lock|boots\.json|.*\.aside)/.test(name);
+  const strange = readdirSync(path).filter((name) => !isOfFirstStart(name));
   if (strange.length === 0) return;
   throw new HostError(
     'FOLDER_DAMAGED',

@@ -38,12 +38,7 @@ export function requireFit(path: string, owner: Owner, starter: Starter, formatM
       'Run the newer version that wrote it.',
     );
   }
-  if (owner.cluster !== starter.cluster) {
-    throw ofAnother(
-      `${path} belongs to cluster "${owner.cluster}", not to "${starter.cluster}".`,
-      'Give the name of that cluster, or choose another folder.',
-    );
-  }
+  requireCluster(path, owner.cluster, starter.cluster);
   if (owner.replica !== starter.replica) {
     throw ofAnother(
       `${path} belongs to replica ${owner.replica}, not to ${starter.replica}.`,
@@ -52,6 +47,15 @@ export function requireFit(path: string, owner: Owner, starter: Starter, formatM
   }
   requireGroup(path, owner, starter.peers.length);
   requireAddresses(path, owner, starter);
+}
+
+/** @throws HostError `FOLDER_OF_ANOTHER` */
+export function requireCluster(path: string, owner: string, starter: string): void {
+  if (owner === starter) return;
+  throw ofAnother(
+    `${path} belongs to cluster "${owner}", not to "${starter}".`,
+    'Give the name of that cluster, or choose another folder.',
+  );
 }
 
 /**

@@ -8,6 +8,7 @@ import { parseAddress, showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import { GroupClient } from './client-promise.ts';
 import { requireUsable, writeDurably } from './data-folder.ts';
+import { requireCluster } from './folder-fit.ts';
 import { HostError, systemCode } from './host-error.ts';
 import { joinAdvice, placeAt } from './join-advice.ts';
 import { listeningAddress, listenOn } from './listen.ts';
@@ -36,6 +37,8 @@ export interface JoinOptions extends StartOptions {
 interface Joined {
   readonly id: number;
   readonly hosts: string;
+  /** Until the first start has written `identity.json`, only this says whose id it is. */
+  readonly cluster?: string;
 }
 
 const fileName = 'joined.json';
@@ -53,15 +56,17 @@ export async function joinGroup({
 }: JoinOptions): Promise<RunningReplica> {
   const own = parseAddress(address);
   const before = readJoined(options.folder);
+  const cluster = clusterOf(options);
+  requireCluster(options.folder, before?.cluster ?? cluster, cluster);
   const joined = before ?? (await waitForId(members, own, options, signal));
   const list = parseMemberList(joined.hosts);
   // The address may have changed since.
   const known: MemberList = { next: list.next, addresses: new Map(list.addresses).set(joined.id, own) };
-  const origin = { id: joined.id, cluster: clusterOf(options), known, founders: 0 };
-  // The id comes first. A start that fails halfway has met peers, so the group would not offer it again.
+  const origin = { id: joined.id, cluster, known, founders: 0 };
+  // Store the id before the start. If that fails halfway, the group may not offer the id again.
   if (before === null)
     requireUsable(options.folder, () =>
-      writeJoined(options.folder, { ...joined, hosts: showMemberList(known) }),
+      writeJoined(options.folder, { ...joined, cluster, hosts: showMemberList(known) }),
     );
   return startAs(options, origin, { peers: [] });
 }

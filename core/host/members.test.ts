@@ -1,5 +1,5 @@
 /** A group of real replicas whose members change, and folders that must not take part. */
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { joinGroup, restoreGroup } from './index.ts';
@@ -56,8 +56,16 @@ describe('the members of a real group', () => {
     await expect(joinGroup({ ...options, folder: join(group.root, 'joined'), disk })).rejects.toThrow(
       'no room',
     );
-    await group.join(spare);
+    const folder = join(group.root, 'joined');
+    rmSync(join(folder, 'identity.json'));
+    await expect(joinGroup({ ...options, folder, cluster: 'other' })).rejects.toThrow('FOLDER_OF_ANOTHER');
+    const joined = await group.join(spare);
     expect(idsOf(await changed)).toEqual([0, 1, 2, 3]);
+    // Once it has had a log, its id alone must not start it.
+    await group.stop(joined);
+    for (const name of readdirSync(folder))
+      if (!/^(joined|boots)\./.test(name)) rmSync(join(folder, name), { recursive: true });
+    await expect(group.join(spare)).rejects.toThrow('FOLDER_DAMAGED');
   });
 
   test('do not take the folder of a founder for that of a new replica', async () => {

@@ -384,7 +384,8 @@ export class RaftNode {
 
   /**
    * The lowest index after which a follower needs entries that the log still has; `Infinity` for none.
-   * @param oldest a follower that is further behind, or silent, does not count
+   * Silent followers do not count.
+   * @param oldest a follower that is further behind does not count
    */
   neededAfter(oldest: number): number {
     const { progress, log } = this.#s;

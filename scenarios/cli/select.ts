@@ -7,6 +7,7 @@ import type { LoadedConfig } from '../engine/project/config.ts';
 import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
+import { serveName } from '../engine/project/scenario-ref.ts';
 import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
 
 /**
@@ -69,10 +70,7 @@ export function pick(
 }
 
 function unknown(name: string, known: readonly ScenarioDescription[]): never {
-  const near = nearest(
-    name,
-    known.map((scenario) => scenario.name),
-  );
+  const near = nearest(name, [...new Set([...known.map((scenario) => scenario.name), serveName])]);
   throw new InputError('UNKNOWN_SCENARIO', `there is no scenario "${name}".`, [
     near.length === 0
       ? 'all: npx stormglass list'

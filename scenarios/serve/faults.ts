@@ -7,7 +7,7 @@ import { drawUs, drawWhole } from '../../sim/nemesis/storm.ts';
 import { drawTrigger, hosts, inFsync } from '../../sim/targets.ts';
 import { production } from '../backend/production/production.ts';
 
-/** In every third run, the disk of the spare runs full at some write of its first start. */
+/** In a third of runs, the disk of the spare runs full at some write of its first start. */
 const fullDiskAtJoin: Nemesis = {
   faults: [diskFullForAWhile],
   drawEpisodes(context) {
@@ -24,7 +24,7 @@ const fullDiskAtJoin: Nemesis = {
 };
 
 /**
- * In every third run, all replicas go down while one of them syncs a write, and stay down until the clients
+ * In a third of runs, all replicas go down while one of them syncs a write, and stay down until the clients
  * have given up. That write may or may not survive.
  */
 const blackout: Nemesis = {
@@ -42,7 +42,7 @@ const blackout: Nemesis = {
   },
 };
 
-/** A restart hides a hang, so each of these faults misses more than half of the runs. */
+/** A restart hides a hang, so each of these faults is absent from more than half of the runs. */
 const seldom = { everyMs: [1, 50_000] } as const;
 
 export const faults: readonly Nemesis[] = [

@@ -8,8 +8,8 @@ import type { CallContext } from '../backend/services/calls.ts';
 import { services } from '../backend/services/services.ts';
 import { atEnd } from '../engine/author/at-end.ts';
 import { scenario } from '../engine/author/define.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
 import { serveName } from '../engine/project/scenario-ref.ts';
-import type { CatalogueEntry } from '../raft/catalogue/index.ts';
 import { founders, spare } from './addresses.ts';
 import { faults } from './faults.ts';
 import { failedWritesUnseen, fencesInOrder, noFalseAlarms, watchesWithoutGaps } from './properties.ts';
@@ -27,13 +27,14 @@ const serve = {
   commands: { flock: () => '' },
 };
 
-const system = services(
-  {
-    replica: { ...serve, replicas: 3, replicaArgs: (n) => [`--id=${n - 1}`, `--peers=${founders.join()}`] },
-    spare: { ...serve, replicaArgs: () => [`--join=${founders.join()}`, `--listen=${spare}`] },
-  },
-  { client: `./client/main${extension}`, from: import.meta.url },
-);
+const system = (): ReturnType<typeof services> =>
+  services(
+    {
+      replica: { ...serve, replicas: 3, replicaArgs: (n) => [`--id=${n - 1}`, `--peers=${founders.join()}`] },
+      spare: { ...serve, replicaArgs: () => [`--join=${founders.join()}`, `--listen=${spare}`] },
+    },
+    { client: `./client/main${extension}`, from: import.meta.url },
+  );
 
 const keyOf = ({ random }: CallContext): string => `keys/${random.below(3)}`;
 
@@ -52,15 +53,13 @@ const workload = calls(
   { thinkMs: [100, 400], weights: { get: 12, put: 12, create: 3, remove: 3, catchUp: 2, work: 3, visit: 2 } },
 );
 
-export const entry: CatalogueEntry = {
-  name: serveName,
-  file: import.meta.url,
-  exportName: 'default',
-  scenario: scenario({
+/** The scenario `serve` of the catalogue. It runs programs, so `catalogue` does not hold it. */
+export function serveScenario(): Scenario {
+  return scenario({
     name: serveName,
     summary:
       'The command serve and its clients run as programs, through power cuts, full disks, deployments and a change of members. It runs only if you name it.',
-    process: system,
+    process: system(),
     workload,
     faults,
     properties: [
@@ -73,5 +72,5 @@ export const entry: CatalogueEntry = {
       noFalseAlarms,
       atEnd('groupRecovers', { settleMs: 120_000 }),
     ],
-  }),
-};
+  });
+}

@@ -122,9 +122,10 @@ export function checkService(name: string, given: string | Service): Service {
     if (typeof value !== 'boolean')
       refuse(`${field} of "${name}" must be true or false; got ${inspect(value)}`, `Write ${field}: true.`);
   }
-  if (service.replicaArgs !== undefined && typeof service.replicaArgs !== 'function')
+  const { replicaArgs = () => [] } = service;
+  if (typeof replicaArgs !== 'function' || !Array.isArray(replicaArgs(1)))
     refuse(
-      `replicaArgs of "${name}" must be a function; got ${inspect(service.replicaArgs)}`,
+      `replicaArgs of "${name}" must be a function that returns a list; got ${String(replicaArgs)}`,
       "Write replicaArgs: (n) => ['--id', String(n)].",
     );
   if (!stopSignals.includes(stopSignal))

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { GroupClient } from '../../../core/host/index.ts';
 import { groupStatus } from '../../../core/host/operator/group-status.ts';
+import { ownLevel } from '../../../core/level.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 import { judge } from './judge.ts';
 import { Ledger } from './ledger.ts';
@@ -34,6 +35,7 @@ export async function upgradeRun(
   try {
     for (const replica of replicas) replica.start(release);
     await allBack(replicas);
+    const isOlder = (await groupStatus({ peers })).replicas.some(({ level }) => level !== ownLevel);
     const load = new Load({ peers, clients, keys: 8, thinkMs: 5, servers: peers.length, classes });
     const ledger = new Ledger(classes.map((Client) => new Client({ peers })));
     for (const target of [undefined, release, undefined]) {
@@ -59,7 +61,8 @@ export async function upgradeRun(
     if (lost > 0 || ledger.acknowledged.size === 0)
       problems.push('writes were lost, or none was acknowledged');
     if (!ledger.doTokensRise) problems.push('a fencing token fell');
-    problems.push(...(await useNewEntry(operator, replicas, release, say)));
+    if (isOlder) problems.push(...(await useNewEntry(operator, replicas, release, say)));
+    else await Promise.all(replicas.map((replica) => replica.kill('SIGTERM')));
     const recordings = replicas.map(({ observed }) => observed);
     const { findings, undecided, observations } = judge(recordings, load.history, peers.length + clients);
     say(`${observations} observations judged: ${findings.length} violations, ${undecided.length} undecided`);

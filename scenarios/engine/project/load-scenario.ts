@@ -75,9 +75,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
 async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScenario[]> {
   // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
   const { catalogue } = await import('../../raft/catalogue/index.ts');
-  // eslint-disable-next-line import-x/no-restricted-paths -- as above
-  const named = names.includes(serveName) ? [(await import('../../serve/scenario.ts')).entry] : [];
-  return [...catalogue, ...named].map((entry) => ({
+  const all = catalogue.map<LoadedScenario>((entry) => ({
     ref: {
       from: 'catalogue',
       name: entry.name,
@@ -86,6 +84,20 @@ async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScena
     },
     scenario: entry.scenario,
   }));
+  return names.includes(serveName) ? [...all, await (serve ??= loadServe())] : all;
+}
+
+/** Like a scenario of a module, it is made once in each thread, and keeps its baseline run. */
+let serve: Promise<LoadedScenario> | undefined;
+
+async function loadServe(): Promise<LoadedScenario> {
+  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
+  const { serveScenario } = await import('../../serve/scenario.ts');
+  const file = 'scenarios/serve/scenario.js';
+  return {
+    ref: { from: 'catalogue', name: serveName, file, exportName: 'default' },
+    scenario: serveScenario(),
+  };
 }
 
 /** The path of a module within the package, which is the same on every machine. */

@@ -1,5 +1,6 @@
 /** Generates a Vitest file that runs one seed with `expectHolds`. */
 import { isAbsolute, relative, resolve } from 'node:path';
+import { serveName } from '../project/scenario-ref.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 
 /** Time limit of the test in ms, as source text. A run takes seconds, on a busy machine up to a minute. */
@@ -40,6 +41,8 @@ export function scenarioImport(ref: ScenarioRef, folder: string, ...more: readon
   const fromPackage = (...names: readonly string[]): string =>
     `import { ${[...more, ...names].sort(byName).join(', ')} } from 'stormglass';`;
   const vitest = "import { test } from 'vitest';";
+  if (ref.from === 'catalogue' && ref.name === serveName)
+    return { imports: [fromPackage('expectHolds', 'serveScenario'), vitest], expression: 'serveScenario()' };
   if (ref.from === 'catalogue') {
     const expression = `catalogue.find(({ name }) => name === ${literal(ref.name)})!.scenario`;
     return { imports: [fromPackage('catalogue', 'expectHolds'), vitest], expression };

@@ -13,12 +13,19 @@ interface Write {
 }
 
 const prefix = 'keys/';
-/** The index up to which the watch has reported the changes. */
-let watched = 0;
+/** The index at which the watch began, and the index up to which it has reported the changes. */
+let [listed, watched] = [0, 0];
 
 export const get = ({ key }: Pick<Write, 'key'>): Promise<unknown> => group.get(key);
 
-export const remove = ({ key }: Pick<Write, 'key'>): Promise<unknown> => group.delete(key);
+/** Only `execute` tells the index of a deletion. */
+export async function remove({ key }: Pick<Write, 'key'>): Promise<unknown> {
+  const { outcome, value, place } = await group.execute({ f: 'delete', key });
+  if (outcome !== 'ok') throw Object.assign(new Error(`the deletion of ${key} got no response`), { outcome });
+  if ((value as { readonly existed?: boolean }).existed === true && place > 0)
+    record('written', { index: place, key, value: null });
+  return value;
+}
 
 export async function put({ key, value }: Write): Promise<{ readonly version: number }> {
   const response = await group.put(key, value).catch(noteFailure(value));
@@ -44,6 +51,7 @@ function noteFailure(value: string): (error: OperationError) => never {
 export async function catchUp(): Promise<void> {
   const { version } = await put({ key: `${prefix}mark`, value: randomUUID() });
   while (watched < version) await sleep(50);
+  if (listed >= version) throw new Error(`the watch began again at index ${listed}, after the write`);
 }
 
 /** A new client finds the group, writes a large ephemeral key, and leaves. */
@@ -65,7 +73,7 @@ export async function visit({
 }
 
 async function watchKeys(): Promise<void> {
-  watched = (await group.list(prefix)).index;
+  watched = listed = (await group.list(prefix)).index;
   for await (const change of group.watch({ prefix }, { after: watched })) {
     const { index, key } = change as KeyChange;
     record('watched', { after: watched, index, key, value: 'value' in change ? change.value : null });
@@ -74,9 +82,11 @@ async function watchKeys(): Promise<void> {
 }
 
 /** The listing fails without a quorum, and the watch falls behind when all replicas restart. */
+const expectedEnds = ['FAILED', 'UNKNOWN', 'WATCH_BEHIND'];
+
 function keepWatching(): void {
   watchKeys().catch((error: unknown) => {
-    if (!(error instanceof OperationError)) throw error;
+    if (!(error instanceof OperationError && expectedEnds.includes(error.code))) throw error;
     setTimeout(keepWatching, 100);
   });
 }

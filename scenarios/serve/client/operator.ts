@@ -32,6 +32,7 @@ export async function groupRecovers(): Promise<void> {
 
 async function requireHealthy(): Promise<void> {
   await catchUp();
+  await replaceFounder();
   const { health, alarms, replicas } = await groupStatus(options);
   const problems = replicas.flatMap(({ address, problem }) =>
     problem === null ? [] : `${address}: ${problem}`,

@@ -17,7 +17,7 @@ export function isOwnCode(file: string): boolean {
 const simulator = slashed(fileURLToPath(new URL('../../', import.meta.url)));
 
 /**
- * Whether a program is a part of the simulator, as its servers are. `stormglass serve` is not: it is judged
+ * Whether a program is a part of the simulator, as its servers are. `stormglass serve` is not: faults hit it
  * like a user's program.
  */
 export function isBuiltInProgram(entry: string): boolean {

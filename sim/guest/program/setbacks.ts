@@ -8,6 +8,6 @@ export class Setbacks {
   readonly unknownHosts = new Set<string>();
   /** Where the last attempt to connect was refused: `localhost:6379`, `db:3306`. */
   readonly closedPorts = new Set<string>();
-  /** Where they have listened themselves. A refusal there was too early or too late, and no wrong address. */
+  /** Where they have listened themselves. A refusal there does not mean that the address is wrong. */
   readonly ownPorts = new Set<string>();
 }
