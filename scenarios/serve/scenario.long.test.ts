@@ -3,8 +3,10 @@ import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import { program, programOfCheckout, root, runNode } from '../cli/installed-package.test-support.ts';
 import { projectOf } from '../dev/documents/manual.test-support.ts';
 
+const recipe = projectOf(['recipes/replicated-service'], []);
+
 test('serve passes without a warning, and has the same hash in another installation and folder', () => {
-  const words = ['run', 'serve', '--first', '2', '--seeds', '3', '--workers', '1', '--out', folderWith({})];
+  const words = ['run', 'serve', '--first', '4', '--seeds', '2', '--workers', '1', '--out', folderWith({})];
   const runs = [runNode(root, [programOfCheckout, ...words]), runNode(folderWith({}), [program, ...words])];
   for (const { code, out, err } of runs) {
     expect(code, out + err).toBe(0);
@@ -15,5 +17,5 @@ test('serve passes without a warning, and has the same hash in another installat
 }, 600_000);
 
 test('the recipe passes', async () => {
-  await projectOf(['recipes/replicated-service'], []).expectToHold('group-scenario.ts', 3);
+  await recipe.expectToHold('group-scenario.ts', 3);
 });
