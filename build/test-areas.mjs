@@ -17,7 +17,7 @@ export const areas = {
   pages: ['scenarios/engine/page'],
   engine: ['scenarios/engine', 'scenarios/testing'],
   backend: ['scenarios/backend', 'scenarios/dev/programs'],
-  raft: ['scenarios/raft', 'scenarios/dev/corpus'],
+  raft: ['scenarios/raft', 'scenarios/serve', 'scenarios/dev/corpus'],
   cli: ['scenarios/cli'],
   docs: ['scenarios/dev/documents', 'scenarios/dev/examples'],
   dev: ['scenarios/dev', 'build'],

@@ -76,6 +76,8 @@ test('all other blocks type-check', () => {
       "figure-8.ts",
       "graceful-client.ts",
       "graceful-shop.ts",
+      "group-client.ts",
+      "group-scenario.ts",
       "hall.ts",
       "highest.ts",
       "invoice-numbers.ts",
