@@ -6,7 +6,7 @@ import { projectOf } from '../dev/documents/manual.test-support.ts';
 const recipe = projectOf(['recipes/replicated-service'], []);
 
 test('serve passes without a warning, and has the same hash in another installation and folder', () => {
-  const words = ['run', 'serve', '--first', '4', '--seeds', '2', '--workers', '1', '--out', folderWith({})];
+  const words = ['run', 'serve', '--seeds', '2', '--workers', '1', '--out', folderWith({})];
   const runs = [runNode(root, [programOfCheckout, ...words]), runNode(folderWith({}), [program, ...words])];
   for (const { code, out, err } of runs) {
     expect(code, out + err).toBe(0);
