@@ -1,8 +1,17 @@
 import { spawn } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import fs, {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { DataFolder } from './data-folder.ts';
 import type { Founding } from './folder-fit.ts';
 
@@ -40,6 +49,19 @@ describe('a folder', () => {
     const third = DataFolder.open(path, 'c', 1, founding(3));
     expect(third).toMatchObject({ boot: 3, instance });
     third.release();
+  });
+
+  test('is durable with all its new parents', () => {
+    const synced: number[] = [];
+    const spy = vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => void synced.push(fs.fstatSync(fd).ino));
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      spy.mockRestore();
+      syncBuiltinESMExports();
+    });
+    DataFolder.open(join(root, 'a/b/c/'), 'c', 1, founding(3)).release();
+    const isSynced = (path: string) => synced.includes(fs.statSync(join(root, path)).ino);
+    expect(['..', '.', 'a', 'a/b', 'a/b/c'].filter(isSynced)).toEqual(['.', 'a', 'a/b', 'a/b/c']);
   });
 
   test('remembers the peers that it met', () => {

@@ -15,20 +15,12 @@
  * last: if it exists, the others do.
  */
 import { randomInt, randomUUID } from 'node:crypto';
-import {
-  closeSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { levels, ownLevel } from '../level.ts';
 import type { Disk } from '../ports.ts';
 import { segmentsAmong } from '../wal/file-names.ts';
+import { makeFolderDurably, syncFolder } from './durable-folder.ts';
 import { errorOfBan } from './folder-bans.ts';
 import type { Ban } from './folder-bans.ts';
 import { requireFit } from './folder-fit.ts';
@@ -115,7 +107,7 @@ export class DataFolder {
    */
   static open(path: string, cluster: string, replica: number, founding: Founding): DataFolder {
     try {
-      mkdirSync(path, { recursive: true });
+      makeFolderDurably(path);
       const lock = LockFile.take(path);
       try {
         return new DataFolder(path, lock, openLocked(path, cluster, replica, founding));
@@ -275,7 +267,7 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
  */
 export function requireUsable(path: string, write?: () => void): void {
   try {
-    mkdirSync(path, { recursive: true });
+    makeFolderDurably(path);
     const lock = LockFile.take(path);
     try {
       if (readJson(path, 'identity.json') !== null) {
@@ -367,14 +359,5 @@ export function writeDurably(path: string, name: string, value: unknown): void {
     syncFolder(path);
   } catch (error) {
     throw unusable(path, error);
-  }
-}
-
-export function syncFolder(path: string): void {
-  const folder = openSync(path, 'r');
-  try {
-    fsyncSync(folder);
-  } finally {
-    closeSync(folder);
   }
 }

@@ -6,7 +6,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { levels } from '../../level.ts';
-import { syncFolder } from '../data-folder.ts';
+import { syncFolder } from '../durable-folder.ts';
 import { adviceAfter } from '../disk-advice.ts';
 import { HostError, systemCode } from '../host-error.ts';
 import { headerIn, isWhole } from './backup-file.ts';
