@@ -3,6 +3,7 @@
  * time, so worlds replay it.
  */
 import { crc32c } from './bytes.ts';
+import { never } from './never.ts';
 
 /** Work that may be interrupted at each `yield`. */
 export type Steps<Result = void> = Generator<void, Result, void>;
@@ -10,13 +11,19 @@ export type Steps<Result = void> = Generator<void, Result, void>;
 /** A slice copies or sums this many times the bytes that it could encode. */
 export const copyFactor = 4;
 
+/** Encoding this takes a few milliseconds. */
+const defaultSliceBytes = 256 * 1_024;
+/** Slices begin at least this far apart. Real timers are no finer. */
+const sliceEveryUs = 1_000;
+
 /** The unfinished work of one replica. Its jobs take turns. */
 export class Slices {
   /** Bytes that one slice encodes or decodes. */
   readonly bytes: number;
   readonly #jobs: Steps[] = [];
+  #earliestUs = 0;
 
-  constructor(bytes: number) {
+  constructor(bytes = defaultSliceBytes) {
     this.bytes = bytes;
   }
 
@@ -27,11 +34,14 @@ export class Slices {
     return false;
   }
 
-  get areLeft(): boolean {
-    return this.#jobs.length > 0;
+  /** When the next slice is due; `never` if all jobs are done. */
+  get dueUs(): number {
+    return this.#jobs.length > 0 ? this.#earliestUs : never;
   }
 
-  runNext(): void {
+  runIfDue(now: number): void {
+    if (now < this.#earliestUs) return;
+    this.#earliestUs = now + sliceEveryUs;
     const job = this.#jobs.shift();
     if (job !== undefined) this.start(job);
   }

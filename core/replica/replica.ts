@@ -34,9 +34,9 @@ import type { ProposedCommand } from '../raft/replication.ts';
 import { raftRules } from '../raft/rules.ts';
 import type { Role } from '../raft/state.ts';
 import { never } from '../never.ts';
-import { atOnce, copyFactor, Slices } from '../slices.ts';
-import type { Steps } from '../slices.ts';
+import { atOnce, Slices } from '../slices.ts';
 import { Applier } from './applier.ts';
+import { Backlog } from './backlog.ts';
 import { Changes } from './changes.ts';
 import { Reads } from './reads.ts';
 import { Replies } from './replies.ts';
@@ -53,12 +53,6 @@ const raftTimer = 0;
 const wakeInput = { kind: 'wake' } as const;
 /** Bound of the clocks' drift, in parts per million. */
 const defaultRhoPpm = 10_000;
-/** Encoding this takes a few milliseconds. */
-const defaultSliceBytes = 256 * 1_024;
-/** Applying an entry takes about as long as decoding this many bytes of a snapshot. */
-const sliceBytesPerEntry = 128;
-/** Slices begin at least this far apart. Real timers are no finer. */
-const sliceEveryUs = 1_000;
 
 /** A replica's role, and the indexes of its log. */
 export interface ReplicaProgress {
@@ -76,7 +70,6 @@ export class Replica implements Process {
   readonly #replies: Replies;
   readonly #applier: Applier;
   readonly #slices: Slices;
-  readonly #entriesPerSlice: number;
   readonly #memberHosts: MemberHosts | undefined;
   /** The highest level of an entry or a snapshot that this boot has met. */
   #level: number = levels.first;
@@ -85,13 +78,11 @@ export class Replica implements Process {
   /** Recovery's own writes are durable, so votes and acknowledgements may be sent. */
   #ready = false;
   #armedAt = -1;
-  /** The next slice runs no earlier. */
-  #sliceAt = 0;
-  #isApplyingPaused = false;
   // These parts are missing if recovery failed. The replica has stopped then.
   #wal!: Wal;
   #raft!: RaftNode;
   #snapshots!: Snapshots;
+  #backlog!: Backlog;
   #reads!: Reads;
   #watches!: Watches;
   #transfers!: Transfers;
@@ -114,8 +105,7 @@ export class Replica implements Process {
     this.#ports = ports;
     this.#replies = new Replies(ports);
     this.#applier = new Applier(ports, machine, deadlines, this.#replies, options);
-    this.#slices = new Slices(options.snapshotSliceBytes ?? defaultSliceBytes);
-    this.#entriesPerSlice = Math.ceil(this.#slices.bytes / sliceBytesPerEntry);
+    this.#slices = new Slices(options.snapshotSliceBytes);
     this.#memberHosts = options.memberHosts;
     try {
       this.#recover(options);
@@ -175,6 +165,7 @@ export class Replica implements Process {
     this.#wal = wal;
     this.#raft = raft;
     this.#snapshots = new Snapshots(parts, options);
+    this.#backlog = new Backlog(parts, this.#snapshots);
     this.#watches = new Watches(parts, options.watchRules ?? watchRules);
     this.#reads = new Reads(parts, this.#watches);
     this.#transfers = new Transfers(parts);
@@ -263,10 +254,7 @@ export class Replica implements Process {
       const now = this.#ports.clock.monotonicUs();
       this.#raft.step(now, wakeInput);
       if (this.#raft.role === 'leader') this.#proposeExpiry(now);
-      if (now >= this.#sliceAt) {
-        this.#sliceAt = now + sliceEveryUs;
-        this.#slices.runNext();
-      }
+      this.#slices.runIfDue(now);
       this.#flush(now);
     } catch (error) {
       this.#fail(error);
@@ -339,7 +327,7 @@ export class Replica implements Process {
   #flush(now: number): void {
     const raft = this.#raft;
     if (this.#emittedMembers !== null) this.#emitMembers();
-    if (this.#applier.applied < raft.commitIndex) this.#applyCommitted(now);
+    if (this.#applier.applied < raft.commitIndex) this.#backlog.applySlice(now);
     // This code runs after every input, and usually no part has work. These checks cost less than the calls.
     if (this.#reads.areDue) this.#reads.answer(now);
     if (this.#watches.areDue) this.#watches.answer(now);
@@ -350,31 +338,12 @@ export class Replica implements Process {
     if (snapshotsWork) this.#snapshots.attend();
     if (snapshotsWork || raft.writePending || raft.repairing) this.#writeLog();
     raft.outbox.drain(this.#ports.transport);
-    const deadline = Math.min(this.#nextDeadline(now), this.#slices.areLeft ? this.#sliceAt : never);
+    const deadline = Math.min(this.#nextDeadline(now), this.#slices.dueUs);
     if (deadline !== this.#armedAt) {
       this.#armedAt = deadline;
       if (deadline === never) this.#ports.timers.cancel(raftTimer);
       else this.#ports.timers.set(raftTimer, deadline);
     }
-  }
-
-  #applyCommitted(now: number): void {
-    const raft = this.#raft;
-    const applier = this.#applier;
-    if (this.#isApplyingPaused) return;
-    const last = Math.min(raft.commitIndex, applier.applied + this.#entriesPerSlice);
-    const bytesMax = applier.appliedBytes + this.#slices.bytes * copyFactor;
-    while (applier.applied < last && applier.appliedBytes < bytesMax)
-      applier.apply(now, raft.entryAt(applier.applied + 1));
-    this.#snapshots.takeIfDue();
-    if (applier.applied < raft.commitIndex) this.#slices.start(this.#pauseApplying());
-  }
-
-  /** After a restart, the whole log is committed at once. It is applied in slices, too. */
-  *#pauseApplying(): Steps {
-    this.#isApplyingPaused = true;
-    yield;
-    this.#isApplyingPaused = false;
   }
 
   /** A leader that sleeps looks after what expires. */

@@ -1,4 +1,5 @@
 /** Collects the records of one write in a buffer, and counts their sequence. */
+import { brokenInvariant } from '../errors.ts';
 import type { EntryKind } from '../observe.ts';
 import type { Entry } from '../raft/entry.ts';
 import { alignment, headerBytes, putSegmentHeader, recordBytes, RecordHeaders } from './record.ts';
@@ -59,7 +60,7 @@ export class RecordBuffer {
   }
 
   putEntry({ kind, index, term, body, sum }: Entry, after: number): number {
-    if (index !== after + 1) throw new Error(`invariant broken: entry ${index} written after ${after}`);
+    if (index !== after + 1) throw brokenInvariant(`entry ${index} written after ${after}`);
     this.put('entry', kind, index, term, body, sum);
     return index;
   }

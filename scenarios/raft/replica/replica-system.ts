@@ -108,7 +108,7 @@ export interface ReplicaDraws {
   readonly chunkBytes?: Range;
   /** Chunks of a snapshot in flight to one follower (default 4). */
   readonly windowChunks?: Range;
-  /** Bytes of a snapshot that a replica encodes in one event (default 512 KiB). */
+  /** Bytes of a snapshot that a replica encodes in one event (default 256 KiB). */
   readonly sliceBytes?: Range;
   /** Limit of pending reads at one replica (default 1,024). */
   readonly pendingReads?: Range;
