@@ -1,19 +1,12 @@
 /**
  * `npm run bench`: measures speed, section by section. No figure is a pass or a failure, but figures are void
  * if a world did too little.
- *
- * - `--only checker,host`, `--repeats`, `--seeds` and `--json` as in `stormglass consensus-bench`.
- * - `--only-chaos` is short for `--only standard-chaos`.
- * - `--clients 64 --bytes 100 --seconds 0.6` is the load of the section `host`.
- * - `--bugs vote-not-persisted,no-fence` are the planted bugs for the section `shrink`, instead of all.
- * - An argument without an option is a folder of recorded histories for the section `checker`
- *   (checker/recorded.ts).
- * - `--renew` commits the hash of standard-chaos. Use it only after a change that is meant to change runs.
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { nearest } from '../../../core/text/nearest.ts';
 import { formatBadInput } from '../../../reports/terminal/terminal.ts';
+import { hanging } from '../../../reports/words/figures.ts';
 import { style } from '../../../reports/words/style.ts';
 import { bugs } from '../../raft/bugs/all.ts';
 import { standardChaosLasting } from '../../raft/catalogue/standard-chaos.ts';
@@ -27,6 +20,20 @@ import { chaosMs, chaosSeeds, goldenPath } from './sections/standard-chaos.ts';
 
 const command = 'npm run bench --';
 
+const usage = `Usage: ${command} [OPTIONS] [FOLDER]
+
+  --only A,B     run only these sections
+  --only-chaos   short for --only standard-chaos
+  --repeats N, --seeds N, --json
+                 as in stormglass consensus-bench
+  --clients N, --bytes N, --seconds N
+                 the load of the section host
+  --bugs A,B     the planted bugs of the section shrink (default: all)
+  --renew        store the hash of standard-chaos, after an intended change
+  FOLDER         recorded histories for the section checker
+
+${hanging('Sections: ', allSections.map(({ name }) => name).join(', ')).join('\n')}`;
+
 async function main(): Promise<number> {
   const text = { type: 'string' } as const;
   const flag = { type: 'boolean', default: false } as const;
@@ -36,6 +43,7 @@ async function main(): Promise<number> {
       repeats: text,
       seeds: text,
       json: flag,
+      help: flag,
       'only-chaos': flag,
       renew: flag,
       clients: text,
@@ -45,6 +53,10 @@ async function main(): Promise<number> {
     },
     allowPositionals: true,
   });
+  if (values.help) {
+    console.log(usage);
+    return 0;
+  }
   if (values.renew) {
     const { hash } = runSeeds(standardChaosLasting(chaosMs), chaosSeeds);
     writeFileSync(goldenPath, `${hash}\n`);
@@ -91,10 +103,15 @@ function bugIdsOf(given: string | undefined): readonly string[] | undefined {
   ]);
 }
 
+function isBadOption(error: unknown): error is Error {
+  return error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS');
+}
+
 try {
   process.exitCode = await main();
 } catch (error) {
-  if (!(error instanceof InputError)) throw error;
-  console.error(formatBadInput(error.problem, style(false)).join('\n'));
+  if (error instanceof InputError) console.error(formatBadInput(error.problem, style(false)).join('\n'));
+  else if (isBadOption(error)) console.error(`${error.message}\n\n${usage}`);
+  else throw error;
   process.exitCode = 2;
 }

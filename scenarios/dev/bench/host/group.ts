@@ -7,7 +7,7 @@ import { built } from '../own-process.ts';
 import { freePorts } from './free-ports.ts';
 import { drive } from './load.ts';
 import type { Throughput } from './load.ts';
-import type { ReplicaCounts } from './replica.ts';
+import type { ReplicaCounts, ReplicaSettings } from './replica.ts';
 import type { LoadedSystem } from './under-load.ts';
 
 const REPLICAS = 3;
@@ -22,31 +22,46 @@ export interface GroupThroughput extends Throughput {
 
 export class HostGroup implements LoadedSystem {
   readonly peers: readonly string[];
-  readonly #children: readonly ChildProcess[];
+  readonly #children: ChildProcess[] = [];
+  readonly #folder: string;
+  readonly #watchesPauses: boolean;
 
-  private constructor(peers: readonly string[], children: readonly ChildProcess[]) {
+  private constructor(peers: readonly string[], folder: string, watchesPauses: boolean) {
     this.peers = peers;
-    this.#children = children;
+    this.#folder = folder;
+    this.#watchesPauses = watchesPauses;
+    for (const address of peers) this.#fork(address);
+  }
+
+  /** @param folder an empty folder; the caller removes it */
+  static async start(folder: string, { watchesPauses = false } = {}): Promise<HostGroup> {
+    return new HostGroup(await freeAddresses(REPLICAS), folder, watchesPauses);
+  }
+
+  /** Starts a replica that waits until a change of members adds it. @returns its address */
+  async startSpare(): Promise<string> {
+    const address = (await freeAddresses(1))[0]!;
+    this.#fork(address);
+    return address;
   }
 
   /**
-   * Starts the processes in their own process group, so that Ctrl-C for the benchmark does not kill them
-   * under load. They end when the benchmark ends.
-   * @param folder an empty folder; the caller removes it
+   * A replica has its own process group, so that Ctrl-C for the benchmark does not kill it under load. It
+   * ends when the benchmark ends.
    */
-  static async start(folder: string, { watchesPauses = false } = {}): Promise<HostGroup> {
-    const peers = (await freePorts(REPLICAS)).map((port) => `127.0.0.1:${port}`);
-    const children = peers.map((_, id) =>
-      fork(
-        built('host/replica'),
-        [String(id), peers.join(','), join(folder, `replica-${id}`), String(watchesPauses)],
-        {
-          detached: true,
-          stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-        },
-      ),
+  #fork(address: string): void {
+    const settings: ReplicaSettings = {
+      address,
+      founders: this.peers,
+      folder: join(this.#folder, `replica-${this.#children.length}`),
+      watchesPauses: this.#watchesPauses,
+    };
+    this.#children.push(
+      fork(built('host/replica'), [JSON.stringify(settings)], {
+        detached: true,
+        stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+      }),
     );
-    return new HostGroup(peers, children);
   }
 
   /**
@@ -93,6 +108,10 @@ export class HostGroup implements LoadedSystem {
   counts(): Promise<readonly ReplicaCounts[]> {
     return Promise.all(this.#children.map(countsOf));
   }
+}
+
+async function freeAddresses(count: number): Promise<string[]> {
+  return (await freePorts(count)).map((port) => `127.0.0.1:${port}`);
 }
 
 function isGone(child: ChildProcess): boolean {

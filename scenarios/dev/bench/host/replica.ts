@@ -2,7 +2,8 @@
  * Runs a replica as a process for the benchmark, like `stormglass serve`. It also reports
  * `ReplicaCounts` to its parent.
  */
-import { FileDisk, startReplica } from '../../../../core/host/index.ts';
+import { FileDisk, joinGroup, startReplica } from '../../../../core/host/index.ts';
+import type { HostOptions } from '../../../../core/host/index.ts';
 import { watchPauses } from './pauses.ts';
 
 /** The answer to any message. */
@@ -16,19 +17,29 @@ export interface ReplicaCounts {
   readonly peakMegabytes: number;
 }
 
-const [id, peers, folder, watchesPauses] = process.argv.slice(2) as [string, string, string, string];
-const longestPause = watchesPauses === 'true' ? watchPauses() : (): number => 0;
+/** The argument of the process, as JSON. */
+export interface ReplicaSettings {
+  /** If it is none of the founders, the replica joins them. */
+  readonly address: string;
+  readonly founders: readonly string[];
+  readonly folder: string;
+  readonly watchesPauses: boolean;
+}
+
+const { address, founders, folder, watchesPauses } = JSON.parse(process.argv[2]!) as ReplicaSettings;
+const longestPause = watchesPauses ? watchPauses() : (): number => 0;
 let fsyncs = 0;
-const running = await startReplica({
-  id: Number(id),
-  peers: peers.split(','),
-  folder,
-  disk: (root, ended) =>
-    new FileDisk(root, (token, error) => {
-      fsyncs += 1;
-      ended(token, error);
-    }),
-});
+const disk: NonNullable<HostOptions['disk']> = (root, ended) =>
+  new FileDisk(root, (token, error) => {
+    fsyncs += 1;
+    ended(token, error);
+  });
+// The benchmark has ended, and nobody needs the folder any more.
+process.on('disconnect', () => process.exit());
+if (!process.connected) process.exit();
+const running = await (founders.includes(address)
+  ? startReplica({ id: founders.indexOf(address), peers: founders, folder, disk })
+  : joinGroup({ address, join: founders, folder, disk }));
 process.on('message', () => {
   const { leader, term } = running;
   const peakMegabytes = process.resourceUsage().maxRSS / 1_024;
@@ -40,5 +51,3 @@ process.on('message', () => {
     peakMegabytes,
   } satisfies ReplicaCounts);
 });
-// The benchmark has ended.
-process.on('disconnect', () => void running.stop());
