@@ -25,7 +25,8 @@ export async function groupRecovers(): Promise<void> {
     try {
       return await requireHealthy();
     } catch (error) {
-      if (performance.now() > endMs) throw error;
+      // A wrong response stays wrong, even if the next one is right.
+      if (error instanceof assert.AssertionError || performance.now() > endMs) throw error;
     }
   }
 }
