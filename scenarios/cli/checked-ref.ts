@@ -6,6 +6,7 @@ import { InputError } from '../engine/input/input-error.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
 import { refOf } from '../engine/replay/repro-file.ts';
 import type { Repro } from '../../reports/result/repro.ts';
+import { sourceOf } from '../engine/project/scenario-ref.ts';
 import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { pick } from './select.ts';
 
@@ -16,10 +17,6 @@ export async function checkedRef(
   watchdogMs: number,
 ): Promise<ScenarioRef> {
   const ref = refOf(repro, args.scenario ?? null);
-  const source =
-    ref.from === 'file'
-      ? { from: 'file' as const, file: ref.file }
-      : { from: 'catalogue' as const, names: [ref.name] };
   if (ref.from === 'file' && !existsSync(ref.file)) {
     throw new InputError(
       'SCENARIO_GONE',
@@ -27,7 +24,7 @@ export async function checkedRef(
       [`try: npx stormglass replay ${args.what} --scenario FILE, from the folder that it was recorded in`],
     );
   }
-  const known = await describeSources([source], acquireWorker, watchdogMs);
+  const known = await describeSources([sourceOf(ref)], acquireWorker, watchdogMs);
   const exact = known.find((s) => s.name === ref.name && s.ref.exportName === ref.exportName);
   if (exact !== undefined) return exact.ref;
   if (ref.from === 'file' && known.every((s) => s.name !== ref.name)) {

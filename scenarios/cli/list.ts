@@ -1,21 +1,19 @@
 /** `stormglass list`: prints the scenarios, what each one tries, and what it must reach. */
-import { resolve } from 'node:path';
 import { counted, hanging } from '../../reports/words/figures.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import { defaultWatchdogMs, describeSources } from '../engine/campaign/campaign.ts';
 import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import type { ArgumentsOf } from './commands.ts';
-import { pick } from './select.ts';
+import { pick, userSources } from './select.ts';
 import { serveName } from '../engine/project/scenario-ref.ts';
-import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
+import type { ScenarioDescription } from '../engine/project/scenario-ref.ts';
 import { Outlet } from '../engine/output/outlet.ts';
 
 export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const outlet = new Outlet(args.color, args.json);
   const config = await loadConfig(process.cwd());
   const watchdogMs = config.config.eventLimitMs ?? defaultWatchdogMs;
-  const files = args.scenario === undefined ? config.files : [resolve(args.scenario)];
-  const sources: Source[] = files.map((file) => ({ from: 'file', file }));
+  const sources = userSources(args.scenario, config);
   // The user's scenarios come first; those of the catalogue can always be run by name. Bun runs no programs.
   if (args.scenario === undefined)
     sources.push({ from: 'catalogue', names: process.versions['bun'] === undefined ? [serveName] : [] });

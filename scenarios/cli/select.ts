@@ -22,11 +22,16 @@ export async function selectScenarios(
   acquire: AcquireWorker,
   watchdogMs: number,
 ): Promise<readonly ScenarioDescription[]> {
-  const files = file === undefined ? config.files : [resolve(file)];
-  const own: Source[] = files.map((path) => ({ from: 'file', file: path }));
+  const own = userSources(file, config);
   const sources: Source[] =
     own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue', names }];
   return pick(names, await describeSources(sources, acquire, watchdogMs));
+}
+
+/** @param file the value of `--scenario` */
+export function userSources(file: string | undefined, config: LoadedConfig): Source[] {
+  const files = file === undefined ? config.files : [resolve(file)];
+  return files.map((path) => ({ from: 'file', file: path }));
 }
 
 /**

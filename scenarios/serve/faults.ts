@@ -45,7 +45,7 @@ const blackout: Nemesis = {
 /** A restart hides a hang, so each of these faults is absent from more than half of the runs. */
 const seldom = { everyMs: [1, 50_000] } as const;
 
-export const faults: readonly Nemesis[] = [
+export const faults = (): readonly Nemesis[] => [
   // The fault sweep does not know the protocol of the core.
   ...production({ without: ['sweep'] }),
   crashes({ ...seldom, power: 1, aimedAtFsync: 1 }),

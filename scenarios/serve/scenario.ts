@@ -38,20 +38,24 @@ const system = (): ReturnType<typeof services> =>
 
 const keyOf = ({ random }: CallContext): string => `keys/${random.below(3)}`;
 
-const workload = calls(
-  {
-    get: (call) => ({ key: keyOf(call) }),
-    put: (call) => ({ key: keyOf(call), value: call.unique() }),
-    create: (call) => ({ f: 'cas', key: keyOf(call), version: 0, value: call.unique() }),
-    remove: (call) => ({ f: 'delete', key: keyOf(call) }),
-    catchUp: {},
-    work: ({ random }) => ({ workMs: random.below(4) === 0 ? 1_500 : 50 }),
-    lead: ({ random }) => ({ workMs: random.below(300) }),
-    visit: ({ unique, random }) => ({ name: unique(), bytes: random.below(30_000) }),
-    replaceFounder: {},
-  },
-  { thinkMs: [100, 400], weights: { get: 12, put: 12, create: 3, remove: 3, catchUp: 2, work: 3, visit: 2 } },
-);
+const workload = (): ReturnType<typeof calls> =>
+  calls(
+    {
+      get: (call) => ({ key: keyOf(call) }),
+      put: (call) => ({ key: keyOf(call), value: call.unique() }),
+      create: (call) => ({ f: 'cas', key: keyOf(call), version: 0, value: call.unique() }),
+      remove: (call) => ({ f: 'delete', key: keyOf(call) }),
+      catchUp: {},
+      work: ({ random }) => ({ workMs: random.below(4) === 0 ? 1_500 : 50 }),
+      lead: ({ random }) => ({ workMs: random.below(300) }),
+      visit: ({ unique, random }) => ({ name: unique(), bytes: random.below(30_000) }),
+      replaceFounder: {},
+    },
+    {
+      thinkMs: [100, 400],
+      weights: { get: 12, put: 12, create: 3, remove: 3, catchUp: 2, work: 3, visit: 2 },
+    },
+  );
 
 /** The scenario `serve` of the catalogue. It runs programs, so `catalogue` does not hold it. */
 export function serveScenario(): Scenario {
@@ -60,8 +64,8 @@ export function serveScenario(): Scenario {
     summary:
       'The command serve and its clients run as programs, through power cuts, full disks, deployments and a change of members. It runs only if you name it.',
     process: system(),
-    workload,
-    faults,
+    workload: workload(),
+    faults: faults(),
     properties: [
       ...healthy(),
       linearizable('register'),

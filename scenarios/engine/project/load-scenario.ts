@@ -10,7 +10,7 @@ import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { importTypeScript } from './import-typescript.ts';
-import { serveName } from './scenario-ref.ts';
+import { serveName, sourceOf } from './scenario-ref.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from './scenario-ref.ts';
 
 const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
@@ -33,9 +33,7 @@ export async function loadSource(source: Source): Promise<LoadedScenario[]> {
  * @throws InputError as `loadSource`, and SCENARIO_GONE if it is no longer there
  */
 export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
-  const source: Source =
-    ref.from === 'catalogue' ? { from: 'catalogue', names: [ref.name] } : { from: 'file', file: ref.file };
-  const all = await loadSource(source);
+  const all = await loadSource(sourceOf(ref));
   const found =
     all.find((s) => s.ref.name === ref.name && s.ref.exportName === ref.exportName) ??
     all.find((s) => s.ref.name === ref.name);

@@ -21,6 +21,10 @@ export type Source =
   | { readonly from: 'catalogue'; readonly names?: readonly string[] }
   | { readonly from: 'file'; readonly file: string };
 
+export function sourceOf({ from, name, file }: ScenarioRef): Source {
+  return from === 'file' ? { from, file } : { from, names: [name] };
+}
+
 /** Facts about a scenario that need no run. */
 export interface ScenarioDescription {
   readonly ref: ScenarioRef;
