@@ -221,7 +221,7 @@ export default tseslint.config(
   ...tseslint.configs.recommended,
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
-    // Prettier wraps code, but not comments. The hashes of test programs depend on their line numbers.
+    // The formatter wraps code, but not comments. The hashes of test programs depend on their line numbers.
     ignores: ['scenarios/dev/{real-bugs/programs,released,programs}/**'],
     rules: {
       'max-len': [

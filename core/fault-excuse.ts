@@ -9,4 +9,9 @@
  * - `broken-connections`: a connection that it broke may fail a call at any later time.
  */
 export type FaultExcuse =
-  'nothing' | 'message-delay' | 'host-delay' | 'failed-calls' | 'restarts' | 'broken-connections';
+  | 'nothing'
+  | 'message-delay'
+  | 'host-delay'
+  | 'failed-calls'
+  | 'restarts'
+  | 'broken-connections';

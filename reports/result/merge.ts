@@ -17,7 +17,11 @@ export interface NamedResult {
 }
 
 export type ShardErrorCode =
-  'BAD_RESULT' | 'SHARD_OTHER_COMMIT' | 'SHARD_OTHER_CONFIGURATION' | 'SHARD_OVERLAP' | 'SHARD_MISSING';
+  | 'BAD_RESULT'
+  | 'SHARD_OTHER_COMMIT'
+  | 'SHARD_OTHER_CONFIGURATION'
+  | 'SHARD_OVERLAP'
+  | 'SHARD_MISSING';
 
 /** Thrown for results that cannot be added up; `next` is what to do about it. */
 export class ShardError extends Error {

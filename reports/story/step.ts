@@ -14,7 +14,15 @@ export const sentenceMax = 90;
 export const programSentenceMax = 480;
 /** The reason why the timeline contains a step: see `rules.ts`. */
 export type StoryRule =
-  'conflict' | 'operation' | 'entry' | 'election' | 'host' | 'fault' | 'object' | 'message' | 'near';
+  | 'conflict'
+  | 'operation'
+  | 'entry'
+  | 'election'
+  | 'host'
+  | 'fault'
+  | 'object'
+  | 'message'
+  | 'near';
 
 /** One step of the timeline that leads to a violation. */
 export interface StoryStep {

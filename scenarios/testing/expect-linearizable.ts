@@ -32,7 +32,8 @@ export interface ExpectLinearizableOptions extends CheckOptions {
 
 /** A history, or a recorder of one. */
 export type JudgedHistory<Op = unknown, Value = unknown> =
-  readonly Operation<Op, Value>[] | { operations(): readonly Operation<Op, Value>[] };
+  | readonly Operation<Op, Value>[]
+  | { operations(): readonly Operation<Op, Value>[] };
 
 /**
  * Thrown by `expectLinearizable`. `NOT_LINEARIZABLE`: no order explains the history. `UNDECIDED`: the budget

@@ -33,7 +33,9 @@ export interface Uncounted {
 export function dottedOf(operation: Operation): Dotted | null {
   const op = operation.op as { f?: unknown; key?: unknown; actor?: unknown } | null;
   const answer = operation.value as
-    { context?: { clock?: unknown }; done?: unknown; rejected?: unknown; error?: unknown } | null | undefined;
+    | { context?: { clock?: unknown }; done?: unknown; rejected?: unknown; error?: unknown }
+    | null
+    | undefined;
   if (operation.outcome !== 'ok' || typeof op !== 'object' || typeof op?.f !== 'string') return null;
   const reported = answer?.context?.clock;
   if (!op.f.endsWith('Siblings') || !Array.isArray(reported)) return null;

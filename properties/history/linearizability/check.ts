@@ -91,7 +91,9 @@ export interface NotLinearizable<Op = unknown, Value = unknown> {
 
 /** The verdict on a history. */
 export type CheckResult<Op = unknown, Value = unknown> =
-  Linearizable | Undecided | NotLinearizable<Op, Value>;
+  | Linearizable
+  | Undecided
+  | NotLinearizable<Op, Value>;
 
 /** Enough for any history whose answers show versions. For others it limits the cost. */
 const maxStatesDefault = 4_000_000;

@@ -24,7 +24,9 @@ const heartbeatUs = 50_000;
 export interface DeadlineStarts {
   readonly lease: ObservationOf<'lockGranted'> | ObservationOf<'lockRenewed'>;
   readonly session:
-    ObservationOf<'sessionOpened'> | ObservationOf<'sessionRenewed'> | ObservationOf<'applied'>;
+    | ObservationOf<'sessionOpened'>
+    | ObservationOf<'sessionRenewed'>
+    | ObservationOf<'applied'>;
   readonly wait: ObservationOf<'lockQueued'>;
   readonly barrier: ObservationOf<'barrierArrived'>;
 }

@@ -145,7 +145,8 @@ function propertyOf(
 /** The texts that the suspicion `halfDone` among these properties does not report. */
 export function halfDoneExceptions(properties: readonly Property[]): readonly string[] {
   const halfDone = properties.find(({ id }) => id === checks.halfDone.id) as
-    { readonly rules?: SuspicionRules } | undefined;
+    | { readonly rules?: SuspicionRules }
+    | undefined;
   return halfDone?.rules?.except ?? [];
 }
 

@@ -4,7 +4,11 @@ import type { Exchange } from './har.ts';
 import { writes } from './operations.ts';
 
 export type Reason =
-  'without a response' | 'with a server error' | 'for static files' | 'to other origins' | 'repeated';
+  | 'without a response'
+  | 'with a server error'
+  | 'for static files'
+  | 'to other origins'
+  | 'repeated';
 
 export interface Selection {
   readonly kept: readonly Exchange[];

@@ -12,7 +12,12 @@
  * - `BAD_OPTION`: an option of `recordHistory` is out of bounds
  */
 export type RecordingCode =
-  'CLIENT_BUSY' | 'TIMED_OUT' | 'HISTORY_FULL' | 'NOT_DATA' | 'CLOCK_WENT_BACK' | 'BAD_OPTION';
+  | 'CLIENT_BUSY'
+  | 'TIMED_OUT'
+  | 'HISTORY_FULL'
+  | 'NOT_DATA'
+  | 'CLOCK_WENT_BACK'
+  | 'BAD_OPTION';
 
 /**
  * Thrown, or rejected with, by a recorder and its clients. The message says what happened with which value,

@@ -11,8 +11,7 @@ afterAll(() => void vi.restoreAllMocks());
 const simulated: readonly Kind[] = ['simulated', 'simulated', 'simulated'];
 
 test.concurrent('a master that is gone is replaced', (context) =>
-  expectFailover(context, { servers: 'simulated', sentinels: simulated }),
-);
+  expectFailover(context, { servers: 'simulated', sentinels: simulated }));
 
 /** Times, and what depends on them, are left out. */
 const comparable = (answer: string): string =>

@@ -8,7 +8,8 @@ import { siblings, type SiblingsOp, type SiblingStrategy } from './siblings.ts';
 
 /** The state of a register of either kind. `of` is `null` until the first operation shows the kind. */
 export type Either =
-  { readonly of: AnyModel; readonly state: unknown } | { readonly of: null; readonly state: null };
+  | { readonly of: AnyModel; readonly state: unknown }
+  | { readonly of: null; readonly state: null };
 
 const nothingYet: Either = { of: null, state: null };
 

@@ -81,7 +81,8 @@ function* breakCall(
     quietUs,
   } = given;
   let begun:
-    { readonly run: TrialRun; readonly saved: SavedData; readonly target: string | undefined } | undefined;
+    | { readonly run: TrialRun; readonly saved: SavedData; readonly target: string | undefined }
+    | undefined;
   yield* walk(lab, calls, {
     *before(position, next) {
       if (isBefore(position, start)) return true;

@@ -11,7 +11,14 @@ export interface Change {
   readonly wallTime: Date;
   /** An `invalidate` ends the streams that watch just this namespace. */
   readonly type:
-    'insert' | 'update' | 'replace' | 'delete' | 'drop' | 'rename' | 'dropDatabase' | 'invalidate';
+    | 'insert'
+    | 'update'
+    | 'replace'
+    | 'delete'
+    | 'drop'
+    | 'rename'
+    | 'dropDatabase'
+    | 'invalidate';
   /** `shop.orders`, or `shop`. */
   readonly namespace: string;
   /** The new namespace of a `rename`. */
