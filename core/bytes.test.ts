@@ -79,6 +79,15 @@ describe('ByteWriter and ByteReader', () => {
     );
   });
 
+  test.each(['ä', 'aä', '€'.repeat(100), '😀', 'a\ud800', '\udc00a'])('%j is written as UTF-8', (text) => {
+    const writer = new ByteWriter(0);
+    writer.text(text);
+    writer.text(text);
+    const reader = new ByteReader(writer.finish());
+    const expected = new TextEncoder().encode(text);
+    expect([reader.bytes(), reader.bytes(), reader.left]).toEqual([expected, expected, 0]);
+  });
+
   test('a text keeps its byte order mark', () => {
     const writer = new ByteWriter();
     writer.text('\ufeffkey');

@@ -164,7 +164,7 @@ export class ByteWriter {
     const start = this.length + 4;
     for (let i = 0; i < length; i += 1) {
       const unit = text.charCodeAt(i);
-      if (unit > 0x7f) return this.bytes(encoder.encode(text));
+      if (unit > 0x7f) return writeUnicode(this, text);
       this.buffer[start + i] = unit;
     }
     putU32(this.buffer, this.length, length);
@@ -184,6 +184,16 @@ export class ByteWriter {
   finish(): Uint8Array {
     return this.buffer.slice(0, this.length);
   }
+}
+
+/** `encode` would give each text an ArrayBuffer, which byte-pool.ts avoids. */
+function writeUnicode(writer: ByteWriter, text: string): void {
+  const bytesMax = 3 * text.length;
+  writer.reserve(4 + bytesMax);
+  const start = writer.length + 4;
+  const { written } = encoder.encodeInto(text, writer.buffer.subarray(start, start + bytesMax));
+  writer.u32(written);
+  writer.length += written;
 }
 
 export function putU32(bytes: Uint8Array, offset: number, value: number): void {
