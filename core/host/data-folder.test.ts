@@ -51,9 +51,13 @@ describe('a folder', () => {
     third.release();
   });
 
-  test('is durable with all its new parents', () => {
+  test('is durable with its parents, even if an outer one refuses fsync', () => {
     const synced: number[] = [];
-    const spy = vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => void synced.push(fs.fstatSync(fd).ino));
+    const spy = vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => {
+      const { ino } = fs.fstatSync(fd);
+      if (ino === fs.statSync(tmpdir()).ino) throw Object.assign(new Error(), { code: 'EINVAL' });
+      synced.push(ino);
+    });
     syncBuiltinESMExports();
     onTestFinished(() => {
       spy.mockRestore();

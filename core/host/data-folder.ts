@@ -15,12 +15,12 @@
  * last: if it exists, the others do.
  */
 import { randomInt, randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { levels, ownLevel } from '../level.ts';
 import type { Disk } from '../ports.ts';
 import { segmentsAmong } from '../wal/file-names.ts';
-import { makeFolderDurably, syncFolder } from './durable-folder.ts';
+import { syncFolder, syncParents } from './durable-folder.ts';
 import { errorOfBan } from './folder-bans.ts';
 import type { Ban } from './folder-bans.ts';
 import { requireFit } from './folder-fit.ts';
@@ -107,7 +107,7 @@ export class DataFolder {
    */
   static open(path: string, cluster: string, replica: number, founding: Founding): DataFolder {
     try {
-      makeFolderDurably(path);
+      mkdirSync(path, { recursive: true });
       const lock = LockFile.take(path);
       try {
         return new DataFolder(path, lock, openLocked(path, cluster, replica, founding));
@@ -255,8 +255,8 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
   writeDurably(path, 'boots.json', boots);
   if (found !== null) return { identity: found as Identity, boots, peers };
   const identity = { format: levels.first, cluster, replica, instance: randomUUID() };
+  syncParents(path);
   writeDurably(path, 'identity.json', identity);
-  syncFolder(join(path, '..'));
   return { identity, boots, peers };
 }
 
@@ -267,7 +267,7 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
  */
 export function requireUsable(path: string, write?: () => void): void {
   try {
-    makeFolderDurably(path);
+    mkdirSync(path, { recursive: true });
     const lock = LockFile.take(path);
     try {
       if (readJson(path, 'identity.json') !== null) {

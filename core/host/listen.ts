@@ -9,6 +9,8 @@ import type { Log } from './log-to.ts';
 
 /** After a restart all clients connect at once. Linux cuts this to its own limit. */
 const backlog = 4_096;
+/** Only TCP notices a caller that vanishes before its first ping. Older releases send no pings at all. */
+const keepAliveMs = 30_000;
 
 /** @throws HostError `BAD_ADDRESS` */
 export function listeningAddress(announced: Address, bind: string | undefined): Address {
@@ -17,7 +19,7 @@ export function listeningAddress(announced: Address, bind: string | undefined): 
 
 /** @throws HostError `ADDRESS_NOT_BOUND` */
 export async function listenOn(address: Address, log?: Log): Promise<Server> {
-  const server = createServer({ noDelay: true });
+  const server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: keepAliveMs });
   server.listen({ ...address, backlog });
   try {
     await once(server, 'listening');

@@ -6,7 +6,7 @@
  * two last entries make this replica the only member and raise the fencing tokens. Entries at the end of a
  * copied folder that were not committed yet are part of the new group.
  */
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32c } from '../bytes.ts';
 import { CoreError } from '../errors.ts';
@@ -18,7 +18,6 @@ import { folderOfGroup, segmentsAmong } from '../wal/file-names.ts';
 import { Wal } from '../wal/wal.ts';
 import { parseAddress } from './address.ts';
 import { folderFormat, makeFolder, unusable } from './data-folder.ts';
-import { makeFolderDurably } from './durable-folder.ts';
 import { FileDisk } from './file-disk.ts';
 import { HostError } from './host-error.ts';
 import { writeJoined } from './join.ts';
@@ -110,7 +109,7 @@ export async function restoreAs(options: RestoreOptions): Promise<number> {
 /** @returns whether the folder is new */
 function makeEmpty(folder: string): boolean {
   try {
-    const isNew = makeFolderDurably(folder);
+    const isNew = mkdirSync(folder, { recursive: true }) !== undefined;
     if (readdirSync(folder).length === 0) return isNew;
   } catch (error) {
     throw unusable(folder, error);
