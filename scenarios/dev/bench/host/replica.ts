@@ -19,7 +19,7 @@ export interface ReplicaCounts {
 
 /** The argument of the process, as JSON. */
 export interface ReplicaSettings {
-  /** If it is none of the founders, the replica joins them. */
+  /** If it is not one of the founders, the replica joins them. */
   readonly address: string;
   readonly founders: readonly string[];
   readonly folder: string;

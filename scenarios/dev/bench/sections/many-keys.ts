@@ -1,6 +1,7 @@
 /** What snapshots cost real replicas as their state grows. */
 import { range } from 'd3-array';
 import { GroupClient } from '../../../../core/host/index.ts';
+import { counted } from '../../../../reports/words/figures.ts';
 import { HostGroup } from '../host/group.ts';
 import { breathe, figure, sized } from '../section.ts';
 import type { Figure, Measured, Measuring } from '../section.ts';
@@ -45,8 +46,8 @@ export async function measure(measuring: Measuring): Promise<Measured> {
       figure('pause-join', 'join, longest pause', 'cpuMs', counts, (one) => one.longestPauseMs),
     );
     const notes = [
-      `the load: ${loadedTerm - firstTerm} elections`,
-      `the join: ${highestTerm(counts) - loadedTerm} elections, ${puts.toLocaleString('en')} puts`,
+      `the load: ${counted(loadedTerm - firstTerm, 'election')}`,
+      `the join: ${counted(highestTerm(counts) - loadedTerm, 'election')}, ${counted(puts, 'put')}`,
     ];
     return { figures, notes };
   } finally {
