@@ -1,9 +1,11 @@
 /** The faults of production, and those that a storage system must survive as well. */
 import type { Nemesis } from '../../sim/faults.ts';
+import { silentConnections } from '../../sim/nemesis/connections.ts';
 import { crash, crashes, majorityRestarts, powerCut } from '../../sim/nemesis/crashes.ts';
 import { diskFullForAWhile, fsyncErrors, fullDisks } from '../../sim/nemesis/disk-trouble.ts';
+import { fsyncStall } from '../../sim/nemesis/disks.ts';
 import { serversNamed } from '../../sim/nemesis/only.ts';
-import { drawUs, drawWhole } from '../../sim/nemesis/storm.ts';
+import { drawServer, drawUs, drawWhole } from '../../sim/nemesis/storm.ts';
 import { drawTrigger, hosts, inFsync } from '../../sim/targets.ts';
 import { production } from '../backend/production/production.ts';
 
@@ -42,6 +44,26 @@ const blackout: Nemesis = {
   },
 };
 
+/**
+ * In a third of runs, the disk of one replica stalls for seconds, and then its power fails. Otherwise data is
+ * unsynced for milliseconds only, and a replica that acknowledges it too early is seldom caught.
+ */
+const powerCutInStall: Nemesis = {
+  faults: [fsyncStall, powerCut],
+  drawEpisodes(context) {
+    const { random } = context;
+    const target = hosts(drawServer(context));
+    const atUs = drawUs([2_000, 12_000], random);
+    const stalledUs = drawUs([1_000, 3_000], random);
+    const downUs = drawUs([100, 1_000], random);
+    const episodes = [
+      { fault: fsyncStall.id, when: { atUs }, durationUs: stalledUs + downUs, target, args: {} },
+      { fault: powerCut.id, when: { atUs: atUs + stalledUs }, durationUs: downUs, target, args: {} },
+    ];
+    return random.below(3) === 0 ? episodes : [];
+  },
+};
+
 /** A restart hides a hang, so each of these faults is absent from more than half of the runs. */
 const seldom = { everyMs: [1, 50_000] } as const;
 
@@ -54,4 +76,7 @@ export const faults = (): readonly Nemesis[] => [
   fsyncErrors(seldom),
   fullDiskAtJoin,
   blackout,
+  powerCutInStall,
+  // Those of `production()` spare the clients, but ours must notice the silence, too.
+  silentConnections({ everyMs: [1, 20_000] }),
 ];

@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest';
 import { ObservedRun } from '../../properties/observed-run.test-support.ts';
-import { failedWritesUnseen, fencesInOrder, noFalseAlarms, watchesWithoutGaps } from './properties.ts';
+import {
+  failedWritesUnseen,
+  fencesInOrder,
+  noFalseAlarms,
+  watchesWithoutGaps,
+  writesAtMostOnce,
+} from './properties.ts';
 
 const note = (name: string, fields: { [name: string]: unknown }) => ({ name, fields });
 const acquired = (token: number) => note('acquired', { token });
 const fenced = (token: number, version: number) => note('fenced', { token, version });
 const written = (index: number) => note('written', { index, key: 'k', value: index });
-const watched = (after: number, index: number, value = index) =>
+const watched = (after: number, index: number, value: number | null = index) =>
   note('watched', { after, index, key: 'k', value });
 const failed = (value: number) => note('failed', { value });
 
@@ -27,8 +33,10 @@ test.each([
   ['another value', [written(2), watched(0, 2, 9)], ['other-change']],
   ['a failed write that is seen later', [failed(2), watched(0, 2)], ['seen']],
   ['a failed write that was seen before', [watched(0, 2), failed(2)], ['seen']],
+  ['a write that is applied again', [watched(0, 2, 5), written(5)], ['twice']],
+  ['two deletions', [watched(0, 2, null), watched(2, 3, null)], []],
 ])('%s', (_, notes, rules) => {
-  const run = new ObservedRun([fencesInOrder, watchesWithoutGaps, failedWritesUnseen]);
+  const run = new ObservedRun([fencesInOrder, watchesWithoutGaps, failedWritesUnseen, writesAtMostOnce]);
   notes.forEach((one, number) => run.see(3, { kind: 'recorded', ...one, number, program: 0 }));
   expect(run.end().findings.map(({ rule }) => rule)).toEqual(rules);
 });

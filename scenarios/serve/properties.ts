@@ -97,6 +97,27 @@ export const failedWritesUnseen = noteProperty({
   },
 });
 
+/** Notes: `written` and `watched`. Values are unique; a deletion has none. */
+export const writesAtMostOnce = noteProperty({
+  id: 'writes-at-most-once',
+  sentence: 'A write takes effect at most once, however often it is sent.',
+  judges: 'changes',
+  needs: ['written', 'watched'],
+  watch(run) {
+    const firstNotes = new Map<unknown, Note>();
+    run.on(['written', 'watched'], (note) => {
+      const { value } = note.fields;
+      if (value === null) return;
+      run.tried();
+      const first = firstNotes.get(value) ?? note;
+      firstNotes.set(value, first);
+      const [one, other] = [numberIn(first, 'index'), numberIn(note, 'index')];
+      if (one !== other)
+        fail(run, 'twice', `One write took effect at index ${one} and at index ${other}.`, first, note);
+    });
+  },
+});
+
 /** No fault of the scenario damages synced data, swaps a folder, or changes the bytes of a connection. */
 const alarm =
   /\b(THREW|INTERNAL|STATE_DIFFERS|FOLDER_(?!UNUSABLE)\w+|\w*CORRUPT\w*)\b|is not the known one|no message of the protocol|does not speak this protocol|sent a frame/;

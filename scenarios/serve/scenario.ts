@@ -10,9 +10,15 @@ import { atEnd } from '../engine/author/at-end.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { serveName } from '../engine/project/scenario-ref.ts';
-import { founders, spare } from './addresses.ts';
+import { clientCount, founders, spare } from './hosts.ts';
 import { faults } from './faults.ts';
-import { failedWritesUnseen, fencesInOrder, noFalseAlarms, watchesWithoutGaps } from './properties.ts';
+import {
+  failedWritesUnseen,
+  fencesInOrder,
+  noFalseAlarms,
+  watchesWithoutGaps,
+  writesAtMostOnce,
+} from './properties.ts';
 
 const extension = extname(import.meta.url);
 
@@ -64,6 +70,7 @@ export function serveScenario(): Scenario {
     summary:
       'The command serve and its clients run as programs, through power cuts, full disks, deployments and a change of members. It runs only if you name it.',
     process: system(),
+    clients: clientCount,
     workload: workload(),
     faults: faults(),
     properties: [
@@ -73,6 +80,7 @@ export function serveScenario(): Scenario {
       fencesInOrder,
       watchesWithoutGaps,
       failedWritesUnseen,
+      writesAtMostOnce,
       noFalseAlarms,
       atEnd('groupRecovers', { settleMs: 120_000 }),
     ],

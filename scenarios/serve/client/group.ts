@@ -1,7 +1,7 @@
 /** The connection that all calls of one client share. */
 import { GroupClient } from '../../../core/host/index.ts';
 import type { ConnectOptions } from '../../../core/host/index.ts';
-import { founders } from '../addresses.ts';
+import { founders } from '../hosts.ts';
 
 export const options: ConnectOptions = {
   peers: founders,
