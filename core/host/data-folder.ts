@@ -217,6 +217,7 @@ export function makeFolder(path: string, cluster: string, replica: number): void
   const boots: Boots = { boots: 1, replicas: 0, log: true };
   writeDurably(path, 'boots.json', boots);
   const identity: Identity = { format: folderFormat, cluster, replica, instance: randomUUID() };
+  syncParents(path);
   writeDurably(path, 'identity.json', identity);
 }
 
