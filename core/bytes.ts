@@ -186,7 +186,7 @@ export class ByteWriter {
   }
 }
 
-/** Encodes in place. `encode` allocates an ArrayBuffer for each text, and byte-pool.ts says why that hurts. */
+/** Encodes in place. `encode` allocates an ArrayBuffer for each text; byte-pool.ts says why that hurts. */
 function writeUnicode(writer: ByteWriter, text: string): void {
   const bytesMax = 3 * text.length;
   writer.reserve(4 + bytesMax);
