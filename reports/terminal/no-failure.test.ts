@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { campaign, outcome } from '../result/campaign.test-support.ts';
+import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
 import type { Counters } from '../result/counters.ts';
 import { verdictOf } from '../result/verdict.ts';
 import { verdictSentence } from './terminal.ts';
@@ -32,3 +32,16 @@ test('a function that no run has called never succeeded', () =>
   expect(verdictWith({ calls: { 'ok pay': 3, 'ok refund': 0 } })).toMatch(
     /^No failure so far: .* refund\(\) never succeeded/,
   ));
+
+const passed = campaign([outcome(1)]);
+const trouble = { scenario: 'a', seed: 1, message: 'event 7 differs', file: null, trace: null };
+
+test.each([
+  ['no run finished', campaign([])],
+  ['what was run passed', { ...passed, scenarios: [...passed.scenarios, ...campaign([]).scenarios] }],
+  ['no failure so far', campaign([{ ...outcome(1), counters: { pairs: { a: 0 } } }])],
+  ['no verdict', { ...passed, nondeterminism: [trouble] }],
+  ['1 kind of violation', campaign([outcome(1, [lostEntry])])],
+])('an interrupted campaign says: %s', (result, tally) =>
+  expect(verdictSentence({ ...tally, interrupted: true })).toContain(`Interrupted: ${result};`),
+);

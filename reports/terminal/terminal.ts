@@ -256,7 +256,7 @@ export function verdictSentence(campaign: CampaignTally): string {
     case 'violated':
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
     case 'interrupted':
-      return `Interrupted: ${violations === 0 ? 'what was run passed' : `${counted(violations, 'kind')} of violation`}; ${did}${cut}`;
+      return `Interrupted: ${resultSoFar(campaign)}; ${did}${cut}`;
     case 'coverage-not-met': {
       const [notBegun] = campaign.scenarios.flatMap((tally) => whyNotBegun(tally) ?? []);
       const why = campaign.scenarios.some(hasNoWorkingCall)
@@ -274,6 +274,17 @@ export function verdictSentence(campaign: CampaignTally): string {
     case 'internal-error':
       return `No verdict: Stormglass could not finish ${counted(campaign.failures.length, 'run')}; ${did}${cut}`;
   }
+}
+
+function resultSoFar(campaign: CampaignTally): string {
+  const violations = sum(campaign, (s) => s.kinds.length);
+  if (violations > 0) return `${counted(violations, 'kind')} of violation`;
+  const scenarios = campaign.scenarios.filter((s) => s.seeds > 0);
+  if (scenarios.length === 0) return 'no run finished';
+  const finished = { ...campaign, scenarios, interrupted: false };
+  if (verdictOf(finished) !== 'held') return 'no verdict';
+  const title = noFailureTitle(finished);
+  return title === 'Passed' ? 'what was run passed' : title.toLowerCase();
 }
 
 /** Sentences, each after a space. */
