@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { groupStatus } from '../../../core/host/index.ts';
-import { Survey } from '../../../core/host/operator/survey.ts';
 import { clientCount, founders, spare } from '../hosts.ts';
 import { group, options } from './group.ts';
 import { catchUp } from './keys.ts';
+import { requireNoLeakedConnections } from './leaked-connections.ts';
 
 /** Long enough for a dead client's session and connections to expire. */
 const recoveryMs = 60_000;
@@ -42,22 +42,5 @@ async function requireHealthy(): Promise<void> {
   if (health !== 'healthy') throw new Error(`the group is ${health}: ${[...alarms, ...problems].join('; ')}`);
   const [left] = (await group.list('visitors/')).entries;
   if (left !== undefined) throw new Error(`${left.key} has outlived its client`);
-  await requireNoLeakedConnections();
-}
-
-/** A connection that went silent is closed only by the replica's own timeout. */
-async function requireNoLeakedConnections(): Promise<void> {
-  const survey = new Survey(options);
-  try {
-    for (const { address, probe } of await survey.members()) {
-      const response = await probe?.ask({ type: 'status' });
-      if (response?.type !== 'report') throw new Error(`${address} does not report its status`);
-      // One connection is that of the survey.
-      const open = response.status.clients - 1;
-      if (open > clientCount)
-        throw new Error(`${address} has ${open} connections for ${clientCount} clients`);
-    }
-  } finally {
-    survey.close();
-  }
+  await requireNoLeakedConnections(options, clientCount);
 }
