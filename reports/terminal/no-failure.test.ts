@@ -40,7 +40,8 @@ test.each([
   ['no run finished', campaign([])],
   ['what was run passed', { ...passed, scenarios: [...passed.scenarios, ...campaign([]).scenarios] }],
   ['no failure so far', campaign([{ ...outcome(1), counters: { pairs: { a: 0 } } }])],
-  ['no verdict', { ...passed, nondeterminism: [trouble] }],
+  ['no verdict', { ...passed, failures: [trouble] }],
+  ['not deterministic', { ...campaign([outcome(1, [lostEntry])]), nondeterminism: [trouble] }],
   ['1 kind of violation', campaign([outcome(1, [lostEntry])])],
 ])('an interrupted campaign says: %s', (result, tally) =>
   expect(verdictSentence({ ...tally, interrupted: true })).toContain(`Interrupted: ${result};`),

@@ -277,6 +277,7 @@ export function verdictSentence(campaign: CampaignTally): string {
 }
 
 function resultSoFar(campaign: CampaignTally): string {
+  if (campaign.nondeterminism.length > 0) return 'not deterministic';
   const violations = sum(campaign, (s) => s.kinds.length);
   if (violations > 0) return `${counted(violations, 'kind')} of violation`;
   const scenarios = campaign.scenarios.filter((s) => s.seeds > 0);

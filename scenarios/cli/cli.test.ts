@@ -135,7 +135,7 @@ describe('run', () => {
   test.each(['SIGINT', 'SIGHUP'] as const)(
     'prints what was done until a %s, and exits with 130',
     async (signal) => {
-      const words = ['run', '--scenario', 'own/loud.mjs', '--seeds', '9007199254740991'];
+      const words = ['run', '--scenario', 'own/loud.mjs', '--seeds', '9007199254740991', '--workers', '1'];
       const child = spawn(process.execPath, [program, ...words], { cwd: folder });
       let [out, err] = ['', ''];
       let interrupted = false;

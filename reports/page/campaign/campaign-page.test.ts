@@ -91,6 +91,12 @@ describe('the verdict', () => {
     expect(campaignPageOf(cut).counts).toContainEqual({ value: '1', words: 'of 6 runs', tone: 'undecided' });
   });
 
+  test.each(['nondeterminism', 'failures'])('an interruption does not hide %s', (problem) => {
+    const tally = campaignOf([states.held], { [problem]: [trouble] });
+    const { sentence, notes } = campaignPageOf(tally).verdict;
+    expect(campaignPageOf({ ...tally, interrupted: true }).verdict).toMatchObject({ sentence, notes });
+  });
+
   test('lists problems with the command that shows them', () => {
     const { troubles } = campaignPageOf(
       campaignOf([states.held], { nondeterminism: [trouble], failures: [{ ...trouble, file: 'a b.ts' }] }),

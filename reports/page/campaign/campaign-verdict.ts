@@ -37,7 +37,7 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
   const counts = properties(tally);
   const sentence = propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, matrix);
   if (state !== 'held')
-    return { state, label: labels[state], sentence: leading(state, tally, sentence), notes: notesOf(tally) };
+    return { state, label: labels[state], sentence: leading(tally, sentence), notes: notesOf(tally) };
   const left = whatIsLeft(tally).trim();
   return {
     state,
@@ -106,12 +106,12 @@ function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMat
 }
 
 /** Problems that outweigh the properties come first. */
-function leading(state: Verdict, tally: CampaignTally, sentence: string): string {
+function leading(tally: CampaignTally, sentence: string): string {
   const { nondeterminism, failures } = tally;
-  if (state === 'nondeterministic') {
+  if (nondeterminism.length > 0) {
     return `${counted(nondeterminism.length, 'seed')} ran in two ways, so that no result here can be trusted`;
   }
-  if (state === 'internal-error') {
+  if (failures.length > 0) {
     return `Stormglass could not finish ${counted(failures.length, 'run')}`;
   }
   return sentence;
@@ -132,7 +132,7 @@ function notesOf(tally: CampaignTally): readonly string[] {
   const planned = sum(scenarios, (one) => one.planned);
   const idle = scenarios.filter((one) => one.seeds === 0).length;
   const state = verdictOf(tally);
-  const untrusted = state === 'nondeterministic' || state === 'internal-error';
+  const untrusted = tally.nondeterminism.length + tally.failures.length > 0;
   return [
     ...(untrusted && runs > 0 ? ['What follows was counted all the same.'] : []),
     ...(complete
