@@ -31,6 +31,8 @@ const folders = '{core,sim,properties,reports,scenarios,build}';
 const all = `${folders}/**/*.test.ts`;
 /** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */
 const long = `${folders}/**/*.long.test.ts`;
+/** In `.ci/long` a test shares the cores with other sweeps, and can take five times as long as alone. */
+const longTimeouts = { testTimeout: 1_200_000, hookTimeout: 1_200_000 };
 
 const globalSetup = [
   'scenarios/engine/page/browser-folder.test-support.ts',
@@ -72,7 +74,7 @@ export default defineConfig({
     sequence: { sequencer: SlowFirst },
     projects: [
       project('apart', changeProcess, [long], { globalSetup, isolate: true }),
-      project('long', [long], [], { globalSetup, isolate: true, execArgv: forSweeps }),
+      project('long', [long], [], { globalSetup, isolate: true, execArgv: forSweeps, ...longTimeouts }),
       project('programs', runPrograms, [long, ...changeProcess]),
       project('together', [all], [long, ...changeProcess, ...runPrograms], { globalSetup }),
     ],

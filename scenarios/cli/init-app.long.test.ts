@@ -37,7 +37,7 @@ test('with migrations, a password for Redis, argon2 and a fixed localhost', () =
   const { code, out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1', '--verbose']);
   expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
   expect(code).toBe(0);
-}, 240_000);
+});
 
 test('the nightly workflow keeps a failure, tries it again, and forgets it once it is fixed', () => {
   const serving = (status: number): string =>
@@ -76,7 +76,7 @@ test('the nightly workflow keeps a failure, tries it again, and forgets it once 
   expect(run('again')).toEqual([1]);
   writeFileSync(join(folder, 'src/server.js'), serving(200));
   expect([run('again'), kept()]).toEqual([[0], []]);
-}, 600_000);
+});
 
 test('at the root of a workspace, --package names a backend, and its library loads without a build', () => {
   const backend = (name: string) => ({
@@ -105,7 +105,7 @@ test('at the root of a workspace, --package names a backend, and its library loa
   const run = [program, 'run', '--seeds', '1', '--workers', '1', '--verbose'];
   const { out, err } = runNode(join(top, 'apps/shop'), run);
   expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
-}, 120_000);
+});
 
 test('a tool that a workspace has installed above the project starts in the project', () => {
   const top = folderWith(
@@ -122,4 +122,4 @@ test('a tool that a workspace has installed above the project starts in the proj
   runNode(folder, [program, 'init', 'app']);
   const { out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1', '--verbose']);
   expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
-}, 120_000);
+});

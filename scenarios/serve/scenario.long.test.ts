@@ -14,7 +14,7 @@ test('serve passes without a warning, and has the same hash in another installat
   }
   const [own, other] = runs.map(({ out }) => /hash \w+/.exec(out)![0]);
   expect(other).toBe(own);
-}, 600_000);
+});
 
 test('the recipe passes', async () => {
   await recipe.expectToHold('group-scenario.ts', 3);

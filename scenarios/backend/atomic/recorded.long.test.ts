@@ -50,4 +50,4 @@ test('a race in the middle of a journey is found, and named by its own route', a
   // The first journey tests the login. The second one needs it once for each client.
   const { kinds, walk } = shop.baselineRuns!.get('atomic-calls') as Baseline;
   expect(kinds.find(({ name }) => name === 'POST /login')!.instances).toHaveLength(walk.length / 2 + 2);
-}, 120_000);
+});

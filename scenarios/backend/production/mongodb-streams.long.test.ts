@@ -63,10 +63,10 @@ function shopWith(options: string): Scenario {
   });
 }
 
-test('a worker that saves its resume token misses no event', { timeout: 1_200_000 }, async () => {
+test('a worker that saves its resume token misses no event', async () => {
   expect(await firstViolation(shopWith('{ resumeAfter: token }'), 20)).toBeNull();
 });
 
-test('a worker without a token misses one', { timeout: 1_200_000 }, async () => {
+test('a worker without a token misses one', async () => {
   expect(await firstViolation(shopWith('{}'), 20)).toMatch(/an order has no copy/);
 });

@@ -38,12 +38,12 @@ test('one run lists each mistake once, those that spoil data first', () => {
     ].map((pattern) => expect.stringMatching(pattern) as unknown),
   );
   expect(runNode(folder, [program, 'accept']).out).toContain('Added 6 findings');
-}, 600_000);
+});
 
 test('they stay known when lines move, and other seeds run', () => {
   change('const pool', '// One.\n// Two.\nconst pool');
   expect(run('--first 19 --seeds 12')).toEqual({ code: 0, fresh: [], gone: [] });
-}, 600_000);
+});
 
 test('a seventh mistake fails the run, and a mended one is gone', () => {
   change("news.on('story', (story) => response.write(story));", 'setInterval(() => {}, 60_000);');
@@ -51,4 +51,4 @@ test('a seventh mistake fails the run, and a mended one is gone', () => {
   expect({ code, fresh }).toEqual({ code: 1, fresh: [expect.stringMatching(/^leak setInterval/)] });
   change('setInterval(() => {}, 60_000);', '');
   expect([gone, run('--seed 1').gone]).toEqual([[], ['no-leaks']]);
-}, 600_000);
+});

@@ -64,7 +64,7 @@ test('hangs of two functions are two findings, and a crash does not make them go
   stormglass('accept');
   desk("throw new Error('all is broken');");
   expect(run().unseen.map(({ state }) => state)).toEqual(['not-seen', 'not-seen']);
-}, 180_000);
+});
 
 test('a known crash does not hide a final check that hangs, also with --fail-fast', async () => {
   const crash = "if (url === '/a') throw new Error('early');";
@@ -77,7 +77,7 @@ test('a known crash does not hide a final check that hangs, also with --fail-fas
   );
   desk(`${crash}\n  if (url === '/audit') return;`, "atEnd('audit')");
   expect(run('--seed 1 --fail-fast').messages).toEqual([expect.stringMatching(/^audit\(\) /)]);
-}, 180_000);
+});
 
 test('an endless loop does not erase an earlier crash, and its repro replays it', () => {
   desk("if (url === '/a') throw new Error('early');\n  if (url === '/audit') for (;;);", "atEnd('audit')");
@@ -85,7 +85,7 @@ test('an endless loop does not erase an earlier crash, and its repro replays it'
   expect(fresh.map(({ harm }) => harm)).toEqual(['crash', 'hang']);
   for (const { command } of fresh)
     expect(stormglass(`${command.replace('npx stormglass ', '')} --event-limit 1s`).out).toMatch(/^Same run/);
-}, 180_000);
+});
 
 test('in a protocol, a known rule excuses no other rule of its property', () => {
   const protocol = (rules: string[]): void =>
@@ -107,4 +107,4 @@ export default scenario({ name: 'p', nodes: 1, durationMs: 1_000, process, prope
   expect(run('--seeds 8 --fail-fast').code).toBe(0);
   protocol(['old', 'new']);
   for (const first of [1, 2, 3]) expect(run(`--first ${first} --seeds 8`).messages).toEqual(['new']);
-}, 180_000);
+});

@@ -23,4 +23,4 @@ test('a group on four machines loses nothing in partitions, losses, kills and mo
   expect(report.failures).toEqual([]);
   expect(report.recoveries).toHaveLength(faults.length);
   expect(report.changesWatched).toBeGreaterThan(200);
-}, 600_000);
+});

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { RealGroup } from '../../../core/host/real-group.test-support.ts';
 import { requireNoLeakedConnections } from './leaked-connections.ts';
 
@@ -14,5 +14,5 @@ test('one connection too many fails the check, until it is closed', async () => 
   await expect(check()).rejects.toThrow(`${group.peers[0]} has 2 connections`);
 
   leaked.close();
-  await vi.waitFor(check, { timeout: 20_000 });
+  await expect.poll(check).toBeUndefined();
 });

@@ -9,14 +9,10 @@ const scenarios = join(import.meta.dirname, 'atomic.mjs');
 test.each([
   ...['transfers', 'seats', 'parcels', 'shares', 'reservations'],
   ...['chat', 'orders', 'prices', 'notes', 'renders'],
-])(
-  'no violation, and no pair is left for other seeds: %s',
-  (name) => {
-    const words = ['run', name, '--scenario', scenarios, '--seeds', '4', '--workers', '1', '--verbose'];
-    const { code, out, err } = runNode(folderWith({}), [programOfCheckout, ...words]);
-    expect(code, out + err).toBe(0);
-    expect(out).toMatch(/ tried, in /);
-    expect(out).not.toContain('Left for other seeds');
-  },
-  600_000,
-);
+])('no violation, and no pair is left for other seeds: %s', (name) => {
+  const words = ['run', name, '--scenario', scenarios, '--seeds', '4', '--workers', '1', '--verbose'];
+  const { code, out, err } = runNode(folderWith({}), [programOfCheckout, ...words]);
+  expect(code, out + err).toBe(0);
+  expect(out).toMatch(/ tried, in /);
+  expect(out).not.toContain('Left for other seeds');
+});

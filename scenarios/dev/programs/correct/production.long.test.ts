@@ -31,7 +31,7 @@ test.each([
     expect(code, out + err).toBe(0);
     expect((JSON.parse(out) as Report).scenarios.map(({ suspicions = [] }) => suspicions)).toEqual([[]]);
   },
-  240_000 + seeds * 30_000,
+  900_000 + seeds * 100_000,
 );
 
 test('the command line of another installation injects the same faults', () => {
@@ -40,4 +40,4 @@ test('the command line of another installation injects the same faults', () => {
     (main) => /^ {2}hash.*/m.exec(runNode(folderWith({}), [main, ...words]).out)![0],
   );
   expect(other).toBe(own);
-}, 240_000);
+});

@@ -111,28 +111,24 @@ const shortCauses: { readonly [service: string]: RegExp } = {
 /** Their facts need more than ten steps, or the closest passing run. */
 const needMore = ['invoices', 'stale'];
 
-test.each(services)(
-  '%s',
-  async (service, facts, from) => {
-    const { story, firstStory, terminal, short, shortLines } = await firstExplained(
-      await scenarioOf(service),
-      from,
-    );
-    expect(
-      facts.filter((fact) => !fact.test(terminal)),
-      terminal,
-    ).toEqual([]);
-    const isOfCause = ({ source }: RegExp) => /in which|after it sent/.test(source);
-    const inShort = needMore.includes(service)
-      ? []
-      : facts.map((fact) => (isOfCause(fact) ? shortCauses[service]! : fact));
-    expect(
-      inShort.filter((fact) => !fact.test(short)),
-      short,
-    ).toEqual([]);
-    expect(shortLines.length).toBeLessThanOrEqual(30);
-    expect(story.length).toBeLessThanOrEqual(25);
-    expect(firstStory.filter(({ decides }) => decides === true)).toEqual([]);
-  },
-  300_000,
-);
+test.each(services)('%s', async (service, facts, from) => {
+  const { story, firstStory, terminal, short, shortLines } = await firstExplained(
+    await scenarioOf(service),
+    from,
+  );
+  expect(
+    facts.filter((fact) => !fact.test(terminal)),
+    terminal,
+  ).toEqual([]);
+  const isOfCause = ({ source }: RegExp) => /in which|after it sent/.test(source);
+  const inShort = needMore.includes(service)
+    ? []
+    : facts.map((fact) => (isOfCause(fact) ? shortCauses[service]! : fact));
+  expect(
+    inShort.filter((fact) => !fact.test(short)),
+    short,
+  ).toEqual([]);
+  expect(shortLines.length).toBeLessThanOrEqual(30);
+  expect(story.length).toBeLessThanOrEqual(25);
+  expect(firstStory.filter(({ decides }) => decides === true)).toEqual([]);
+});

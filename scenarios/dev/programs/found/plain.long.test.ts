@@ -20,7 +20,7 @@ test.each(['wallet', 'refunds', 'comments', 'bills', 'tasks', 'cancellations'])(
     expect(blamed).toEqual([]);
     expect(outcomes).toContain('no-race');
   },
-  seeds * 120_000,
+  seeds * 600_000,
 );
 
 test('a partition that only lets a later call go first does not decide', async () => {

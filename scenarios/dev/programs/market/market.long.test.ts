@@ -8,7 +8,6 @@ import { program, programOfCheckout, runNode } from '../../../cli/installed-pack
 
 const scenario = ['--scenario', join(import.meta.dirname, 'scenarios.mjs')];
 const routes = readFileSync(join(import.meta.dirname, 'routes.mjs'), 'utf8').split('\n');
-const TIMEOUT_MS = 900_000;
 
 interface Violation {
   readonly rule: string;
@@ -50,10 +49,10 @@ const listed = (...reports: Report[]): string[] =>
     .flatMap(({ violations }) => violations.map(({ subject, message }) => `${subject}: ${message}`))
     .sort();
 
-describe('the market', { timeout: TIMEOUT_MS }, () => {
+describe('the market', () => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'market-')));
   let whole: ReturnType<typeof run>;
-  beforeAll(() => void (whole = run(folder, 'market', '--workers', '1')), TIMEOUT_MS);
+  beforeAll(() => void (whole = run(folder, 'market', '--workers', '1')));
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test('all ten races and both half-done requests are found', () => {
@@ -77,16 +76,12 @@ describe('the market', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-test(
-  'the mended market passes, with all pairs tried',
-  () => {
-    const { code, violations, counters } = run(folderWith({}), 'mended', '--workers', '1');
-    expect([code, violations]).toEqual([0, []]);
-    const tried = Object.values({ ...counters['atomic-pairs'], ...counters['atomic-singles'] });
-    expect(new Set(tried)).toEqual(new Set([1]));
-  },
-  TIMEOUT_MS,
-);
+test('the mended market passes, with all pairs tried', () => {
+  const { code, violations, counters } = run(folderWith({}), 'mended', '--workers', '1');
+  expect([code, violations]).toEqual([0, []]);
+  const tried = Object.values({ ...counters['atomic-pairs'], ...counters['atomic-singles'] });
+  expect(new Set(tried)).toEqual(new Set([1]));
+});
 
 test('another installation refuses to run the trials', () => {
   const { code, out, err } = runNode(folderWith({}), [program, 'run', 'market', ...scenario, '--seeds', '1']);
