@@ -195,6 +195,8 @@ describe('serve', () => {
   /** Starts a group of one replica, and sends it the signal when it leads. */
   function served(signal: NodeJS.Signals, port: number): Promise<{ code: number | null; out: string }> {
     const words = ['serve', '--id', '0', '--peers', `127.0.0.1:${port}`, '--dir', 'served'];
+    // On a busy machine, the fsync of the first vote can outlast the default timeout.
+    words.push('--election-timeout', '1s');
     const child = spawn(process.execPath, [program, ...words], { cwd: folder });
     let out = '';
     child.stdout.on('data', (chunk: Uint8Array) => {
