@@ -3,8 +3,10 @@
  * machine answers with it, because it is the same after it was read from the log, a snapshot or a message.
  * Fields keep their order, and a field that is `undefined` is left out. Any other value becomes null.
  */
-import type { ByteReader, ByteWriter } from '../bytes.ts';
+import { ByteReader, getU32 } from '../bytes.ts';
+import type { ByteWriter } from '../bytes.ts';
 import { limits } from '../errors.ts';
+import { byCodeUnit } from '../text/by-code-unit.ts';
 import { mixInteger, mixText, mixUnits, mixWord } from './digest.ts';
 
 const tag = {
@@ -69,6 +71,21 @@ export function readText(reader: ByteReader): string {
   const value = readPlain(reader);
   if (typeof value !== 'string') throw new RangeError('expected a string');
   return value;
+}
+
+/** Compares what `writeText` wrote at `offset` with a text, by code unit. ASCII needs no decoding. */
+export function compareWrittenText(bytes: Uint8Array, offset: number, text: string): number {
+  if (bytes[offset] === tag.text) {
+    const length = getU32(bytes, offset + 1);
+    const start = offset + 5;
+    for (let i = 0; ; i += 1) {
+      if (i === length || i === text.length) return length - text.length;
+      const byte = bytes[start + i]!;
+      if (byte > 0x7f) break;
+      if (byte !== text.charCodeAt(i)) return byte - text.charCodeAt(i);
+    }
+  }
+  return byCodeUnit(readText(new ByteReader(bytes, offset)), text);
 }
 
 export function writePlain(writer: ByteWriter, value: unknown, depth = 0): void {

@@ -8,12 +8,11 @@ import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { limits } from '../errors.ts';
 import { eachRange } from '../slices.ts';
 import type { Steps } from '../slices.ts';
-import type { Frozen } from './sorted-map.ts';
 
 /** Writes the number of items, then each one. */
 export function* writeEach<Item>(
   writer: ByteWriter,
-  items: Frozen<Item>,
+  items: readonly Item[],
   write: (item: Item) => void,
 ): Steps {
   writer.u32(items.length);

@@ -2,128 +2,121 @@
  * A map of texts in code unit order, in copy-on-write pages. A `Map` will not do for a million keys: sorting
  * it, copying it and even its own growth each take longer than a heartbeat.
  */
+import type { ByteWriter } from '../bytes.ts';
+import type { Steps } from '../slices.ts';
+import { MapPage } from './map-page.ts';
+import type { MapEntry, ValueCodec } from './map-page.ts';
 
-/** The entries of a map at one moment. Later writes do not change them. */
-export interface Frozen<Item> extends Iterable<Item> {
-  readonly length: number;
-}
-
-interface Page<Value> {
-  readonly keys: string[];
-  readonly values: Value[];
-  /** A frozen copy may share the page unless this is the generation of the map. */
-  readonly generation: number;
-}
-
-/** Values must not change, because frozen copies share them. */
+/** Values must not change, because snapshots share them. `get` may return a copy of the value. */
 export class SortedMap<Value> {
   size = 0;
+  readonly #codec: ValueCodec<Value>;
   readonly #pageKeys: number;
   /** In order. A page is empty only if it is the only one. */
-  readonly #pages: Page<Value>[] = [{ keys: [], values: [], generation: 0 }];
+  readonly #pages: MapPage<Value>[];
   /** The keys of page i are below bound i, and those of later pages are not. The last page has no bound. */
   readonly #bounds: string[] = [];
-  #generation = 0;
   /** Results of earlier searches, while there is only one page. They may be out of date. */
   readonly #hints = new Map<string, number>();
 
-  constructor(pageKeys = 256) {
+  constructor(codec: ValueCodec<Value>, pageKeys = 256) {
+    this.#codec = codec;
     this.#pageKeys = pageKeys;
+    this.#pages = [new MapPage(codec)];
   }
 
   get(key: string): Value | undefined {
-    const { keys, values } = this.#pages[countUpTo(this.#bounds, key)]!;
-    const after = this.#countUpTo(keys, key);
-    return after > 0 && keys[after - 1] === key ? values[after - 1] : undefined;
+    const page = this.#pages[countUpTo(this.#bounds, key)]!;
+    const index = this.#search(page, key);
+    return index < 0 ? undefined : page.at(index).value;
   }
 
   set(key: string, value: Value): void {
     const place = countUpTo(this.#bounds, key);
-    const { keys, values } = this.#writable(place);
-    const after = this.#countUpTo(keys, key);
-    if (after > 0 && keys[after - 1] === key) {
-      values[after - 1] = value;
-      return;
+    const page = this.#writable(place);
+    const index = this.#search(page, key);
+    if (index >= 0) page.replace(index, { key, value });
+    else {
+      page.insert(~index, { key, value });
+      this.size += 1;
     }
-    keys.splice(after, 0, key);
-    values.splice(after, 0, value);
-    this.size += 1;
-    if (keys.length > this.#pageKeys) this.#split(place);
+    if (page.length > this.#pageKeys) this.#split(place);
   }
 
   delete(key: string): void {
-    if (this.get(key) === undefined) return;
     const place = countUpTo(this.#bounds, key);
-    const { keys, values } = this.#writable(place);
-    const at = countUpTo(keys, key) - 1;
-    keys.splice(at, 1);
-    values.splice(at, 1);
+    const index = this.#search(this.#pages[place]!, key);
+    if (index < 0) return;
+    this.#writable(place).remove(index);
     this.size -= 1;
     if (!this.#joinIfSmall(place)) this.#joinIfSmall(place - 1);
   }
 
   /** The entries from this key on. The map must not change while they are read. */
-  *from(key: string): Generator<readonly [string, Value], void> {
-    for (const entry of entriesOf(this.#pages, countUpTo(this.#bounds, key)))
-      if (entry[0] >= key) yield entry;
+  *from(key: string): Generator<MapEntry<Value>, void> {
+    const pages = this.#pages;
+    const first = countUpTo(this.#bounds, key);
+    const index = pages[first]!.search(key);
+    yield* pages[first]!.entries(index < 0 ? ~index : index);
+    for (let place = first + 1; place < pages.length; place += 1) yield* pages[place]!.entries();
   }
 
-  /** Copies only the list of pages. */
-  freeze(): Frozen<readonly [string, Value]> {
-    const pages = this.#pages.slice();
-    this.#generation += 1;
-    return { length: this.size, [Symbol.iterator]: () => entriesOf(pages, 0) };
+  /** Freezes the pages at once. The steps write the number of entries, then each one. */
+  save(writer: ByteWriter): Steps {
+    for (const page of this.#pages) page.isFrozen = true;
+    return writePages(writer, this.#pages.slice(), this.size);
   }
 
   /** Most maps are small, and one hash lookup costs less than a few comparisons of texts. */
-  #countUpTo(keys: readonly string[], key: string): number {
-    if (this.#bounds.length > 0) return countUpTo(keys, key);
+  #search(page: MapPage<Value>, key: string): number {
+    if (this.#bounds.length > 0 || this.size === 0) return page.search(key);
     const hint = this.#hints.get(key);
-    if (hint !== undefined && keys[hint - 1] === key) return hint;
+    if (hint !== undefined && hint < page.length && page.at(hint).key === key) return hint;
     if (this.#hints.size > this.#pageKeys) this.#hints.clear();
-    const count = countUpTo(keys, key);
-    if (count > 0) this.#hints.set(key, count);
-    return count;
+    const index = page.search(key);
+    if (index >= 0) this.#hints.set(key, index);
+    return index;
   }
 
-  #writable(place: number): Page<Value> {
+  #writable(place: number): MapPage<Value> {
     const page = this.#pages[place]!;
-    if (page.generation === this.#generation) return page;
-    return (this.#pages[place] = this.#pageOf(page.keys.slice(), page.values.slice()));
+    return page.isFrozen ? (this.#pages[place] = page.slice()) : page;
   }
 
-  #pageOf(keys: string[], values: Value[]): Page<Value> {
-    return { keys, values, generation: this.#generation };
+  /** The last page is never packed. It holds all of a small map, and gets every key of a restored one. */
+  #pack(place: number): void {
+    if (place < this.#bounds.length) this.#pages[place]!.pack();
   }
 
   #split(place: number): void {
-    const { keys, values } = this.#pages[place]!;
-    const half = keys.length >>> 1;
-    const lower = this.#pageOf(keys.slice(0, half), values.slice(0, half));
-    this.#pages.splice(place, 1, lower, this.#pageOf(keys.slice(half), values.slice(half)));
-    this.#bounds.splice(place, 0, keys[half]!);
+    const page = this.#pages[place]!;
+    const half = page.length >>> 1;
+    this.#pages.splice(place, 1, page.slice(0, half), page.slice(half));
+    this.#bounds.splice(place, 0, page.at(half).key);
+    this.#pack(place);
+    this.#pack(place + 1);
   }
 
   /** Joins a page with the next one, so that deleted keys leave no long list of pages. */
   #joinIfSmall(place: number): boolean {
     if (place < 0 || place >= this.#bounds.length) return false;
     const [lower, upper] = [this.#pages[place]!, this.#pages[place + 1]!];
-    const [below, above] = [lower.keys.length, upper.keys.length];
+    const [below, above] = [lower.length, upper.length];
     if (below > 0 && above > 0 && below + above > this.#pageKeys / 2) return false;
-    const both = this.#pageOf([...lower.keys, ...upper.keys], [...lower.values, ...upper.values]);
-    this.#pages.splice(place, 2, both);
+    this.#pages.splice(place, 2, new MapPage(this.#codec, [...lower.entries(), ...upper.entries()]));
     this.#bounds.splice(place, 1);
+    this.#pack(place);
     return true;
   }
 }
 
-function* entriesOf<Value>(
-  pages: readonly Page<Value>[],
-  first: number,
-): Generator<readonly [string, Value], void> {
-  for (let place = first; place < pages.length; place += 1) {
-    const { keys, values } = pages[place]!;
-    for (let i = 0; i < keys.length; i += 1) yield [keys[i]!, values[i]!];
+function* writePages<Value>(writer: ByteWriter, pages: readonly MapPage<Value>[], size: number): Steps {
+  writer.u32(size);
+  for (const page of pages) {
+    for (let index = 0; index < page.length; index += 1) {
+      page.write(writer, index);
+      yield;
+    }
   }
 }
 

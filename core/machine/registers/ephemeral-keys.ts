@@ -6,9 +6,10 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { byCodeUnit } from '../../text/by-code-unit.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { OperationTable } from '../operation-table.ts';
-import { readText, writeText } from '../plain-data.ts';
+import { readEntry } from '../map-page.ts';
+import type { ValueCodec } from '../map-page.ts';
 import type { Steps } from '../../slices.ts';
-import { readEach, writeEach } from '../sections.ts';
+import { readEach } from '../sections.ts';
 import { SortedMap } from '../sorted-map.ts';
 import type { RegisterOperation, RegisterValue } from './registers.ts';
 
@@ -28,9 +29,15 @@ export function plainWriteOf({ key, value, version }: EphemeralWrite): RegisterO
   return version === undefined ? { f: 'put', key, value } : { f: 'cas', key, version, value };
 }
 
+const sessionCodec: ValueCodec<number> = {
+  write: (writer, session) => writer.u53(session),
+  read: (reader) => reader.u53(),
+  isSmall: () => true,
+};
+
 export class EphemeralKeys {
   /** The two maps hold the same pairs. */
-  readonly #sessionOf = new SortedMap<number>();
+  readonly #sessionOf = new SortedMap(sessionCodec);
   readonly #keysOf = new Map<number, Set<string>>();
   digest = 0;
 
@@ -61,14 +68,14 @@ export class EphemeralKeys {
   }
 
   save(writer: ByteWriter): Steps {
-    return writeEach(writer, this.#sessionOf.freeze(), ([key, session]) => {
-      writeText(writer, key);
-      writer.u53(session);
-    });
+    return this.#sessionOf.save(writer);
   }
 
   restore(reader: ByteReader): Steps {
-    return readEach(reader, () => this.attach(readText(reader), reader.u53()));
+    return readEach(reader, () => {
+      const { key, value: session } = readEntry(reader, sessionCodec);
+      this.attach(key, session);
+    });
   }
 }
 

@@ -16,12 +16,14 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
-import { mixPlain, readPlain, readText, textBytes, writePlain, writeText } from '../plain-data.ts';
+import { readEntry } from '../map-page.ts';
+import type { ValueCodec } from '../map-page.ts';
+import { mixPlain, readPlain, textBytes, writePlain } from '../plain-data.ts';
 import { oneAnswerOf, unitsOfValue } from '../queries.ts';
 import type { KeyEntry, Page } from '../queries.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Steps } from '../../slices.ts';
-import { readEach, writeEach } from '../sections.ts';
+import { readEach } from '../sections.ts';
 import { SortedMap } from '../sorted-map.ts';
 import { EphemeralKeys } from './ephemeral-keys.ts';
 import type { RegisterRules } from './rules.ts';
@@ -58,12 +60,33 @@ export function isRegisterValue(value: unknown): value is RegisterValue {
   return typeof value === 'string' || Number.isSafeInteger(value);
 }
 
+export function isSmallValue(value: RegisterValue): boolean {
+  return typeof value === 'number' || value.length <= 256;
+}
+
 interface Register {
   readonly value: RegisterValue;
   readonly version: number;
   /** The register's part of the digest. */
   readonly hash: number;
 }
+
+function registerOf(key: string, value: RegisterValue, version: number): Register {
+  return { value, version, hash: mixInteger(mixPlain(mixText(0x72656773, key), value), version) };
+}
+
+const registerCodec: ValueCodec<Register> = {
+  write(writer, { value, version }) {
+    writePlain(writer, value);
+    writer.u53(version);
+  },
+  read(reader, key) {
+    const value = readPlain(reader);
+    if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
+    return registerOf(key, value, reader.u53());
+  },
+  isSmall: ({ value }) => isSmallValue(value),
+};
 
 const absent = { value: null, version: 0 } as const;
 const existed = { existed: true } as const;
@@ -74,7 +97,7 @@ export class Registers {
   readonly #rules: RegisterRules;
   readonly #settings: Settings;
   readonly ephemeral = new EphemeralKeys();
-  readonly #keys = new SortedMap<Register>();
+  readonly #keys = new SortedMap(registerCodec);
   /** Each write updates it, so the cost of a write does not grow with the number of keys. */
   digest = 0;
 
@@ -101,7 +124,7 @@ export class Registers {
       return { done: false, value: register === undefined ? null : register.value, version: current };
     }
     const version = this.#rules.versionOfWrite(index);
-    this.#set(key, register, value, version);
+    this.#set(key, register, registerOf(key, value, version));
     if (session > 0) this.ephemeral.attach(key, session);
     else if (this.#rules.writeDetachesKey()) this.ephemeral.detach(key);
     effects.changed?.({ type: 'put', index, key, value }, session);
@@ -122,7 +145,8 @@ export class Registers {
 
   *#listed(prefix: string, after: string | undefined): Generator<KeyEntry, void> {
     const first = after !== undefined && after > prefix ? after : prefix;
-    for (const [key, { value, version }] of this.#keys.from(first)) {
+    for (const { key, value: register } of this.#keys.from(first)) {
+      const { value, version } = register;
       if (this.#rules.isListed(key, prefix, after)) yield { key, value, version };
       else if (!key.startsWith(prefix)) return;
     }
@@ -138,11 +162,9 @@ export class Registers {
     return { error: 'TOO_MANY_KEYS', limit: keys };
   }
 
-  /** @param register the key's current state */
-  #set(key: string, register: Register | undefined, value: RegisterValue, version: number): void {
-    const hash = mixInteger(mixPlain(mixText(0x72656773, key), value), version);
-    this.digest ^= register === undefined ? hash : register.hash ^ hash;
-    this.#keys.set(key, { value, version, hash });
+  #set(key: string, before: Register | undefined, after: Register): void {
+    this.digest ^= before === undefined ? after.hash : before.hash ^ after.hash;
+    this.#keys.set(key, after);
   }
 
   #remove(index: number, key: string, effects: Effects): boolean {
@@ -157,19 +179,13 @@ export class Registers {
 
   /** Writes the whole state, by key in code unit order. */
   save(writer: ByteWriter): Steps {
-    return writeEach(writer, this.#keys.freeze(), ([key, { value, version }]) => {
-      writeText(writer, key);
-      writePlain(writer, value);
-      writer.u53(version);
-    });
+    return this.#keys.save(writer);
   }
 
   restore(reader: ByteReader): Steps {
     return readEach(reader, () => {
-      const key = readText(reader);
-      const value = readPlain(reader);
-      if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
-      this.#set(key, this.#keys.get(key), value, reader.u53());
+      const { key, value: register } = readEntry(reader, registerCodec);
+      this.#set(key, this.#keys.get(key), register);
     });
   }
 }

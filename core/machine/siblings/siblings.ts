@@ -9,33 +9,24 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
-import { mixInteger, mixText } from '../digest.ts';
-import { fitsName, mixPlain, readPlain, readText, writePlain, writeText } from '../plain-data.ts';
-import { isRegisterValue } from '../registers/registers.ts';
+import { readEntry } from '../map-page.ts';
+import { fitsName } from '../plain-data.ts';
 import type { Settings } from '../settings/settings.ts';
-import type { RegisterValue } from '../registers/registers.ts';
 import type { Steps } from '../../slices.ts';
-import { readEach, writeEach } from '../sections.ts';
+import { readEach } from '../sections.ts';
 import { SortedMap } from '../sorted-map.ts';
 import { clockOf, counterOf, isWithin, withDot } from './dotted-clock.ts';
-import type { VersionClock } from './dotted-clock.ts';
+import { keyStateCodec, keyStateOf, siblingOf } from './key-state.ts';
+import type { KeyState } from './key-state.ts';
 import type { Context, SiblingOperation } from './operations.ts';
 import { resolve, valueFits } from './resolve.ts';
 import type { Sibling } from './resolve.ts';
 import type { SiblingRules } from './rules.ts';
 import { strategyOf } from './strategies.ts';
-import type { ConflictConfiguration, PrefixStrategy } from './strategies.ts';
-
-interface Key {
-  readonly siblings: readonly Sibling[];
-  readonly clock: VersionClock;
-  readonly hash: number;
-  /** Looked up once, at the first write. */
-  readonly strategy: PrefixStrategy | null;
-}
+import type { ConflictConfiguration } from './strategies.ts';
 
 // Frozen, because all machines of the process share it, and answers contain clocks without a copy.
-const empty: Key = { siblings: [], clock: Object.freeze<[]>([]), hash: 0, strategy: null };
+const empty: KeyState = { siblings: [], clock: Object.freeze<[]>([]), hash: 0, strategy: null };
 
 type Op<F extends SiblingOperation['f']> = Extract<SiblingOperation, { readonly f: F }>;
 type Write = Op<'putSiblings'> | Op<'deleteSiblings'> | Op<'casSiblings'>;
@@ -44,7 +35,7 @@ export class Siblings {
   readonly #rules: SiblingRules;
   readonly #settings: Settings;
   readonly #conflicts: ConflictConfiguration;
-  readonly #keys = new SortedMap<Key>();
+  readonly #keys = new SortedMap(keyStateCodec);
   digest = 0;
 
   constructor(rules: SiblingRules, settings: Settings, conflicts: ConflictConfiguration) {
@@ -90,7 +81,8 @@ export class Siblings {
     const grown = withDot(before.clock, actor, counter);
     const clock = op.f === 'deleteSiblings' ? rules.tombstone(grown) : rules.kept(grown, actor);
     const { siblings, merged } = resolved;
-    const after = this.#set(key, before, siblings, clock, strategy);
+    const after = keyStateOf(key, siblings, clock, strategy);
+    this.#set(key, before, after);
     effects.observe({
       kind: 'siblingsWritten',
       index,
@@ -111,7 +103,7 @@ export class Siblings {
     return op.f === 'casSiblings' ? compared(true, answer) : answer;
   }
 
-  #overLimit(op: Write, before: Key): Refusal | null {
+  #overLimit(op: Write, before: KeyState): Refusal | null {
     const { key, actor } = op;
     const { clock } = before;
     if (op.f !== 'deleteSiblings' && !valueFits(op.value)) {
@@ -126,57 +118,20 @@ export class Siblings {
       : { error: 'KEY_ACTORS_FULL', key, limit: limits.keyActors };
   }
 
-  #set(
-    key: string,
-    before: Key,
-    siblings: readonly Sibling[],
-    clock: VersionClock,
-    strategy: PrefixStrategy,
-  ): Key {
-    let hash = mixText(0x7369626c, key);
-    for (const { actor, counter, value, index, wallUs } of siblings) {
-      hash = mixPlain(mixInteger(mixText(hash, actor), counter), value);
-      hash = mixInteger(mixInteger(hash, index), wallUs);
-    }
-    for (const [actor, counter] of clock) hash = mixInteger(mixText(hash, actor), counter);
-    this.digest ^= before.hash ^ hash;
-    const after: Key = { siblings, clock, hash, strategy };
+  #set(key: string, before: KeyState, after: KeyState): void {
+    this.digest ^= before.hash ^ after.hash;
     this.#keys.set(key, after);
-    return after;
   }
 
   /** Writes the whole state, by key in code unit order. */
   save(writer: ByteWriter): Steps {
-    return writeEach(writer, this.#keys.freeze(), ([key, { siblings, clock }]) => {
-      writeText(writer, key);
-      writer.u32(siblings.length);
-      for (const { actor, counter, value, index, wallUs } of siblings) {
-        writeText(writer, actor);
-        writer.u53(counter);
-        writePlain(writer, value);
-        writer.u53(index);
-        writer.u53(wallUs);
-      }
-      writer.u32(clock.length);
-      for (const [actor, counter] of clock) {
-        writeText(writer, actor);
-        writer.u53(counter);
-      }
-    });
+    return this.#keys.save(writer);
   }
 
   restore(reader: ByteReader): Steps {
     return readEach(reader, () => {
-      const key = readText(reader);
-      const siblings: Sibling[] = [];
-      for (let some = reader.u32(); some > 0; some -= 1) {
-        const [actor, counter, value] = [readText(reader), reader.u53(), readPlain(reader)];
-        if (!isRegisterValue(value)) throw new RangeError('a sibling is neither an integer nor a text');
-        siblings.push(siblingOf(actor, counter, value, reader.u53(), reader.u53()));
-      }
-      const clock: (readonly [actor: string, counter: number])[] = [];
-      for (let some = reader.u32(); some > 0; some -= 1) clock.push([readText(reader), reader.u53()]);
-      this.#set(key, this.#keys.get(key) ?? empty, siblings, clock, strategyOf(key, this.#conflicts));
+      const { key, value: state } = readEntry(reader, keyStateCodec);
+      this.#set(key, this.#keys.get(key) ?? empty, state);
     });
   }
 }
@@ -198,7 +153,7 @@ function compared(done: boolean, { siblings, context }: Standing): object {
 }
 
 /** The siblings, ordered by dot, and the context that covers them. */
-function shown(key: string, { siblings, clock }: Key): Standing {
+function shown(key: string, { siblings, clock }: KeyState): Standing {
   const sorted: Shown[] = siblings.map(({ actor, counter, value }) => ({ actor, counter, value }));
   // An insertion sort, because there are few.
   for (let i = 1; i < sorted.length; i += 1) {
@@ -208,16 +163,6 @@ function shown(key: string, { siblings, clock }: Key): Standing {
     sorted[at] = one;
   }
   return { siblings: sorted, context: { key, clock } };
-}
-
-function siblingOf(
-  actor: string,
-  counter: number,
-  value: RegisterValue,
-  index: number,
-  wallUs: number,
-): Sibling {
-  return { actor, counter, dot: `${actor}:${counter}`, value, index, wallUs };
 }
 
 function dotText({ dot }: Sibling): string {
