@@ -22,7 +22,7 @@ export function advanceCommit(s: RaftState, index: number): void {
     throw brokenInvariant(`commit of ${index} past the log's end ${s.log.lastIndex}`);
   if (s.role === 'leader') {
     for (let i = s.commitIndex + 1; i <= index; i += 1) {
-      s.uncommittedBytes = s.rules.uncommittedAfterCommit(s.uncommittedBytes, s.log.at(i).body.length);
+      s.uncommittedBytes = s.rules.uncommittedAfterCommit(s.uncommittedBytes, s.log.bodyBytesAt(i));
     }
     dropFirst(s.pendingProposals, countUpTo(s.pendingProposals, index));
   }

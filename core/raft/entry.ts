@@ -3,7 +3,7 @@ import type { EntryKind } from '../observe.ts';
 
 /**
  * Immutable, and shared by reference between the replicas of a simulated world. `body` is what stands on disk
- * and what `sum` (CRC32C of body) covers; `command` is body decoded, so that it is decoded at most once.
+ * and what `sum` (CRC32C of body) covers; `command` is body decoded.
  */
 export interface Entry {
   /** From 1, without gaps. */
@@ -15,4 +15,9 @@ export interface Entry {
   readonly sum: number;
   /** Decoded body of a command or configuration; `null` for a noop. */
   readonly command: unknown;
+}
+
+/** Entries that may be decoded only while they are iterated. Later changes of the log do not affect them. */
+export interface LazyEntries extends Iterable<Entry> {
+  readonly length: number;
 }

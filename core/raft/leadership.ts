@@ -25,7 +25,7 @@ export function becomeLeader(s: RaftState, now: number): void {
   s.matchIndex.fill(0);
   s.uncommittedBytes = 0;
   for (let index = s.commitIndex + 1; index <= s.log.lastIndex; index += 1) {
-    s.uncommittedBytes += s.log.at(index).body.length;
+    s.uncommittedBytes += s.log.bodyBytesAt(index);
   }
   for (const peer of s.peers) s.progress[peer] = new Progress(s.log.lastIndex + 1);
   s.heartbeatDeadline = together(s, now + s.timings.heartbeatUs);

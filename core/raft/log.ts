@@ -1,6 +1,11 @@
 /** The log in memory: entries base + 1 … lastIndex. A snapshot has the state up to `base`. */
 import { assert, brokenInvariant } from '../errors.ts';
-import type { Entry } from './entry.ts';
+import type { Entry, LazyEntries } from './entry.ts';
+import { entriesIn, entryIn, packed } from './packed-entries.ts';
+import type { LogPacking, LogSlot } from './packed-entries.ts';
+
+/** The newest entries are still sent, written and applied, so this many blocks of them are not packed. */
+const unpackedBlocks = 6;
 
 export class RaftLog {
   /** Index and term of the entry before the first one; 0 if there is none. */
@@ -8,7 +13,10 @@ export class RaftLog {
   baseTerm: number;
   /** Index of the last entry; `base` if there is none. It is kept, because it is read most often. */
   lastIndex: number;
-  readonly #entries: Entry[];
+  readonly #entries: LogSlot[];
+  readonly #packing: LogPacking | undefined;
+  /** No entry after this index is packed. It is in [base, lastIndex]. */
+  #packedTo: number;
   /**
    * The last copy of entries, and the index before it. A leader sends the same entries to all followers and
    * to its disk.
@@ -16,11 +24,14 @@ export class RaftLog {
   #copied: readonly Entry[] = [];
   #copiedAfter = -1;
 
-  constructor(base: number, baseTerm: number, entries: readonly Entry[]) {
+  constructor(base: number, baseTerm: number, entries: readonly Entry[], packing?: LogPacking) {
     this.base = base;
     this.baseTerm = baseTerm;
     this.lastIndex = base + entries.length;
     this.#entries = entries.slice();
+    this.#packing = packing;
+    this.#packedTo = base;
+    this.#packOlder();
   }
 
   get lastTerm(): number {
@@ -40,10 +51,20 @@ export class RaftLog {
   }
 
   at(index: number): Entry {
-    const entry = this.#entries[index - this.base - 1];
-    if (entry === undefined)
+    return entryIn(this.#slotAt(index), index);
+  }
+
+  /** The length of an entry's body, without decoding it. */
+  bodyBytesAt(index: number): number {
+    const slot = this.#slotAt(index);
+    return slot.kind === 'packed' ? slot.bodyBytesAt(index) : slot.body.length;
+  }
+
+  #slotAt(index: number): LogSlot {
+    const slot = this.#entries[index - this.base - 1];
+    if (slot === undefined)
       throw brokenInvariant(`entry ${index} is not in (${this.base}, ${this.lastIndex}]`);
-    return entry;
+    return slot;
   }
 
   append(entry: Entry): void {
@@ -52,6 +73,18 @@ export class RaftLog {
     // V8 does not inline `push` for arrays that began empty.
     this.#entries[this.#entries.length] = entry;
     this.lastIndex = entry.index;
+    this.#packOlder();
+  }
+
+  #packOlder(): void {
+    if (this.#packing === undefined) return;
+    const { blockEntries, decode } = this.#packing;
+    while (this.lastIndex - this.#packedTo >= (unpackedBlocks + 1) * blockEntries) {
+      const from = this.#packedTo - this.base;
+      const block = packed(this.#entries.slice(from, from + blockEntries), decode);
+      for (let i = 0; i < blockEntries; i += 1) this.#entries[from + i] = block[i]!;
+      this.#packedTo += blockEntries;
+    }
   }
 
   /** The last entries came together as these: the disk is given the same. */
@@ -67,6 +100,7 @@ export class RaftLog {
     const keep = index - this.base - 1;
     while (this.#entries.length > keep) this.#entries.pop();
     this.lastIndex = this.base + this.#entries.length;
+    this.#packedTo = Math.min(this.#packedTo, this.lastIndex);
   }
 
   /** Entries (prevIndex, lastIndex], for a follower or the disk. */
@@ -74,11 +108,19 @@ export class RaftLog {
     return this.#copy(prevIndex, lastIndex - prevIndex);
   }
 
+  /** Like `slice`, for more entries than one turn of the event loop should decode. */
+  lazySlice(prevIndex: number, lastIndex: number): LazyEntries {
+    if (prevIndex >= this.#packedTo) return this.slice(prevIndex, lastIndex);
+    const slots = this.#entries.slice(prevIndex - this.base, lastIndex - this.base);
+    return { length: slots.length, [Symbol.iterator]: () => entriesIn(slots, prevIndex + 1) };
+  }
+
   /** `count` entries after `prevIndex`. They change only by a truncation or a reset. */
   #copy(prevIndex: number, count: number): readonly Entry[] {
     if (prevIndex === this.#copiedAfter && count === this.#copied.length) return this.#copied;
     const from = prevIndex - this.base;
-    this.#copied = this.#entries.slice(from, from + count);
+    const slots = this.#entries.slice(from, from + count);
+    this.#copied = prevIndex < this.#packedTo ? [...entriesIn(slots, prevIndex + 1)] : (slots as Entry[]);
     this.#copiedAfter = prevIndex;
     return this.#copied;
   }
@@ -93,6 +135,7 @@ export class RaftLog {
     this.#entries.splice(0, index - this.base);
     this.base = index;
     this.baseTerm = term;
+    this.#packedTo = Math.max(this.#packedTo, index);
   }
 
   /** An installed snapshot replaces all entries. */
@@ -102,6 +145,7 @@ export class RaftLog {
     this.base = base;
     this.baseTerm = baseTerm;
     this.lastIndex = base;
+    this.#packedTo = base;
   }
 
   /** Paper 5.3, the faster back-off: the last index at or before `index` whose term is at most `term`. */

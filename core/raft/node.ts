@@ -20,7 +20,7 @@ import {
   onVote,
   onVoteReply,
 } from './election.ts';
-import type { Entry } from './entry.ts';
+import type { Entry, LazyEntries } from './entry.ts';
 import { onAppend, onHeartbeat } from './following.ts';
 import { onLeaderDeadline } from './leadership.ts';
 import type { Members, Wish } from './members.ts';
@@ -369,6 +369,10 @@ export class RaftNode {
   /** Entries (base, issued], which a new log on disk must hold. Only while no write is in flight. */
   entriesForRebase(base: number): readonly Entry[] {
     return this.#s.log.slice(base, this.#s.issuedIndex);
+  }
+  /** Entries (after, last] of a log that may be long. Without `last`, they are those of `entriesForRebase`. */
+  lazyEntries(after: number, last = this.#s.issuedIndex): LazyEntries {
+    return this.#s.log.lazySlice(after, last);
   }
   /**
    * The end of the oldest snapshot that is being sent; `Infinity` for none. That follower will need the

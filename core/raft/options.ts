@@ -4,6 +4,7 @@ import type { Observation } from '../observe.ts';
 import type { Random } from '../ports.ts';
 import type { Snapshot } from './messages.ts';
 import type { Members } from './members.ts';
+import type { LogPacking } from './packed-entries.ts';
 import type { Configuration } from './quorum.ts';
 import type { RaftRules } from './rules.ts';
 import type { KeptLog } from '../wal/contract.ts';
@@ -46,6 +47,8 @@ export interface RaftOptions {
    * million.
    */
   readonly leaseRhoPpm?: number;
+  /** Without it, the log keeps each entry as it was given. */
+  readonly packing?: LogPacking;
   readonly random: Random;
   /** Receives observations; `null` to measure Raft alone. */
   readonly observe: ((observation: Observation) => void) | null;

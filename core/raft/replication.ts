@@ -131,7 +131,7 @@ function batchAfter(s: RaftState, prevIndex: number): readonly Entry[] {
   const available = Math.min(limits.batchEntries, log.lastIndex - prevIndex);
   let count = 0;
   for (let bytes = 0; count < available; count += 1) {
-    bytes += log.at(prevIndex + count + 1).body.length;
+    bytes += log.bodyBytesAt(prevIndex + count + 1);
     if (!rules.fitsBatch(count, bytes, limits.batchBytes)) break;
   }
   return log.slice(prevIndex, prevIndex + count);

@@ -168,7 +168,7 @@ export class RaftState {
     this.term = recovered.term;
     this.votedFor = recovered.votedFor;
     this.writtenTerm = recovered.term;
-    this.log = new RaftLog(recovered.base, recovered.baseTerm, recovered.entries);
+    this.log = new RaftLog(recovered.base, recovered.baseTerm, recovered.entries, options.packing);
     this.snapshot = recovered.snapshot;
     // A snapshot holds only committed entries. A leader will say what else is committed.
     this.commitIndex = recovered.snapshot?.index ?? 0;

@@ -9,6 +9,8 @@ import type { Snapshots } from './snapshots.ts';
 
 /** Applying an entry takes about as long as decoding this many bytes of a snapshot. */
 const sliceBytesPerEntry = 128;
+/** The entries of a long backlog cost more, because the log has packed them. */
+const entriesPerSliceMax = 512;
 
 export class Backlog {
   readonly #parts: Parts;
@@ -19,7 +21,7 @@ export class Backlog {
   constructor(parts: Parts, snapshots: Snapshots) {
     this.#parts = parts;
     this.#snapshots = snapshots;
-    this.#entriesPerSlice = Math.ceil(parts.slices.bytes / sliceBytesPerEntry);
+    this.#entriesPerSlice = Math.min(entriesPerSliceMax, Math.ceil(parts.slices.bytes / sliceBytesPerEntry));
   }
 
   /** If entries are left, further calls do nothing until the other jobs have had their turn. */

@@ -25,12 +25,13 @@ import { machineRules } from '../machine/rules.ts';
 import type { Observation } from '../observe.ts';
 import { DiskError } from '../ports.ts';
 import type { Ports, Process } from '../ports.ts';
-import type { Entry } from '../raft/entry.ts';
+import type { Entry, LazyEntries } from '../raft/entry.ts';
 import { foundersOf, isMember, nobody } from '../raft/members.ts';
 import type { Members } from '../raft/members.ts';
 import type { RaftMessage, Snapshot } from '../raft/messages.ts';
 import { RaftNode } from '../raft/node.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
+import { logPacking } from '../raft/packed-entries.ts';
 import { raftRules } from '../raft/rules.ts';
 import type { Role } from '../raft/state.ts';
 import { never } from '../never.ts';
@@ -120,10 +121,11 @@ export class Replica implements Process {
     const applier = this.#applier;
     const rules = options.rules ?? raftRules;
     const limits = { ...operatorLimits, ...options.limits };
+    const decode = (body: Uint8Array): unknown => applier.machine.decode(body);
     const { wal, recovered } = Wal.open(
       ports.disk,
       { group: ports.group, replica: ports.node },
-      (kind, body) => (kind === 'command' ? applier.machine.decode(body) : null),
+      (kind, body) => (kind === 'command' ? decode(body) : null),
       // A single voter has no peer that could repair it.
       ports.servers.length > 1,
       this.#slices,
@@ -156,6 +158,7 @@ export class Replica implements Process {
       limits,
       rules,
       ...(options.leaseReads === true && { leaseRhoPpm: options.rhoPpm ?? defaultRhoPpm }),
+      packing: logPacking(this.#slices.bytes, decode),
       random: ports.random,
       observe: (observation: Observation) => ports.emit(observation),
       recovered: { ...recovered, snapshot: snapshot && { ...snapshot, sum: crc32c(snapshot.machine) } },
@@ -376,7 +379,7 @@ export class Replica implements Process {
     const raft = this.#raft;
     if (!raft.repairing || !raft.mayRejoin || !raft.canRewrite) return false;
     const { base } = raft;
-    this.#wal.rejoin(raft.term, raft.votedFor, raft.termAt(base), raft.entriesForRebase(base));
+    this.#wal.rejoin(raft.term, raft.votedFor, raft.termAt(base), raft.lazyEntries(base));
     return true;
   }
 
@@ -440,11 +443,16 @@ export class Replica implements Process {
 
   /** The newest snapshot, and the committed entries after it. No byte is copied. */
   committedLog(): { readonly snapshot: Snapshot | null; readonly entries: readonly Entry[] } {
+    const { snapshot, entries } = this.lazyCommittedLog();
+    return { snapshot, entries: [...entries] };
+  }
+
+  /** Like `committedLog`, but a long log does not stop the replica. */
+  lazyCommittedLog(): { readonly snapshot: Snapshot | null; readonly entries: LazyEntries } {
     const raft = this.#raft;
     const { snapshot } = raft;
     const after = snapshot?.index ?? 0;
-    const length = Math.max(0, raft.commitIndex - after);
-    return { snapshot, entries: Array.from({ length }, (_, i) => raft.entryAt(after + 1 + i)) };
+    return { snapshot, entries: raft.lazyEntries(after, Math.max(after, raft.commitIndex)) };
   }
 
   /** How far this replica has come. */

@@ -222,7 +222,7 @@ export class Snapshots {
     const isInDoubt = this.#preparing === 'check' || this.#saving?.purpose === 'rewrite';
     if (isInDoubt || !raft.canRebaseTo(base)) return false;
     this.#compactTo = 0;
-    wal.rebase(base, raft.termAt(base), raft.term, raft.votedFor, raft.entriesForRebase(base));
+    wal.rebase(base, raft.termAt(base), raft.term, raft.votedFor, raft.lazyEntries(base));
     return true;
   }
 

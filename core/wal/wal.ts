@@ -21,7 +21,7 @@ import { noBytes } from '../bytes.ts';
 import { assert } from '../errors.ts';
 import { DiskError } from '../ports.ts';
 import type { Disk } from '../ports.ts';
-import type { Entry } from '../raft/entry.ts';
+import type { LazyEntries } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
 import { atOnce, eachRange, Slices } from '../slices.ts';
 import type { Steps } from '../slices.ts';
@@ -43,6 +43,8 @@ import type { DecodeBody, ReadableLog } from './recovery.ts';
 import { firstStart, restartWith } from './restart.ts';
 import type { FoundSnapshots, Restart } from './restart.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot-file.ts';
+
+type LogToWrite = Omit<KeptLog, 'entries'> & { readonly entries: LazyEntries };
 
 /** Written to the page cache, and durable once the first `end` bytes of `file` are. */
 export interface Written {
@@ -222,7 +224,7 @@ export class Wal {
    * @param base the log will hold entries from base + 1 on
    * @param entries the entries to keep
    */
-  rebase(base: number, baseTerm: number, term: number, votedFor: number, entries: readonly Entry[]): void {
+  rebase(base: number, baseTerm: number, term: number, votedFor: number, entries: LazyEntries): void {
     assert(!this.busy, () => 'a rebase while a write was in flight');
     assert(
       base <= this.#snapshotIndex,
@@ -232,7 +234,7 @@ export class Wal {
   }
 
   /** The repair is over: writes the same log into a new segment without the mark; `rejoined` follows. */
-  rejoin(term: number, votedFor: number, baseTerm: number, entries: readonly Entry[]): void {
+  rejoin(term: number, votedFor: number, baseTerm: number, entries: LazyEntries): void {
     assert(!this.busy && this.#repairing, () => 'a rejoin without a repair, or while a write was in flight');
     this.#repairing = false;
     this.#rewrite({ term, votedFor, base: this.#base, baseTerm, entries }, { kind: 'rejoined' });
@@ -324,12 +326,12 @@ export class Wal {
     else this.#startTailSegment(newest + 1, continued);
   }
 
-  #rewrite(log: KeptLog, event: WalEvent): void {
+  #rewrite(log: LogToWrite, event: WalEvent): void {
     this.#startWholeSegment((this.#segment as Segment).number + 1, log, event);
   }
 
   /** Starts a segment that replaces all older ones: it holds the given entries under new sequences. */
-  #startWholeSegment(number: number, log: KeptLog, event: WalEvent | null): void {
+  #startWholeSegment(number: number, log: LogToWrite, event: WalEvent | null): void {
     const { term, votedFor, base, baseTerm, entries } = log;
     const { lastSequence } = this.#records;
     this.#records.startSegment({
@@ -351,7 +353,7 @@ export class Wal {
   }
 
   /** Writes the collected records, then these entries. No batch comes between, because the log is `busy`. */
-  *#writeSegment(segment: Segment, entries: readonly Entry[]): Steps {
+  *#writeSegment(segment: Segment, entries: LazyEntries): Steps {
     const records = this.#records;
     let last = this.#base;
     for (const entry of entries) {
@@ -395,7 +397,7 @@ export class Wal {
     atOnce(this.#writeSegment(this.#createSegment(number, log, log.counted[0] as number, null), []));
   }
 
-  #createSegment(number: number, log: KeptLog, oldest: number, event: WalEvent | null): Segment {
+  #createSegment(number: number, log: LogToWrite, oldest: number, event: WalEvent | null): Segment {
     this.#term = log.term;
     this.#votedFor = log.votedFor;
     this.#base = log.base;

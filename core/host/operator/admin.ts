@@ -168,7 +168,10 @@ export class Admin {
     if (!isUpToDate) return host.send(client, { type: 'noBackup', code: 'NO_QUORUM' });
     const replica = host.replica();
     const { cluster, id } = host;
-    this.#backups.set(client, chunksOf({ cluster, replica: id, met: host.met(), ...replica.committedLog() }));
+    this.#backups.set(
+      client,
+      chunksOf({ cluster, replica: id, met: host.met(), ...replica.lazyCommittedLog() }),
+    );
     host.log('info', `an operator takes a backup up to entry ${replica.status.commitIndex}`);
     this.#sendChunk(client);
   }

@@ -6,18 +6,18 @@ import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { crc32c } from '../../bytes.ts';
 import { ownLevel } from '../../level.ts';
-import type { Entry } from '../../raft/entry.ts';
+import type { Entry, LazyEntries } from '../../raft/entry.ts';
 import type { Snapshot } from '../../raft/messages.ts';
 import { HostError } from '../host-error.ts';
 
-export interface Backup {
+export interface Backup<Entries extends LazyEntries = readonly Entry[]> {
   readonly cluster: string;
   /** The replica that made it. */
   readonly replica: number;
   /** The other replicas that it had met. */
   readonly met: readonly number[];
   readonly snapshot: Snapshot | null;
-  readonly entries: readonly Entry[];
+  readonly entries: Entries;
 }
 
 /** The first line of the file. */
@@ -37,7 +37,7 @@ const magic = '{"stormglassBackup":';
 const newline = 0x0a;
 
 /** The file in chunks. Only the chunk under way is a copy: snapshots and entries never change. */
-export function* chunksOf(backup: Backup): Generator<Uint8Array, void> {
+export function* chunksOf(backup: Backup<LazyEntries>): Generator<Uint8Array, void> {
   const hash = createHash('sha256');
   let parts: Uint8Array[] = [];
   let room = chunkBytes;
@@ -56,7 +56,13 @@ export function* chunksOf(backup: Backup): Generator<Uint8Array, void> {
   yield Buffer.concat([...parts, hash.digest()]);
 }
 
-function* partsOf({ cluster, replica, met, snapshot, entries }: Backup): Generator<Uint8Array, void> {
+function* partsOf({
+  cluster,
+  replica,
+  met,
+  snapshot,
+  entries,
+}: Backup<LazyEntries>): Generator<Uint8Array, void> {
   const line = (value: BackupHeader | EntryHeader): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
   yield line({
     stormglassBackup: ownLevel,

@@ -1,0 +1,80 @@
+/**
+ * Older entries of a long log, in one buffer. An entry with its decoded command is about ten objects. With a
+ * million keys the log has over 100,000 entries, and each full garbage collection would visit them all.
+ */
+import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
+import type { Entry } from './entry.ts';
+
+/** How a long log packs its older entries into buffers. */
+export interface LogPacking {
+  /** Entries that share one buffer. */
+  readonly blockEntries: number;
+  /** Turns the body of a packed entry into its command, each time the entry is read. */
+  readonly decode: (body: Uint8Array) => unknown;
+}
+
+/** An entry, or the block that holds it. */
+export type LogSlot = Entry | PackedEntries;
+
+/** Larger entries are few, because they make a snapshot due sooner. */
+const packedBodyMax = 1_024;
+
+/** A block is about one slice of work. So worlds with tiny slices pack their short logs, too. */
+export function logPacking(sliceBytes: number, decode: LogPacking['decode']): LogPacking {
+  return { blockEntries: Math.max(2, Math.floor(sliceBytes / packedBodyMax)), decode };
+}
+
+const scratch = new ByteWriter();
+
+/** Commands of one term. A block never changes. */
+class PackedEntries {
+  readonly kind = 'packed';
+  readonly term: number;
+  readonly #first: number;
+  /** By `index - first`. */
+  readonly #offsets: number[] = [];
+  readonly #bytes: Uint8Array;
+  readonly #decode: LogPacking['decode'];
+
+  constructor(entries: readonly Entry[], decode: LogPacking['decode']) {
+    this.term = entries[0]!.term;
+    this.#first = entries[0]!.index;
+    this.#decode = decode;
+    scratch.reset();
+    for (const { index, sum, body } of entries) {
+      this.#offsets[index - this.#first] = scratch.length;
+      scratch.u32(body.length);
+      scratch.i32(sum);
+      scratch.raw(body);
+    }
+    this.#bytes = scratch.finish();
+  }
+
+  bodyBytesAt(index: number): number {
+    return getU32(this.#bytes, this.#offsets[index - this.#first]!);
+  }
+
+  at(index: number): Entry {
+    const reader = new ByteReader(this.#bytes, this.#offsets[index - this.#first]);
+    const [length, sum] = [reader.u32(), reader.i32()];
+    const body = this.#bytes.subarray(reader.offset, reader.offset + length);
+    return { index, term: this.term, kind: 'command', body, sum, command: this.#decode(body) };
+  }
+}
+
+/** Packs the small commands of the first slot's term. The other slots stay as they are. */
+export function packed(slots: readonly LogSlot[], decode: LogPacking['decode']): readonly LogSlot[] {
+  const fits = (slot: LogSlot): slot is Entry =>
+    slot.kind === 'command' && slot.term === slots[0]!.term && slot.body.length <= packedBodyMax;
+  if (!slots.some(fits)) return slots;
+  const block = new PackedEntries(slots.filter(fits), decode);
+  return slots.map((slot) => (fits(slot) ? block : slot));
+}
+
+export function entryIn(slot: LogSlot, index: number): Entry {
+  return slot.kind === 'packed' ? slot.at(index) : slot;
+}
+
+export function* entriesIn(slots: readonly LogSlot[], first: number): Generator<Entry, void> {
+  for (const [i, slot] of slots.entries()) yield entryIn(slot, first + i);
+}
