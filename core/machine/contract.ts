@@ -80,7 +80,7 @@ export interface Machine {
   encode(command: unknown): Uint8Array;
   /**
    * The command in these bytes. If a client sent something else, `apply` answers it in the same way
-   * everywhere.
+   * everywhere. It may be called several times for one entry, and must not change the bytes.
    */
   decode(body: Uint8Array): unknown;
   /** A command that expires these deadlines, for the leader to propose. */

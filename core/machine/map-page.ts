@@ -23,8 +23,13 @@ export interface MapEntry<Value> {
 type Slot<Value> = MapEntry<Value> | number;
 const lengthBytes = 4;
 
-/** Room for later writes, as a share of the packed bytes. When it is used up, the page is packed again. */
-const spareShare = 0.25;
+/**
+ * Room for later writes. When it is used up, the page is packed again. That copies each byte and visits each
+ * slot, so the room grows with both.
+ */
+function spareBytes(packedBytes: number, slots: number): number {
+  return Math.max(Math.ceil(packedBytes / 4), 16 * slots);
+}
 
 const scratch = new ByteWriter();
 
@@ -103,7 +108,7 @@ export class MapPage<Value> {
       if (typeof slot === 'number' || this.#codec.isSmall(slot.value))
         slots[index] = this.#addToScratch(index);
     }
-    this.#packed = new ByteWriter(Math.ceil(scratch.length * (1 + spareShare)));
+    this.#packed = new ByteWriter(scratch.length + spareBytes(scratch.length, slots.length));
     this.#packed.raw(scratch.buffer.subarray(0, scratch.length));
   }
 

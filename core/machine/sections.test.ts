@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { atOnce } from '../slices.ts';
 import { Bench } from './bench.test-support.ts';
 import { createMachine, takesSlices, type SlicingMachine } from './machine.ts';
+import type { Operation } from './operations.ts';
 
 /** Changes each section of the state. */
 function work(bench: Bench, session: number, n: number): void {
@@ -57,4 +58,35 @@ test('slices do not bypass a snapshot or a restore of the user', () => {
     false,
     false,
   ]);
+});
+
+test('packed keys give the same answers, digests and snapshots, wherever their pages were split', () => {
+  const [live, restored] = [new Bench(), new Bench()];
+  const keys = 600;
+  for (const round of [0, 1, 2]) {
+    restored.machine.restore(live.machine.snapshot(), restored.effects);
+    const before = live.machine.snapshot();
+    const steps = (live.machine as SlicingMachine).snapshotInSlices(64, 0);
+    let session = 0;
+    for (let n = 0; n < keys; n += 1) {
+      // Nobody acknowledges the replies, so a session soon is full.
+      if (n % 20 === 0) for (const bench of [live, restored]) session = bench.open();
+      const key = `${['k', 'é', '\ud83d'][n % 3]}${(n * 37) % keys}`;
+      const valueIn = (one: number) => [-1 - n, `ü${n}`, 'v'.repeat(300), '\ud83d'][(n + one) % 4]!;
+      const ask = (op: Operation) => {
+        const answer = live.ask(session, op);
+        expect(answer).not.toHaveProperty('error');
+        expect(restored.ask(session, op)).toEqual(answer);
+        return answer;
+      };
+      expect(ask({ f: 'get', key })).toHaveProperty('value', round === 0 ? null : valueIn(round - 1));
+      ask({ f: 'putEphemeral', key, value: valueIn(round) });
+      const written = ask({ f: 'putSiblings', key, actor: `a${round}`, value: valueIn(round) });
+      expect(written).toHaveProperty('siblings.length', round + 1);
+      if (round === 2 && n % 9 > 0) ask({ f: 'delete', key });
+    }
+    expect(restored.machine.digest()).toBe(live.machine.digest());
+    expect(Buffer.compare(restored.machine.snapshot(), live.machine.snapshot())).toBe(0);
+    expect(Buffer.compare(atOnce(steps), before)).toBe(0);
+  }
 });

@@ -83,7 +83,7 @@ export class SortedMap<Value> {
     return page.isFrozen ? (this.#pages[place] = page.slice()) : page;
   }
 
-  /** The last page is never packed. It holds all of a small map, and gets every key of a restored one. */
+  /** The last page is never packed. It holds all of a small map, and a restore appends each key to it. */
   #pack(place: number): void {
     if (place < this.#bounds.length) this.#pages[place]!.pack();
   }

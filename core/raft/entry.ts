@@ -2,7 +2,7 @@
 import type { EntryKind } from '../observe.ts';
 
 /**
- * Immutable, and shared by reference between the replicas of a simulated world. `body` is what stands on disk
+ * Immutable, so the replicas of a simulated world can share it by reference. `body` is what stands on disk
  * and what `sum` (CRC32C of body) covers; `command` is body decoded.
  */
 export interface Entry {
@@ -17,7 +17,7 @@ export interface Entry {
   readonly command: unknown;
 }
 
-/** Entries that may be decoded only while they are iterated. Later changes of the log do not affect them. */
+/** Entries that are decoded as they are iterated. Later changes of the log do not affect them. */
 export interface LazyEntries extends Iterable<Entry> {
   readonly length: number;
 }

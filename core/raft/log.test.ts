@@ -64,3 +64,9 @@ test.each(['recovered', 'appended'])('older %s entries are decoded only when the
   expect(shown(lazy)).toBe(shown(entries));
   expect(packing.decode).toHaveBeenCalledTimes(40);
 });
+
+test.each([0, 1.5])('blocks of %d entries are refused', (blockEntries) => {
+  expect(() => new RaftLog(0, 0, [], { blockEntries, decode })).toThrow(
+    `an integer from 1; got ${blockEntries}`,
+  );
+});

@@ -1,7 +1,7 @@
 /** The log in memory: entries base + 1 … lastIndex. A snapshot has the state up to `base`. */
 import { assert, brokenInvariant } from '../errors.ts';
 import type { Entry, LazyEntries } from './entry.ts';
-import { entriesIn, entryIn, packed } from './packed-entries.ts';
+import { entriesIn, entryIn, packBlock } from './packed-entries.ts';
 import type { LogPacking, LogSlot } from './packed-entries.ts';
 
 /** The newest entries are still sent, written and applied, so this many blocks of them are not packed. */
@@ -25,6 +25,9 @@ export class RaftLog {
   #copiedAfter = -1;
 
   constructor(base: number, baseTerm: number, entries: readonly Entry[], packing?: LogPacking) {
+    const blockEntries = packing?.blockEntries ?? 1;
+    if (!Number.isInteger(blockEntries) || blockEntries < 1)
+      throw new RangeError(`packing.blockEntries must be an integer from 1; got ${blockEntries}`);
     this.base = base;
     this.baseTerm = baseTerm;
     this.lastIndex = base + entries.length;
@@ -81,7 +84,7 @@ export class RaftLog {
     const { blockEntries, decode } = this.#packing;
     while (this.lastIndex - this.#packedTo >= (unpackedBlocks + 1) * blockEntries) {
       const from = this.#packedTo - this.base;
-      const block = packed(this.#entries.slice(from, from + blockEntries), decode);
+      const block = packBlock(this.#entries.slice(from, from + blockEntries), decode);
       for (let i = 0; i < blockEntries; i += 1) this.#entries[from + i] = block[i]!;
       this.#packedTo += blockEntries;
     }
@@ -110,6 +113,7 @@ export class RaftLog {
 
   /** Like `slice`, for more entries than one turn of the event loop should decode. */
   lazySlice(prevIndex: number, lastIndex: number): LazyEntries {
+    assert(prevIndex >= this.base, () => `entries after ${prevIndex}, but the base is ${this.base}`);
     if (prevIndex >= this.#packedTo) return this.slice(prevIndex, lastIndex);
     const slots = this.#entries.slice(prevIndex - this.base, lastIndex - this.base);
     return { length: slots.length, [Symbol.iterator]: () => entriesIn(slots, prevIndex + 1) };

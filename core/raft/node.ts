@@ -370,7 +370,7 @@ export class RaftNode {
   entriesForRebase(base: number): readonly Entry[] {
     return this.#s.log.slice(base, this.#s.issuedIndex);
   }
-  /** Entries (after, last] of a log that may be long. Without `last`, they are those of `entriesForRebase`. */
+  /** Entries (after, last] of a log that may be long. Without `last`, it works like `entriesForRebase`. */
   lazyEntries(after: number, last = this.#s.issuedIndex): LazyEntries {
     return this.#s.log.lazySlice(after, last);
   }

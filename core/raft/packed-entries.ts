@@ -7,7 +7,7 @@ import type { Entry } from './entry.ts';
 
 /** How a long log packs its older entries into buffers. */
 export interface LogPacking {
-  /** Entries that share one buffer. */
+  /** Entries that share one buffer: an integer from 1. */
   readonly blockEntries: number;
   /** Turns the body of a packed entry into its command, each time the entry is read. */
   readonly decode: (body: Uint8Array) => unknown;
@@ -16,7 +16,7 @@ export interface LogPacking {
 /** An entry, or the block that holds it. */
 export type LogSlot = Entry | PackedEntries;
 
-/** Larger entries are few, because they make a snapshot due sooner. */
+/** Longer bodies are not packed, so packing a block copies at most one slice. */
 const packedBodyMax = 1_024;
 
 /** A block is about one slice of work. So worlds with tiny slices pack their short logs, too. */
@@ -63,7 +63,7 @@ class PackedEntries {
 }
 
 /** Packs the small commands of the first slot's term. The other slots stay as they are. */
-export function packed(slots: readonly LogSlot[], decode: LogPacking['decode']): readonly LogSlot[] {
+export function packBlock(slots: readonly LogSlot[], decode: LogPacking['decode']): readonly LogSlot[] {
   const fits = (slot: LogSlot): slot is Entry =>
     slot.kind === 'command' && slot.term === slots[0]!.term && slot.body.length <= packedBodyMax;
   if (!slots.some(fits)) return slots;

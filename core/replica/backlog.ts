@@ -2,6 +2,7 @@
  * The entries that are committed but not yet applied. After a restart that is the whole log, so they are
  * applied in slices.
  */
+import { limits } from '../errors.ts';
 import { copyFactor } from '../slices.ts';
 import type { Steps } from '../slices.ts';
 import type { Parts } from './parts.ts';
@@ -9,26 +10,30 @@ import type { Snapshots } from './snapshots.ts';
 
 /** Applying an entry takes about as long as decoding this many bytes of a snapshot. */
 const sliceBytesPerEntry = 128;
-/** The entries of a long backlog cost more, because the log has packed them. */
-const entriesPerSliceMax = 512;
+/** A log grows past its default limit only for a large state. Packed entries and keys then cost more. */
+const sliceBytesPerPackedEntry = 512;
+
+function entriesPerSlice(sliceBytes: number, backlog: number): number {
+  const cost = backlog > limits.uncompactedEntries ? sliceBytesPerPackedEntry : sliceBytesPerEntry;
+  return Math.ceil(sliceBytes / cost);
+}
 
 export class Backlog {
   readonly #parts: Parts;
   readonly #snapshots: Snapshots;
-  readonly #entriesPerSlice: number;
   #isWaiting = false;
 
   constructor(parts: Parts, snapshots: Snapshots) {
     this.#parts = parts;
     this.#snapshots = snapshots;
-    this.#entriesPerSlice = Math.min(entriesPerSliceMax, Math.ceil(parts.slices.bytes / sliceBytesPerEntry));
   }
 
   /** If entries are left, further calls do nothing until the other jobs have had their turn. */
   applySlice(now: number): void {
     if (this.#isWaiting) return;
     const { raft, applier, slices } = this.#parts;
-    const last = Math.min(raft.commitIndex, applier.applied + this.#entriesPerSlice);
+    const backlog = raft.commitIndex - applier.applied;
+    const last = applier.applied + Math.min(backlog, entriesPerSlice(slices.bytes, backlog));
     const bytesMax = applier.appliedBytes + slices.bytes * copyFactor;
     while (applier.applied < last && applier.appliedBytes < bytesMax)
       applier.apply(now, raft.entryAt(applier.applied + 1));

@@ -122,6 +122,31 @@ describe('a replica', () => {
     expect(alone.sent).toEqual([{ type: 'refusal', boot: 1, attempt: 1, code: 'NOT_LEADER', leader: -1 }]);
   });
 
+  test('gives its committed log, and applies it after a restart, though it packed the older entries', () => {
+    const alone = new Alone({ snapshotSliceBytes: 200, machine: () => new Wrapping() }).lead();
+    const session = alone.open();
+    const numbers = Array.from({ length: 40 }, (_, i) => i + 1);
+    for (const number of numbers) {
+      alone.put(session, number);
+      alone.settle();
+    }
+    expect(alone.replica.committedLog().entries.slice(session)).toMatchObject(
+      numbers.map((value) => ({ index: session + value, command: { decoded: { op: { value } } } })),
+    );
+    alone.restart(alone.disk);
+    alone.lead().wait(100_000);
+    alone.request({
+      kind: 'request',
+      session,
+      number: 41,
+      floor: 40,
+      ranges: [],
+      op: { f: 'get', key: 'k' },
+    });
+    alone.settle();
+    expect(alone.sent.at(-1)).toMatchObject({ value: { value: 40, version: session + 40 } });
+  });
+
   test('takes snapshots, and has the same state after a power cut', () => {
     const alone = new Alone({ snapshotEveryEntries: 5, entriesKeptBehindSnapshot: 2 }).lead();
     const session = alone.open();

@@ -447,7 +447,7 @@ export class Replica implements Process {
     return { snapshot, entries: [...entries] };
   }
 
-  /** Like `committedLog`, but a long log does not stop the replica. */
+  /** Like `committedLog`, but it does not decode a long log all at once. */
   lazyCommittedLog(): { readonly snapshot: Snapshot | null; readonly entries: LazyEntries } {
     const raft = this.#raft;
     const { snapshot } = raft;

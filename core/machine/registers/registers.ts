@@ -9,7 +9,7 @@
  * | `cas` key version value | `{ done: true, version }`, or `{ done: false, value, version }` with the current value; version 0: only if the key is absent |
  *
  * A refusal is `{ error, limit }`, and changes nothing: `KEY_TOO_LONG` (256 bytes), `VALUE_TOO_LARGE`,
- * `TOO_MANY_KEYS`. A deleted key takes no memory. A version never comes back, not even after a delete. So an
+ * `TOO_MANY_KEYS`. A deleted key leaves no marker. A version never comes back, not even after a delete. So an
  * old compare-and-set fails after the key was deleted and written again.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
@@ -60,6 +60,7 @@ export function isRegisterValue(value: unknown): value is RegisterValue {
   return typeof value === 'string' || Number.isSafeInteger(value);
 }
 
+/** A page of such values is packed in less than a slice. */
 export function isSmallValue(value: RegisterValue): boolean {
   return typeof value === 'number' || value.length <= 256;
 }

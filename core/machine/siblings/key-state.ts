@@ -13,7 +13,7 @@ export interface KeyState {
   readonly siblings: readonly Sibling[];
   readonly clock: VersionClock;
   readonly hash: number;
-  /** A cache; `null` until a write looks it up. */
+  /** A cache for the next write; `null` in a decoded state. */
   readonly strategy: PrefixStrategy | null;
 }
 
@@ -72,6 +72,7 @@ function read(reader: ByteReader, key: string): KeyState {
   return keyStateOf(key, siblings, clock, null);
 }
 
+/** A key with few writers is not much larger than a register. */
 function isSmall({ siblings, clock }: KeyState): boolean {
   return siblings.length <= 2 && clock.length <= 4 && siblings.every(({ value }) => isSmallValue(value));
 }
