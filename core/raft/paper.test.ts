@@ -70,6 +70,7 @@ describe('figure 2, state', () => {
     table.propose(0, 'x');
     expect(table.node(0).entryAt(1)).toMatchObject({ index: 1, term: 1, kind: 'noop' });
     expect(table.node(0).entryAt(2)).toMatchObject({ index: 2, term: 1, command: 'x' });
+    expect(table.node(0).entriesForRebase(1)).toEqual([table.node(0).entryAt(2)]);
   });
 
   test('persistent state is "updated on stable storage before responding to RPCs"', () => {

@@ -147,6 +147,20 @@ describe('a replica', () => {
     expect(alone.sent.at(-1)).toMatchObject({ value: { value: 40, version: session + 40 } });
   });
 
+  test('applies a very long log in smaller slices after a restart', () => {
+    const alone = new Alone({ snapshotEveryEntries: 20_000, limits: { uncompactedEntries: 40_000 } }).lead();
+    const session = alone.open();
+    for (let number = 1; number <= 10_100; number += 1) {
+      alone.put(session, number);
+      if (number % 100 === 0) alone.settle();
+    }
+    alone.restart(alone.disk);
+    alone.observed.length = 0;
+    expect(alone.lead().all('applied').length).toBe(512);
+    alone.wait(100_000);
+    expect(alone.all('applied').length).toBeGreaterThan(10_100);
+  });
+
   test('takes snapshots, and has the same state after a power cut', () => {
     const alone = new Alone({ snapshotEveryEntries: 5, entriesKeptBehindSnapshot: 2 }).lead();
     const session = alone.open();
