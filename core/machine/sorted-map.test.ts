@@ -54,7 +54,7 @@ test.each([4, 16])('holds what a Map holds, and saves its state of that moment (
       expect(writer.finish().join()).toBe(expected.join());
     }
   });
-  fc.assert(agrees, { seed: 1, numRuns: 40 });
+  fc.assert(agrees, { seed: 1, numRuns: 60 });
 });
 
 test('outside its last page, a map keeps objects only for large values', () => {

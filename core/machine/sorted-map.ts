@@ -2,10 +2,11 @@
  * A map of texts in code unit order, in copy-on-write pages. A `Map` will not do for a million keys: sorting
  * it, copying it and even its own growth each take longer than a heartbeat.
  */
-import type { ByteWriter } from '../bytes.ts';
+import type { ByteReader, ByteWriter } from '../bytes.ts';
 import type { Steps } from '../slices.ts';
-import { MapPage } from './map-page.ts';
+import { MapPage, readEntry } from './map-page.ts';
 import type { MapEntry, ValueCodec } from './map-page.ts';
+import { readEach } from './sections.ts';
 
 /** Values must not change, because snapshots share them. `get` may return a copy of the value. */
 export class SortedMap<Value> {
@@ -118,6 +119,18 @@ function* writePages<Value>(writer: ByteWriter, pages: readonly MapPage<Value>[]
       yield;
     }
   }
+}
+
+/** Reads what `save` wrote. The caller adds each entry, because it also keeps the digest. */
+export function readSavedMap<Value>(
+  reader: ByteReader,
+  codec: ValueCodec<Value>,
+  add: (key: string, value: Value) => void,
+): Steps {
+  return readEach(reader, () => {
+    const { key, value } = readEntry(reader, codec);
+    add(key, value);
+  });
 }
 
 /** How many of the ascending texts are at most `key`. */

@@ -6,11 +6,9 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { byCodeUnit } from '../../text/by-code-unit.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { OperationTable } from '../operation-table.ts';
-import { readEntry } from '../map-page.ts';
 import type { ValueCodec } from '../map-page.ts';
 import type { Steps } from '../../slices.ts';
-import { readEach } from '../sections.ts';
-import { SortedMap } from '../sorted-map.ts';
+import { readSavedMap, SortedMap } from '../sorted-map.ts';
 import type { RegisterOperation, RegisterValue } from './registers.ts';
 
 /** A `put`, or with `version` a `cas`, of a key that ends with the session. The responses are theirs. */
@@ -72,10 +70,7 @@ export class EphemeralKeys {
   }
 
   restore(reader: ByteReader): Steps {
-    return readEach(reader, () => {
-      const { key, value: session } = readEntry(reader, sessionCodec);
-      this.attach(key, session);
-    });
+    return readSavedMap(reader, sessionCodec, (key, session) => this.attach(key, session));
   }
 }
 

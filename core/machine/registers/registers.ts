@@ -16,15 +16,13 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
-import { readEntry } from '../map-page.ts';
 import type { ValueCodec } from '../map-page.ts';
 import { mixPlain, readPlain, textBytes, writePlain } from '../plain-data.ts';
 import { oneAnswerOf, unitsOfValue } from '../queries.ts';
 import type { KeyEntry, Page } from '../queries.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Steps } from '../../slices.ts';
-import { readEach } from '../sections.ts';
-import { SortedMap } from '../sorted-map.ts';
+import { readSavedMap, SortedMap } from '../sorted-map.ts';
 import { EphemeralKeys } from './ephemeral-keys.ts';
 import type { RegisterRules } from './rules.ts';
 
@@ -62,7 +60,7 @@ export function isRegisterValue(value: unknown): value is RegisterValue {
 
 /** A page of such values is packed in less than a slice. */
 export function isSmallValue(value: RegisterValue): boolean {
-  return typeof value === 'number' || value.length <= 256;
+  return unitsOfValue(value) <= 256;
 }
 
 interface Register {
@@ -184,9 +182,8 @@ export class Registers {
   }
 
   restore(reader: ByteReader): Steps {
-    return readEach(reader, () => {
-      const { key, value: register } = readEntry(reader, registerCodec);
-      this.#set(key, this.#keys.get(key), register);
-    });
+    return readSavedMap(reader, registerCodec, (key, register) =>
+      this.#set(key, this.#keys.get(key), register),
+    );
   }
 }

@@ -9,12 +9,10 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
-import { readEntry } from '../map-page.ts';
 import { fitsName } from '../plain-data.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Steps } from '../../slices.ts';
-import { readEach } from '../sections.ts';
-import { SortedMap } from '../sorted-map.ts';
+import { readSavedMap, SortedMap } from '../sorted-map.ts';
 import { clockOf, counterOf, isWithin, withDot } from './dotted-clock.ts';
 import { keyStateCodec, keyStateOf, siblingOf } from './key-state.ts';
 import type { KeyState } from './key-state.ts';
@@ -129,10 +127,9 @@ export class Siblings {
   }
 
   restore(reader: ByteReader): Steps {
-    return readEach(reader, () => {
-      const { key, value: state } = readEntry(reader, keyStateCodec);
-      this.#set(key, this.#keys.get(key) ?? empty, state);
-    });
+    return readSavedMap(reader, keyStateCodec, (key, state) =>
+      this.#set(key, this.#keys.get(key) ?? empty, state),
+    );
   }
 }
 
