@@ -48,6 +48,8 @@ export function step(
     request: `${name} ${atUs}`,
     name,
     text: name,
+    values: [],
+    facts: { kind: 'command', name, shape: name, effect: 'reads', syntax: 'words' },
     to: 'database',
     sender: 1,
     server: 0,

@@ -1,7 +1,7 @@
 /**
  * Turns the notes of a run into steps: the requests that programs send, with the areas that each one uses.
  */
-import type { CallStack, Cause } from '../../core/observe-requests.ts';
+import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { factsOfResult } from '../data/facts.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
@@ -14,6 +14,10 @@ export interface Step {
   /** The same for all steps of its sort, whatever their values: `shop → db: UPDATE jobs SET state = ?`. */
   name: string;
   text: string;
+  /** Its parameters, if its text does not have them. */
+  readonly values: readonly string[];
+  /** What its server has said of it. */
+  readonly facts: RequestFacts;
   readonly to: Role;
   readonly sender: number;
   readonly server: number;
@@ -37,7 +41,7 @@ export interface Step {
   /** False: it has neither found nor changed anything. */
   hasResult: boolean;
   readonly keys: KeyUse[];
-  /** Only a told run knows these two. */
+  /** Set only if the run records stack traces. */
   place: string;
   stack: CallStack;
 }
@@ -107,6 +111,8 @@ export class StepLog {
       request: taken.request,
       name: this.#nameOf(taken.from, server, facts.shape),
       text: taken.text,
+      values: taken.values,
+      facts,
       to: role,
       sender: taken.from,
       server,

@@ -1,4 +1,4 @@
-/** One call causes ten times the requests that its function causes in a calm run. */
+/** One call causes ten times the requests that its function causes in a baseline run. */
 import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import type { LoggedCall, CallLog, Request } from './call-log.ts';
@@ -17,8 +17,8 @@ const ATTEMPTS = 5;
 const AFTER_FAILURE_US = 250_000;
 const AFTER_ANSWER_US = 10_000;
 
-export function learnRequests(calm: readonly LoggedCall[]): RequestHabits {
-  return [...groupBy(calm, ({ name }) => name)].flatMap(([name, calls]) => {
+export function learnRequests(baseline: readonly LoggedCall[]): RequestHabits {
+  return [...groupBy(baseline, ({ name }) => name)].flatMap(([name, calls]) => {
     const most = Math.max(...calls.map(({ requests }) => requests.length));
     return calls.length < CALLS_LEAST || most === 0 ? [] : [{ name, most }];
   });

@@ -1,6 +1,6 @@
 /**
- * Habits are what a system does in a calm run, as plain data. Plans keep them, so that a repro judges as its
- * run did.
+ * Habits are what a system does in a baseline run, as plain data. Plans keep them, so that a repro judges as
+ * its run did.
  */
 import type { Envelope, Observation, ObservationOf } from '../../core/observe.ts';
 import type { RequestHabits } from './amplified.ts';
@@ -33,8 +33,8 @@ export function learnHabits(given: readonly ServiceRole[], run: readonly Observe
   });
   const log = new CallLog(services);
   for (const [observation, envelope] of run) log.on[observation.kind]?.(observation, envelope);
-  // Stubs fail some requests even in a calm run.
-  const calm = log.calls.filter(
+  // Stubs fail some requests even in a baseline run.
+  const baseline = log.calls.filter(
     (call) =>
       call.outcome === 'ok' &&
       !call.requests.some(({ hasFailed }) => hasFailed) &&
@@ -42,8 +42,8 @@ export function learnHabits(given: readonly ServiceRole[], run: readonly Observe
   );
   return {
     services,
-    parts: learnParts(log, calm),
-    once: learnOnce(log, calm),
-    requests: learnRequests(calm),
+    parts: learnParts(log, baseline),
+    once: learnOnce(log, baseline),
+    requests: learnRequests(baseline),
   };
 }

@@ -7,7 +7,7 @@ import { evidenceOf, wentWell } from './call-log.ts';
 import { howItWasLost } from './lost-work.ts';
 import type { Found } from '../suspicion-rules.ts';
 
-/** A step is usual if at most one in this many calm calls lacks it. */
+/** A step is usual if at most one in this many baseline calls lacks it. */
 const CALLS_PER_LACK = 5;
 
 /** Writes that are committed together. */
@@ -42,8 +42,8 @@ const LABELS_MAX = 2;
 /** Without a fault, the work that a call leaves behind is done within this time. */
 const LATE_US = 30_000_000;
 
-export function learnParts(log: CallLog, calm: readonly LoggedCall[]): PartHabits {
-  const functions = [...groupBy(calm, ({ name }) => name)].flatMap(([name, all]) => {
+export function learnParts(log: CallLog, baseline: readonly LoggedCall[]): PartHabits {
+  const functions = [...groupBy(baseline, ({ name }) => name)].flatMap(([name, all]) => {
     // A call that is refused writes nothing, and so no half.
     const calls = all.filter((call) => changesOf(call).size > 0);
     const parts = partsOf(log, calls);
@@ -166,7 +166,7 @@ export function isAnyHalfDone(log: CallLog, habits: PartHabits, nowUs: number): 
 }
 
 function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (() => Found)[] {
-  return habits.functions.flatMap(({ name, parts, calls: calmCalls }) => {
+  return habits.functions.flatMap(({ name, parts, calls: baselineCalls }) => {
     const halves = log.calls.flatMap((call) => (call.name === name ? (halfOf(call, parts) ?? []) : []));
     if (halves.length === 0) return [];
     const strays = straysIn(log, habits);
@@ -174,7 +174,7 @@ function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (()
       groupBy(halves, (one) => (isChoice(log, one) ? 'chosen' : 'forced')),
     );
     const isYoung = (half: Half): boolean => isLate(half) && nowUs - half.call.began.at < LATE_US;
-    // Such a call shows that the calm run was too short to see every branch.
+    // Such a call shows that the baseline run was too short to see every branch.
     const optional = new Set(
       chosen.flatMap((one) => (takesFinish(one, strays) || isYoung(one) ? [] : one.missing)),
     );
@@ -184,7 +184,7 @@ function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (()
         !isUndone(one, parts, strays, habits) &&
         !takesFinish(one, strays),
     );
-    return half === undefined ? [] : [() => foundOf(log, half, parts, calmCalls)];
+    return half === undefined ? [] : [() => foundOf(log, half, parts, baselineCalls)];
   });
 }
 
@@ -277,7 +277,7 @@ function foundOf(
   log: CallLog,
   { call, written, missing }: Half,
   parts: readonly Part[],
-  calmCalls: number,
+  baselineCalls: number,
 ): Found {
   const has = listOf(written.map(([part]) => part));
   const lacks = listOf(missing);
@@ -289,7 +289,7 @@ function foundOf(
       message: `${call.words} is half done. It led to ${has} at ${seconds(written.at(-1)![1].commit.at)}, but never to ${lacks}. Nothing finished or undid it.`,
       expected: side(
         `${parts.filter(({ request }) => request === missing[0]!.request).length} writes, or none`,
-        `All ${calmCalls} such calls of a baseline run made them.`,
+        `All ${baselineCalls} such calls of a baseline run made them.`,
       ),
       observed: side(`${written.length} of them`, `Missing: ${lacks}.`),
       about: call.about,

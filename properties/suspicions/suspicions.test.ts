@@ -79,11 +79,11 @@ class Run {
   }
 }
 
-/** The rules that `odd` is suspected of, after a calm run of ten times `usual`. */
+/** The rules that `odd` is suspected of, after a baseline run of ten times `usual`. */
 function suspected(usual: (run: Run, n: number) => unknown, odd: (run: Run) => unknown): readonly string[] {
-  const [calm, run] = [new Run(), new Run()];
-  for (let n = 0; n < 10; n += 1) usual(calm, n);
-  const habits = learnHabits(services, calm.observed);
+  const [baseline, run] = [new Run(), new Run()];
+  for (let n = 0; n < 10; n += 1) usual(baseline, n);
+  const habits = learnHabits(services, baseline.observed);
   odd(run);
   const log = new CallLog(habits.services);
   for (const [observation, envelope] of run.observed) log.on[observation.kind]?.(observation, envelope);
@@ -181,18 +181,18 @@ describe('half done', () => {
   });
 
   test('its evidence goes on to the step and the fault that lost its work', () => {
-    const [calm, run] = [new Run(), new Run()];
+    const [baseline, run] = [new Run(), new Run()];
     const accept = (one: Run, id: string): number => one.call({ id }, (cause) => one.sql(cause, insert(id)));
     for (let n = 0; n < 10; n += 1) {
-      accept(calm, `c${n}`);
-      calm.post('boot 0.1', `/charges {"order":"c${n}"}`);
+      accept(baseline, `c${n}`);
+      baseline.post('boot 0.1', `/charges {"order":"c${n}"}`);
     }
     accept(run, 'c1');
     run.see(SHOP, { kind: 'faultStarted', episode: 1, fault: 'crash', targets: [SHOP] });
     run.see(SHOP, { kind: 'crashed', power: false });
     const log = new CallLog(services);
     for (const [observation, envelope] of run.observed) log.on[observation.kind]?.(observation, envelope);
-    const [found] = findHalfDone(log, learnHabits(services, calm.observed).parts, Infinity);
+    const [found] = findHalfDone(log, learnHabits(services, baseline.observed).parts, Infinity);
     expect(found!.violation.evidence!.at(-1)).toMatchObject({ at: run.at, observation: { kind: 'crashed' } });
   });
 
@@ -240,7 +240,7 @@ describe('twice', () => {
     ]);
   });
 
-  test('two calls race for what calm calls do once', () => {
+  test('two calls race for what baseline calls do once', () => {
     const pay = (run: Run, n: number): number =>
       run.call({ order: n >> 1 }, (cause) => n % 2 === 0 && run.post(cause, `/charges {"order":${n >> 1}}`));
     const race = (run: Run): number =>

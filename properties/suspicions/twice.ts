@@ -7,7 +7,7 @@ import { evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
-/** A write is meant to repeat if the calm run has at least one repeat in this many calls. */
+/** A write is meant to repeat if the baseline run has at least one repeat in this many calls. */
 const CALLS_PER_REPEAT = 3;
 
 export interface OnceHabits {
@@ -27,10 +27,10 @@ const RETRY_US = 10_000_000;
 /** A queue may take a job back after a minute. */
 export const AGAIN_US = 70_000_000;
 
-export function learnOnce(log: CallLog, calm: readonly LoggedCall[]): OnceHabits {
+export function learnOnce(log: CallLog, baseline: readonly LoggedCall[]): OnceHabits {
   const [perCall, perValues] = [[] as string[], [] as string[]];
   for (const [step, writes] of groupBy(log.writes.filter(adds), (one) => one.step)) {
-    const ofCalls = calm
+    const ofCalls = baseline
       .map((call) => call.writes.filter((one) => one.step === step && adds(one)))
       .filter((own) => own.length > 0);
     const isOnce =
@@ -39,7 +39,7 @@ export function learnOnce(log: CallLog, calm: readonly LoggedCall[]): OnceHabits
     const undisturbed = writes.filter(({ request }) => !request.hasFailed);
     if (hasEqual(undisturbed, valuesOf)) continue;
     const names = new Set(writes.flatMap(({ calls }) => calls.map(({ name }) => name)));
-    const asked = calm.filter(({ name }) => names.has(name));
+    const asked = baseline.filter(({ name }) => names.has(name));
     const repeated = asked.length - new Set(asked.map(({ words }) => words)).size;
     if (names.size === 0 ? undisturbed.length >= BACKGROUND_LEAST : repeated >= SAMPLES_LEAST)
       perValues.push(step);
@@ -49,7 +49,7 @@ export function learnOnce(log: CallLog, calm: readonly LoggedCall[]): OnceHabits
 
 /**
  * A program that often sends one request again, although all goes well, polls. If two hosts send it, or only
- * a few calls have it twice, that is suspicious even in a calm run.
+ * a few calls have it twice, that is suspicious even in a baseline run.
  */
 function isMeantToRepeat(ofCalls: readonly (readonly Write[])[]): boolean {
   const repeats = ofCalls.flatMap((own) =>

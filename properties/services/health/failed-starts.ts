@@ -61,12 +61,13 @@ export class FailedStarts {
 
   died(node: number, atUs: number, violation: Violation): void {
     const before = this.#streaks.get(node);
-    const { calmSinceUs } = this.#faults;
-    const isUnexcused = before !== undefined && calmSinceUs <= before.lastUs;
+    const { faultFreeSinceUs } = this.#faults;
+    const isUnexcused = before !== undefined && faultFreeSinceUs <= before.lastUs;
     const firstUs = before?.firstUs ?? atUs;
     const streak = { node, violation, count: (before?.count ?? 0) + 1, firstUs, lastUs: atUs };
     this.#streaks.set(node, streak);
-    if (isUnexcused && atUs - Math.max(firstUs, calmSinceUs) >= GIVES_UP_US) this.#verdicts.neverUp(streak);
+    if (isUnexcused && atUs - Math.max(firstUs, faultFreeSinceUs) >= GIVES_UP_US)
+      this.#verdicts.neverUp(streak);
   }
 
   /** The last rest of the run has waited for them. */

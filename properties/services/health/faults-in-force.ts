@@ -14,7 +14,7 @@ export class FaultsInForce {
   };
 
   /** Infinity while a fault is in force. */
-  get calmSinceUs(): number {
+  get faultFreeSinceUs(): number {
     return this.#episodes.size > 0 ? Infinity : this.#lastEndedUs;
   }
 }

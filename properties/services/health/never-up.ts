@@ -36,7 +36,7 @@ export function neverUp(
           periodUs: Math.max(before?.periodUs ?? 0, e.at - sinceUs),
           // The world uses its envelope again.
           last: [o, { ...e }],
-          isExcused: faults.calmSinceUs > sinceUs,
+          isExcused: faults.faultFreeSinceUs > sinceUs,
         });
       },
     },

@@ -5,7 +5,7 @@ import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { healthy, openApi, scenario, services } from '../../index.ts';
 import type { ServicesOptions, Workload } from '../../index.ts';
 import type { Ran } from '../services/application.test-support.ts';
-import { calm, ranOf } from '../services/application.test-support.ts';
+import { reliableNetwork, ranOf } from '../services/application.test-support.ts';
 
 const json = (schema: object) => ({ content: { 'application/json': { schema } } });
 const document = {
@@ -108,7 +108,7 @@ function worldOf(
     name: 'books',
     clients: 2,
     durationMs: 5_000,
-    network: calm,
+    network: reliableNetwork,
     process,
     workload,
     properties: [],

@@ -8,7 +8,7 @@ import type { StepTaken } from '../../../properties/services/steps.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { baselineRun } from '../../engine/author/baseline-runs.ts';
 import { stepsOf } from '../../engine/run/request-triggers.ts';
-import { runWithFaults } from './calm-run.ts';
+import { runWithFaults } from './baseline-run.ts';
 import type { Draft } from './pairs.ts';
 
 export interface Answered extends StepTaken {

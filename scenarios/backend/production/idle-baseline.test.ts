@@ -41,7 +41,7 @@ test('a program in a crash loop gets only the baseline run, which reports its er
     properties: [...healthy(), atomicCalls()],
   });
   const result = await inMacrotask(() => runSeed(world, 2));
-  expect([hasNoWorkingCall(result), [...world.baselineRuns!.keys()]]).toEqual([true, ['calm']]);
+  expect([hasNoWorkingCall(result), [...world.baselineRuns!.keys()]]).toEqual([true, ['baseline']]);
   expect(result.virtualUs).toBeLessThan(20_000_000);
   expect(result.findings).toMatchObject([
     { property: 'no-crashes', message: expect.stringContaining('bad configuration') },

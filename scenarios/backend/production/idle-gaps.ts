@@ -17,7 +17,7 @@ const SAME_LIMIT_US = 500_000;
 /** Bursts are spread over two round trips, which cross a link four times. */
 const SPREAD_IN_DELAYS = 4;
 
-/** The distinct times, from its last request, after which a server closed a connection of a calm run. */
+/** The distinct times, from its last request, after which a server closed a connection of a baseline run. */
 export function idleLimitsOf(record: RunRecord): readonly number[] {
   const lastUse = new Map<string, { readonly atUs: number; readonly server: number }>();
   const limits = new Map<number, number>();

@@ -8,7 +8,7 @@ import { drawFrom } from '../../engine/author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
 import { firstThemes, harmless, storms, themes, type Storm, type StormName, type Theme } from './storms.ts';
-import type { Survey } from './survey.ts';
+import type { SystemFacts } from './system-facts.ts';
 import type { Sweep, SweepRun } from './sweep.ts';
 import { turnOf } from './turns.ts';
 
@@ -21,7 +21,7 @@ const LONG_EVERY = 3;
 
 export interface Choices {
   readonly context: DrawContext;
-  readonly survey: Survey;
+  readonly facts: SystemFacts;
   /** Null: the options leave it out. */
   readonly sweep: Sweep | null;
   /** The hosts that faults may hit. */
@@ -48,8 +48,8 @@ export function drawRun(number: number, seed: number, choices: Choices): Drawn |
 
 /** No request may fail in such a run. */
 function gentleRun(turn: number, choices: Choices): Drawn {
-  const { context, survey } = choices;
-  const { idleLimitsUs } = survey;
+  const { context, facts } = choices;
+  const { idleLimitsUs } = facts;
   const delayUs = context.random.between(...GENTLE_DELAY_US);
   const limitUs = idleLimitsUs[turn % idleLimitsUs.length];
   const bursts = limitUs === undefined ? [] : burstsUs(limitUs, delayUs, context.random);
@@ -101,11 +101,11 @@ function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draf
 }
 
 /** The names of the hosts that a storm may hit. */
-function targetsOf(name: StormName, { context, survey, hosts: allowed, isUsed }: Choices): readonly string[] {
-  if (!isUsed(name) || (name === 'repeatedCalls' && !survey.mayRepeat)) return [];
+function targetsOf(name: StormName, { context, facts, hosts: allowed, isUsed }: Choices): readonly string[] {
+  if (!isUsed(name) || (name === 'repeatedCalls' && !facts.mayRepeat)) return [];
   // A restart would run a script again that has done its work.
   const hit = allowed.filter(
-    (host) => !survey.scripts.includes(host) && (name !== 'fullDisks' || survey.writers.includes(host)),
+    (host) => !facts.scripts.includes(host) && (name !== 'fullDisks' || facts.writers.includes(host)),
   );
   return context
     .services!.filter(storms[name].hits)

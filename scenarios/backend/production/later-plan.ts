@@ -10,8 +10,8 @@ import { TRIES_MAX } from '../../../properties/services/health/streaks.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
-import { baselineOf } from './baseline.ts';
-import { calmRunOf } from './calm-run.ts';
+import { usualWorkOf } from './usual-work.ts';
+import { baselineRunOf } from './baseline-run.ts';
 import { markedIfIdle } from './idle-baseline.ts';
 import { longerLoad } from './longer-load.ts';
 import { notesOf, replayNotes } from './notes-of-run.ts';
@@ -95,7 +95,7 @@ interface Usual {
 const known = new WeakMap<RunRecord, Usual>();
 
 function usualIn(context: AmendContext): Usual {
-  const record = calmRunOf(context);
+  const record = baselineRunOf(context);
   if (!known.has(record)) {
     const calls = new Calls(String);
     const notes = notesOf(record);
@@ -107,7 +107,7 @@ function usualIn(context: AmendContext): Usual {
     known.set(record, {
       working: new Set(calls.firstWorkedUs.keys()),
       rotations: rotationsIn(requests, services),
-      learnt: baselineOf(record, services),
+      learnt: usualWorkOf(record, services),
     });
   }
   return known.get(record)!;

@@ -3,15 +3,15 @@ import type { Count, Counter } from '../../../properties/counters.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { isEpisodeOf, nameOf } from './pairs.ts';
 import { RECOVERY, type Recovery } from './recoveries.ts';
-import type { Survey } from './survey.ts';
+import type { SystemFacts } from './system-facts.ts';
 
-/** @param survey undefined if the plan comes from a repro */
+/** @param facts undefined if the plan comes from a repro */
 export function pairCounter(
-  survey: Survey | undefined,
+  facts: SystemFacts | undefined,
   { world: { episodes } }: ScenarioPlan,
   count: Count,
 ): Counter {
-  const { pairs = [], recoveries = [], unswept = [] } = survey ?? {};
+  const { pairs = [], recoveries = [], unswept = [] } = facts ?? {};
   const ofRecoveries = recoveries.map(nameOfRecovery);
   for (const name of unswept) count('unswept', name, 0);
   for (const name of [...pairs.map(nameOf), ...ofRecoveries]) count('pairs', name, 0);

@@ -11,12 +11,12 @@ import { crash } from '../../../sim/nemesis/crashes.ts';
 import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statements.ts';
 import type { Episode, Pattern } from '../../../sim/plan.ts';
 import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
-import type { CalmStep } from './calm-steps.ts';
+import type { BaselineStep } from './baseline-steps.ts';
 
 export type Draft = Omit<Episode, 'id'>;
 
 export interface Pair {
-  readonly step: CalmStep;
+  readonly step: BaselineStep;
   readonly how: 'lose' | 'hold' | 'pause' | 'leave' | 'crash' | 'stop' | 'restart';
   readonly fault: Fault;
   /** The target of the fault: `MATCHED`, `SERVER` or `REQUEST`. */
@@ -65,7 +65,7 @@ const RANK = {
 };
 
 /** The steps of the usual work come first, and among them the steps that write. */
-export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
+export function pairsOf(steps: readonly BaselineStep[], reach: Reach): readonly Pair[] {
   return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -76,7 +76,7 @@ function rankOf({ step, how }: Pair): number {
   return rank;
 }
 
-function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): readonly Pair[] {
+function pairsWith(step: BaselineStep, { programs, hosts, mayRepeat }: Reach): readonly Pair[] {
   const { sender, server } = step;
   if (!hosts.includes(sender) && !hosts.includes(server)) return [];
   const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };

@@ -21,7 +21,7 @@ import {
   silentConnections,
 } from '../../index.ts';
 import { isEpisodeOf, pairsOf } from './pairs.ts';
-import type { Survey } from './survey.ts';
+import type { SystemFacts } from './system-facts.ts';
 import { sweepOf } from './sweep.ts';
 import { turnOf } from './turns.ts';
 import { from, plain } from './production.test-support.ts';
@@ -102,7 +102,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });
   const weatherUs = 20_000_000;
-  const sweep = sweepOf({ pairs, recoveries: [], mayStage: false } as unknown as Survey, weatherUs);
+  const sweep = sweepOf({ pairs, recoveries: [], mayStage: false } as unknown as SystemFacts, weatherUs);
   const runs = [...Array(16).keys()].map((turn) => {
     const context = { servers: 2, clients: 1, atlas: [], weatherUs, random: streamOf(turn + 1, 'test') };
     const run = sweep.draw(turn, context, turn + 1);

@@ -24,7 +24,7 @@ import { drawRun, type Drawn } from './kinds-of-runs.ts';
 import { pairCounter } from './pair-counter.ts';
 import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName } from './storms.ts';
-import { surveyOf, type Survey } from './survey.ts';
+import { systemFactsOf, type SystemFacts } from './system-facts.ts';
 import { sweepOf } from './sweep.ts';
 import { lastSeedOfSweep } from './turns.ts';
 
@@ -69,12 +69,12 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       ]
     : [];
   // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
-  const surveys = new WeakMap<Mixed, Survey>();
-  const surveyFor = (amending: AmendContext, hosts: readonly number[]): Survey => {
+  const factsByMix = new WeakMap<Mixed, SystemFacts>();
+  const factsFor = (amending: AmendContext, hosts: readonly number[]): SystemFacts => {
     const { mixed } = amending.scenario;
     const uses = { sweep: isUsed('sweep'), repeatedCalls: isUsed('repeatedCalls') };
-    if (!surveys.has(mixed!)) surveys.set(mixed!, surveyOf(amending, hosts, uses));
-    return surveys.get(mixed!)!;
+    if (!factsByMix.has(mixed!)) factsByMix.set(mixed!, systemFactsOf(amending, hosts, uses));
+    return factsByMix.get(mixed!)!;
   };
   const mix: Mix = {
     faults: [...new Set([slow, ...ofSweep, ...ofStorms])],
@@ -86,10 +86,10 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     amendPlan(plan, amending) {
       const context = drawContextOf(plan, amending);
       const hosts = serversNamed(context, only);
-      const survey = surveyFor(amending, hosts);
-      const sweep = isUsed('sweep') ? sweepOf(survey, context.weatherUs) : null;
+      const facts = factsFor(amending, hosts);
+      const sweep = isUsed('sweep') ? sweepOf(facts, context.weatherUs) : null;
       const { seed } = plan.world;
-      const drawn = drawRun(amending.turn ?? seed, seed, { context, survey, sweep, hosts, isUsed });
+      const drawn = drawRun(amending.turn ?? seed, seed, { context, facts, sweep, hosts, isUsed });
       const amended =
         'staged' in drawn
           ? stagedPlan(plan, amending.scenario.workload!, drawn.staged)
@@ -99,12 +99,12 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     lastTurn(amending) {
       if (!isUsed('sweep')) return 0;
       const context = drawContextOf(amending.drawn(1), amending);
-      const survey = surveyFor(amending, serversNamed(context, only));
-      const { runs, laterRuns } = sweepOf(survey, context.weatherUs);
+      const facts = factsFor(amending, serversNamed(context, only));
+      const { runs, laterRuns } = sweepOf(facts, context.weatherUs);
       return lastSeedOfSweep(runs, laterRuns);
     },
     counter: ({ mixed }, plan, count) =>
-      pairCounter(isUsed('sweep') ? surveys.get(mixed!) : undefined, plan, count),
+      pairCounter(isUsed('sweep') ? factsByMix.get(mixed!) : undefined, plan, count),
   };
   return [mix];
 }

@@ -1,6 +1,6 @@
 /**
  * Finds the steps by which a system recovers from a fault: reconnects, retries, rollbacks, and the work of
- * `catch` blocks. The calm run has none of them, so a second run loses one response after another.
+ * `catch` blocks. The baseline run has none of them, so a second run loses one response after another.
  */
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
@@ -10,7 +10,7 @@ import { fitsStep } from '../../../sim/request-match.ts';
 import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { aftermathsOf, type Aftermath, type Answered } from './aftermaths.ts';
-import type { CalmStep } from './calm-steps.ts';
+import type { BaselineStep } from './baseline-steps.ts';
 import { episodeOf, timeOf, type Draft, type Pair, type Reach } from './pairs.ts';
 
 /** A second fault, at a step of the recovery from the first. */
@@ -45,20 +45,20 @@ export function secondEpisodeOf(position: number, { second, nth }: Recovery, aft
 }
 
 /** Each step of a recovery comes once, and then again after other first faults. */
-export function recoveriesOf(context: AmendContext, survey: Sweep): readonly Recovery[] {
-  const firsts = firstFaults(survey);
+export function recoveriesOf(context: AmendContext, facts: Sweep): readonly Recovery[] {
+  const firsts = firstFaults(facts);
   const drafts = inTurn(firsts);
   if (drafts.length === 0) return [];
   const all = aftermathsOf(context, drafts).flatMap((aftermath) => {
     const first = firsts[aftermath.episode - 1]!;
-    return [...retryOf(first, aftermath), ...newSteps(first, aftermath, survey)];
+    return [...retryOf(first, aftermath), ...newSteps(first, aftermath, facts)];
   });
   const keyOf = ({ second: { step, how } }: Recovery): string => `${how} ${step.step}`;
   const distinct = firstOfEach(all, keyOf);
   return [...distinct, ...all.filter((one) => !distinct.includes(one)).slice(0, MORE_MAX)];
 }
 
-function isUsual({ gapUs, isRoutine }: CalmStep): boolean {
+function isUsual({ gapUs, isRoutine }: BaselineStep): boolean {
   return gapUs !== null && !isRoutine;
 }
 
@@ -96,11 +96,11 @@ function newSteps(
   { pairs, hosts, programs }: Sweep,
 ): readonly Recovery[] {
   // A statement that mostly finds nothing to change has no gap, but it is usual work.
-  const isOften = ({ calls, isRoutine }: CalmStep): boolean => !isRoutine && calls.length > OFTEN;
+  const isOften = ({ calls, isRoutine }: BaselineStep): boolean => !isRoutine && calls.length > OFTEN;
   const usual = pairs.flatMap(({ step }) => (isUsual(step) || isOften(step) ? step.step : []));
   const isNew = ({ step, sender, server }: Answered): boolean =>
     (hosts.includes(sender) || hosts.includes(server)) && !usual.some((one) => fitsStep(one, step));
-  // Another function has taken a branch that the calm run did not meet.
+  // Another function has taken a branch that the baseline run did not meet.
   const isOtherWork = ({ mayWrite, called }: Answered): boolean =>
     mayWrite && called !== undefined && hit?.called !== undefined && called !== hit.called;
   const ofRecovery = after.filter((one) => isNew(one) && !isOtherWork(one));
@@ -115,7 +115,7 @@ function newSteps(
   });
 }
 
-function stepOf(all: readonly Answered[]): CalmStep {
+function stepOf(all: readonly Answered[]): BaselineStep {
   const { step, effect, sender, server, isRoutine } = all.find((one) => one.effect === 'writes') ?? all[0]!;
   const unknown = { place: '', rows: 0, gapUs: null, lastUs: 0, streamsUs: 0, calls: [], fullCalls: [] };
   return { step, effect, sender, server, isRoutine, ...unknown, isFirstWait: false, waitsForEver: false };

@@ -1,4 +1,4 @@
-/** The suspicions of `healthy()`: they learn from the calm run, and judge other runs by that. */
+/** The suspicions of `healthy()`: they learn from the baseline run, and judge other runs by that. */
 import type { Property, Watch, WatchContext } from '../../../properties/property.ts';
 import { findAmplified } from '../../../properties/suspicions/amplified.ts';
 import { CallLog } from '../../../properties/suspicions/call-log.ts';
@@ -13,7 +13,7 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { PlanReader } from '../../engine/run/properties-for.ts';
-import { calmRunOf } from './calm-run.ts';
+import { baselineRunOf } from './baseline-run.ts';
 
 export type { SuspicionRules };
 
@@ -156,7 +156,7 @@ function habitsOf(context: AmendContext): Habits {
   const { scenario } = context;
   let habits = learnt.get(scenario);
   if (habits === undefined) {
-    const { observations, steps } = calmRunOf(context);
+    const { observations, steps } = baselineRunOf(context);
     const run = observations.map(({ step, group, observation }): Observed => [
       observation,
       { at: steps.at[step]!, node: steps.host[step]!, seq: steps.seq[step]!, group, boot: 0 },

@@ -3,12 +3,12 @@
  * each recovery. Later rounds combine pairs, or try single ones again.
  */
 import type { DrawContext } from '../../../sim/faults.ts';
-import { CALM_SEED } from './calm-run.ts';
+import { BASELINE_SEED } from './baseline-run.ts';
 import type { Draft } from './pairs.ts';
 import { dealtToStages, type StagedRun } from './staged/deal.ts';
 import type { Staged } from './staged/staged-plan.ts';
 import { stagesOf } from './staged/stages.ts';
-import type { Survey } from './survey.ts';
+import type { SystemFacts } from './system-facts.ts';
 import { combined, dealt, inTurn, recoveryRuns } from './timed-runs.ts';
 
 /** The usual load overlaps more calls. So it stays where it meets all pairs within so many runs. */
@@ -27,10 +27,10 @@ export interface Sweep {
   draw(number: number, context: DrawContext, seed: number): SweepRun;
 }
 
-export function sweepOf(survey: Survey, weatherUs: number): Sweep {
-  const timed = dealt(survey.pairs, weatherUs);
-  if (survey.mayStage && timed.length > TIMED_RUNS_MAX) return stagedSweep(survey);
-  const ofRecoveries = recoveryRuns(survey.recoveries, weatherUs);
+export function sweepOf(facts: SystemFacts, weatherUs: number): Sweep {
+  const timed = dealt(facts.pairs, weatherUs);
+  if (facts.mayStage && timed.length > TIMED_RUNS_MAX) return stagedSweep(facts);
+  const ofRecoveries = recoveryRuns(facts.recoveries, weatherUs);
   return {
     runs: timed.length,
     laterRuns: ofRecoveries.length,
@@ -39,15 +39,15 @@ export function sweepOf(survey: Survey, weatherUs: number): Sweep {
       if (recovering !== undefined) return { drafts: recovering };
       const turn = number < timed.length ? number : number - ofRecoveries.length;
       const round = Math.floor(turn / timed.length);
-      if (round % 2 === 1) return { drafts: combined(survey.pairs, weatherUs, random) };
+      if (round % 2 === 1) return { drafts: combined(facts.pairs, weatherUs, random) };
       const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
       return { drafts: inTurn(timed[turn % timed.length]!, weatherUs, drawNth) };
     },
   };
 }
 
-function stagedSweep({ pairs, recoveries, calm, isBusyAtRest }: Survey): Sweep {
-  const runs = dealtToStages(pairs, recoveries, calm);
+function stagedSweep({ pairs, recoveries, baseline, isBusyAtRest }: SystemFacts): Sweep {
+  const runs = dealtToStages(pairs, recoveries, baseline);
   return {
     runs: runs.length,
     laterRuns: 0,
@@ -57,9 +57,11 @@ function stagedSweep({ pairs, recoveries, calm, isBusyAtRest }: Survey): Sweep {
       const dealtRun = runs[number % runs.length]!;
       const run = round === 0 ? dealtRun : turned(dealtRun, random.below(Math.max(1, pairs.length)));
       const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
-      // The arguments of the calm run are known to reach the steps. Later rounds try others.
-      const seed = round === 0 ? CALM_SEED : ownSeed;
-      return { staged: { stages: stagesOf(run, { calm, clients, random }, drawNth), seed, isBusyAtRest } };
+      // The arguments of the baseline run are known to reach the steps. Later rounds try others.
+      const seed = round === 0 ? BASELINE_SEED : ownSeed;
+      return {
+        staged: { stages: stagesOf(run, { baseline, clients, random }, drawNth), seed, isBusyAtRest },
+      };
     },
   };
 }

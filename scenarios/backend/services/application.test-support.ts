@@ -3,7 +3,7 @@ import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { Scenario } from '../../index.ts';
 import { inMacrotask, runSeed } from '../../index.ts';
 
-export const calm = { lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+export const reliableNetwork = { lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
 
 interface EndedCall {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { calls, postgres, scenario, services } from '../../index.ts';
-import { calm, ranOf } from './application.test-support.ts';
+import { reliableNetwork, ranOf } from './application.test-support.ts';
 
 const client = `
   import pg from 'pg';
@@ -38,7 +38,7 @@ test('PostgreSQL takes 100 connections, and a seed has the same hash after anoth
     name: 'full',
     clients: 1,
     durationMs: 2_000,
-    network: calm,
+    network: reliableNetwork,
     process,
     workload: calls({ look: {} }),
     properties: [],

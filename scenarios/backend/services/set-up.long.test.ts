@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { projectWith, folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { cacheFolder } from '../../../sim/guest/index.ts';
 import { calls, postgres, scenario, services } from '../../index.ts';
-import { calm, ranOf } from './application.test-support.ts';
+import { reliableNetwork, ranOf } from './application.test-support.ts';
 import { cafe } from './set-up.test-support.ts';
 
 const files = {
@@ -42,7 +42,7 @@ function store(from: string) {
     name: 'store',
     clients: 1,
     durationMs: 1_500,
-    network: calm,
+    network: reliableNetwork,
     process,
     workload: calls({ look: {} }),
     properties: [],

@@ -1,6 +1,6 @@
 import { calls, redis, scenario, services } from '../../index.ts';
 import type { RedisOptions, ScenarioSpec } from '../../index.ts';
-import { calm } from './application.test-support.ts';
+import { reliableNetwork } from './application.test-support.ts';
 
 const redisClient = `
   import { connect } from 'node:net';
@@ -43,7 +43,7 @@ export function cafe(from: string, { EXTRA = 'milk', ...more }: Cafe = {}) {
     name: 'cafe',
     clients: 1,
     durationMs,
-    network: calm,
+    network: reliableNetwork,
     process,
     workload: calls({ look: {} }),
     faults,

@@ -5,7 +5,7 @@ import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { atEnd, calls, deployments, healthy, scenario, services, smtp } from '../../index.ts';
 import type { ScenarioSpec, Service, ServicesOptions } from '../../index.ts';
 import type { Ran } from './application.test-support.ts';
-import { calm, ranOf } from './application.test-support.ts';
+import { reliableNetwork, ranOf } from './application.test-support.ts';
 
 function worldOf(
   files: Files,
@@ -19,7 +19,7 @@ function worldOf(
     name: 'start',
     clients: 2,
     durationMs: 3_000,
-    network: calm,
+    network: reliableNetwork,
     process,
     workload: calls(functions, { thinkMs: 200 }),
     properties,

@@ -65,7 +65,7 @@ const from = folderWith({
     `await post(process.env.TO + id, +process.env.ATTEMPTS, undefined, +process.env.PAUSE);`,
     post,
   ),
-  // The calm run is over by then.
+  // The baseline run is over by then.
   'overloaded.mjs': serve(`if (/x(4[1-9])$/.test(id)) throw new Error('busy');`),
 });
 

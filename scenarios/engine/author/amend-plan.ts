@@ -1,4 +1,6 @@
-/** Lets a fault or a property change the plan that a seed has drawn, such as by what a calm run has shown. */
+/**
+ * Lets a fault or a property change the plan that a seed has drawn, such as by what a baseline run has shown.
+ */
 import type { Counters } from '../../../reports/result/counters.ts';
 import type { Scenario, ScenarioPlan } from './scenario.ts';
 

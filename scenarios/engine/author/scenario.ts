@@ -303,7 +303,7 @@ export interface ScenarioPlan {
    * campaign went on past findings. @internal
    */
   readonly seeks?: { readonly property: string; readonly past: readonly string[] };
-  /** The suspicions have learnt these habits from the calm run. @internal */
+  /** The suspicions have learnt these habits from the baseline run. @internal */
   readonly habits?: Habits;
   /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */
   readonly trials?: object;

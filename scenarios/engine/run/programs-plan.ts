@@ -10,7 +10,7 @@ export function programsPlanOf(
 ): ProgramsPlan | undefined {
   if (services === undefined) return undefined;
   const { episodes, network, absent = [] } = plan.world;
-  // The calm run had all services, and a shrunk run may lack some.
+  // The baseline run had all services, and a shrunk run may lack some.
   const planned = plan.clients.flatMap(({ afterwards }) => afterwards ?? []);
   const later = absent.length > 0 ? [] : planned;
   const learnt = planned[0]?.baseline;

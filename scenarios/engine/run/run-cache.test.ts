@@ -22,7 +22,7 @@ function cacheIn(name: string) {
   const ask = (service: Partial<Service> = {}, seed = 1, parts: Partial<System> = {}): number => {
     const system = { ...services({ api: { run: './api.mjs', ...service } }, { from }), ...parts };
     const one = scenario({ name: 'shop', process: system, properties: [] });
-    return cachedRun(one, 'calm', one.plan(seed), () => (runs += 1));
+    return cachedRun(one, 'baseline', one.plan(seed), () => (runs += 1));
   };
   return { folder, ask };
 }

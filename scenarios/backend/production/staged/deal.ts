@@ -1,11 +1,11 @@
 /** Deals the pairs and the recoveries of a large system to runs whose load has stages. */
 import { group } from 'd3-array';
-import type { CalmCalls } from '../calm-calls.ts';
-import type { CalmStep } from '../calm-steps.ts';
+import type { BaselineCalls } from '../baseline-calls.ts';
+import type { BaselineStep } from '../baseline-steps.ts';
 import { inRuns, kindOf, START_US } from '../in-runs.ts';
 import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
-import { calmCallsUpTo, leadTo } from './needed-calls.ts';
+import { baselineCallsUpTo, leadTo } from './needed-calls.ts';
 
 /** What one run tries, in the order of these fields. */
 export interface StagedRun {
@@ -16,7 +16,7 @@ export interface StagedRun {
   readonly usual: readonly Pair[];
   /** Pairs that come many times in a row, to use up what each leaks. */
   readonly repeated: readonly Pair[];
-  /** Each with its position in the list of the survey. */
+  /** Each with its position in the list of the facts. */
   readonly recoveries: readonly (readonly [number, Recovery])[];
 }
 
@@ -33,9 +33,9 @@ const empty: StagedRun = { atStart: [], rare: [], usual: [], repeated: [], recov
 export function dealtToStages(
   pairs: readonly Pair[],
   recoveries: readonly Recovery[],
-  calm: CalmCalls,
+  baseline: BaselineCalls,
 ): readonly StagedRun[] {
-  const byTime = group(pairs, ({ step }) => whenOf(step, calm));
+  const byTime = group(pairs, ({ step }) => whenOf(step, baseline));
   const [atStart = [], rare = [], usual = []] = (['start', 'rare', 'usual'] as const).map((one) =>
     byTime.get(one),
   );
@@ -52,7 +52,7 @@ export function dealtToStages(
     ).map((run) => ({ ...empty, recoveries: run })),
   ];
   // A fault may cut its call short, and so spoil the later steps of that call.
-  const openings = apart(rare, ({ step }) => calmCallsUpTo(step, calm).at(-1));
+  const openings = apart(rare, ({ step }) => baselineCallsUpTo(step, baseline).at(-1));
   return [
     ...Array.from({ length: Math.max(runs.length, openings.length) }, (_, i) => ({
       ...(runs[i] ?? empty),
@@ -63,9 +63,9 @@ export function dealtToStages(
 }
 
 /** A program with several connections repeats the steps of its start, and a handshake needs a new one. */
-function whenOf(step: CalmStep, calm: CalmCalls): 'start' | 'rare' | 'usual' {
+function whenOf(step: BaselineStep, baseline: BaselineCalls): 'start' | 'rare' | 'usual' {
   if (step.isRoutine) return 'start';
-  if (leadTo(step, calm) !== undefined) return step.gapUs === null ? 'rare' : 'usual';
+  if (leadTo(step, baseline) !== undefined) return step.gapUs === null ? 'rare' : 'usual';
   return step.gapUs === null || step.lastUs < START_US ? 'start' : 'usual';
 }
 

@@ -2,8 +2,8 @@
 import { greatest, mean, rollup } from 'd3-array';
 import type { Random } from '../../../../core/ports.ts';
 import { oneOf } from '../../../../sim/distributions.ts';
-import type { CalmCall, CalmCalls } from '../calm-calls.ts';
-import type { CalmStep } from '../calm-steps.ts';
+import type { BaselineCall, BaselineCalls } from '../baseline-calls.ts';
+import type { BaselineStep } from '../baseline-steps.ts';
 
 /** A call that has no arguments yet. */
 export interface Wanted {
@@ -19,7 +19,7 @@ export interface Needed {
 }
 
 export interface Callers {
-  readonly calm: CalmCalls;
+  readonly baseline: BaselineCalls;
   readonly clients: number;
   readonly random: Random;
 }
@@ -29,7 +29,7 @@ const FIRST_WAIT_US = [0, 4_000] as const;
 /** Others make two or three calls while a response is held. */
 const PAUSE_US = [100_000, 400_000] as const;
 export const MEAN_PAUSE_US = (PAUSE_US[0] + PAUSE_US[1]) / 2;
-/** A stage has so many times the calls that its step needed in the calm run. */
+/** A stage has so many times the calls that its step needed in the baseline run. */
 const PATIENCE = 6;
 /** The least and the most calls of one client in a stage. */
 const [CALLS_LEAST, CALLS_MAX] = [6, 60];
@@ -39,7 +39,7 @@ const RELATED_MAX = 4;
 const CHECK_PAUSES_US = [250_000, 500_000, 1_000_000, 2_000_000, 4_000_000, 8_000_000, 20_000_000];
 
 /** The function whose calls led to the step most surely. Undefined: a program sends it by itself. */
-export function leadTo({ fullCalls }: CalmStep, { all }: CalmCalls): Lead | undefined {
+export function leadTo({ fullCalls }: BaselineStep, { all }: BaselineCalls): Lead | undefined {
   const ids = new Set(fullCalls);
   const shares = rollup(
     all,
@@ -57,11 +57,11 @@ interface Lead {
 }
 
 /** Calls of related functions come in between. They prepare the data, and they race with a held response. */
-export function callsToReach(step: CalmStep, callers: Callers, times = 1): Needed {
-  const { calm, clients, random } = callers;
-  const lead = leadTo(step, calm);
+export function callsToReach(step: BaselineStep, callers: Callers, times = 1): Needed {
+  const { baseline, clients, random } = callers;
+  const lead = leadTo(step, baseline);
   if (lead === undefined) return callsFor(times * (step.gapUs ?? 0), callers);
-  const helpers = helpersOf(lead.name, calm);
+  const helpers = helpersOf(lead.name, baseline);
   const likely = (2 * times) / (lead.share * clients);
   // The step may need a call of one certain helper before.
   const count = countOf(lead.share < 1 ? likely + helpers.length / clients : likely);
@@ -69,21 +69,21 @@ export function callsToReach(step: CalmStep, callers: Callers, times = 1): Neede
     name: (client + i) % 2 === 0 ? lead.name : oneOf(helpers, random),
     waitUs: i === 0 ? random.between(...FIRST_WAIT_US) : random.between(...PAUSE_US),
   }));
-  return { calls, likelyUs: Math.ceil(likely * (MEAN_PAUSE_US + tookUs(lead.name, calm))) };
+  return { calls, likelyUs: Math.ceil(likely * (MEAN_PAUSE_US + tookUs(lead.name, baseline))) };
 }
 
 /** A function that shares no stored data with others may still depend on any, through memory or a service. */
-function helpersOf(name: string, { related }: CalmCalls): readonly string[] {
+function helpersOf(name: string, { related }: BaselineCalls): readonly string[] {
   const closest = related.get(name)!.slice(0, RELATED_MAX);
   return closest.length > 0 ? closest : [...related.keys()];
 }
 
 /** The usual mix of calls, for a step that comes within about this time. */
-export function callsFor(likelyUs: number, { calm, clients, random }: Callers): Needed {
+export function callsFor(likelyUs: number, { baseline, clients, random }: Callers): Needed {
   const count = countOf(likelyUs / MEAN_PAUSE_US);
   const longerUs = Math.max(0, Math.ceil((PATIENCE * likelyUs) / count) - MEAN_PAUSE_US);
   const calls = callsOfEach(clients, count, (_, i) => ({
-    name: oneOf(calm.all, random).name,
+    name: oneOf(baseline.all, random).name,
     waitUs: i === 0 ? random.between(...FIRST_WAIT_US) : random.between(...PAUSE_US) + longerUs,
   }));
   return { calls, likelyUs };
@@ -93,15 +93,17 @@ export function callsFor(likelyUs: number, { calm, clients, random }: Callers): 
  * Each client calls the function of the step, because each may have its own connection and replica.
  * @param afterUs the time that a system may take to recover
  */
-export function callsToCheck(step: CalmStep, afterUs: number, { calm, clients }: Callers): Needed {
+export function callsToCheck(step: BaselineStep, afterUs: number, { baseline, clients }: Callers): Needed {
   // Its first calls may have met the start.
   const works = (name: string): boolean =>
-    calm.all.findLast((call) => call.name === name)?.result !== 'broken';
-  const name = [leadTo(step, calm), ...calm.all].find((one) => one !== undefined && works(one.name))?.name;
+    baseline.all.findLast((call) => call.name === name)?.result !== 'broken';
+  const name = [leadTo(step, baseline), ...baseline.all].find(
+    (one) => one !== undefined && works(one.name),
+  )?.name;
   if (name === undefined) return { calls: [], likelyUs: 0 };
   const waitsUs = [afterUs, ...CHECK_PAUSES_US];
   // One after another, so that they do not race.
-  const apartUs = tookUs(name, calm);
+  const apartUs = tookUs(name, baseline);
   const calls = callsOfEach(clients, waitsUs.length, (client, i) => ({
     name,
     waitUs: waitsUs[i]! + client * apartUs,
@@ -109,12 +111,12 @@ export function callsToCheck(step: CalmStep, afterUs: number, { calm, clients }:
   return { calls, likelyUs: afterUs + clients * apartUs };
 }
 
-/** The calls of the calm run that may have prepared a rare step, and last the one that led to it. */
-export function calmCallsUpTo(step: CalmStep, calm: CalmCalls): readonly CalmCall[] {
-  const { all } = calm;
+/** The calls of the baseline run that may have prepared a rare step, and last the one that led to it. */
+export function baselineCallsUpTo(step: BaselineStep, baseline: BaselineCalls): readonly BaselineCall[] {
+  const { all } = baseline;
   const at = all.findIndex(({ id }) => step.fullCalls.includes(id));
   const last = all[at]!;
-  const names = [last.name, ...helpersOf(last.name, calm)];
+  const names = [last.name, ...helpersOf(last.name, baseline)];
   return all.slice(0, at + 1).filter(({ name }) => names.includes(name));
 }
 
@@ -122,7 +124,7 @@ function countOf(likely: number): number {
   return Math.min(CALLS_MAX, Math.max(CALLS_LEAST, Math.ceil(PATIENCE * likely)));
 }
 
-function tookUs(name: string, { all }: CalmCalls): number {
+function tookUs(name: string, { all }: BaselineCalls): number {
   const own = all.filter((call) => call.name === name);
   return Math.ceil(mean(own, ({ fromUs, toUs }) => toUs - fromUs) ?? 0);
 }

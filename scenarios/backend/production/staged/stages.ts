@@ -1,10 +1,10 @@
 /** Lists the stages of a run: for each pair the calls that lead to its step, and then a check. */
-import type { CalmCall } from '../calm-calls.ts';
+import type { BaselineCall } from '../baseline-calls.ts';
 import { START_US } from '../in-runs.ts';
 import { episodeOf, faultTimeOf, lastsUs, recoversUs, timeOf, type Draft, type Pair } from '../pairs.ts';
 import { secondEpisodeOf, type Recovery } from '../recoveries.ts';
 import type { StagedRun } from './deal.ts';
-import { callsFor, callsToCheck, callsToReach, calmCallsUpTo, leadTo } from './needed-calls.ts';
+import { callsFor, callsToCheck, callsToReach, baselineCallsUpTo, leadTo } from './needed-calls.ts';
 import type { Callers, Needed } from './needed-calls.ts';
 
 export interface StageDraft extends Needed {
@@ -72,18 +72,19 @@ function atStart(pairs: readonly Pair[], callers: Callers): readonly StageDraft[
 }
 
 /**
- * Repeats the calls of the calm run that first led to the steps of this run, each in a stage of its own. That
- * prepares the data as it was there. Any other call might use a rare step up, so one check follows them all.
+ * Repeats the calls of the baseline run that first led to the steps of this run, each in a stage of its own.
+ * That prepares the data as it was there. Any other call might use a rare step up, so one check follows them
+ * all.
  */
 function opening({ rare, usual: others, recoveries }: StagedRun, callers: Callers): readonly StageDraft[] {
-  const { calm, clients } = callers;
+  const { baseline, clients } = callers;
   const unsure = [...others, ...recoveries.map(([, { first }]) => first)].filter(
-    ({ step }) => (leadTo(step, calm)?.share ?? 1) < 1,
+    ({ step }) => (leadTo(step, baseline)?.share ?? 1) < 1,
   );
-  const needed = new Set([...rare, ...unsure].flatMap(({ step }) => calmCallsUpTo(step, calm)));
-  const replayed = calm.all.filter((call) => needed.has(call));
-  const pairAt = new Map<CalmCall | undefined, Pair>(
-    rare.map((pair) => [calmCallsUpTo(pair.step, calm).at(-1), pair]),
+  const needed = new Set([...rare, ...unsure].flatMap(({ step }) => baselineCallsUpTo(step, baseline)));
+  const replayed = baseline.all.filter((call) => needed.has(call));
+  const pairAt = new Map<BaselineCall | undefined, Pair>(
+    rare.map((pair) => [baselineCallsUpTo(pair.step, baseline).at(-1), pair]),
   );
   const stages = replayed.map((call, i): StageDraft => {
     const [before, pair] = [pairAt.get(replayed[i - 1]), pairAt.get(call)];

@@ -1,4 +1,4 @@
-/** Lists the steps of a calm run: each distinct route, statement, command and script. */
+/** Lists the steps of a baseline run: each distinct route, statement, command and script. */
 import { group } from 'd3-array';
 import { requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -9,7 +9,7 @@ import type { System } from '../../engine/author/scenario.ts';
 import { stepsOf } from '../../engine/run/request-triggers.ts';
 import { notesOf } from './notes-of-run.ts';
 
-export interface CalmStep {
+export interface BaselineStep {
   /** The step is spelled as in `Pattern.step`. */
   readonly step: string;
   /** The line that sent it: `shop.ts:14`; empty: unknown. */
@@ -51,7 +51,7 @@ const SHAPES_MAX = 8;
 const AT_START_MAX = 2;
 
 /** Lists the steps in the order in which they first occurred. */
-export function calmStepsOf(system: System, record: RunRecord): readonly CalmStep[] {
+export function baselineStepsOf(system: System, record: RunRecord): readonly BaselineStep[] {
   const seen = seenIn(system, record);
   const general = generalSteps(seen);
   const limited = callsWithLimit(record);
@@ -129,7 +129,7 @@ function stepOf(
   step: string,
   all: readonly Seen[],
   waitsForEver: (one: Seen) => boolean,
-): Omit<CalmStep, 'isFirstWait'> {
+): Omit<BaselineStep, 'isFirstWait'> {
   const writes = all.filter(({ taken }) => taken.effect === 'writes');
   const telling = writes.length > 0 ? writes : all;
   const { taken, request, atUs } = telling[0]!;

@@ -1,4 +1,4 @@
-/** Learns from the calm run what services do by themselves, and which of their requests last. */
+/** Learns from the baseline run what services do by themselves, and which of their requests last. */
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { ProgramsPlan } from '../../../properties/property.ts';
@@ -19,10 +19,10 @@ const LASTING_US = 2_000_000;
 const STARTS_US = 1_000_000;
 /** The work that calls leave behind is mostly done after this time. */
 const LINGERS_US = 1_000_000;
-/** The rest of the calm run is too short to show a longer period. */
+/** The rest of the baseline run is too short to show a longer period. */
 const PERIOD_MAX_US = 6_000_000;
 
-interface Calm {
+interface BaselineRun {
   readonly record: RunRecord;
   readonly services: Services;
   readonly notes: readonly PlacedNote[];
@@ -32,21 +32,21 @@ interface Calm {
   readonly restsFromUs: number;
 }
 
-export function baselineOf(record: RunRecord, services: Services): Required<Baseline> {
+export function usualWorkOf(record: RunRecord, services: Services): Required<Baseline> {
   const notes = notesOf(record);
   const lastCallUs = notes.findLast(({ note }) => note.kind === 'completed')?.atUs ?? 0;
   const [requests, endsUs] = [requestsOf(record), responseEnds(notes)];
-  const calm = { record, services, notes, requests, endsUs, restsFromUs: lastCallUs + LINGERS_US };
-  const listeners = notes.flatMap(({ note, host }) => (note.kind === 'listened' ? nameOf(calm, host) : []));
+  const run = { record, services, notes, requests, endsUs, restsFromUs: lastCallUs + LINGERS_US };
+  const listeners = notes.flatMap(({ note, host }) => (note.kind === 'listened' ? nameOf(run, host) : []));
   return {
     listeners: [...new Set(listeners)],
-    lastingRoutes: lastingRoutes(calm),
-    errors: usualErrors(calm),
-    background: backgroundWork(calm),
+    lastingRoutes: lastingRoutes(run),
+    errors: usualErrors(run),
+    background: backgroundWork(run),
   };
 }
 
-function nameOf({ services }: Calm, host: number): string {
+function nameOf({ services }: BaselineRun, host: number): string {
   return serviceNameAt(services, host);
 }
 
@@ -65,8 +65,8 @@ function responseEnds(notes: readonly PlacedNote[]): ReadonlyMap<string, number>
   return endsUs;
 }
 
-function lastingRoutes(calm: Calm): readonly string[] {
-  const { record, requests, endsUs } = calm;
+function lastingRoutes(run: BaselineRun): readonly string[] {
+  const { record, requests, endsUs } = run;
   const lasting = requests.filter(({ id, facts, taken }) => {
     if (facts.kind !== 'http') return false;
     const [fromUs, toUs] = [record.steps.at[taken]!, endsUs.get(id)];
@@ -74,10 +74,10 @@ function lastingRoutes(calm: Calm): readonly string[] {
     const mayPoll = toUs === undefined || (facts.effect === 'reads' && fromUs >= STARTS_US);
     return mayPoll && (toUs ?? record.untilUs) - fromUs >= LASTING_US;
   });
-  return [...new Set(lasting.map(({ server, facts }) => `${nameOf(calm, server)} ${facts.shape}`))];
+  return [...new Set(lasting.map(({ server, facts }) => `${nameOf(run, server)} ${facts.shape}`))];
 }
 
-function usualErrors({ services, notes }: Calm): readonly string[] {
+function usualErrors({ services, notes }: BaselineRun): readonly string[] {
   const log = new ErrorLog({ services });
   replayNotes(notes, log.on);
   const workedUs = notes.find(({ note }) => note.kind === 'completed' && note.outcome === 'ok')?.atUs;
@@ -85,8 +85,8 @@ function usualErrors({ services, notes }: Calm): readonly string[] {
 }
 
 /** The order matters: a warning names only the first work of a service that has changed. */
-function backgroundWork(calm: Calm): readonly BackgroundWork[] {
-  const { services, notes, requests, record } = calm;
+function backgroundWork(run: BaselineRun): readonly BackgroundWork[] {
+  const { services, notes, requests, record } = run;
   const activity = new Activity({ services });
   replayNotes(notes, activity.on);
   const own = requests.filter(
@@ -96,13 +96,13 @@ function backgroundWork(calm: Calm): readonly BackgroundWork[] {
       facts.routine === undefined &&
       isRoutine !== true,
   );
-  const atRest = own.filter(({ taken }) => record.steps.at[taken]! >= calm.restsFromUs);
+  const atRest = own.filter(({ taken }) => record.steps.at[taken]! >= run.restsFromUs);
   const all = [
-    ...subscriptions(calm, own, activity),
-    ...polls(calm, atRest),
-    ...blockingPolls(calm, own, activity),
-    ...timers(calm),
-    ...keptConnections(calm, activity),
+    ...subscriptions(run, own, activity),
+    ...polls(run, atRest),
+    ...blockingPolls(run, own, activity),
+    ...timers(run),
+    ...keptConnections(run, activity),
   ];
   return firstOfEach(all, keyOf);
 }
@@ -111,88 +111,88 @@ function isBackground({ root }: Request): boolean {
   return root.kind === 'boot' || root.kind === 'timer';
 }
 
-function workOf(calm: Calm, kind: 'poll' | 'subscription', request: Request): BackgroundWork {
+function workOf(run: BaselineRun, kind: 'poll' | 'subscription', request: Request): BackgroundWork {
   const { asker, server, facts, place } = request;
-  const [service, peer] = [nameOf(calm, asker), nameOf(calm, server)];
+  const [service, peer] = [nameOf(run, asker), nameOf(run, server)];
   return { kind, service, peer, request: requestName(facts, kind), place, periodUs: 0, count: 0 };
 }
 
 /** Subscriptions for calls come and go, so only those count that a program makes by itself. */
-function subscriptions(calm: Calm, requests: readonly Request[], activity: Activity): BackgroundWork[] {
+function subscriptions(run: BaselineRun, requests: readonly Request[], activity: Activity): BackgroundWork[] {
   const isStream = ({ id, facts, answered, taken }: Request): boolean =>
     facts.kind === 'http' &&
     answered >= 0 &&
-    !calm.endsUs.has(id) &&
-    calm.record.steps.at[taken]! < calm.restsFromUs;
-  return [...group(requests, (one) => keyOf(workOf(calm, 'subscription', one))).values()].flatMap((alike) => {
+    !run.endsUs.has(id) &&
+    run.record.steps.at[taken]! < run.restsFromUs;
+  return [...group(requests, (one) => keyOf(workOf(run, 'subscription', one))).values()].flatMap((alike) => {
     if (!alike.every((one) => isBackground(one) && (one.facts.action === 'subscribes' || isStream(one))))
       return [];
-    const work = workOf(calm, 'subscription', alike[0]!);
+    const work = workOf(run, 'subscription', alike[0]!);
     const count = activity.connectionsWith(work);
     return count === 0 ? [] : { ...work, count };
   });
 }
 
 /** A poll has the same values each time, apart from times. The work of a backlog has not. */
-function polls(calm: Calm, atRest: readonly Request[]): BackgroundWork[] {
+function polls(run: BaselineRun, atRest: readonly Request[]): BackgroundWork[] {
   const withoutTimes = (request: Request): string =>
     `${request.asker} ${wholeText(request).replaceAll(/\d{10,}|\d{4}-\d\d-\d\d[T ][\d:.]+/g, '#')}`;
   return [...group(atRest.filter(isBackground), withoutTimes).values()].flatMap((alike) => {
     const periodUs = periodOf(
-      calm,
-      alike.map(({ taken }) => calm.record.steps.at[taken]!),
+      run,
+      alike.map(({ taken }) => run.record.steps.at[taken]!),
     );
-    return periodUs === null ? [] : { ...workOf(calm, 'poll', alike[0]!), periodUs };
+    return periodUs === null ? [] : { ...workOf(run, 'poll', alike[0]!), periodUs };
   });
 }
 
-function blockingPolls(calm: Calm, requests: readonly Request[], activity: Activity): BackgroundWork[] {
+function blockingPolls(run: BaselineRun, requests: readonly Request[], activity: Activity): BackgroundWork[] {
   return requests
     .filter((one) => one.facts.blocks === true && one.answered < 0 && isBackground(one))
-    .map((one) => workOf(calm, 'poll', one))
+    .map((one) => workOf(run, 'poll', one))
     .filter((work) => activity.connectionsWith(work) > 0);
 }
 
-function timers(calm: Calm): BackgroundWork[] {
-  const rounds = calm.notes.flatMap(({ note, host, atUs }) =>
-    note.kind === 'loopRan' && atUs >= calm.restsFromUs && host < calm.record.servers
-      ? { name: { ...namesOf(calm, 'timer', host, null), place: note.place }, atUs }
+function timers(run: BaselineRun): BackgroundWork[] {
+  const rounds = run.notes.flatMap(({ note, host, atUs }) =>
+    note.kind === 'loopRan' && atUs >= run.restsFromUs && host < run.record.servers
+      ? { name: { ...namesOf(run, 'timer', host, null), place: note.place }, atUs }
       : [],
   );
   return [...group(rounds, ({ name }) => keyOf(name)).values()].flatMap((alike) => {
     const periodUs = periodOf(
-      calm,
+      run,
       alike.map(({ atUs }) => atUs),
     );
     return periodUs === null ? [] : { ...alike[0]!.name, periodUs, count: 0 };
   });
 }
 
-function keptConnections(calm: Calm, activity: Activity): BackgroundWork[] {
-  const opened = calm.notes.flatMap(({ note, host, atUs }) =>
-    note.kind === 'connectionOpened' && runsUserCode(calm.services, host) && host < calm.record.servers
-      ? { name: namesOf(calm, 'connection', host, note.peer), atUs }
+function keptConnections(run: BaselineRun, activity: Activity): BackgroundWork[] {
+  const opened = run.notes.flatMap(({ note, host, atUs }) =>
+    note.kind === 'connectionOpened' && runsUserCode(run.services, host) && host < run.record.servers
+      ? { name: namesOf(run, 'connection', host, note.peer), atUs }
       : [],
   );
   return [...group(opened, ({ name }) => keyOf(name)).values()].flatMap((alike) => {
     const { name, atUs } = alike.at(-1)!;
-    const isKept = atUs < calm.restsFromUs && activity.connectionsWith(name) > 0;
+    const isKept = atUs < run.restsFromUs && activity.connectionsWith(name) > 0;
     return isKept ? { ...name, periodUs: 0, count: 0 } : [];
   });
 }
 
-function namesOf(calm: Calm, kind: WorkName['kind'], host: number, peer: number | null): WorkName {
+function namesOf(run: BaselineRun, kind: WorkName['kind'], host: number, peer: number | null): WorkName {
   return {
     kind,
-    service: nameOf(calm, host),
-    peer: peer === null ? '' : nameOf(calm, peer),
+    service: nameOf(run, host),
+    peer: peer === null ? '' : nameOf(run, peer),
     request: '',
     place: '',
   };
 }
 
 /** The longest gap in the rest; null: what came at these times does not go on to its end. */
-function periodOf({ record, restsFromUs }: Calm, timesUs: readonly number[]): number | null {
+function periodOf({ record, restsFromUs }: BaselineRun, timesUs: readonly number[]): number | null {
   const all = [restsFromUs, ...timesUs, record.untilUs];
   const gapsUs = all.slice(1).map((us, i) => us - all[i]!);
   const periodUs = gapsUs.slice(1, -1).reduce((most, us) => Math.max(most, us), 0);

@@ -1,5 +1,5 @@
 /**
- * The calm run of a scenario: its programs and calls, without any fault. It shows what the system usually
+ * The baseline run of a scenario: its programs and calls, without any fault. It shows what the system usually
  * does. It has a fixed seed, so each worker and each shard finds the same.
  */
 import { sum } from 'd3-array';
@@ -26,7 +26,7 @@ import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { longerLoad } from './longer-load.ts';
 import type { Draft } from './pairs.ts';
 
-export const CALM_SEED = 1;
+export const BASELINE_SEED = 1;
 /** Enough calls to see each function several times. */
 const CALLS_PER_FUNCTION = 12;
 const CALLS_LEAST = 40;
@@ -46,23 +46,23 @@ const PAUSE_LEAST_US = 400_000;
 const EVERY_FINDING = '';
 
 /** Makes the run at the first call, which therefore must not be inside a promise or another run. */
-export function calmRunOf(context: AmendContext): RunRecord {
+export function baselineRunOf(context: AmendContext): RunRecord {
   const { scenario } = context;
-  return baselineRun(scenario, 'calm', () => {
-    const plan = calmPlanOf(context);
-    return cachedRun(scenario, 'calm', plan, () => {
+  return baselineRun(scenario, 'baseline', () => {
+    const plan = baselinePlanOf(context);
+    return cachedRun(scenario, 'baseline', plan, () => {
       const recorder = recorderOf(scenario, plan);
       runUnjudged(scenario, { plan, recorder });
-      return withoutResults(recorder.record(scenario.name, CALM_SEED, plan.world));
+      return withoutResults(recorder.record(scenario.name, BASELINE_SEED, plan.world));
     });
   });
 }
 
-export function calmPlanOf({ scenario, drawn }: AmendContext): ScenarioPlan {
-  const first = drawn(CALM_SEED);
+export function baselinePlanOf({ scenario, drawn }: AmendContext): ScenarioPlan {
+  const first = drawn(BASELINE_SEED);
   const clients = first.clients.map((one, i) => ({
     ...one,
-    operations: calmLoad(first, i, scenario.workload),
+    operations: baselineLoad(first, i, scenario.workload),
   }));
   return planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
 }
@@ -85,7 +85,7 @@ export function runWithFaults<T>(
   listener: Handlers,
   heard: () => T,
 ): T {
-  const [first, { workload }] = [drawn(CALM_SEED), scenario];
+  const [first, { workload }] = [drawn(BASELINE_SEED), scenario];
   const untilUs = Math.max(...drafts.map(({ when }) => earliestUs(when))) + AFTER_FAULT_US;
   const slowed = (call: PlannedOperation): PlannedOperation => ({
     ...call,
@@ -109,7 +109,7 @@ export function runWithFaults<T>(
 }
 
 function runUnjudged(scenario: Scenario, options: RunOptions, listeners: readonly Property[] = []): void {
-  runSeed({ ...scenario, properties: [processAlive, ...listeners] }, CALM_SEED, {
+  runSeed({ ...scenario, properties: [processAlive, ...listeners] }, BASELINE_SEED, {
     ...options,
     tellStory: false,
     onProgress: heartbeat,
@@ -137,7 +137,11 @@ function planWith(
 }
 
 /** The first calls of the client, and then those of the functions that are rare among them. */
-function calmLoad(plan: ScenarioPlan, client: number, workload: Workload | undefined): PlannedOperation[] {
+function baselineLoad(
+  plan: ScenarioPlan,
+  client: number,
+  workload: Workload | undefined,
+): PlannedOperation[] {
   const nameOf = ({ op }: PlannedOperation): string => functionOf(op);
   const names = workload?.functions ?? [
     ...new Set(plan.clients.flatMap((one) => one.operations.map(nameOf))),

@@ -1,26 +1,26 @@
-/** Lists the calls of a calm run, and finds the functions that work on the same data. */
+/** Lists the calls of a baseline run, and finds the functions that work on the same data. */
 import { group } from 'd3-array';
 import { requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { Calls, type EndedCall } from '../../../properties/services/health/calls.ts';
 import { notesOf, replayNotes } from './notes-of-run.ts';
 
-export interface CalmCall extends Pick<EndedCall, 'id' | 'name' | 'fromUs' | 'toUs' | 'result'> {
+export interface BaselineCall extends Pick<EndedCall, 'id' | 'name' | 'fromUs' | 'toUs' | 'result'> {
   /** From 0. */
   readonly client: number;
 }
 
-export interface CalmCalls {
+export interface BaselineCalls {
   /** Those that have ended, in the order in which they began. */
-  readonly all: readonly CalmCall[];
+  readonly all: readonly BaselineCall[];
   readonly haveAllEnded: boolean;
   /** For each function, the others that write what it uses, or use what it writes. The closest come first. */
   readonly related: ReadonlyMap<string, readonly string[]>;
 }
 
-export function calmCallsOf(record: RunRecord): CalmCalls {
+export function baselineCallsOf(record: RunRecord): BaselineCalls {
   const calls = new Calls(String);
-  const all: CalmCall[] = [];
+  const all: BaselineCall[] = [];
   replayNotes(notesOf(record), {
     ...calls.on,
     completed(note, envelope) {
@@ -40,7 +40,7 @@ interface Data {
   readonly written: ReadonlySet<string>;
 }
 
-function relatedIn(requests: readonly Request[], calls: readonly CalmCall[]): CalmCalls['related'] {
+function relatedIn(requests: readonly Request[], calls: readonly BaselineCall[]): BaselineCalls['related'] {
   const names = new Map(calls.map(({ id, name }) => [id, name]));
   const byName = group(requests, ({ root }) => (root.kind === 'call' ? names.get(root.id) : undefined));
   const data = [...new Set(names.values())].map((name) => ({ name, ...dataOf(byName.get(name) ?? []) }));

@@ -1,4 +1,4 @@
-/** Tests what `production()` learns of systems whose calm run is not a plain one. */
+/** Tests what `production()` learns of systems whose baseline run is not a plain one. */
 import { expect, test } from 'vitest';
 import { unsweptLines } from '../../../reports/terminal/sweep-lines.ts';
 import type { Scenario, ScenarioSpec } from '../../index.ts';
@@ -29,7 +29,7 @@ const from = programsIn({
 
 function world(hosts: Parameters<typeof services>[0], more: Partial<ScenarioSpec> = {}): Scenario {
   return scenario({
-    name: 'calm',
+    name: 'baseline',
     durationMs: 3_000,
     process: services(hosts, { client: './client.mjs', from }),
     workload: calls({ browse: {} }),

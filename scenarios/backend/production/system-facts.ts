@@ -1,4 +1,4 @@
-/** `production()` learns these facts about a scenario from the calm run. */
+/** `production()` learns these facts about a scenario from the baseline run. */
 import { group, max } from 'd3-array';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';
@@ -7,21 +7,21 @@ import { functionOf } from '../../../properties/services/health/calls.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import { calmCallsOf, type CalmCalls } from './calm-calls.ts';
-import { CALM_SEED, calmRunOf } from './calm-run.ts';
-import { calmStepsOf } from './calm-steps.ts';
+import { baselineCallsOf, type BaselineCalls } from './baseline-calls.ts';
+import { BASELINE_SEED, baselineRunOf } from './baseline-run.ts';
+import { baselineStepsOf } from './baseline-steps.ts';
 import { idleLimitsOf } from './idle-gaps.ts';
 import { notesOf } from './notes-of-run.ts';
 import { pairsOf, type Pair } from './pairs.ts';
 import { recoveriesOf, type Recovery } from './recoveries.ts';
 import { isDatabase } from './storms.ts';
 
-export interface Survey {
+export interface SystemFacts {
   readonly pairs: readonly Pair[];
   readonly recoveries: readonly Recovery[];
   /** The functions of the clients that led to no step. */
   readonly unswept: readonly string[];
-  readonly calm: CalmCalls;
+  readonly baseline: BaselineCalls;
   /** Whether the sweep can choose the calls. */
   readonly mayStage: boolean;
   /** Whether programs have work when nobody calls. */
@@ -37,7 +37,7 @@ export interface Survey {
 
 /** The work that calls leave behind is done after this time. */
 const LINGERS_US = 6_000_000;
-/** An idle system has only a few events in the rest of the calm run, such as heartbeats. */
+/** An idle system has only a few events in the rest of the baseline run, such as heartbeats. */
 const REST_EVENTS_MAX = 100;
 
 /** The ids of calls, by their function. */
@@ -49,25 +49,25 @@ interface Uses {
 }
 
 /** @param hosts those that faults may hit */
-export function surveyOf(context: AmendContext, hosts: readonly number[], uses: Uses): Survey {
+export function systemFactsOf(context: AmendContext, hosts: readonly number[], uses: Uses): SystemFacts {
   const { system, workload } = context.scenario;
-  const record = calmRunOf(context);
+  const record = baselineRunOf(context);
   const calls = callIdsIn(record);
-  const steps = calmStepsOf(system, record);
+  const steps = baselineStepsOf(system, record);
   const withSteps = new Set(steps.flatMap((step) => step.calls));
   const mayRepeat = uses.repeatedCalls && callsSpeakHttp(record, calls);
   const hostsOf = (isWanted: (service: ServiceFacts) => boolean): number[] =>
     system.services!.filter(isWanted).flatMap((one) => one.hosts.filter((host) => hosts.includes(host)));
   const reach = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
   const pairs = pairsOf(steps, reach);
-  const calm = calmCallsOf(record);
+  const baseline = baselineCallsOf(record);
   return {
     pairs,
     recoveries: uses.sweep ? recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }) : [],
     unswept: (workload?.functions ?? []).filter((name) => !calls.get(name)?.some((id) => withSteps.has(id))),
-    calm,
-    mayStage: workload !== undefined && mayStage(calm, context.drawn(CALM_SEED)),
-    isBusyAtRest: isBusyAtRest(record, calm),
+    baseline,
+    mayStage: workload !== undefined && mayStage(baseline, context.drawn(BASELINE_SEED)),
+    isBusyAtRest: isBusyAtRest(record, baseline),
     idleLimitsUs: idleLimitsOf(record),
     writers: [
       ...new Set(requestsOf(record).flatMap(({ facts, asker }) => (facts.kind === 'file' ? [asker] : []))),
@@ -78,11 +78,11 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], uses: 
 }
 
 /** A stage waits for the end of its calls. So a single client with `perSecond` would lose all overlap. */
-function mayStage({ all, haveAllEnded }: CalmCalls, { clients }: ScenarioPlan): boolean {
+function mayStage({ all, haveAllEnded }: BaselineCalls, { clients }: ScenarioPlan): boolean {
   return all.length > 0 && haveAllEnded && (clients.length > 1 || clients[0]?.mode === 'closed');
 }
 
-function isBusyAtRest({ steps }: RunRecord, { all }: CalmCalls): boolean {
+function isBusyAtRest({ steps }: RunRecord, { all }: BaselineCalls): boolean {
   const restsFromUs = (max(all, ({ toUs }) => toUs) ?? 0) + LINGERS_US;
   return steps.at.filter((us) => us > restsFromUs).length > REST_EVENTS_MAX;
 }
