@@ -3,9 +3,9 @@
  */
 import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
-import { factsOfResult } from '../data/facts.ts';
-import type { IndexedRequest } from '../services/request-index.ts';
-import { RequestIndex } from '../services/request-index.ts';
+import { assert } from '../assert.ts';
+import type { LoggedRequest } from '../services/write-log.ts';
+import { asksForWork, WriteLog } from '../services/write-log.ts';
 import { areaOfAnyTable, areaOfKey, areaOfOutside, areaOfTable, changesOutside, shownArea } from './areas.ts';
 
 /** The fields that are not read-only are complete when it has its response. */
@@ -64,24 +64,21 @@ export interface HostRole {
   readonly role: Role;
 }
 
+interface StepFields {
+  /** Undefined: the request is chatter of a driver, or the use of a file. */
+  readonly step: Step | undefined;
+  /** What its statement has changed, which may not be committed yet. */
+  changedAreas: readonly string[];
+}
+
+type Request = LoggedRequest & StepFields;
+
 export class StepLog {
   /** In the order of their responses. */
   readonly answered: Step[] = [];
   readonly open = new Map<string, Step>();
   readonly #roleOf: (host: number) => HostRole;
-  readonly #index = new RequestIndex();
-  readonly #steps = new Map<string, Step>();
-  /** By session: the areas that its open transaction has changed. */
-  readonly #uncommitted = new Map<string, readonly string[]>();
-  /**
-   * By connection: the cause of its open transaction. `pg` sends a statement that has waited for another one
-   * in the context of whoever opened the connection.
-   */
-  readonly #transactions = new Map<string, Cause>();
-  /** By connection: the first command that waits for its transaction. */
-  readonly #queued = new Map<string, string>();
-  /** The note of a deletion does not say that the key would have expired. */
-  readonly #temporary = new Set<string>();
+  readonly #log = new WriteLog<StepFields>((request) => ({ step: this.#stepOf(request), changedAreas: [] }));
 
   constructor(roleOf: (host: number) => HostRole) {
     this.#roleOf = roleOf;
@@ -89,27 +86,27 @@ export class StepLog {
 
   /** Takes every note of the run. @returns the step that the note is about */
   hear(note: KnownObservation, envelope: Pick<Envelope, 'node' | 'at'>): Step | undefined {
-    if (note.kind === 'requestTaken') return this.#take(this.#index.add(note, envelope));
-    const step = 'request' in note ? this.#steps.get(note.request as string) : undefined;
-    if (step === undefined) return undefined;
-    if (note.kind === 'requestTraced') {
+    const request = this.#log.hear(note, envelope);
+    if (request?.step === undefined) return undefined;
+    const { step } = request;
+    if (note.kind === 'requestTaken') this.open.set(step.request, step);
+    else if (note.kind === 'requestTraced') {
       step.place = note.place || step.place;
       step.stack = note.stack ?? step.stack;
     } else if (note.kind === 'dataUsed') this.#useKey(step, note);
-    else if (note.kind === 'statementRan') this.#ran(step, note);
-    else if (note.kind === 'requestAnswered') return this.#answer(step, note, envelope.at);
+    else if (note.kind === 'statementRan') this.#ran(step, request);
+    else if (note.kind === 'requestAnswered') return this.#answer(step, request, note, envelope.at);
     return step;
   }
 
-  #take({ taken, facts, server, root, at }: IndexedRequest): Step | undefined {
-    const isQueuing = facts.kind === 'command' && facts.transaction === 'begin';
-    const isOfDriver = taken.isPreparation === true || facts.routine !== undefined;
-    if (isQueuing || isOfDriver || taken.via === undefined || taken.from === server) return undefined;
+  #stepOf(request: LoggedRequest): Step | undefined {
+    const { taken, facts, server, owner, at } = request;
+    if (!asksForWork(request) || facts.routine !== undefined || taken.via === undefined) return undefined;
     const { service, role } = this.#roleOf(server);
     const writesOutside = role === 'outside' && changesOutside(facts.shape);
-    const step: Step = {
+    return {
       request: taken.request,
-      name: this.#nameOf(taken.from, server, facts.shape),
+      name: this.#stepName(taken.from, server, facts.shape),
       text: taken.text,
       values: taken.values,
       facts,
@@ -117,7 +114,7 @@ export class StepLog {
       sender: taken.from,
       server,
       connection: taken.via,
-      root: root.kind === 'call' ? root : (this.#transactions.get(taken.via) ?? root),
+      root: owner,
       takenUs: at,
       answeredUs: Infinity,
       status: null,
@@ -132,24 +129,19 @@ export class StepLog {
       place: taken.place,
       stack: taken.stack ?? [],
     };
-    this.#steps.set(step.request, step);
-    this.open.set(step.request, step);
-    return step;
   }
 
-  #nameOf(sender: number, server: number, what: string): string {
+  #stepName(sender: number, server: number, what: string): string {
     return `${this.#roleOf(sender).service} → ${this.#roleOf(server).service}: ${what}`;
   }
 
-  #useKey(step: Step, { key, before, after, how, isTemporary }: ObservationOf<'dataUsed'>): void {
-    const { facts } = this.#index.get(step.request)!;
+  #useKey(step: Step, { key, before, after, how }: ObservationOf<'dataUsed'>): void {
+    const { facts } = step;
     if (facts.kind !== 'command') return;
-    if (isTemporary === true) this.#temporary.add(key);
-    else if (after !== null) this.#temporary.delete(key);
     const area = areaOfKey(this.#roleOf(step.server).service, key);
     const isChanged = before !== after;
     const use = { key, area, wasThere: before !== null, isThere: after !== null, isChanged };
-    step.keys.push({ ...use, isTemporary: this.#temporary.has(key) });
+    step.keys.push({ ...use, isTemporary: this.#log.temporaryKeys.has(key) });
     const isBlind = how === 'replaced' || facts.action === 'appends' || facts.isBlind === true;
     if (!isBlind) step.reads = withAll(step.reads, [area]);
     if (isChanged || (facts.effect === 'writes' && how !== 'read'))
@@ -157,22 +149,17 @@ export class StepLog {
     if (isChanged) step.commits = withAll(step.commits, [area]);
     step.hasResult ||= isChanged || (use.wasThere && facts.action !== 'script' && !step.blocks);
     // A shape keeps ids that are plain words, and a driver sends a script as its text or as its digest.
-    step.name = this.#nameOf(
-      step.sender,
-      step.server,
-      `${facts.action === 'script' ? 'script' : facts.name} ${step.keys[0]!.area}`,
-    );
+    const command = facts.action === 'script' ? 'script' : facts.name;
+    step.name = this.#stepName(step.sender, step.server, `${command} ${step.keys[0]?.area ?? area}`);
   }
 
-  #ran(step: Step, ran: ObservationOf<'statementRan'>): void {
-    const { facts } = this.#index.get(step.request)!;
-    const result = factsOfResult(ran);
+  #ran(step: Step, request: Request): void {
+    const { facts, result } = request;
+    assert(result !== null, 'a statement that has run has a result');
     const { service } = this.#roleOf(step.server);
-    const areasOf = (names: readonly string[]): readonly string[] =>
-      withAll(
-        [],
-        names.map((name) => areaOfTable(service, name)),
-      );
+    const areasOf = (names: readonly string[]): readonly string[] => [
+      ...new Set(names.map((name) => areaOfTable(service, name))),
+    ];
     const named = areasOf(facts.identifiers ?? facts.touches?.map(({ name }) => name) ?? []);
     const isFunction = named.length === 0 && facts.isControl !== true && result.stops > 0;
     const hidden = isFunction ? [areaOfAnyTable(service)] : [];
@@ -181,28 +168,29 @@ export class StepLog {
     step.reads = withAll(step.canStop ? named : named.filter((area) => !added.includes(area)), hidden);
     step.writes = withAll(areasOf(result.writes.map(({ target }) => target)), hidden);
     step.hasResult = !result.isEmpty && facts.isControl !== true;
-    const made = withAll(this.#uncommitted.get(ran.session) ?? [], [...changed, ...hidden]);
-    if (!ran.inTransaction) this.#transactions.delete(step.connection);
-    else if (step.root.kind === 'call') this.#transactions.set(step.connection, step.root);
-    if (ran.inTransaction) return void this.#uncommitted.set(ran.session, made);
-    this.#uncommitted.delete(ran.session);
-    if (result.status === 'failed' || result.status === 'rolled-back') return;
-    step.commits = made;
+    request.changedAreas = [...changed, ...hidden];
+    step.commits = [...new Set(request.committed.flatMap((one) => one.changedAreas))];
     // All commits look alike, so their tables tell them apart.
-    if (step.writes.length === 0 && made.length > 0) step.name += ` of ${made.map(shownArea).join(', ')}`;
+    if (step.writes.length === 0 && step.commits.length > 0)
+      step.name += ` of ${step.commits.map(shownArea).join(', ')}`;
   }
 
-  #answer(step: Step, { status, facts }: ObservationOf<'requestAnswered'>, atUs: number): Step | undefined {
-    if (!this.open.delete(step.request)) return undefined;
-    const queued = this.#queued.get(step.connection);
-    if (facts?.isQueued === true) return void this.#queued.set(step.connection, queued ?? step.text);
-    if (this.#queued.delete(step.connection)) step.text += ` of ${queued}`;
+  #answer(
+    step: Step,
+    request: Request,
+    { facts }: ObservationOf<'requestAnswered'>,
+    atUs: number,
+  ): Step | undefined {
+    this.open.delete(step.request);
+    if (facts?.isQueued === true) return undefined;
+    const firstQueued = request.queued.find((one) => one.step !== undefined);
+    if (firstQueued !== undefined) step.text += ` of ${firstQueued.taken.text}`;
     // The driver sends the request again after such an error.
     if (facts?.isExpected === true) return undefined;
     step.answeredUs = atUs;
-    step.status = status ?? null;
+    step.status = request.status;
     step.hasResult ||= facts?.hasTaken === true;
-    if (step.to === 'outside' && (status ?? 0) < 300) step.commits = step.writes;
+    if (step.to === 'outside' && (step.status ?? 0) < 300) step.commits = step.writes;
     this.answered.push(step);
     return step;
   }

@@ -1,12 +1,10 @@
 /** Hears a run of programs, and keeps for each call the requests and the writes that it led to. */
 import { isRoute, shownCall } from '../../core/text/call-names.ts';
-import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
-import { factsOfResult } from '../data/facts.ts';
+import type { Envelope, KnownObservation, ObservationOf, Outcome } from '../../core/observe.ts';
 import type { About, Evidence } from '../finding.ts';
-import { addAt } from '../map-entries.ts';
 import type { Handlers, ProgramsPlan } from '../property.ts';
-import type { IndexedRequest } from '../services/request-index.ts';
-import { RequestIndex } from '../services/request-index.ts';
+import type { LoggedRequest } from '../services/write-log.ts';
+import { WriteLog } from '../services/write-log.ts';
 import { CallIds } from './call-ids.ts';
 import type { Written } from './writes.ts';
 import { idempotencyKeyOf, keyWrite, outsideWrite, statementWrites } from './writes.ts';
@@ -34,13 +32,12 @@ export interface LoggedCall {
   open: number;
 }
 
-export interface Request extends IndexedRequest {
-  readonly parent: Request | null;
+export type Request = LoggedRequest & CallFields;
+
+interface CallFields {
   /** The call that caused it, and the id of that copy of the call. */
   readonly call: LoggedCall | null;
   readonly copy: number | null;
-  answeredAt: number | null;
-  status: number | null;
   /** The answer of a built-in server. */
   answer: string;
   /** The request got an error that is not its own fault, or a fault hit its answer. */
@@ -74,10 +71,10 @@ export interface Trouble {
   readonly began?: NonNullable<Evidence['observation']>;
 }
 
-interface Uncommitted {
+interface Committed {
   readonly written: Written;
   readonly request: Request;
-  isSure: boolean;
+  readonly isSure: boolean;
 }
 
 const TEXT_MAX = 160;
@@ -91,15 +88,13 @@ export class CallLog {
   readonly #excuses: ProgramsPlan['excuses'];
   readonly #byId = new Map<number, LoggedCall>();
   readonly #ids = new CallIds<LoggedCall>();
-  readonly #index = new RequestIndex();
-  readonly #requests = new Map<string, Request>();
+  readonly #log = new WriteLog<CallFields>(({ root }) => {
+    const copy = root.kind === 'call' ? root.id : null;
+    return { call: this.#byId.get(copy ?? -1) ?? null, copy, answer: '', hasFailed: false };
+  });
   /** By connection. */
   readonly #latest = new Map<string, Request>();
   readonly #posted = new WeakSet<Request>();
-  /** By session. */
-  readonly #transactions = new Map<string, Uncommitted[]>();
-  /** Keys that end by themselves, as locks and caches do. */
-  readonly #temporary = new Set<string>();
   readonly #faults = new Map<number, Trouble>();
 
   constructor(services: readonly ServiceRole[], excuses?: ProgramsPlan['excuses']) {
@@ -116,20 +111,12 @@ export class CallLog {
       call.end = { at, node, text, observation: { kind: 'completed', id } };
       call.outcome = outcome;
     },
-    requestTaken: (o, e) => this.#taken(o, e),
-    requestAnswered: (o, e) => this.#answered(o, e),
-    statementRan: (o) => this.#ran(o),
-    dataUsed: (o) => {
-      if (o.isTemporary === true) this.#temporary.add(o.key);
-      else if (o.after !== null) this.#temporary.delete(o.key);
-      // The note of a deletion does not say that the key would have ended by itself.
-      if (this.#temporary.has(o.key)) return;
-      const request = this.#requests.get(o.request);
-      const written = request?.facts.kind === 'command' ? keyWrite(request, o) : null;
-      if (written !== null) this.#commit([{ written, request: request!, isSure: true }], request!);
-    },
+    requestTaken: (o, e) => this.#hear(o, e),
+    requestAnswered: (o, e) => this.#hear(o, e),
+    statementRan: (o, e) => this.#hear(o, e),
+    dataUsed: (o, e) => this.#hear(o, e),
     stubFailed: ({ request: id, how }) => {
-      const request = this.#requests.get(id);
+      const request = this.#log.requests.get(id);
       if (request === undefined) return;
       request.hasFailed = true;
       if (how !== 'error') this.#carriedOut(request);
@@ -183,7 +170,7 @@ export class CallLog {
   naming(call: LoggedCall): readonly Request[] {
     const names = ({ taken, answer }: Request): boolean =>
       this.#ids.namedIn([taken.text, ...taken.values, answer].join('\n')).includes(call);
-    return [...this.#requests.values()].filter((one) => one.at >= call.began.at && names(one));
+    return [...this.#log.requests.values()].filter((one) => one.at >= call.began.at && names(one));
   }
 
   #invoked({ id, op, repeats }: ObservationOf<'invoked'>, { at, node }: Envelope): void {
@@ -215,34 +202,24 @@ export class CallLog {
     this.calls.push(call);
   }
 
-  #taken(taken: ObservationOf<'requestTaken'>, envelope: Envelope): void {
-    const indexed = this.#index.add(taken, envelope);
-    const parent = this.#requests.get(taken.cause) ?? null;
-    const copy = this.#index.callOf(taken.request);
-    const call = this.#byId.get(copy ?? -1) ?? null;
-    const request = {
-      ...indexed,
-      parent,
-      call,
-      copy,
-      answeredAt: null,
-      status: null,
-      answer: '',
-      hasFailed: false,
-    };
-    this.#requests.set(taken.request, request);
-    if (taken.via !== undefined) this.#latest.set(taken.via, request);
-    if (taken.isPreparation !== true) call?.requests.push(request);
+  #hear(note: KnownObservation, envelope: Envelope): void {
+    const request = this.#log.hear(note, envelope);
+    if (request === undefined) return;
+    if (note.kind === 'requestTaken') {
+      if (note.via !== undefined) this.#latest.set(note.via, request);
+      if (note.isPreparation !== true) request.call?.requests.push(request);
+    } else if (note.kind === 'requestAnswered') this.#answered(request, note);
+    else if (note.kind === 'statementRan') this.#ran(request);
+    else if (note.kind === 'dataUsed') this.#usedKey(request, note);
   }
 
-  #answered(
-    { request: id, status, text = '', facts = {} }: ObservationOf<'requestAnswered'>,
-    { at }: Envelope,
-  ): void {
-    const request = this.#requests.get(id);
-    if (request === undefined || request.answeredAt !== null) return;
-    request.answeredAt = at;
-    request.status = status ?? null;
+  #usedKey(request: Request, use: ObservationOf<'dataUsed'>): void {
+    if (request.facts.kind !== 'command' || this.#log.temporaryKeys.has(use.key)) return;
+    const written = keyWrite(request, use);
+    if (written !== null) this.#commit([{ written, request, isSure: true }], request);
+  }
+
+  #answered(request: Request, { status, text = '', facts = {} }: ObservationOf<'requestAnswered'>): void {
     request.answer = text;
     const isError =
       status === undefined
@@ -268,23 +245,19 @@ export class CallLog {
     this.#commit([{ written: { ...written, hasChanged: (status ?? 0) < 300 }, request, isSure }], request);
   }
 
-  #ran(ran: ObservationOf<'statementRan'>): void {
-    const { request: id, session, inTransaction } = ran;
-    const request = this.#requests.get(id);
-    if (request === undefined || request.taken.isPreparation === true) return;
-    const result = factsOfResult(ran);
-    if (result.status === 'failed') request.hasFailed = true;
-    for (const written of statementWrites(request, result, this.serviceOf(request.server).name))
-      addAt(this.#transactions, session, { written, request, isSure: true });
-    const made = this.#transactions.get(session) ?? [];
-    const isUndone = result.status === 'failed' || result.status === 'rolled-back';
-    // Which of them a savepoint keeps is not known.
-    if (inTransaction) return made.forEach((one) => (one.isSure &&= !isUndone));
-    this.#transactions.delete(session);
-    if (!isUndone && made.length > 0) this.#commit(made, request);
+  #ran(commit: Request): void {
+    if (commit.result?.status === 'failed') commit.hasFailed = true;
+    const made = commit.committed.flatMap((request) =>
+      statementWrites(request, this.serviceOf(request.server).name).map((written) => ({
+        written,
+        request,
+        isSure: !request.mayBeUndone,
+      })),
+    );
+    if (made.length > 0) this.#commit(made, commit);
   }
 
-  #commit(made: readonly Uncommitted[], commit: Request): void {
+  #commit(made: readonly Committed[], commit: Request): void {
     const named = made.map(({ written }) => this.#ids.namedIn(written.text));
     const ofAll = [...new Set(named.flat())];
     made.forEach(({ written, request, isSure }, i) => {

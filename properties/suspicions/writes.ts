@@ -1,8 +1,8 @@
 /** Finds the writes of a request: to rows, documents, keys, or an outside service. */
-import type { ResultFacts } from '../../core/observe-requests.ts';
 import type { ObservationOf } from '../../core/observe.ts';
 import { shapeOfKey, shortShape } from '../../core/text/shapes.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
+import type { LoggedRequest } from '../services/write-log.ts';
 
 export interface Written {
   /** `row`: it adds rows. `post`: each such request to an outside service has an effect of its own. */
@@ -26,11 +26,10 @@ const QUESTION =
   /^(get|list|search|query|find|lookup|check|verify|validate|status|quote|graphql|token|introspect)$/;
 
 export function statementWrites(
-  { taken, facts }: IndexedRequest,
-  { writes }: ResultFacts,
+  { taken, facts, result }: LoggedRequest,
   service: string,
 ): readonly Written[] {
-  return writes.map((write, i) => ({
+  return (result?.writes ?? []).map((write, i) => ({
     ...write,
     step: `${service}: ${facts.shape}${i === 0 ? '' : ` (${i + 1})`}`,
     text: [taken.text, ...taken.values].join('\n'),
