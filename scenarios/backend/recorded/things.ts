@@ -3,7 +3,7 @@
  * table has the id 1, so the value says nothing.
  */
 import type { Field } from '../services/journeys/fields.ts';
-import { singular, WRAPPER } from '../services/known-values.ts';
+import { singular, thingNamesIn } from '../services/response-values.ts';
 
 /** The words of a thing, such as `['order', 'line']`. The last one is the noun. */
 export type Thing = readonly string[];
@@ -28,8 +28,7 @@ export function isId({ place, names, value }: Field): boolean {
  * @param names the outermost first
  */
 export function thingsIn(names: readonly string[]): readonly Thing[] {
-  return names
-    .filter((name) => !WRAPPER.test(name))
+  return thingNamesIn(names)
     .toReversed()
     .flatMap((name) => ` ${wordsOf(name).join(' ')}`.split(preposition))
     .map((phrase) => phrase.split(' ').map(singular))

@@ -3,6 +3,9 @@
  * kept by the name of its field, and by that name with its owner: the `id` in the answer of `POST /users` is
  * a `userid`, and so is a field `user_id` anywhere.
  */
+import { fieldValuesIn, fillIn, singular, thingNamesIn } from './response-values.ts';
+
+export { singular };
 
 /** A quarter of the calls take what others have made, so that clients compete. */
 const BOLD_EVERY = 4;
@@ -26,10 +29,8 @@ export const FROM_LOGIN = '$';
 
 /** The newest values of each key are kept. */
 const KEPT = 8;
-const DEPTH_MAX = 6;
+const LIMITS = { depth: 6, items: KEPT };
 const TEXT_MAX = 4_096;
-/** Fields that wrap a result, and do not say what it is. */
-export const WRAPPER = /^(data|items?|results?|rows|records|docs|list|content|payload|body|edges|nodes?)$/i;
 
 /** The things that a path is about: its last names, in the singular. `/users/{id}/posts` is about posts. */
 export function ownersOf(path: string): readonly string[] {
@@ -63,23 +64,20 @@ export class KnownValues {
   readonly #seen = new Map<string, readonly unknown[]>();
 
   /** @param isMade whether the call has created what `data` describes */
-  learn(data: unknown, owners: readonly string[], isMade: boolean, depth = 0): void {
-    if (typeof data !== 'object' || data === null || depth > DEPTH_MAX) return;
-    if (Array.isArray(data)) {
-      for (const item of data.slice(0, KEPT)) this.learn(item, owners, isMade, depth + 1);
-      return;
-    }
-    for (const [name, value] of Object.entries(data)) {
+  learn(data: unknown, owners: readonly string[], isMade: boolean): void {
+    for (const { holder, name, value } of fieldValuesIn(data, LIMITS)) {
+      if (typeof value === 'string' && value.length > TEXT_MAX) continue;
+      let nearest = owners;
+      let isNew = isMade;
+      for (const thing of thingNamesIn(holder).map(singular)) {
+        // A new thing may refer to old ones, such as its author.
+        isNew &&= nearest.includes(thing);
+        nearest = nearest.includes(FROM_LOGIN) ? [thing, FROM_LOGIN + thing] : [thing];
+      }
       const own = singular(name);
-      // A new thing may refer to old ones, such as its author.
-      if (typeof value === 'object' && WRAPPER.test(name)) this.learn(value, owners, isMade, depth + 1);
-      else if (typeof value === 'object') {
-        const inner = owners.includes(FROM_LOGIN) ? [own, FROM_LOGIN + own] : [own];
-        this.learn(value, inner, isMade && owners.includes(own), depth + 1);
-      } else if (isUseful(value))
-        for (const key of [own, ...owners.map((owner) => owner + own)])
-          for (const kept of isMade ? [this.#made, this.#seen] : [this.#seen])
-            kept.set(key, [...(kept.get(key) ?? []).filter((one) => one !== value), value].slice(-KEPT));
+      for (const key of [own, ...nearest.map((owner) => owner + own)])
+        for (const kept of isNew ? [this.#made, this.#seen] : [this.#seen])
+          kept.set(key, [...(kept.get(key) ?? []).filter((one) => one !== value), value].slice(-KEPT));
     }
   }
 
@@ -102,12 +100,7 @@ export class KnownValues {
    * @param deletes then it spares what others have made, if it can. That may be the user who is logged in
    */
   filled(planned: unknown, deletes: boolean): unknown {
-    if (typeof planned !== 'object' || planned === null) return planned;
-    if (Array.isArray(planned)) return planned.map((one) => this.filled(one, deletes));
-    if ('$known' in planned) return this.#valueOf(planned as Known, deletes);
-    return Object.fromEntries(
-      Object.entries(planned).map(([name, one]) => [name, this.filled(one, deletes)]),
-    );
+    return fillIn<Known>(planned, '$known', (known) => this.#valueOf(known, deletes));
   }
 
   #valueOf({ $known: keys, pick, otherwise }: Known, deletes: boolean): unknown {
@@ -123,13 +116,4 @@ export class KnownValues {
     }
     return otherwise;
   }
-}
-
-function isUseful(value: unknown): boolean {
-  return typeof value === 'number' || (typeof value === 'string' && value !== '' && value.length <= TEXT_MAX);
-}
-
-export function singular(name: string): string {
-  const word = name.toLowerCase().replace(/[^a-z0-9]/g, '');
-  return word.replace(/ies$/, 'y').replace(/(?<=ss|us|x|ch|sh)es$|(?<![su])s$/, '');
 }

@@ -1,5 +1,6 @@
 /** Reads from the paths of an API which things it has, and which routes make them. */
-import { ownersOf, singular } from '../../services/known-values.ts';
+import { ownersOf } from '../../services/known-values.ts';
+import { singular } from '../../services/response-values.ts';
 
 export interface Parameter {
   readonly name: string;

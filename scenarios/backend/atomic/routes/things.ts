@@ -1,7 +1,9 @@
 /** Finds a thing in a response, and the fields by which later requests can name it. */
+import { least } from 'd3-array';
 import { isObject } from '../../../../properties/atomic/items.ts';
 import type { Json } from '../../../../core/observe-requests.ts';
-import { singular, WRAPPER } from '../../services/known-values.ts';
+import type { FieldValue, Place } from '../../services/response-values.ts';
+import { fieldValuesIn, singular, thingNamesIn } from '../../services/response-values.ts';
 import type { Reference } from '../world/references.ts';
 import type { Success } from './attempts.ts';
 import { fieldIn, NAMES } from './paths.ts';
@@ -21,33 +23,26 @@ export interface Name {
  * @param isAbout whether the response as a whole describes such a thing, or lists such things
  */
 export function namesInResponse(data: Json, thing: string, call: number, isAbout: boolean): readonly Name[] {
-  const queue = [{ value: data, at: [] as string[], isAbout }];
-  for (const { value, at, isAbout } of queue) {
-    if (typeof value !== 'object' || value === null) continue;
-    const reference = (field: string): Reference => ({ $from: call, at: [...at, field] });
-    const names = isAbout ? namesAmong(value, thing, reference) : [];
-    if (names.some(({ field }) => NAMES.includes(field))) return names;
-    for (const [name, inner] of Object.entries(value))
-      queue.push({
-        value: inner,
-        at: [...at, name],
-        isAbout: singular(name) === thing || (isAbout && (Array.isArray(value) || WRAPPER.test(name))),
-      });
-  }
-  return [];
+  const describesThing = (holder: Place): boolean => {
+    const named = holder.findLastIndex((name) => singular(String(name)) === thing);
+    return (isAbout || named >= 0) && thingNamesIn(holder.slice(named + 1)).length === 0;
+  };
+  const values = fieldValuesIn(data);
+  const ids = values.filter(
+    ({ name, holder }) => NAMES.includes(fieldIn(name, thing)) && describesThing(holder),
+  );
+  const outermost = least(ids, ({ holder }) => holder.length)?.holder;
+  return values
+    .filter(
+      ({ holder }) => holder.length === outermost?.length && holder.every((one, i) => one === outermost[i]),
+    )
+    .map((one) =>
+      nameFrom(one, thing, { $from: call, at: [...one.holder.map(String), one.name] } satisfies Reference),
+    );
 }
 
-/** The texts and numbers among the fields of an object. */
-function namesAmong(
-  value: Json,
-  thing: string,
-  plannedOf: (field: string, value: Json) => unknown,
-): readonly Name[] {
-  return Object.entries(isObject(value) ? value : {}).flatMap(([name, one]) =>
-    typeof one === 'number' || (typeof one === 'string' && one !== '')
-      ? [{ field: fieldIn(name, thing), planned: plannedOf(name, one), isNumber: typeof one === 'number' }]
-      : [],
-  );
+function nameFrom({ name, value }: FieldValue, thing: string, planned: unknown): Name {
+  return { field: fieldIn(name, thing), planned, isNumber: typeof value === 'number' };
 }
 
 /** A PUT names its thing in its path. A link between two things has the name of the second one. */
@@ -60,7 +55,7 @@ export function namesOfMade(
   const body = (call.body ?? {}) as Json;
   const names = [
     ...namesInResponse(data, thing, index, true),
-    ...namesAmong(body, thing, (_, value) => value),
+    ...fieldValuesIn(body, { depth: 0, items: 0 }).map((one) => nameFrom(one, thing, one.value)),
   ];
   if (names.some(({ field }) => NAMES.includes(field))) return names;
   return Object.values(body!)

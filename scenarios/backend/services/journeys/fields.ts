@@ -2,6 +2,7 @@
  * Finds the values in a request or a response, and replaces them. One walk serves to link a recording, to
  * clean it and to replay it, so all three see the same fields.
  */
+import { mapValues } from '../response-values.ts';
 
 export type Header = readonly [name: string, value: string];
 
@@ -125,23 +126,13 @@ function inBody({ body, isBinary }: Message, type: string, walk: Walk): string {
 
 function inJson(text: string, outer: readonly string[], walk: Walk): string {
   let isChanged = false;
-  const visit = (value: unknown, names: readonly string[], depth: number): unknown => {
-    if (typeof value === 'string' || typeof value === 'number') {
-      const result = walk(String(value), names);
-      if (result === String(value)) return value;
-      isChanged = true;
-      return typeof value === 'number' && /^-?\d+$/.test(result) ? Number(result) : result;
-    }
-    if (typeof value !== 'object' || value === null || depth > 5 * DEPTH_MAX) return value;
-    if (Array.isArray(value)) return value.map((one) => visit(one, names, depth + 1));
-    const fields = Object.entries(value).map(([name, one]) => [
-      name,
-      visit(one, [...names, name], depth + 1),
-    ]);
-    return Object.fromEntries(fields);
-  };
-  const result = visit(parsed(text), outer, 0);
-  return isChanged ? JSON.stringify(result) : text;
+  const data = mapValues(parsed(text), (value, at) => {
+    const result = walk(String(value), [...outer, ...at.filter((name) => typeof name === 'string')]);
+    if (result === String(value)) return value;
+    isChanged = true;
+    return typeof value === 'number' && /^-?\d+$/.test(result) ? Number(result) : result;
+  });
+  return isChanged ? JSON.stringify(data) : text;
 }
 
 /** Finds the literals among the arguments. Each belongs to the field whose arguments began last. */
