@@ -1,13 +1,13 @@
 /**
  * Finds the edge of a window: the last value with which a run fails, and the first with which it does not.
  */
-import type { Trial } from './lab.ts';
+import type { ExperimentRun } from './experiment-runner.ts';
 
 export interface Edge {
   readonly inside: number;
   readonly outside: number;
   /** The run with the value outside. */
-  readonly trial: Trial;
+  readonly experiment: ExperimentRun;
 }
 
 const STEP_GROWTH = 3;
@@ -17,12 +17,17 @@ const STEP_GROWTH = 3;
  * @param from a value that fails
  * @returns null if the run also fails at `limit`
  */
-export function nearestEdge(from: number, limit: number, probe: (value: number) => Trial): Edge | null {
+export function nearestEdge(
+  from: number,
+  limit: number,
+  probe: (value: number) => ExperimentRun,
+): Edge | null {
   const direction = Math.sign(limit - from);
   for (let inside = from, step = 1; inside !== limit; step *= STEP_GROWTH) {
     const outside = inside + direction * Math.min(step, Math.abs(limit - inside));
-    const trial = probe(outside);
-    if (trial.verdict !== 'failed') return narrowed({ inside, outside, trial }, Infinity, halfway, probe);
+    const experiment = probe(outside);
+    if (experiment.verdict !== 'failed')
+      return narrowed({ inside, outside, experiment }, Infinity, halfway, probe);
     inside = outside;
   }
   return null;
@@ -33,13 +38,14 @@ export function narrowed(
   from: Edge,
   runsMax: number,
   middle: (edge: Edge) => number | null,
-  probe: (value: number) => Trial,
+  probe: (value: number) => ExperimentRun,
 ): Edge {
   let edge = from;
   let value = middle(edge);
   for (let runs = 0; runs < runsMax && value !== null; runs += 1) {
-    const trial = probe(value);
-    edge = trial.verdict === 'failed' ? { ...edge, inside: value } : { ...edge, outside: value, trial };
+    const experiment = probe(value);
+    edge =
+      experiment.verdict === 'failed' ? { ...edge, inside: value } : { ...edge, outside: value, experiment };
     value = middle(edge);
   }
   return edge;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { nearestEdge } from './bisect.ts';
 import { countOf, isProved } from './evidence.ts';
-import type { Trial } from './lab.ts';
+import type { ExperimentRun } from './experiment-runner.ts';
 
-const trial = (verdict: Trial['verdict']) => ({ verdict }) as Trial;
+const experiment = (verdict: ExperimentRun['verdict']) => ({ verdict }) as ExperimentRun;
 
 test.each([
   [[8, 8], [0, 8], true],
@@ -23,12 +23,12 @@ test.each([
 });
 
 test('a void run does not count, and a run counts once', () => {
-  const held = trial('held');
-  expect(countOf([trial('failed'), trial('void'), held, held])).toEqual({ failed: 1, runs: 2 });
+  const held = experiment('held');
+  expect(countOf([experiment('failed'), experiment('void'), held, held])).toEqual({ failed: 1, runs: 2 });
 });
 
 test('the nearest edge is found in both directions, also if there is another window beyond it', () => {
-  const probe = (n: number) => trial((n >= 8 && n <= 15) || n > 30 ? 'failed' : 'held');
+  const probe = (n: number) => experiment((n >= 8 && n <= 15) || n > 30 ? 'failed' : 'held');
   expect(nearestEdge(10, 40, probe)).toMatchObject({ inside: 15, outside: 16 });
   expect(nearestEdge(10, 0, probe)).toMatchObject({ inside: 8, outside: 7 });
   expect(nearestEdge(32, 40, probe)).toBeNull();

@@ -2,7 +2,7 @@
 import { inOrderOfRun } from '../../../reports/story/programs/log/line.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
 import { exact } from '../../../reports/words/figures.ts';
-import type { Trial } from './lab.ts';
+import type { ExperimentRun } from './experiment-runner.ts';
 import type { Setup } from './setup.ts';
 
 /** The number of sets of delays under which a change is repeated, with the original one. */
@@ -34,13 +34,16 @@ export interface Result {
   /** Ids of lines: those that the sentences name, and the one that the experiment moved or removed. */
   readonly named: readonly string[];
   readonly decides: string | null;
-  readonly nearest: { readonly change: (letters: Letters) => string; readonly trial: Trial } | null;
+  readonly nearest: {
+    readonly change: (letters: Letters) => string;
+    readonly experiment: ExperimentRun;
+  } | null;
   /** Setups that fail, each under other delays. Further changes are tried on them. */
   readonly failing: readonly Setup[];
 }
 
-export function countOf(trials: readonly Trial[]): Count {
-  const valid = [...new Set(trials)].filter(({ verdict }) => verdict !== 'void');
+export function countOf(experiments: readonly ExperimentRun[]): Count {
+  const valid = [...new Set(experiments)].filter(({ verdict }) => verdict !== 'void');
   return { failed: valid.filter(({ verdict }) => verdict === 'failed').length, runs: valid.length };
 }
 
@@ -74,7 +77,7 @@ export function formatCount({ failed, runs }: Count): string {
  * Whether one moment came before another. One that did not happen counts as the later one: a crash or the
  * violation may have prevented it. Null: neither happened.
  */
-export function comesBefore({ moments }: Trial, first: string, second: string): boolean | null {
+export function comesBefore({ moments }: ExperimentRun, first: string, second: string): boolean | null {
   const [a, b] = [moments.get(first), moments.get(second)];
   if (a === undefined || b === undefined) return a === b ? null : b === undefined;
   return inOrderOfRun(a, b) < 0;

@@ -9,7 +9,7 @@ import type { Pinned } from '../replay/repro-fit.ts';
 import { recordedSought, type FoundViolation } from '../run/same-violation.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { Result } from './evidence.ts';
-import { Lab, OutOfRuns } from './lab.ts';
+import { ExperimentRunner, OutOfRuns } from './experiment-runner.ts';
 import { search } from './search.ts';
 import { alsoNeeded, faultSwitches, onlyDelays, onlyFault, stubSwitches, type Switch } from './switches.ts';
 import { findWaits } from './waits/find-waits.ts';
@@ -46,54 +46,61 @@ export function explainRun(
   // Experiments move calls and faults in time, which stages do not allow. Shrinking removes them.
   if (!runtimeOf(scenario.system).tracesRequests || run.plan.stages !== undefined) return null;
   const known: Known = { waits: [], added: [], result: null, also: [], isSearched: false, isComplete: false };
-  const onRun = (): void => onKnown?.(explained(lab!, known));
-  const lab: Lab | null = Lab.open(scenario, run, recordedSought(found), { runsMax, onProgress, onRun });
-  if (lab === null) return null;
+  const onRun = (): void => onKnown?.(explained(runner!, known));
+  const runner: ExperimentRunner | null = ExperimentRunner.open(scenario, run, recordedSought(found), {
+    runsMax,
+    onProgress,
+    onRun,
+  });
+  if (runner === null) return null;
   try {
     onRun();
-    const forWaits = Math.ceil(lab.runsLeft * waitsShare);
-    const waiting = findWaits(scenario, run, lab.finding, { runsMax: forWaits, onProgress });
-    lab.spend(waiting.runs);
+    const forWaits = Math.ceil(runner.runsLeft * waitsShare);
+    const waiting = findWaits(scenario, run, runner.finding, { runsMax: forWaits, onProgress });
+    runner.spend(waiting.runs);
     known.waits = waiting.waits;
     known.added = waiting.steps;
-    known.result = onlyFault(lab);
-    const searched = search(lab);
+    known.result = onlyFault(runner);
+    const searched = search(runner);
     if (searched?.cause !== undefined || known.result === null) known.result = searched;
     known.isSearched = true;
-    addFurtherNeeds(lab, known);
+    addFurtherNeeds(runner, known);
     known.isComplete = waiting.isComplete;
   } catch (error) {
     if (!(error instanceof OutOfRuns)) throw error;
   }
-  return explained(lab, known);
+  return explained(runner, known);
 }
 
-function addFurtherNeeds(lab: Lab, { result, also }: Known): void {
+function addFurtherNeeds(runner: ExperimentRunner, { result, also }: Known): void {
   if (result?.outcome !== 'condition') return;
-  for (const one of [...faultSwitches(lab).filter((fault) => meetsCalls(lab, fault)), ...stubSwitches(lab)]) {
-    const sentence = one.line?.id === result.decides ? null : alsoNeeded(lab, result.failing, one);
+  for (const one of [
+    ...faultSwitches(runner).filter((fault) => meetsCalls(runner, fault)),
+    ...stubSwitches(runner),
+  ]) {
+    const sentence = one.line?.id === result.decides ? null : alsoNeeded(runner, result.failing, one);
     if (sentence !== null) also.push(sentence);
   }
 }
 
 /** A delay that was over before the first call can only have shifted the timing. */
-function meetsCalls({ base: { record, log } }: Lab, { line }: Switch): boolean {
+function meetsCalls({ base: { record, log } }: ExperimentRunner, { line }: Switch): boolean {
   const fault = record.faults.find(({ seq }) => seq === line?.seq)!;
   return !onlyDelays(fault) || fault.toUs >= (log.find(({ kind }) => kind === 'call')?.at ?? 0);
 }
 
-function explained(lab: Lab, known: Known): Explained {
+function explained(runner: ExperimentRunner, known: Known): Explained {
   const { result, waits, added, isComplete } = known;
-  const { record, log } = lab.base;
+  const { record, log } = runner.base;
   const { named = [], decides = null, nearest = null } = result ?? {};
-  const told = programStory(record, log, lab.finding, {
+  const told = programStory(record, log, runner.finding, {
     named,
     decides,
     added,
     pending: waits.map(({ text }) => text),
-    holding: nearest?.trial.log ?? null,
+    holding: nearest?.experiment.log ?? null,
   });
-  const [condition = withoutResult(lab, known), ...also] = result?.sentences(told.letters) ?? [];
+  const [condition = withoutResult(runner, known), ...also] = result?.sentences(told.letters) ?? [];
   const explanation: Explanation = {
     outcome: result?.outcome ?? (known.isSearched ? 'none' : 'open'),
     condition,
@@ -102,19 +109,19 @@ function explained(lab: Lab, known: Known): Explained {
     ...(nearest !== null && {
       beside: besideOf(
         nearest.change(told.letters),
-        { failing: log, holding: nearest.trial.log },
+        { failing: log, holding: nearest.experiment.log },
         named,
         told,
       ),
     }),
     waits,
-    runs: lab.runs,
+    runs: runner.runs,
     isComplete,
   };
   return { story: told.story, explanation };
 }
 
-function withoutResult({ runs, held }: Lab, { isSearched }: Known): string {
+function withoutResult({ runs, held }: ExperimentRunner, { isSearched }: Known): string {
   if (isSearched) return `No small change removed the violation reliably, in ${counted(runs, 'run')}.`;
   if (runs === 0) return 'The experiments ended before their first run.';
   const soFar = held === 0 ? '' : ` ${exact(held)} of them passed, which is no proof yet.`;

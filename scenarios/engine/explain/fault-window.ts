@@ -8,7 +8,7 @@ import { withoutFaults } from '../replay/rerun.ts';
 import { halfway, narrowed, nearestEdge, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
 import { comesBefore, countOf, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
-import type { Lab, Trial } from './lab.ts';
+import type { ExperimentRunner, ExperimentRun } from './experiment-runner.ts';
 import { withFaultAt, withOtherDelays, type Setup } from './setup.ts';
 import { windowCause } from './window-words.ts';
 
@@ -24,43 +24,43 @@ const lengthRuns = 4;
 interface Bound {
   readonly moment: Moment;
   readonly atUs: number;
-  readonly trial: Trial;
+  readonly experiment: ExperimentRun;
 }
 
 /** A change that takes the fault out of its window. */
 interface Escape {
   readonly otherwise: string;
   readonly change: string;
-  readonly trial: Trial;
+  readonly experiment: ExperimentRun;
   /** @param atUs where the fault fails under the delays of `free`, which is a run without it */
-  readonly apply: (setup: Setup, atUs: number, free: Trial) => Setup;
-  readonly hasEscaped: (trial: Trial) => boolean;
+  readonly apply: (setup: Setup, atUs: number, free: ExperimentRun) => Setup;
+  readonly hasEscaped: (experiment: ExperimentRun) => boolean;
 }
 
 /** Null if the violation does not need this fault, or the runs do not prove it. */
-export function faultWindow(lab: Lab, line: Line): Result | null {
-  const free = lab.run(withoutFaults(lab.setup, [line.fault!.episode]));
-  return free.verdict === 'held' ? new FaultWindow(lab, line, free).result() : null;
+export function faultWindow(runner: ExperimentRunner, line: Line): Result | null {
+  const free = runner.run(withoutFaults(runner.setup, [line.fault!.episode]));
+  return free.verdict === 'held' ? new FaultWindow(runner, line, free).result() : null;
 }
 
 class FaultWindow {
-  readonly #lab: Lab;
+  readonly #runner: ExperimentRunner;
   readonly #line: Line;
   readonly #episode: number;
   readonly #durationUs: number;
   /** The run without the fault. Up to the fault, every run with it is the same as this one. */
-  readonly #free: Trial;
+  readonly #free: ExperimentRun;
   readonly #from: Bound | null;
   readonly #until: Bound | null;
   readonly #length: Edge | null;
 
-  constructor(lab: Lab, line: Line, free: Trial) {
-    this.#lab = lab;
+  constructor(runner: ExperimentRunner, line: Line, free: ExperimentRun) {
+    this.#runner = runner;
     this.#line = line;
     this.#free = free;
     this.#episode = line.fault!.episode;
-    this.#durationUs = lab.setup.plan.world.episodes.find(({ id }) => id === this.#episode)!.durationUs;
-    const fault = lab.base.record.faults.find(({ episode }) => episode === this.#episode)!;
+    this.#durationUs = runner.setup.plan.world.episodes.find(({ id }) => id === this.#episode)!.durationUs;
+    const fault = runner.base.record.faults.find(({ episode }) => episode === this.#episode)!;
     const all = momentsFor(free, fault, line);
     const rare = this.#bounds(all.filter(({ isInLoop }) => !isInLoop));
     // The rounds of a loop are many, so they are only tried if nothing else bounds the window.
@@ -87,7 +87,7 @@ class FaultWindow {
         cause: (letters) => this.#cause(letters, escape),
         named: [this.#line.id, ...bounds],
         decides: this.#line.id,
-        nearest: { change: () => nearest!.change, trial: nearest!.trial },
+        nearest: { change: () => nearest!.change, experiment: nearest!.experiment },
         failing,
       };
     }
@@ -108,21 +108,21 @@ class FaultWindow {
     const edge = nearestEdge(gap, limit, (n) => {
       const atUs = middleOfGap(moments, n);
       const durationUs = this.#durationUs + (this.#durationUs > shortestUs ? Math.max(0, at - atUs) : 0);
-      return this.#lab.run(withFaultAt(this.#lab.setup, this.#episode, atUs, durationUs));
+      return this.#runner.run(withFaultAt(this.#runner.setup, this.#episode, atUs, durationUs));
     });
     if (edge === null) return null;
     const moment = moments[Math.min(edge.inside, edge.outside)]!;
-    return { moment, atUs: middleOfGap(moments, edge.outside), trial: edge.trial };
+    return { moment, atUs: middleOfGap(moments, edge.outside), experiment: edge.experiment };
   }
 
   #shortest(): Edge | null {
     if (this.#durationUs <= shortestUs) return null;
-    const probe = (us: number): Trial =>
-      this.#lab.run(withFaultAt(this.#lab.setup, this.#episode, this.#line.at, us));
-    const trial = probe(shortestUs);
-    if (trial.verdict === 'failed') return null;
+    const probe = (us: number): ExperimentRun =>
+      this.#runner.run(withFaultAt(this.#runner.setup, this.#episode, this.#line.at, us));
+    const experiment = probe(shortestUs);
+    if (experiment.verdict === 'failed') return null;
     const edge = narrowed(
-      { inside: this.#durationUs, outside: shortestUs, trial },
+      { inside: this.#durationUs, outside: shortestUs, experiment },
       lengthRuns,
       halfway,
       probe,
@@ -136,12 +136,12 @@ class FaultWindow {
     const [later, earlier] = [this.#moved(this.#until, 'later'), this.#moved(this.#from, 'earlier')];
     const { kills, clause } = this.#line.fault!;
     const best = (kills ? [later, this.#shorter(), earlier] : [this.#shorter(), later, earlier]).find(
-      (escape) => escape?.trial.verdict === 'held',
+      (escape) => escape?.experiment.verdict === 'held',
     );
     const without: Escape = {
       otherwise: 'without that fault',
       change: `without the fault (${clause})`,
-      trial: this.#free,
+      experiment: this.#free,
       apply: (setup) => withoutFaults(setup, [this.#episode]),
       hasEscaped: () => true,
     };
@@ -157,7 +157,7 @@ class FaultWindow {
     return {
       otherwise: `in which that happened ${how}`,
       change: `${fault!.clause}, but ${preciseDuration(Math.abs(bound.atUs - at))} ${how}`,
-      trial: bound.trial,
+      experiment: bound.experiment,
       apply: (setup, _, free) => {
         const edgeUs = (free.moments.get(bound.moment.id) ?? bound.moment).at;
         const atUs = isLater ? edgeUs + byUs : Math.max(1, edgeUs - byUs);
@@ -168,18 +168,18 @@ class FaultWindow {
           this.#durationUs + (isLater ? 0 : at - Math.min(at, atUs)),
         );
       },
-      hasEscaped: (trial) => comesBefore(trial, bound.moment.id, id) === isLater,
+      hasEscaped: (experiment) => comesBefore(experiment, bound.moment.id, id) === isLater,
     };
   }
 
   #shorter(): Escape | null {
     if (this.#length === null) return null;
-    const { outside, trial } = this.#length;
+    const { outside, experiment } = this.#length;
     const durationUs = Math.max(shortestUs, Math.round(outside * 0.8));
     return {
       otherwise: `in which it lasted ${preciseDuration(durationUs)}`,
       change: `${this.#line.fault!.clause}, but only for ${preciseDuration(outside)}`,
-      trial,
+      experiment,
       apply: (setup, atUs) => withFaultAt(setup, this.#episode, atUs, durationUs),
       hasEscaped: () => true,
     };
@@ -187,35 +187,35 @@ class FaultWindow {
 
   /** Runs both sides under other delays. These move the window, so a fault that misses it is aimed again. */
   #repeat(escape: Escape): { readonly evidence: Evidence; readonly failing: readonly Setup[] } {
-    const [inside, outside, failing]: [Trial[], Trial[], Setup[]] = [[], [], []];
+    const [inside, outside, failing]: [ExperimentRun[], ExperimentRun[], Setup[]] = [[], [], []];
     const evidence = (): Evidence => ({ inside: countOf(inside), outside: countOf(outside) });
     for (let variant = 0; variant < variants && !isRefuted(evidence()); variant += 1) {
-      if (variant > 2 && this.#lab.runsLeft < 2 && isProved(evidence())) break;
-      const setup = withOtherDelays(this.#lab.setup, variant);
-      const isHit = this.#isInWindow(this.#lab.run(setup));
-      const free = isHit ? this.#free : this.#lab.run(withoutFaults(setup, [this.#episode]));
+      if (variant > 2 && this.#runner.runsLeft < 2 && isProved(evidence())) break;
+      const setup = withOtherDelays(this.#runner.setup, variant);
+      const isHit = this.#isInWindow(this.#runner.run(setup));
+      const free = isHit ? this.#free : this.#runner.run(withoutFaults(setup, [this.#episode]));
       const atUs = this.#aim(free);
       const aimed = isHit ? setup : withFaultAt(setup, this.#episode, atUs, this.#durationUs);
-      const trial = this.#lab.run(aimed);
-      if (this.#isInWindow(trial)) inside.push(trial);
-      if (trial.verdict === 'failed') failing.push(aimed);
-      const escaped = this.#lab.run(escape.apply(setup, atUs, free));
+      const experiment = this.#runner.run(aimed);
+      if (this.#isInWindow(experiment)) inside.push(experiment);
+      if (experiment.verdict === 'failed') failing.push(aimed);
+      const escaped = this.#runner.run(escape.apply(setup, atUs, free));
       if (escape.hasEscaped(escaped)) outside.push(escaped);
     }
     return { evidence: evidence(), failing };
   }
 
-  #isInWindow(trial: Trial): boolean {
+  #isInWindow(experiment: ExperimentRun): boolean {
     const { id } = this.#line;
     return (
-      trial.moments.has(id) &&
-      (this.#from === null || comesBefore(trial, this.#from.moment.id, id) === true) &&
-      (this.#until === null || comesBefore(trial, id, this.#until.moment.id) === true)
+      experiment.moments.has(id) &&
+      (this.#from === null || comesBefore(experiment, this.#from.moment.id, id) === true) &&
+      (this.#until === null || comesBefore(experiment, id, this.#until.moment.id) === true)
     );
   }
 
   /** The instant that has the same place in the window of this run. */
-  #aim(free: Trial): number {
+  #aim(free: ExperimentRun): number {
     const { at } = this.#line;
     const [from, until] = [this.#from, this.#until].map((bound) => {
       const now = bound === null ? undefined : free.moments.get(bound.moment.id);
@@ -245,12 +245,12 @@ class FaultWindow {
 
   #cause(letters: Letters, { otherwise }: Escape): string {
     const [from, until] = [this.#from?.moment, this.#until?.moment];
-    const length = this.#length?.trial.verdict === 'held' ? this.#length : null;
+    const length = this.#length?.experiment.verdict === 'held' ? this.#length : null;
     return windowCause({ fault: this.#line.fault!.clause, from, until, length, otherwise }, letters);
   }
 
   #aboutLength(): readonly string[] {
-    if (this.#length?.trial.verdict !== 'held') return [];
+    if (this.#length?.experiment.verdict !== 'held') return [];
     const { inside, outside } = this.#length;
     return [
       `With the same delays, it failed if the fault lasted ${preciseDuration(inside)}, and passed with ${preciseDuration(outside)}.`,
@@ -271,7 +271,11 @@ function rankOf({ line, phase, isInLoop }: Moment): number {
 }
 
 /** Lists the moments that the fault can meet: one for each instant, if possible one with a line of code. */
-function momentsFor(free: Trial, { hosts, cut }: RecordedFault, { host: own }: Line): readonly Moment[] {
+function momentsFor(
+  free: ExperimentRun,
+  { hosts, cut }: RecordedFault,
+  { host: own }: Line,
+): readonly Moment[] {
   const isHit = ({ host, line }: Moment): boolean => {
     // Data has its moment where it arrives, but a fault of its sender can stop it.
     if (own !== null) return host === own || (line.kind === 'data' && line.peer === own);

@@ -5,7 +5,7 @@ import type { Line } from '../../../reports/story/programs/log/line.ts';
 import type { Moment } from '../../../reports/story/programs/moments.ts';
 import { requestWords } from '../../../reports/story/programs/request-words.ts';
 import { comesBefore } from './evidence.ts';
-import type { Trial } from './lab.ts';
+import type { ExperimentRun } from './experiment-runner.ts';
 
 const WORDS_MAX = 70;
 const kinship = { sameData: 9, sameHost: 6 };
@@ -25,13 +25,17 @@ const pointsPerRun = 6;
  * Finds the pair that swaps places between two close runs and fits all runs best. In a tie, the pair with the
  * most in common wins, and then the earliest: later swaps follow from it.
  */
-export function decidingOrder(failing: Trial, holding: Trial, all: readonly Trial[]): Order | null {
-  const trials = all.filter(({ verdict }) => verdict !== 'void');
+export function decidingOrder(
+  failing: ExperimentRun,
+  holding: ExperimentRun,
+  all: readonly ExperimentRun[],
+): Order | null {
+  const experiments = all.filter(({ verdict }) => verdict !== 'void');
   let best: { readonly order: Order; readonly score: readonly number[] } | null = null;
   for (const order of swapped(failing, holding)) {
     const { first, second } = order;
-    const fits = trials.filter(
-      (trial) => comesBefore(trial, first.id, second.id) === (trial.verdict === 'failed'),
+    const fits = experiments.filter(
+      (experiment) => comesBefore(experiment, first.id, second.id) === (experiment.verdict === 'failed'),
     );
     const doubt = failing.moments.has(second.id) ? 0 : pointsPerRun / 2;
     const points = pointsPerRun * fits.length + kinshipOf(order, failing, holding) - doubt;
@@ -42,8 +46,8 @@ export function decidingOrder(failing: Trial, holding: Trial, all: readonly Tria
   return best?.order ?? null;
 }
 
-function swapped(failing: Trial, holding: Trial): readonly Order[] {
-  const once = ({ moments }: Trial): readonly Moment[] =>
+function swapped(failing: ExperimentRun, holding: ExperimentRun): readonly Order[] {
+  const once = ({ moments }: ExperimentRun): readonly Moment[] =>
     [...moments.values()].filter(({ isInLoop }) => !isInLoop);
   const [inFailing, inHolding] = [once(failing), once(holding)];
   const from = Math.max(
@@ -66,7 +70,7 @@ function swapped(failing: Trial, holding: Trial): readonly Order[] {
 }
 
 /** Order matters where two things meet: in the same data, or at least on the same host. */
-function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): number {
+function kinshipOf({ first, second }: Order, failing: ExperimentRun, holding: ExperimentRun): number {
   const both = [first, second];
   const [ofFirst, ofSecond] = [
     effectsOf(first, failing.log),
@@ -115,7 +119,7 @@ function effectsIn(
  * A transaction without a `BEGIN` takes its snapshot at its first statement, whatever that is about. So the
  * order names the statement of that transaction that meets the other side's data.
  */
-export function withSharedData({ first, second }: Order, { log }: Trial): Order {
+export function withSharedData({ first, second }: Order, { log }: ExperimentRun): Order {
   const named = (moment: Moment, other: Moment): Moment => {
     const { request, strand } = moment.line;
     const isInTransaction =

@@ -14,7 +14,7 @@ import {
   runsMin,
   variants,
 } from './evidence.ts';
-import type { Lab, Trial } from './lab.ts';
+import type { ExperimentRunner, ExperimentRun } from './experiment-runner.ts';
 import { decidingOrder, withSharedData, type Order } from './order.ts';
 import { namedIn, raceWords } from './race-words.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
@@ -31,14 +31,14 @@ const marginUs = 15_000;
 /** Both runs at one edge of the window, and all runs of the search. */
 interface Found {
   readonly edge: Edge;
-  readonly failing: Trial;
-  readonly trials: readonly Trial[];
+  readonly failing: ExperimentRun;
+  readonly experiments: readonly ExperimentRun[];
 }
 
 /** Runs under other delays, without the shift and with it. */
 interface Repeated {
-  readonly unmoved: readonly Trial[];
-  readonly moved: readonly Trial[];
+  readonly unmoved: readonly ExperimentRun[];
+  readonly moved: readonly ExperimentRun[];
   readonly failing: readonly Setup[];
 }
 
@@ -51,33 +51,36 @@ export interface OnlyOrder {
 }
 
 /** Null if the shift does not remove the violation, or the runs do not prove it. @param origin it fails */
-export function race(lab: Lab, origin: Setup, shift: Shift): Result | OnlyOrder | null {
-  const upper = edgeOf(lab, origin, shift);
+export function race(runner: ExperimentRunner, origin: Setup, shift: Shift): Result | OnlyOrder | null {
+  const upper = edgeOf(runner, origin, shift);
   if (upper === null) return null;
-  const guess = decidingOrder(upper.failing, upper.edge.trial, upper.trials);
-  const back = guess === null ? null : opposite(lab, shift, guess);
-  const lower = back === null ? null : edgeOf(lab, origin, back);
-  if (back !== null && lower === null && isSerial(lab, back.apply(origin, back.farUs), guess!))
+  const guess = decidingOrder(upper.failing, upper.edge.experiment, upper.experiments);
+  const back = guess === null ? null : opposite(runner, shift, guess);
+  const lower = back === null ? null : edgeOf(runner, origin, back);
+  if (back !== null && lower === null && isSerial(runner, back.apply(origin, back.farUs), guess!))
     return { outcome: 'order', setup: back.apply(origin, back.farUs) };
   const outsideUs = Math.min(shift.farUs, Math.round(upper.edge.outside * 1.2) + marginUs);
-  const middle = inMiddle(lab, origin, [shift, upper.edge], back && lower && [back, lower.edge]);
-  const repeated = underOtherDelays(lab, middle.setup, (setup) => shift.apply(setup, outsideUs - middle.us));
+  const middle = inMiddle(runner, origin, [shift, upper.edge], back && lower && [back, lower.edge]);
+  const repeated = underOtherDelays(runner, middle.setup, (setup) =>
+    shift.apply(setup, outsideUs - middle.us),
+  );
   const proof = byOrder(upper, lower, repeated) ?? byShift(shift, upper.edge.inside, outsideUs, repeated);
   if (proof === null) return null;
   const change = (letters: Letters): string => shift.change(upper.edge.outside, letters);
-  const nearest = { change, trial: upper.edge.trial };
+  const nearest = { change, experiment: upper.edge.experiment };
   return { outcome: 'condition', ...proof, decides: proof.named[0]!, nearest, failing: repeated.failing };
 }
 
 /** All runs count, each on the side that its own order puts it. */
 function byOrder(upper: Found, lower: Found | null, { unmoved, moved }: Repeated): Proof | null {
-  const after = lower && decidingOrder(lower.failing, lower.edge.trial, [...lower.trials, ...unmoved]);
-  const trials = [...upper.trials, ...unmoved, ...moved].filter(
-    (trial) => after === null || comesBefore(trial, after.first.id, after.second.id) === true,
+  const after =
+    lower && decidingOrder(lower.failing, lower.edge.experiment, [...lower.experiments, ...unmoved]);
+  const experiments = [...upper.experiments, ...unmoved, ...moved].filter(
+    (experiment) => after === null || comesBefore(experiment, after.first.id, after.second.id) === true,
   );
-  const order = decidingOrder(upper.failing, upper.edge.trial, trials);
+  const order = decidingOrder(upper.failing, upper.edge.experiment, experiments);
   if (order === null || countOf(unmoved).failed < runsMin) return null;
-  const evidence = evidenceOf(trials, order);
+  const evidence = evidenceOf(experiments, order);
   if (!isProved(evidence)) return null;
   const told = [withSharedData(order, upper.failing), after && withSharedData(after, upper.failing)] as const;
   return {
@@ -115,29 +118,29 @@ function byShift(
 }
 
 /** Windows range from microseconds to seconds, so the bisection halves the ratio of its ends. */
-function edgeOf(lab: Lab, origin: Setup, shift: Shift): Found | null {
-  const trials = [lab.run(origin)];
-  const probe = (us: number): Trial => {
-    const probed = lab.run(shift.apply(origin, us));
-    trials.push(probed);
+function edgeOf(runner: ExperimentRunner, origin: Setup, shift: Shift): Found | null {
+  const experiments = [runner.run(origin)];
+  const probe = (us: number): ExperimentRun => {
+    const probed = runner.run(shift.apply(origin, us));
+    experiments.push(probed);
     return probed;
   };
-  const trial = probe(shift.farUs);
-  if (trial.verdict !== 'held') return null;
+  const experiment = probe(shift.farUs);
+  if (experiment.verdict !== 'held') return null;
   const middle = ({ inside, outside }: Edge): number | null =>
     outside - inside < 2 * leastUs ? null : Math.round(Math.sqrt(Math.max(leastUs, inside) * outside));
-  const edge = narrowed({ inside: 0, outside: shift.farUs, trial }, edgeRuns, middle, probe);
-  const failing = trials.findLast(({ verdict }) => verdict === 'failed')!;
+  const edge = narrowed({ inside: 0, outside: shift.farUs, experiment }, edgeRuns, middle, probe);
+  const failing = experiments.findLast(({ verdict }) => verdict === 'failed')!;
   return {
-    edge: edge.trial.verdict === 'held' ? edge : { inside: 0, outside: shift.farUs, trial },
+    edge: edge.experiment.verdict === 'held' ? edge : { inside: 0, outside: shift.farUs, experiment },
     failing,
-    trials,
+    experiments,
   };
 }
 
 /** The shift towards the other edge of the window: it delays the other party. */
-function opposite(lab: Lab, shift: Shift, { first, second }: Order): Shift | null {
-  const calls = callsIn(lab.base.log);
+function opposite(runner: ExperimentRunner, shift: Shift, { first, second }: Order): Shift | null {
+  const calls = callsIn(runner.base.log);
   const { strand: own } = shift.line;
   const other = [second, first].map(({ line }) => line.strand).find((strand) => strand?.key !== own?.key);
   if (other === undefined) return null;
@@ -147,15 +150,15 @@ function opposite(lab: Lab, shift: Shift, { first, second }: Order): Shift | nul
     return shift.line.kind === 'call' ? earlierCall(call, calls) : null;
   if (other.call !== own?.call) return laterCall(call, calls);
   const top = call.lines.find(({ kind, strand }) => kind === 'request' && strand?.key === other.key);
-  return top === undefined ? null : laterRequest(lab, top);
+  return top === undefined ? null : laterRequest(runner, top);
 }
 
 /** Whether the setup fails although no call overlaps another. Its run is known already. */
-function isSerial(lab: Lab, setup: Setup, { first, second }: Order): boolean {
+function isSerial(runner: ExperimentRunner, setup: Setup, { first, second }: Order): boolean {
   const [a, b] = [first, second].map(({ line }) => line.strand?.call ?? null);
-  const { verdict, log } = lab.run(setup);
+  const { verdict, log } = runner.run(setup);
   const calls = callsIn(log);
-  const wasSwapped = callsIn(lab.base.log).some(({ call }, i) => call !== calls[i]?.call);
+  const wasSwapped = callsIn(runner.base.log).some(({ call }, i) => call !== calls[i]?.call);
   const isApart = calls.every(({ fromUs }, i) => i === 0 || calls[i - 1]!.toUs < fromUs);
   return verdict === 'failed' && a !== null && b !== null && a !== b && wasSwapped && isApart;
 }
@@ -165,7 +168,7 @@ function isSerial(lab: Lab, setup: Setup, { first, second }: Order): boolean {
  * @returns with how far that is towards the upper edge
  */
 function inMiddle(
-  lab: Lab,
+  runner: ExperimentRunner,
   origin: Setup,
   [shift, upper]: readonly [Shift, Edge],
   opposed: readonly [Shift, Edge] | null,
@@ -175,24 +178,24 @@ function inMiddle(
   const [back, lower] = opposed;
   const us = Math.round((upper.inside - lower.inside) / 2);
   const setup = us < 0 ? back.apply(origin, -us) : shift.apply(origin, us);
-  return lab.run(setup).verdict === 'failed' ? { setup, us } : { setup: origin, us: 0 };
+  return runner.run(setup).verdict === 'failed' ? { setup, us } : { setup: origin, us: 0 };
 }
 
-function underOtherDelays(lab: Lab, origin: Setup, move: (setup: Setup) => Setup): Repeated {
-  const [unmoved, moved, failing]: [Trial[], Trial[], Setup[]] = [[], [], []];
+function underOtherDelays(runner: ExperimentRunner, origin: Setup, move: (setup: Setup) => Setup): Repeated {
+  const [unmoved, moved, failing]: [ExperimentRun[], ExperimentRun[], Setup[]] = [[], [], []];
   for (let variant = 0; variant < variantsMax && failing.length < variants - 2; variant += 1) {
-    if (countOf(moved).failed > 1 || (failing.length >= runsMin && lab.runsLeft < 2)) break;
+    if (countOf(moved).failed > 1 || (failing.length >= runsMin && runner.runsLeft < 2)) break;
     const setup = withOtherDelays(origin, variant);
-    unmoved.push(lab.run(setup));
+    unmoved.push(runner.run(setup));
     if (unmoved.at(-1)!.verdict !== 'failed') continue;
     failing.push(setup);
-    moved.push(lab.run(move(setup)));
+    moved.push(runner.run(move(setup)));
   }
   return { unmoved, moved, failing };
 }
 
-function evidenceOf(trials: readonly Trial[], { first, second }: Order): Evidence {
-  const where = (isMet: boolean): readonly Trial[] =>
-    trials.filter((trial) => comesBefore(trial, first.id, second.id) === isMet);
+function evidenceOf(experiments: readonly ExperimentRun[], { first, second }: Order): Evidence {
+  const where = (isMet: boolean): readonly ExperimentRun[] =>
+    experiments.filter((experiment) => comesBefore(experiment, first.id, second.id) === isMet);
   return { inside: countOf(where(true)), outside: countOf(where(false)) };
 }

@@ -6,7 +6,7 @@ import { withoutFaults } from '../replay/rerun.ts';
 import type { Result } from './evidence.ts';
 import { countOf, formatCount, variants } from './evidence.ts';
 import { faultWindow } from './fault-window.ts';
-import type { Lab } from './lab.ts';
+import type { ExperimentRunner } from './experiment-runner.ts';
 import { noRace } from './no-race.ts';
 import { race } from './race.ts';
 import { withCallsAt, withOtherDelays, type Setup } from './setup.ts';
@@ -32,15 +32,15 @@ import {
 const callsMax = 4;
 
 /** Null if no change removes the violation. @throws OutOfRuns */
-export function search(lab: Lab): Result | null {
-  const calm = calmSetup(lab);
-  const needsFaults = lab.run(calm).verdict !== 'failed';
+export function search(runner: ExperimentRunner): Result | null {
+  const calm = calmSetup(runner);
+  const needsFaults = runner.run(calm).verdict !== 'failed';
   return (
-    (needsFaults ? (reordered(lab, calm) ?? withFaults(lab)) : null) ??
-    firstOf([...stubSwitches(lab), ...wholeStubSwitches(lab)], (one) => switchedOff(lab, one)) ??
-    (needsFaults ? null : withoutAnyFault(lab, calm)) ??
-    firstOf(messageSwitches(lab), (one) => switchedOff(lab, one)) ??
-    tooRare(lab)
+    (needsFaults ? (reordered(runner, calm) ?? withFaults(runner)) : null) ??
+    firstOf([...stubSwitches(runner), ...wholeStubSwitches(runner)], (one) => switchedOff(runner, one)) ??
+    (needsFaults ? null : withoutAnyFault(runner, calm)) ??
+    firstOf(messageSwitches(runner), (one) => switchedOff(runner, one)) ??
+    tooRare(runner)
   );
 }
 
@@ -48,72 +48,72 @@ export function search(lab: Lab): Result | null {
  * The run without its faults. A fault that holds up a client also moves that client's later calls. If the run
  * fails with the calls at those times, the fault was a bystander.
  */
-function calmSetup(lab: Lab): Setup {
-  const faults = faultsOf(lab.setup.plan).map(({ id }) => id);
-  const calm = withoutFaults(lab.setup, faults);
-  const calls = callsIn(lab.base.log);
-  if (calls.length < 2 || lab.run(calm).verdict === 'failed') return calm;
+function calmSetup(runner: ExperimentRunner): Setup {
+  const faults = faultsOf(runner.setup.plan).map(({ id }) => id);
+  const calm = withoutFaults(runner.setup, faults);
+  const calls = callsIn(runner.base.log);
+  if (calls.length < 2 || runner.run(calm).verdict === 'failed') return calm;
   const atSameTimes = withCallsAt(calm, new Map(calls.map(({ call, fromUs }) => [call, fromUs])));
-  return lab.run(atSameTimes).verdict === 'failed' ? atSameTimes : calm;
+  return runner.run(atSameTimes).verdict === 'failed' ? atSameTimes : calm;
 }
 
 /**
  * A fault may only have changed the order of calls. If they fail in that order without it, it is a bystander.
  */
-function reordered(lab: Lab, calm: Setup): Result | null {
-  const serial = apartByEnds(calm, callsIn(lab.base.log));
-  return serial === null ? null : noRace(lab, serial);
+function reordered(runner: ExperimentRunner, calm: Setup): Result | null {
+  const serial = apartByEnds(calm, callsIn(runner.base.log));
+  return serial === null ? null : noRace(runner, serial);
 }
 
 /** A fault that only delays may just widen the window of a race between calls. Then the race says more. */
-function withFaults(lab: Lab): Result | null {
-  const faults = faultSwitches(lab);
-  const calls = callsIn(lab.base.log);
-  const overlapping = movable(lab, calls).filter((call) =>
+function withFaults(runner: ExperimentRunner): Result | null {
+  const faults = faultSwitches(runner);
+  const calls = callsIn(runner.base.log);
+  const overlapping = movable(runner, calls).filter((call) =>
     calls.some((other) => other.fromUs <= call.fromUs && other !== call && other.toUs >= call.fromUs),
   );
-  const onlyDelay = lab.base.record.faults.every(onlyDelays);
+  const onlyDelay = runner.base.record.faults.every(onlyDelays);
   const ofRace = (): Result | null =>
-    firstOf(overlapping.slice(-1), (call) => conditionOf(race(lab, lab.setup, laterCall(call, calls))));
+    firstOf(overlapping.slice(-1), (call) => conditionOf(race(runner, runner.setup, laterCall(call, calls))));
   // The last fault is the nearest to the violation. A crash comes before faults that only prepare it.
   const inOrder = faults
     .toReversed()
     .sort((a, b) => Number(b.line!.fault!.kills) - Number(a.line!.fault!.kills));
   // A fault that is aimed at a request has no instant that could be moved.
-  const aimed = faultsOf(lab.setup.plan).filter(needsRequest);
+  const aimed = faultsOf(runner.setup.plan).filter(needsRequest);
   const ofFault = (): Result | null =>
     firstOf(inOrder, (one) =>
       aimed.some(({ id }) => id === one.line!.fault!.episode)
-        ? switchedOff(lab, { ...one, clause: one.line!.fault!.clause })
-        : faultWindow(lab, one.line!),
+        ? switchedOff(runner, { ...one, clause: one.line!.fault!.clause })
+        : faultWindow(runner, one.line!),
     );
   return onlyDelay ? (ofRace() ?? ofFault()) : (ofFault() ?? ofRace());
 }
 
-function withoutAnyFault(lab: Lab, calm: Setup): Result | null {
-  const calls = callsIn(lab.base.log);
+function withoutAnyFault(runner: ExperimentRunner, calm: Setup): Result | null {
+  const calls = callsIn(runner.base.log);
   const serial = apart(calm, calls);
-  const moved = movable(lab, calls).toReversed();
+  const moved = movable(runner, calls).toReversed();
   const later = (call: CallLines): Shift => laterCall(call, calls, calls.slice(calls.indexOf(call) + 1));
-  if (lab.run(serial).verdict !== 'failed')
+  if (runner.run(serial).verdict !== 'failed')
     return firstOf(moved, (call) => {
-      const found = race(lab, calm, later(call));
-      return found?.outcome === 'order' ? noRace(lab, found.setup) : found;
+      const found = race(runner, calm, later(call));
+      return found?.outcome === 'order' ? noRace(runner, found.setup) : found;
     });
   // The calls do not race with each other. Each may still race with itself, with a timer or with the start.
   const inSerial = [
-    ...racingRequests(lab.run(serial)).map((line) => laterRequest(lab, line)),
+    ...racingRequests(runner.run(serial)).map((line) => laterRequest(runner, line)),
     ...calls.slice(0, 1).map(later),
   ];
   const closer = moved.flatMap((call) => earlierCall(call, calls) ?? []);
   return (
-    firstOf(inSerial, (shift) => conditionOf(race(lab, serial, shift))) ??
-    firstOf(closer, (shift) => conditionOf(race(lab, calm, shift))) ??
-    noRace(lab, serial)
+    firstOf(inSerial, (shift) => conditionOf(race(runner, serial, shift))) ??
+    firstOf(closer, (shift) => conditionOf(race(runner, calm, shift))) ??
+    noRace(runner, serial)
   );
 }
 
-function movable({ focus }: Lab, calls: readonly CallLines[]): readonly CallLines[] {
+function movable({ focus }: ExperimentRunner, calls: readonly CallLines[]): readonly CallLines[] {
   const isInFocus = ({ call }: CallLines): boolean => focus.calls.some((one) => one.call === call);
   return calls.length <= callsMax ? calls : calls.filter(isInFocus);
 }
@@ -131,11 +131,11 @@ function firstOf<T>(candidates: readonly T[], experiment: (candidate: T) => Resu
 }
 
 /** Null if the run mostly fails under other delays. If it does not, no change can be told from chance. */
-function tooRare(lab: Lab): Result | null {
-  const trials = Array.from({ length: variants }, (_, variant) =>
-    lab.run(withOtherDelays(lab.setup, variant)),
+function tooRare(runner: ExperimentRunner): Result | null {
+  const experiments = Array.from({ length: variants }, (_, variant) =>
+    runner.run(withOtherDelays(runner.setup, variant)),
   );
-  const count = countOf(trials);
+  const count = countOf(experiments);
   if (2 * count.failed > count.runs) return null;
   const sentence = `It needs exact timing: with nothing changed but the delays, it failed in only ${formatCount(count)} runs. That is too few to prove a cause.`;
   return {

@@ -5,7 +5,7 @@ import type { Line } from '../../../reports/story/programs/log/line.ts';
 import { formatMoment } from '../../../reports/story/programs/moments.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
 import { preciseDuration } from '../../../reports/words/figures.ts';
-import type { Lab, Trial } from './lab.ts';
+import type { ExperimentRunner, ExperimentRun } from './experiment-runner.ts';
 import { longer, withCallsAt, withCallsMoved, withHeldBack, type Setup } from './setup.ts';
 
 /** Calls that are moved earlier still begin this long after the calls before them have ended. */
@@ -95,24 +95,27 @@ export function apartByEnds(setup: Setup, calls: readonly CallLines[]): Setup | 
 /**
  * A request arrives later. Its message has another number under other delays, so that run is needed first.
  */
-export function laterRequest(lab: Lab, line: Line): Shift {
+export function laterRequest(runner: ExperimentRunner, line: Line): Shift {
   const { request, at } = line;
-  const own = lab.base.log.filter(({ strand }) => strand !== null && strand.call === line.strand?.call);
+  const own = runner.base.log.filter(({ strand }) => strand !== null && strand.call === line.strand?.call);
   return {
     line,
     farUs: holdUs + (request?.causedBy.kind === 'call' ? Math.max(0, (own.at(-1)?.at ?? at) - at) : 0),
     apply: (setup, forUs) => {
-      const message = messageOf(lab.run(setup), line.id);
+      const message = messageOf(runner.run(setup), line.id);
       return message === null ? setup : withHeldBack(setup, { ...message, forUs });
     },
     change: (us, letters) => {
-      const moment = lab.base.moments.get(line.id);
+      const moment = runner.base.moments.get(line.id);
       return `${moment === undefined ? 'a request arrived' : formatMoment(moment, letters)} ${preciseDuration(us)} later`;
     },
   };
 }
 
-function messageOf({ log, record: { messages } }: Trial, id: string): { link: string; n: number } | null {
+function messageOf(
+  { log, record: { messages } }: ExperimentRun,
+  id: string,
+): { link: string; n: number } | null {
   const request = log.find((line) => line.id === id)?.request;
   if (request === undefined) return null;
   const { sent, asker, server, connection } = request;
@@ -131,7 +134,7 @@ function messageOf({ log, record: { messages } }: Trial, id: string): { link: st
  * Requests whose timing may matter within a call: those under way beside another one, and those of a client
  * after its first. The latest come first.
  */
-export function racingRequests({ log, moments }: Trial): readonly Line[] {
+export function racingRequests({ log, moments }: ExperimentRun): readonly Line[] {
   const lines = log
     .filter(
       ({ id, kind, request }) =>

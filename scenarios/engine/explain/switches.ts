@@ -20,7 +20,7 @@ import {
   runsMin,
   variants,
 } from './evidence.ts';
-import type { Lab, Trial } from './lab.ts';
+import type { ExperimentRunner, ExperimentRun } from './experiment-runner.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
 
 export interface Switch {
@@ -44,7 +44,7 @@ const stubDid = {
   'late-answer': 'answered late to',
 } as const;
 
-export function faultSwitches({ base, setup }: Lab): readonly Switch[] {
+export function faultSwitches({ base, setup }: ExperimentRunner): readonly Switch[] {
   const own = new Set(faultsOf(setup.plan).map(({ id }) => id));
   return base.log
     .filter(({ fault }) => own.has(fault?.episode ?? -1))
@@ -57,7 +57,7 @@ export function faultSwitches({ base, setup }: Lab): readonly Switch[] {
     }));
 }
 
-export function stubSwitches({ base: { record, log } }: Lab): readonly Switch[] {
+export function stubSwitches({ base: { record, log } }: ExperimentRunner): readonly Switch[] {
   return record.observations
     .flatMap(({ observation }): readonly Switch[] => {
       if (observation.kind !== 'stubFailed') return [];
@@ -80,8 +80,8 @@ export function stubSwitches({ base: { record, log } }: Lab): readonly Switch[] 
 }
 
 /** For stubs that failed several times, where each failure may be enough. */
-export function wholeStubSwitches(lab: Lab): readonly Switch[] {
-  const all = stubSwitches(lab);
+export function wholeStubSwitches(runner: ExperimentRunner): readonly Switch[] {
+  const all = stubSwitches(runner);
   return [...group(all, ({ line }) => line!.host!)]
     .filter(([, own]) => own.length > 1)
     .map(([host, [first]]) => ({
@@ -92,7 +92,7 @@ export function wholeStubSwitches(lab: Lab): readonly Switch[] {
 }
 
 /** The messages that shrinking could not make usual. */
-export function messageSwitches({ setup, base: { record, log } }: Lab): readonly Switch[] {
+export function messageSwitches({ setup, base: { record, log } }: ExperimentRunner): readonly Switch[] {
   const { network } = setup.plan.world;
   const { messages, steps } = record;
   return setup.decisions.slice(-switchesMax).map((decision) => {
@@ -121,9 +121,9 @@ export function messageSwitches({ setup, base: { record, log } }: Lab): readonly
  * With a single fault, a few runs prove that the violation needs it. That stands if the search for its window
  * finds nothing, or has no time.
  */
-export function onlyFault(lab: Lab): Result | null {
-  const [only, ...others] = faultSwitches(lab);
-  return only === undefined || others.length > 0 ? null : switchedOff(lab, only, runsMin);
+export function onlyFault(runner: ExperimentRunner): Result | null {
+  const [only, ...others] = faultSwitches(runner);
+  return only === undefined || others.length > 0 ? null : switchedOff(runner, only, runsMin);
 }
 
 /**
@@ -131,20 +131,20 @@ export function onlyFault(lab: Lab): Result | null {
  * @param variantsMax the most runs on each side
  */
 export function switchedOff(
-  lab: Lab,
+  runner: ExperimentRunner,
   { line, clause, otherwise, off }: Switch,
   variantsMax = variants,
 ): Result | null {
-  const trial = lab.run(off(lab.setup));
-  if (trial.verdict !== 'held') return null;
-  const [inside, outside, failing]: [Trial[], Trial[], Setup[]] = [[], [], []];
+  const experiment = runner.run(off(runner.setup));
+  if (experiment.verdict !== 'held') return null;
+  const [inside, outside, failing]: [ExperimentRun[], ExperimentRun[], Setup[]] = [[], [], []];
   const evidence = (): Evidence => ({ inside: countOf(inside), outside: countOf(outside) });
   for (let variant = 0; variant < variantsMax && !isRefuted(evidence()); variant += 1) {
-    if (lab.runsLeft < 2 && isProved(evidence())) break;
-    const setup = withOtherDelays(lab.setup, variant);
-    inside.push(lab.run(setup));
+    if (runner.runsLeft < 2 && isProved(evidence())) break;
+    const setup = withOtherDelays(runner.setup, variant);
+    inside.push(runner.run(setup));
     if (inside.at(-1)!.verdict === 'failed') failing.push(setup);
-    outside.push(lab.run(off(setup)));
+    outside.push(runner.run(off(setup)));
   }
   if (!isProved(evidence())) return null;
   return {
@@ -153,24 +153,24 @@ export function switchedOff(
     cause: () => formatCause(clause, otherwise),
     named: line === null ? [] : [line.id],
     decides: line?.id ?? null,
-    nearest: { change: () => otherwise, trial },
+    nearest: { change: () => otherwise, experiment },
     failing,
   };
 }
 
 /** A sentence if the failing setups all hold without this thing. */
 export function alsoNeeded(
-  lab: Lab,
+  runner: ExperimentRunner,
   failing: readonly Setup[],
   { clause, otherwise, off }: Switch,
 ): string | null {
-  const trials: Trial[] = [];
+  const experiments: ExperimentRun[] = [];
   for (const setup of failing.slice(0, furtherRuns)) {
-    trials.push(lab.run(off(setup)));
-    if (trials.at(-1)!.verdict !== 'held') return null;
+    experiments.push(runner.run(off(setup)));
+    if (experiments.at(-1)!.verdict !== 'held') return null;
   }
-  if (trials.length < furtherRuns) return null;
-  return `It also needs that ${clause}: it failed in ${formatCount(countOf(trials))} runs in which ${otherwise}.`;
+  if (experiments.length < furtherRuns) return null;
+  return `It also needs that ${clause}: it failed in ${formatCount(countOf(experiments))} runs in which ${otherwise}.`;
 }
 
 /** Whether programs see nothing of a fault but later messages: TCP repairs what it does. */

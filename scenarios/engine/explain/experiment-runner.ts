@@ -15,7 +15,7 @@ import { standardRuns } from './budget.ts';
 import { isLaterCase } from './later-case.ts';
 import { setupOf, type Setup } from './setup.ts';
 
-export interface Trial {
+export interface ExperimentRun {
   /**
    * `void`: it proves nothing, because it violated something else, or because the failing call did not
    * succeed in it. A run that `held` may end with a later case of the violation (`later-case.ts`).
@@ -30,7 +30,7 @@ export interface Trial {
 /** The budget has ended. */
 export class OutOfRuns extends Error {}
 
-export interface LabOptions {
+export interface RunnerOptions {
   /** Undefined: a number that suits the size of the run. */
   readonly runsMax: number | undefined;
   /** Called now and then, so that a worker can show that it is alive. */
@@ -39,23 +39,30 @@ export interface LabOptions {
   readonly onRun: () => void;
 }
 
-export class Lab {
+export class ExperimentRunner {
   /** The failing run as it was given. */
-  readonly base: Trial;
+  readonly base: ExperimentRun;
   readonly setup: Setup;
   readonly finding: Finding;
   readonly focus: Focus;
   #runs = 0;
   readonly #runsMax: number;
   readonly #scenario: Scenario;
-  readonly #options: LabOptions;
-  readonly #trials = new Map<string, Trial>();
+  readonly #options: RunnerOptions;
+  readonly #experiments = new Map<string, ExperimentRun>();
 
   /** Null if the run does not show the violation. */
-  static open(scenario: Scenario, run: Pinned, sought: Sought, options: LabOptions): Lab | null {
+  static open(
+    scenario: Scenario,
+    run: Pinned,
+    sought: Sought,
+    options: RunnerOptions,
+  ): ExperimentRunner | null {
     const again = recorded(scenario, run, sought, options.onProgress);
     if (again.verdict === 'refused') throw again.error;
-    return again.verdict === 'same' ? new Lab(scenario, run, again.record(), again.finding, options) : null;
+    return again.verdict === 'same'
+      ? new ExperimentRunner(scenario, run, again.record(), again.finding, options)
+      : null;
   }
 
   private constructor(
@@ -63,17 +70,17 @@ export class Lab {
     run: Pinned,
     record: RunRecord,
     finding: Finding,
-    options: LabOptions,
+    options: RunnerOptions,
   ) {
     this.#scenario = scenario;
     this.#options = options;
     const work = runtimeOf(scenario.system).workOf(record.hosts, record.events);
     this.#runsMax = options.runsMax ?? standardRuns(work);
     this.finding = finding;
-    this.base = trialOf('failed', record, logOf(record, finding));
+    this.base = experimentOf('failed', record, logOf(record, finding));
     this.focus = focusOf(record, this.base.log, finding);
     this.setup = setupOf(run.plan, run.decisions, record);
-    this.#trials.set(JSON.stringify(this.setup), this.base);
+    this.#experiments.set(JSON.stringify(this.setup), this.base);
   }
 
   get runs(): number {
@@ -84,7 +91,7 @@ export class Lab {
   }
   /** The number of runs that held. */
   get held(): number {
-    return [...this.#trials.values()].filter(({ verdict }) => verdict === 'held').length;
+    return [...this.#experiments.values()].filter(({ verdict }) => verdict === 'held').length;
   }
 
   /** Counts runs that were made elsewhere. */
@@ -93,26 +100,26 @@ export class Lab {
   }
 
   /** A setup that has run before costs nothing. @throws OutOfRuns */
-  run(setup: Setup): Trial {
+  run(setup: Setup): ExperimentRun {
     const key = JSON.stringify(setup);
-    let trial = this.#trials.get(key);
-    if (trial !== undefined) return trial;
+    let experiment = this.#experiments.get(key);
+    if (experiment !== undefined) return experiment;
     if (this.runsLeft < 1) throw new OutOfRuns();
     this.#options.onRun();
     this.#runs += 1;
-    this.#trials.set(key, (trial = this.#judged(setup)));
-    return trial;
+    this.#experiments.set(key, (experiment = this.#judged(setup)));
+    return experiment;
   }
 
-  #judged(setup: Setup): Trial {
+  #judged(setup: Setup): ExperimentRun {
     const again = recorded(this.#scenario, setup, soughtOf(this.finding), this.#options.onProgress);
-    if (again.verdict === 'refused') return trialOf('void', this.base.record, []);
+    if (again.verdict === 'refused') return experimentOf('void', this.base.record, []);
     const record = again.record();
     if (again.verdict === 'same' && !isLaterCase(again.finding, this.finding, setup, record))
-      return trialOf('failed', record, logOf(record, again.finding));
+      return experimentOf('failed', record, logOf(record, again.finding));
     const log = logOf(record, null);
     const hasHeld = again.verdict === 'held' || again.verdict === 'same';
-    return trialOf(hasHeld && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
+    return experimentOf(hasHeld && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
   }
 
   /** A run in which the failing call never gets to its assertion holds for no good reason. */
@@ -127,7 +134,11 @@ export class Lab {
   }
 }
 
-function trialOf(verdict: Trial['verdict'], record: RunRecord, log: readonly Line[]): Trial {
+function experimentOf(
+  verdict: ExperimentRun['verdict'],
+  record: RunRecord,
+  log: readonly Line[],
+): ExperimentRun {
   return { verdict, record, log, moments: new Map(momentsOf(record, log).map((one) => [one.id, one])) };
 }
 
