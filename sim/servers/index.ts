@@ -4,5 +4,5 @@ export { definitionOf, definitions, hasFixedAddress, protocols } from './definit
 export type { Argument, Detection, ServerOptions, Signs, SqlClient } from './detection.ts';
 export { kindOf, serverProgram } from './programs.ts';
 export { withServers } from './run-scope.ts';
-export { inTrial } from './trial.ts';
-export type { Trial } from './trial.ts';
+export { withOverrides } from './overrides.ts';
+export type { ServerOverrides } from './overrides.ts';

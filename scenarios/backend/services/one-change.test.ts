@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { inTrial } from '../../../sim/servers/index.ts';
-import type { Trial } from '../../../sim/servers/index.ts';
+import { withOverrides } from '../../../sim/servers/index.ts';
+import type { ServerOverrides } from '../../../sim/servers/index.ts';
 import { inMacrotask, runSeed, scenario, services, stub } from '../../index.ts';
 import type { Scenario } from '../../index.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
@@ -24,12 +24,14 @@ function shopWith(program: string): Scenario {
   return scenario({ name: 'shop', durationMs: 30_000, process, properties: [] });
 }
 
-async function runOf(shop: Scenario, options: RunOptions = {}, trial: Trial = {}) {
+async function runOf(shop: Scenario, options: RunOptions = {}, overrides: ServerOverrides = {}) {
   const lines: string[] = [];
   const listener: RunOptions['listener'] = {
     printed: ({ text }, { node }) => void (node === 1 && lines.push(text)),
   };
-  const { hash } = await inMacrotask(() => inTrial(trial, () => runSeed(shop, 1, { ...options, listener })));
+  const { hash } = await inMacrotask(() =>
+    withOverrides(overrides, () => runSeed(shop, 1, { ...options, listener })),
+  );
   return { lines, hash };
 }
 
@@ -51,7 +53,7 @@ test('with another seed of delays, a program draws the same numbers at other tim
   expect(reseeded.lines[0]).not.toBe(usual.lines[0]);
 });
 
-test('a stub notes its failures, and a trial leaves out one of them, or all', async () => {
+test('a stub notes its failures, and an override leaves out one of them, or all', async () => {
   const shop = shopWith(`
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     for (let i = 0; i < 20; i += 1) {

@@ -4,8 +4,8 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Trial } from '../../../sim/servers/index.ts';
-import { inTrial } from '../../../sim/servers/index.ts';
+import type { ServerOverrides } from '../../../sim/servers/index.ts';
+import { withOverrides } from '../../../sim/servers/index.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
@@ -17,7 +17,7 @@ export interface RunInputs extends Pick<
   'decisions' | 'resolutions' | 'heldBack' | 'reseedAt' | 'untilUs'
 > {
   readonly plan: ScenarioPlan;
-  readonly answersWell?: NonNullable<Trial['answersWell']>;
+  readonly answersWell?: NonNullable<ServerOverrides['answersWell']>;
 }
 
 export type Rerun =
@@ -37,7 +37,7 @@ export function rerun(
   const options = { ...inputs, ...watchers, tellStory: false };
   const run = (): SeedResult => runSeed(scenario, inputs.plan.world.seed, options);
   try {
-    return judged(answersWell === undefined ? run() : inTrial({ answersWell }, run), isSought);
+    return judged(answersWell === undefined ? run() : withOverrides({ answersWell }, run), isSought);
   } catch (error) {
     if (error instanceof CannotRun) return { verdict: 'refused', error };
     throw error;

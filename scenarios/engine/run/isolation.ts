@@ -10,7 +10,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isolationAdvice, overlappingIn } from '../../../reports/story/programs/overlapping.ts';
 import type { Story } from '../../../reports/story/step.ts';
 import { undoLatePatches } from '../../../sim/guest/index.ts';
-import { inTrial, type Trial } from '../../../sim/servers/index.ts';
+import { withOverrides, type ServerOverrides } from '../../../sim/servers/index.ts';
 
 /** Runs the seed again. Requests must have the same ids as in the recorded run. */
 export interface Again {
@@ -49,7 +49,7 @@ function isGoneOneByOne(begunBy: ReadonlySet<string>, { message }: Finding, { ju
   return runTrial({ oneByOne: 'all' }, judge).length === 0;
 }
 
-function runTrial<T>(trial: Trial, run: () => T): T {
+function runTrial<T>(trial: ServerOverrides, run: () => T): T {
   undoLatePatches();
-  return inTrial(trial, run);
+  return withOverrides(trial, run);
 }

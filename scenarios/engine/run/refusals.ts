@@ -9,7 +9,7 @@
 import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
-import { inTrial } from '../../../sim/servers/index.ts';
+import { withOverrides } from '../../../sim/servers/index.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
@@ -48,7 +48,7 @@ export function checkRefusals(
   const hasFailed = result.findings.length > 0 || (isWhole && whyNoCall(result) !== null);
   if (!isChecking || refusals.length === 0 || !hasFailed) return;
   const probes =
-    probesByScenario.get(scenario) ?? leavingRefusals(() => inTrial({}, () => probesOf(scenario, run)));
+    probesByScenario.get(scenario) ?? leavingRefusals(() => withOverrides({}, () => probesOf(scenario, run)));
   probesByScenario.set(scenario, probes);
   const needed = refusals.filter(({ text, met }) => met === 'printed' || !probes.has(text));
   if (needed.length > 0) throw noVerdict(needed, result);

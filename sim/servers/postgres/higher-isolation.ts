@@ -1,7 +1,7 @@
-/** In a trial: isolates the transactions of one connection better than its program asks for. */
+/** With overrides: isolates the transactions of one connection better than its program asks for. */
 import { errorField, messagesOf, statement } from './protocol.ts';
 import type { TracedStatement } from './trace.ts';
-import type { Trial } from '../trial.ts';
+import type { ServerOverrides } from '../overrides.ts';
 
 const begins = /^\s*(begin|start\s+transaction)\b/i;
 /** After these statements alone, a transaction has not read anything yet, and its level can be set. */
@@ -9,13 +9,13 @@ const hasOnlyBegun = /^\s*(begin|start\s+transaction|set\s+transaction)\b[^;]*;?
 const REFUSED = '40001';
 
 export class HigherIsolation {
-  readonly #trial: Trial;
+  readonly #overrides: ServerOverrides;
   readonly #run: (message: Uint8Array) => void;
-  /** Whether the open transaction is SERIALIZABLE because of the trial. */
+  /** Whether the open transaction is SERIALIZABLE because of an override. */
   #isRaised = false;
 
-  constructor(trial: Trial, run: (message: Uint8Array) => void) {
-    this.#trial = trial;
+  constructor(overrides: ServerOverrides, run: (message: Uint8Array) => void) {
+    this.#overrides = overrides;
     this.#run = run;
   }
 
@@ -24,14 +24,14 @@ export class HigherIsolation {
    * @param state before it
    */
   beginsAlone(traced: TracedStatement | undefined, state: string): boolean {
-    const { oneByOne } = this.#trial;
+    const { oneByOne } = this.#overrides;
     if (oneByOne === undefined || traced === undefined || state !== 'I') return false;
     return oneByOne === 'all' ? begins.test(traced.text) : oneByOne.has(traced.id);
   }
 
   /** Call it after each statement. @param state of the transaction, as in `ReadyForQuery` */
   ran(traced: TracedStatement | undefined, answer: Uint8Array, state: string): void {
-    const { serializable } = this.#trial;
+    const { serializable } = this.#overrides;
     if (serializable === undefined || traced === undefined) return;
     if (serializable.begunBy.has(traced.id)) this.#isRaised = true;
     if (!this.#isRaised) return;

@@ -9,8 +9,8 @@ import { HeldStatements } from '../../held-statements.ts';
 import type { HostPorts } from '../../host.ts';
 import { streamOf } from '../../random.ts';
 import type { Store } from '../../store.ts';
-import type { Trial } from '../trial.ts';
-import { trialHere } from '../trial.ts';
+import type { ServerOverrides } from '../overrides.ts';
+import { overridesHere } from '../overrides.ts';
 import { addLocales } from './locales/catalog.ts';
 import { Names } from './names.ts';
 import type { InDatabase } from './own-session.ts';
@@ -49,7 +49,7 @@ export interface Backend {
 }
 
 export interface Server {
-  readonly trial: Trial;
+  readonly overrides: ServerOverrides;
   /** Starts a backend, which waits for the start message. @returns null at the limit of connections */
   connect(asked: Asked): Backend | null;
   readonly pauses: Pauses;
@@ -116,7 +116,7 @@ export function makePostgresHost(guest: Guest): Host {
       };
       guest.machine.listData = (isWanted) => rowsIn(inDatabase, isWanted);
       return {
-        trial: trialHere(),
+        overrides: overridesHere(),
         pauses: new Pauses(below(2 ** 30)),
         held: statements,
         store: kept.store,

@@ -49,7 +49,7 @@ interface Working {
   readonly request: string | undefined;
   /** The row before which it stops for a trigger. */
   readonly stop: number | undefined;
-  /** Whether it begins a transaction that a trial lets run alone. */
+  /** Whether it begins a transaction that an override lets run alone. */
   readonly isAlone: boolean;
   hasPaused: boolean;
 }
@@ -85,7 +85,7 @@ export class Session {
     this.#backend = backend;
     this.#batches = [[start]];
     this.#trace = Trace.here(socket);
-    this.#isolation = new HigherIsolation(state.server.trial, (bytes) => {
+    this.#isolation = new HigherIsolation(state.server.overrides, (bytes) => {
       backend.send(bytes);
       backend.run();
     });
@@ -229,7 +229,7 @@ export class Session {
     });
   }
 
-  /** Never, except in a trial. */
+  /** Never, except with overrides. */
   #mustWaitForTurn(): boolean {
     const [next] = this.#batches;
     if (this.#working !== null || next === undefined) return false;

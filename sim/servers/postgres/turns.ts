@@ -1,4 +1,4 @@
-/** In a trial: lets a transaction wait until others have ended. */
+/** With overrides: lets a transaction wait until others have ended. */
 
 const TURN_MS = 1_000;
 

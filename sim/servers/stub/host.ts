@@ -3,7 +3,7 @@ import type { Random } from '../../../core/ports.ts';
 import type { Guest } from '../../guest/index.ts';
 import { currentRequest, probeOf } from '../../guest/index.ts';
 import { streamOf } from '../../random.ts';
-import { trialHere } from '../trial.ts';
+import { overridesHere } from '../overrides.ts';
 
 export type StubFailure = 'error' | 'lost-answer' | 'late-answer';
 
@@ -15,7 +15,7 @@ export interface StubHost {
   readonly randomFor: (words: string) => () => number;
   /** The fate of the current request. A script that steers the world overrules the drawn one. */
   readonly failureFor: (drawn: StubFailure | null) => StubFailure | null;
-  /** The stub is about to treat the current request badly. @returns false if a trial spares the request */
+  /** The stub is about to treat the current request badly. @returns false if an override spares it */
   readonly fails: (how: StubFailure) => boolean;
 }
 
@@ -45,7 +45,7 @@ export function makeStubHost(guest: Guest): StubHost {
     fails(how) {
       const nth = (failures.get(ports.random) ?? 0) + 1;
       failures.set(ports.random, nth);
-      const { answersWell } = trialHere();
+      const { answersWell } = overridesHere();
       if (answersWell?.host === ports.node && (answersWell.nth ?? nth) === nth) return false;
       ports.note?.({ kind: 'stubFailed', request: currentRequest(guest), nth, how });
       return true;

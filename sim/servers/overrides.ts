@@ -1,10 +1,10 @@
 /**
- * A trial runs a seed once more with a server that behaves better: a database isolates transactions more than
- * the programs ask for, or a stub answers well. So it shows whether a violation depends on that.
+ * Overrides make a server behave better when a seed runs once more: a database isolates transactions more
+ * than the programs ask for, or a stub answers well. That shows whether a violation depends on it.
  */
 
-export interface Trial {
-  /** The trial makes some transactions SERIALIZABLE. */
+export interface ServerOverrides {
+  /** Some transactions become SERIALIZABLE. */
   readonly serializable?: {
     /** The requests that begin them. */
     readonly begunBy: ReadonlySet<string>;
@@ -19,16 +19,16 @@ export interface Trial {
   readonly answersWell?: { readonly host: number; readonly nth?: number };
 }
 
-let current: Trial = {};
+let current: ServerOverrides = {};
 
-/** The trial of this run; empty in all others. */
-export function trialHere(): Trial {
+/** The overrides of this run. An ordinary run has none. */
+export function overridesHere(): ServerOverrides {
   return current;
 }
 
-export function inTrial<T>(trial: Trial, work: () => T): T {
+export function withOverrides<T>(overrides: ServerOverrides, work: () => T): T {
   const outer = current;
-  current = trial;
+  current = overrides;
   try {
     return work();
   } finally {
