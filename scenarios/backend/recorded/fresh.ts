@@ -11,7 +11,7 @@ export interface Chosen {
   readonly value: string;
   /** The position of the request that chose it. */
   readonly step: number;
-  /** A guess, which the trial corrects: a name may also mean something that the application has built in. */
+  /** A guess, which the dry run corrects: a name may also mean something built into the application. */
   readonly seemsUnique: boolean;
   /** Its field is called `name`, `slug` or the like. */
   readonly isName: boolean;

@@ -19,7 +19,7 @@ import { scriptOf, type Form } from './script.ts';
 import { selected } from './select.ts';
 import { stepsOf } from './steps.ts';
 import { countersOf, lossesOf, rawWarning } from './summary.ts';
-import { verdictsOf } from './trial-run.ts';
+import { verdictsOf } from './dry-run-world.ts';
 
 /** Options of `recorded()`. */
 export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
@@ -29,7 +29,7 @@ export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSeco
   readonly variables?: { readonly [name: string]: string };
 }
 
-/** What the trial has made of a file. It is plain data, which threads share. */
+/** What the dry run has made of a file. It is plain data, which threads share. */
 interface Replay extends Pick<JourneyCall, 'to'> {
   readonly journeys: readonly (Form & { readonly name: string })[];
   /** By their placeholders. */

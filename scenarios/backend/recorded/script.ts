@@ -1,4 +1,4 @@
-/** The steps of a recording, with the guesses about them that a trial may correct. */
+/** The steps of a recording, with the guesses about them that a dry run may correct. */
 import { fieldsOf } from '../services/journeys/fields.ts';
 import { keyOf, type JourneyStep } from '../services/journeys/journey.ts';
 import type { Chosen } from './fresh.ts';

@@ -7,7 +7,7 @@ import type { JourneyStep } from '../services/journeys/journey.ts';
 import { variablesIn } from './credentials.ts';
 import type { Form } from './script.ts';
 import type { Step } from './steps.ts';
-import type { Verdict } from './trial.ts';
+import type { Verdict } from './dry-run.ts';
 
 /** One sentence for each step that has failed. @param variables by their placeholders */
 export function lossesOf(

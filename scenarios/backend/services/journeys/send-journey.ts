@@ -7,23 +7,23 @@ import { isJourney, type JourneyCall } from './journey.ts';
 import { lackOf, liveRequest, mismatchOf, type LiveResponse } from './replay-step.ts';
 
 /** A single request, with which `recorded()` tries a journey before the seeds. */
-export interface TrialRequest {
+export interface DryRunRequest {
   readonly method: string;
   readonly request: Message;
   readonly afterUs: number;
 }
 
-interface TrialCall extends Pick<JourneyCall, 'to'> {
-  readonly $trial: TrialRequest;
+interface DryRunCall extends Pick<JourneyCall, 'to'> {
+  readonly $dryRun: DryRunRequest;
 }
 
-/** In a trial, the service has this long to listen, and then for each response. */
+/** In a dry run, the service has this long to listen, and then for each response. */
 const START_US = 90_000_000;
 const RESPONSE_MS = 30_000;
 const LOOK_US = 250_000;
 
-export function isRecorded(fields: object): fields is JourneyCall | TrialCall {
-  return isJourney(fields) || '$trial' in fields;
+export function isRecorded(fields: object): fields is JourneyCall | DryRunCall {
+  return isJourney(fields) || '$dryRun' in fields;
 }
 
 export class JourneySender {
@@ -37,11 +37,11 @@ export class JourneySender {
   }
 
   /**
-   * @returns for a trial, the response or the reason why there is none
+   * @returns for a dry run, the response or the reason why there is none
    * @throws RouteError at the first response of a journey that differs from the recorded one
    */
-  send(call: JourneyCall | TrialCall): Promise<LiveResponse | string | void> {
-    return '$trial' in call ? this.#try(call) : this.#travel(call);
+  send(call: JourneyCall | DryRunCall): Promise<LiveResponse | string | void> {
+    return '$dryRun' in call ? this.#try(call) : this.#travel(call);
   }
 
   async #travel({ $journey: steps, to, fresh }: JourneyCall): Promise<void> {
@@ -74,7 +74,7 @@ export class JourneySender {
     return new RouteError(-1, why);
   }
 
-  async #try({ $trial: { method, request, afterUs }, to }: TrialCall): Promise<LiveResponse | string> {
+  async #try({ $dryRun: { method, request, afterUs }, to }: DryRunCall): Promise<LiveResponse | string> {
     const client = this.#client;
     const sleep = (us: number): Promise<void> => new Promise((resolve) => client.work(us, resolve));
     await sleep(afterUs);

@@ -1,4 +1,4 @@
-/** The trial against small applications that are plain functions. */
+/** The dry run against small applications that are plain functions. */
 import { expect, test } from 'vitest';
 import { streamOf } from '../../../sim/random.ts';
 import { mismatchOf } from '../services/journeys/replay-step.ts';
@@ -7,14 +7,14 @@ import { entry } from './entry.test-support.ts';
 import { scriptOf, withNeeds } from './script.ts';
 import { stepsOf } from './steps.ts';
 import { lossesOf } from './summary.ts';
-import { Trial } from './trial.ts';
+import { DryRun } from './dry-run.ts';
 
 type Body = { readonly [name: string]: string };
 type App = (line: string, body: Body, nowUs: number) => number | object;
 
 function tried(entries: readonly object[], app: App) {
   const steps = stepsOf(exchangesOf(entries));
-  const asking = new Trial(scriptOf(steps), new Map(), streamOf(1, 'test'), []).verdicts();
+  const asking = new DryRun(scriptOf(steps), new Map(), streamOf(1, 'test'), []).verdicts();
   const sent: string[] = [];
   let [next, nowUs] = [asking.next(), 0];
   while (next.done !== true) {
@@ -118,7 +118,7 @@ test('a refusal that GraphQL returns as data is a failure', () => {
   );
 });
 
-test('the trial waits for the end of a rate limit', () => {
+test('the dry run waits for the end of a rate limit', () => {
   let freeAtUs = 0;
   const app: App = (_, _body, nowUs) => (nowUs < freeAtUs ? 429 : ((freeAtUs = nowUs + 60e6), 200));
   expect(tried([entry('POST /mails')], app).losses).toEqual([]);

@@ -1,4 +1,4 @@
-/** Sends the requests of a trial in a run of their own, without faults, and with a fixed seed. */
+/** Sends the requests of a dry run in a world of their own, without faults, and with a fixed seed. */
 import type { Property } from '../../../properties/property.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
@@ -10,7 +10,7 @@ import { cachedRun } from '../../engine/run/run-cache.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
 import type { Script } from './script.ts';
-import { Trial, type Asking, type Failure, type Verdict } from './trial.ts';
+import { DryRun, type Asking, type Failure, type Verdict } from './dry-run.ts';
 
 const SEED = 1;
 /** The run ends with its last request, so these are only limits. */
@@ -32,7 +32,7 @@ export function verdictsOf(
   const world = worldOf(system, 1);
   const inputs = { ...world.plan(SEED), configuration: [script.steps, [...variables], to] };
   const tried = (known: readonly Failure[]): readonly Verdict[] =>
-    answered(new Trial(script, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
+    answered(new DryRun(script, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
   return cachedRun(world, file, inputs, () => withoutSpoilers(script, tried));
 }
 
@@ -54,7 +54,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
     const process = system.client!(...args);
     const invoke = process.invoke.bind(process);
     process.invoke = (id) =>
-      void (next.done !== true && invoke(id, { f: 'trial', $trial: next.value, to }, 0));
+      void (next.done !== true && invoke(id, { f: 'dryRun', $dryRun: next.value, to }, 0));
     return process;
   };
   const start = { crashes: [] as string[], seconds: 0, hasResponse: false };
@@ -65,10 +65,10 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
       code !== 0 &&
       start.crashes.push([`${system.hostNames?.[node]} failed: ${message}`, ...details].join('\n  ')),
   });
-  const trial = worldOf({ ...system, client }, REQUESTS_MAX, [counting]);
-  const { unserved = 'the run has ended before' } = runSeed(trial, SEED, {
+  const world = worldOf({ ...system, client }, REQUESTS_MAX, [counting]);
+  const { unserved = 'the run has ended before' } = runSeed(world, SEED, {
     // A program that fails is started again. The seeds judge that.
-    plan: { ...trial.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
+    plan: { ...world.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
     tellStory: false,
     onProgress: heartbeat,
     listener: {
@@ -94,7 +94,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
 }
 
 function worldOf(system: System, calls: number, properties: readonly Property[] = []): Scenario {
-  const operations = Array.from({ length: calls }, () => ({ waitUs: 0, op: { f: 'trial' } }));
+  const operations = Array.from({ length: calls }, () => ({ waitUs: 0, op: { f: 'dryRun' } }));
   return scenario({
     name: 'recorded',
     process: system,

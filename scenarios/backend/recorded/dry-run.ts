@@ -1,13 +1,13 @@
 /**
  * Tries each journey without faults, and corrects the guesses about it. It only asks for requests and gets
- * their responses; `trial-run.ts` sends them.
+ * their responses; `dry-run-world.ts` sends them.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import type { Fresh } from '../services/journeys/journey.ts';
 import { lackOf, liveRequest, mismatchOf, type LiveResponse } from '../services/journeys/replay-step.ts';
-import type { TrialRequest } from '../services/journeys/send-journey.ts';
+import type { DryRunRequest } from '../services/journeys/send-journey.ts';
 import { freshValue, type Chosen } from './fresh.ts';
 import { journeysOf, mayLack, nameOfJourney, type Journey } from './journeys.ts';
 import {
@@ -23,7 +23,7 @@ import {
 } from './script.ts';
 
 /** It gets a response, or the reason why there is none. */
-export type Asking<T> = Generator<TrialRequest, T, LiveResponse | string>;
+export type Asking<T> = Generator<DryRunRequest, T, LiveResponse | string>;
 
 export interface Verdict {
   readonly name: string;
@@ -56,7 +56,7 @@ const RETRY_US = 3_000_000;
 /** Corrections that undo each other would never end. */
 const CORRECTIONS_MAX = 3;
 
-export class Trial {
+export class DryRun {
   #script: Script;
   readonly #variables: ReadonlyMap<string, string>;
   readonly #random: Words;
@@ -71,7 +71,7 @@ export class Trial {
   readonly #failedInSession = new Map<Journey, number[]>();
   #passes = 0;
 
-  /** @param variables by their placeholders. @param known those of an earlier trial */
+  /** @param variables by their placeholders. @param known those of an earlier dry run */
   constructor(
     script: Script,
     variables: ReadonlyMap<string, string>,
