@@ -22,7 +22,7 @@ interface Standing {
 }
 
 /** A strategy and its test. */
-interface Trial {
+interface StrategyCase {
   readonly id: string;
   readonly label: string;
   readonly prefix: string;
@@ -34,7 +34,7 @@ interface Trial {
   readonly resolution?: RegisterValue;
 }
 
-const trials: readonly Trial[] = [
+const cases: readonly StrategyCase[] = [
   { id: 'last-writer-wins', label: 'last writer wins', prefix: 'lww:', values: [1, 2], stands: [2] },
   { id: 'merge-max', label: 'merge: max', prefix: 'max:', values: [2, 1], stands: [2] },
   { id: 'merge-union', label: 'merge: union', prefix: 'union:', values: ['b', 'a'], stands: ['a b'] },
@@ -57,9 +57,9 @@ const BATCH = 64;
  * @param batch number of keys at once
  * @throws Error if the result is not what the strategy should give
  */
-function runConflicts(trial: Trial, conflicts: number, batch: number): number {
+function runConflicts(strategy: StrategyCase, conflicts: number, batch: number): number {
   const group = new MemoryGroup();
-  const keys = Array.from({ length: batch }, (_, i) => `${trial.prefix}${i}`);
+  const keys = Array.from({ length: batch }, (_, i) => `${strategy.prefix}${i}`);
   const contexts = new Map<string, Context>();
   const write = (actor: string, value: RegisterValue): readonly Standing[] => {
     const answers = group.ask(
@@ -74,16 +74,16 @@ function runConflicts(trial: Trial, conflicts: number, batch: number): number {
     keys.forEach((key, i) => contexts.set(key, standing[i]!.context));
   };
   const round = (): void => {
-    write('a', trial.values[0]);
-    const standing = write('b', trial.values[1]);
-    requireStands(trial, standing);
+    write('a', strategy.values[0]);
+    const standing = write('b', strategy.values[1]);
+    requireStands(strategy, standing);
     saw(standing);
-    if (trial.resolution !== undefined) saw(write('a', trial.resolution));
+    if (strategy.resolution !== undefined) saw(write('a', strategy.resolution));
   };
   return ratePerSecond(conflicts, batch, WARM_UP / batch, round);
 }
 
-function requireStands({ id, stands }: Trial, answers: readonly Standing[]): void {
+function requireStands({ id, stands }: StrategyCase, answers: readonly Standing[]): void {
   for (const { siblings, rejected } of answers) {
     const same = siblings.length === stands.length && siblings.every(({ value }, i) => value === stands[i]);
     if (!same || (rejected === true) !== (id === 'reject'))
@@ -96,15 +96,15 @@ function measuresOf(measuring: Measuring): Measure[] {
   const alone = sized(measuring, 4_000);
   const together = BATCH * sized(measuring, 100);
   const unit = 'conflictsPerSecond';
-  return trials.flatMap((trial): Measure[] => {
-    const { id, label } = trial;
+  return cases.flatMap((strategy): Measure[] => {
+    const { id, label } = strategy;
     return [
-      [`${id}-one-by-one`, `${label}, one by one`, unit, () => runConflicts(trial, alone, 1)],
+      [`${id}-one-by-one`, `${label}, one by one`, unit, () => runConflicts(strategy, alone, 1)],
       [
         `${id}-batches-of-64`,
         `${label}, ${BATCH} keys at once`,
         unit,
-        () => runConflicts(trial, together, BATCH),
+        () => runConflicts(strategy, together, BATCH),
       ],
     ];
   });
