@@ -55,6 +55,27 @@ const spreadLiteral = {
   message: 'Write its fields directly, so that TypeScript finds unknown ones.',
 };
 
+/** The folders whose source keeps to `plainSyntax`. Add a folder when you have cleaned it. */
+const plainFolders = [
+  'properties/atomic',
+  'properties/services/health',
+  'properties/suspicions',
+  'scenarios/backend/atomic/routes',
+  'scenarios/backend/open-api',
+  'scenarios/backend/recorded',
+  'scenarios/backend/services',
+];
+const plainSyntax = [
+  {
+    selector: ":matches(ArrowFunctionExpression, ReturnStatement) > UnaryExpression[operator='void']",
+    message: 'Write a block with statements.',
+  },
+  {
+    selector: "VariableDeclarator[id.type='ArrayPattern'][init.type='ArrayExpression']",
+    message: 'Declare each variable by itself.',
+  },
+];
+
 /** Tests of checkers and stories get the servers' real facts for their notes from here. */
 const statedFacts = 'sim/servers/notes.test-support.ts';
 
@@ -257,6 +278,11 @@ export default tseslint.config(
     rules: {
       'import-x/no-restricted-paths': ['error', { zones: [...folderZones, ...layerZones, ...entryZones] }],
     },
+  },
+  {
+    files: plainFolders.map((folder) => `${folder}/**/*.ts`),
+    ignores: ['**/*.test.ts', '**/*.test-support.ts', 'scenarios/backend/open-api/offered.ts'],
+    rules: { 'no-restricted-syntax': ['error', spreadLiteral, ...plainSyntax] },
   },
   {
     files: ['sim/guest/**/*.ts'],

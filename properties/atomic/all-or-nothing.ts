@@ -109,7 +109,8 @@ function writeOf(commit: Step, { steps }: Outcome): Step {
 function stepsLacking(broken: Outcome, whole: Outcome): readonly Step[] {
   const commitsOf = (outcome: Outcome): readonly Step[] =>
     causedSteps(outcome).filter(({ commits }) => commits.length > 0);
-  const [made, due] = [commitsOf(broken), commitsOf(whole)];
+  const made = commitsOf(broken);
+  const due = commitsOf(whole);
   return due.filter((step) => nameIn(due, step).nth > made.filter(({ name }) => name === step.name).length);
 }
 

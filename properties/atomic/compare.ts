@@ -171,7 +171,8 @@ function hasStaleEntry(
       const value = own === undefined ? change.before : own.after;
       return value === undefined ? undefined : runs.viewOf(run).render(value, null);
     };
-    const [value, expected] = [valueIn(together), valueIn(reference)];
+    const value = valueIn(together);
+    const expected = valueIn(reference);
     const hasNewKey = runs.viewOf(together).render(name, null) !== name;
     if (value === undefined || hasNewKey) return false;
     return expected === undefined ? !orders.some((order) => valueIn(order) === value) : value !== expected;

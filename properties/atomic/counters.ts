@@ -27,7 +27,8 @@ export function risingIn(items: readonly Item[]): readonly Counter[] {
       item.action === 'added' && textsIn(item.key).includes(String(after));
     const [field, ...more] = item.fields.filter((one) => !isTime(String(one.after)) && !isKey(one));
     if (field === undefined || more.length > 0) return [];
-    const [from, to] = [Number(field.before ?? 0), Number(field.after ?? NaN)];
+    const from = Number(field.before ?? 0);
+    const to = Number(field.after ?? NaN);
     return Number.isInteger(to) && to > from && to - from <= STEP_MAX
       ? [{ identity: identityOf(item), from, to }]
       : [];

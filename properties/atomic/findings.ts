@@ -30,7 +30,10 @@ export interface Told {
 
 const ROWS_MAX = 4;
 const STATEMENT_LEAST = 40;
-const [LINE_MAX, PATH_MAX, LABEL_MAX, CELL_MAX] = [104, 40, 38, 20];
+const LINE_MAX = 104;
+const PATH_MAX = 40;
+const LABEL_MAX = 38;
+const CELL_MAX = 20;
 
 export function nameOfPair(a: string, b: string): string {
   return `${a} + ${b}`;
@@ -126,7 +129,8 @@ function racingSteps(
   const after = own.filter((step) => !before.includes(step));
   const dataIn = (use: 'reads' | 'commits'): readonly string[] =>
     areasIn(others, use).filter((area) => !queues.includes(area));
-  const [read, written] = [dataIn('reads'), dataIn('commits')];
+  const read = dataIn('reads');
+  const written = dataIn('commits');
   const first =
     before.findLast(({ reads, isLookup }) => isLookup && common(reads, written).length > 0) ??
     before.findLast(({ reads, writes }) => common([...reads, ...writes], [...read, ...written]).length > 0);

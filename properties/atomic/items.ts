@@ -72,7 +72,8 @@ function withoutRepeats(changes: readonly DataChange[]): readonly DataChange[] {
 }
 
 function fieldsOf(before: Json | undefined, after: Json | undefined): Field[] {
-  const [old, now] = [leavesOf(before), leavesOf(after)];
+  const old = leavesOf(before);
+  const now = leavesOf(after);
   return [...new Set([...now.keys(), ...old.keys()])]
     .map((path) => ({ path, before: old.get(path), after: now.get(path) }))
     .filter((field) => JSON.stringify(field.before) !== JSON.stringify(field.after));

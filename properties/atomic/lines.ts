@@ -36,7 +36,8 @@ export function linesOf(first: Step, second: Step, isDriver: IsDriver): readonly
 /** If the program's own frames differ, a library that both steps use does not count. */
 function framesOf(first: Step, second: Step, isDriver: IsDriver): readonly [CallStack, CallStack] {
   const ownFrames = ({ stack }: Step): CallStack => stack.filter(({ owner }) => owner === '');
-  const [one, other] = [ownFrames(first), ownFrames(second)];
+  const one = ownFrames(first);
+  const other = ownFrames(second);
   const differ = one.length > 0 && other.length > 0 && one[0]!.line !== other[0]!.line;
   return differ ? [one, other] : [applicationFrames(first, isDriver), applicationFrames(second, isDriver)];
 }

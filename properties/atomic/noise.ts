@@ -49,7 +49,8 @@ export class Runs {
     if (statusesOf(outcome) !== statusesOf(run.outcome)) return false;
     if (shapeOf(run.items.filter(counts)) !== shapeOf(repeat.items.filter(counts))) return false;
     this.#repeats.set(run, repeat);
-    const [own, other] = [shortValuesOf(run), shortValuesOf(repeat)];
+    const own = shortValuesOf(run);
+    const other = shortValuesOf(repeat);
     for (const [field, values] of own)
       if (values !== (other.get(field) ?? values)) this.#randomFields.add(field);
     return true;

@@ -169,7 +169,8 @@ function queuesIn(
  * hit.
  */
 function cachesIn(requests: readonly Seen[]): readonly string[] {
-  const [filled, updated] = [new Set<string>(), new Set<string>()];
+  const filled = new Set<string>();
+  const updated = new Set<string>();
   for (const { steps } of requests)
     for (const [i, lookup] of steps.entries())
       for (const { key, area, wasThere } of lookup.isLookup ? lookup.keys : []) {

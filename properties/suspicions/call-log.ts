@@ -145,7 +145,7 @@ export class CallLog {
     },
     crashed: ({ kind }, e) => this.#ended(kind, e),
     exited: ({ kind }, e) => this.#ended(kind, e),
-    childKilled: (_, { at, node }) => void this.troubles.push({ hosts: [node], fromUs: at, toUs: at }),
+    childKilled: (_, { at, node }) => this.troubles.push({ hosts: [node], fromUs: at, toUs: at }),
   };
 
   serviceOf(host: number): ServiceRole {
@@ -233,7 +233,8 @@ export class CallLog {
   /** Only counts at an outside service. Of other services, the log has the writes that they make. */
   #carriedOut(request: Request): void {
     const { taken, parent, server, status } = request;
-    const [to, from] = [this.serviceOf(server), this.serviceOf(taken.from)];
+    const to = this.serviceOf(server);
+    const from = this.serviceOf(taken.from);
     const isOutside =
       to.kind === 'stub' ? from.kind !== 'balancer' : to.kind === 'sink' && from.kind === 'program';
     const written = isOutside ? outsideWrite(request, to.name) : null;

@@ -190,7 +190,8 @@ function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (()
 
 /** A write that changed nothing was still tried: the data had decided against it. */
 function halfOf(call: LoggedCall, parts: readonly Part[]): Half | null {
-  const [tried, changed] = [numbered(call.writes), changesOf(call)];
+  const tried = numbered(call.writes);
+  const changed = changesOf(call);
   const has = parts.map(({ steps }) => steps.some((step) => tried.has(step)));
   // If it went on after a part, that may have been its way to give up.
   const lacking = parts.filter(({ before }, i) => !has[i] && !before.some((later) => has[later]));

@@ -28,7 +28,8 @@ const RETRY_US = 10_000_000;
 export const AGAIN_US = 70_000_000;
 
 export function learnOnce(log: CallLog, baseline: readonly LoggedCall[]): OnceHabits {
-  const [perCall, perValues] = [[] as string[], [] as string[]];
+  const perCall = [] as string[];
+  const perValues = [] as string[];
   for (const [step, writes] of groupBy(log.writes.filter(adds), (one) => one.step)) {
     const ofCalls = baseline
       .map((call) => call.writes.filter((one) => one.step === step && adds(one)))
@@ -168,7 +169,8 @@ function isMixedUp(log: CallLog, pair: Pair): boolean {
 
 /** Whether a race, a retry or a fault connects two writes with equal values. */
 function isDisturbed(log: CallLog, [first, second]: Pair): boolean {
-  const [one, other] = [first.calls[0], second.calls[0]];
+  const one = first.calls[0];
+  const other = second.calls[0];
   const apartUs = second.commit.at - first.commit.at;
   if (one === undefined || other === undefined) {
     const { at, hasFailed } = first.request;

@@ -64,7 +64,9 @@ export class Activity {
   }
 
   readonly on: Handlers = {
-    healed: ({ phase }, { at }) => void (phase === 'all' && (this.#healedUs = at)),
+    healed: ({ phase }, { at }) => {
+      if (phase === 'all') this.#healedUs = at;
+    },
     loopRan: ({ place }, { node, at }) =>
       this.#last.set(keyOf({ ...this.#nameOf('timer', node, node), place }), { node, at }),
     connectionOpened: ({ connection, peer: server }, { node: client, at }) => {
@@ -91,7 +93,8 @@ export class Activity {
         this.#last.set(key, { node: taken.from, at });
         return key;
       };
-      const [poll, connection] = [keyAs('poll'), this.#connections.get(taken.via ?? '')];
+      const poll = keyAs('poll');
+      const connection = this.#connections.get(taken.via ?? '');
       if (connection === undefined) return;
       if (facts.action === 'subscribes') connection.subscriptions.add(keyAs('subscription'));
       const stream = facts.kind === 'http' ? keyAs('subscription') : null;

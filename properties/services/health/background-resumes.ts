@@ -79,7 +79,8 @@ interface Words {
 
 function wordsOf({ work, how, count }: Difference, time: string): Words {
   const { kind, service, peer, request, place, periodUs } = work;
-  const [after, line] = ['After the faults were over,', place === '' ? '' : ` (${place})`];
+  const after = 'After the faults were over,';
+  const line = place === '' ? '' : ` (${place})`;
   const often = periodUs === 0 ? 'all the time' : `at least every ${seconds(periodUs)}`;
   switch (kind) {
     case 'poll':

@@ -67,7 +67,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
           faultStarted() {
             hasHadFaults = true;
           },
-          addressChanged: (_, { node }) => void moved.add(node),
+          addressChanged: (_, { node }) => moved.add(node),
           ...collectSilences(silenced),
           ...hangs.on,
           healed: ({ phase }, { at }) => {

@@ -36,7 +36,8 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         return isKnown ? 'It works in a run without faults.' : null;
       };
       const report = (streak: readonly EndedCall[], proof: string): void => {
-        const [first, last] = [streak[0]!, streak.at(-1)!];
+        const first = streak[0]!;
+        const last = streak.at(-1)!;
         const { name, client } = last;
         const tried = `${nameOf(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
         const lastCall = `The last call ${last.trouble!.text}`.replace(/\.?$/, '.');
@@ -68,7 +69,8 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
       };
       const judge = (call: EndedCall): void => {
         if (call.fromUs < healedUs || isExcepted(call.name)) return;
-        const [streak, proof] = [streaks.add(call), proofOfWork(call.name)];
+        const streak = streaks.add(call);
+        const proof = proofOfWork(call.name);
         if (call.result !== 'broken' || proof !== null) judged(1);
         if (streak !== null && proof !== null) report(streak, proof);
       };

@@ -15,7 +15,8 @@ export function closesEarly(
   const weather = Weather.of(context);
   return {
     closedEarly(o, e) {
-      const [sigterm, service] = [sigterms.get(o.replica), serviceOf(context, o.replica)];
+      const sigterm = sigterms.get(o.replica);
+      const service = serviceOf(context, o.replica);
       if (sigterm === undefined || isExcepted(service)) return;
       if (weather.hasHeldUp(sigterm.at, o.replica, [])) return context.count('excused', service);
       const [replica, balancer] = [o.replica, e.node].map(namesOf(context));

@@ -35,8 +35,12 @@ export class ErrorLog {
       const key = `${service}: ${printed.text.replaceAll(/[\w.-]*\d[\w.-]*/g, '*').slice(0, SHAPE_MAX)}`;
       addAt(this.#byKey, key, { ...printed, node, at, service, key });
     },
-    requestAnswered: ({ request, status = 0 }) => void (status >= 400 && this.#failed.add(request)),
-    healed: ({ phase }, { at }) => void (phase === 'all' && (this.#healedUs = at)),
+    requestAnswered: ({ request, status = 0 }) => {
+      if (status >= 400) this.#failed.add(request);
+    },
+    healed: ({ phase }, { at }) => {
+      if (phase === 'all') this.#healedUs = at;
+    },
   };
 
   get healedUs(): number {

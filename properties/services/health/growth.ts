@@ -44,10 +44,13 @@ export function mayGrow({ counts }: Series): boolean {
 }
 
 export function growsSteadily({ held, counts }: Series, rests: readonly Rest[]): boolean {
-  const [first, before, last] = [counts[0]!, counts.at(-2) ?? 0, counts.at(-1)!];
+  const first = counts[0]!;
+  const before = counts.at(-2) ?? 0;
+  const last = counts.at(-1)!;
   if (counts.length < RESTS_LEAST || before <= first || last <= before) return false;
   if (held.resource === 'transactions') return last - first >= ENOUGH_TRANSACTIONS;
-  const [earlierCalls, allCalls] = [rests.at(-2)!.calls, rests.at(-1)!.calls];
+  const earlierCalls = rests.at(-2)!.calls;
+  const allCalls = rests.at(-1)!.calls;
   const keepsRate =
     (last - before) * earlierCalls >= RATE_KEPT * (before - first) * (allCalls - earlierCalls);
   return (

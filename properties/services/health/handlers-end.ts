@@ -27,7 +27,8 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
     sentence: `Once the faults are over, every handler of a request ends within ${wholeSeconds(withinUs)}.`,
     settleMs: 0,
     watch(context) {
-      const [index, calls] = [RequestIndex.of(context), Calls.of(context)];
+      const index = RequestIndex.of(context);
+      const calls = Calls.of(context);
       const judged = judgedBy(context, id, 'runs in which every function worked again');
       const functions = new Map<number, string>();
       const silences: Silence[] = [];
@@ -94,7 +95,9 @@ function violationOf(
   now: { readonly at: number; readonly node: number },
 ): Violation {
   const nameOf = namesOf(context);
-  const [host, line, { request }] = [nameOf(server), requestLine(taken), taken];
+  const host = nameOf(server);
+  const line = requestLine(taken);
+  const { request } = taken;
   const waited = `${host} has waited for ${wholeSeconds(now.at - takenUs)}, long after its client gave up and the faults were over.`;
   const hang =
     silence === undefined

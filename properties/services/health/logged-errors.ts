@@ -17,7 +17,8 @@ export function loggedErrors(rules: SuspicionRules, withinUs: number): Property 
     id: 'logged-errors',
     sentence: 'No service prints an error again and again without a fault, or long after the faults.',
     watch(context) {
-      const [calls, weather] = [Calls.of(context), Weather.of(context)];
+      const calls = Calls.of(context);
+      const weather = Weather.of(context);
       const log = context.shared('errors', () => new ErrorLog(context.programs ?? { services: [] }));
       const suspect = reporter(context, 'logs', rules);
       /** The times at which errors were printed with at most short delays in force. */
@@ -73,7 +74,8 @@ function afterFaults(lastsUs: number): Words {
 }
 
 function violationOf(context: WatchContext, errors: readonly PrintedError[], words: Words): Violation {
-  const [first, last] = [errors[0]!, errors.at(-1)!];
+  const first = errors[0]!;
+  const last = errors.at(-1)!;
   const { service, text, place, within, node, at } = first;
   const lines = [place, within].filter((line) => line !== '');
   const from = lines.length === 0 ? '' : ` (${lines.join(', through ')})`;

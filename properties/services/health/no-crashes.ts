@@ -62,7 +62,8 @@ function crashOf(
 ): Violation | null {
   if (o.error === undefined) return null;
   const { name, message, place, details } = o.error;
-  const [host, service] = [namesOf(context)(e.node), serviceOf(context, e.node)];
+  const host = namesOf(context)(e.node);
+  const service = serviceOf(context, e.node);
   const isRejection = o.how === 'unhandled-rejection';
   // The message of a rejection names its error.
   const error = isRejection ? message : `${name}: ${message}`;

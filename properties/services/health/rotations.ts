@@ -66,7 +66,8 @@ export class Rotations {
     requestTaken: ({ from }, { node, at }) => {
       if (!this.#hasHadFaults || !this.#isHealed) return;
       const { services, rotations } = this.#plan;
-      const [sender, to] = [serviceNameAt(services, from), serviceAt(services, node)];
+      const sender = serviceNameAt(services, from);
+      const to = serviceAt(services, node);
       if (to === undefined || !rotations.some((one) => one.sender === sender && one.service === to.name))
         return;
       const begin = (): Spread => ({

@@ -31,7 +31,8 @@ export function stopsInTime(options: Exceptions): Property {
             sigterms.set(e.node, evidence(o, e, `got ${o.signal ?? 'SIGTERM'}`));
           },
           graceOutlasted(o, e) {
-            const [sigterm, service] = [sigterms.get(e.node), serviceOf(context, e.node)];
+            const sigterm = sigterms.get(e.node);
+            const service = serviceOf(context, e.node);
             if (sigterm === undefined || isExcepted(service)) return;
             if (weather.hasHeldUp(sigterm.at, e.node, o.peers)) return context.count('excused', service);
             const grace = wholeSeconds(o.graceUs);

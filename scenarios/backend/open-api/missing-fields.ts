@@ -7,7 +7,8 @@ import { routesOf, type Route } from './routes.ts';
 export function withFieldsFrom(other: ApiDocument, document: ApiDocument, routes: readonly Route[]): Route[] {
   const bodies = new Map(routesOf(other).map(({ name, body }) => [name, body]));
   return routes.map((route) => {
-    const [own, body] = [route.body, bodies.get(route.name)];
+    const own = route.body;
+    const body = bodies.get(route.name);
     if (!body || isEmpty(body.schema)) return route;
     if (own !== null && !(own.type.includes('json') && isEmpty(document.follow(own.schema)))) return route;
     // Values are drawn in the first document, where the reference would lead to nothing.

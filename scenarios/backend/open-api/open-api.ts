@@ -89,7 +89,8 @@ function callsOf(
   if (all.length === 0) refuse(document.place, 'it has no route');
   const named = (patterns: readonly string[]): readonly Route[] =>
     patterns.flatMap((pattern) => routesLike(pattern, all, document));
-  const [wanted, unwanted] = [only === undefined ? all : named(only), named(except)];
+  const wanted = only === undefined ? all : named(only);
+  const unwanted = named(except);
   const routes = all.filter((one) => wanted.includes(one) && !unwanted.includes(one));
   if (routes.length === 0) refuse(document.place, 'only and except leave no route', 'Name other routes.');
   const { origin, pathname } = new URL(url!);

@@ -33,7 +33,9 @@ export function drawRequest(
       const spot = { name, owner: ownerAt(route.path.split(`{${name}}`)[0]!), depth: 1 };
       return [name, 'enum' in schema ? values.any(schema, spot) : values.known(schema, spot)];
     });
-  const [query, headers, cookies] = [drawn('query', inQuery), drawn('header'), drawn('cookie')];
+  const query = drawn('query', inQuery);
+  const headers = drawn('header');
+  const cookies = drawn('cookie');
   const { body } = route;
   return {
     base,

@@ -44,7 +44,8 @@ function combined(first: Part, second: Part): Part {
   const all = { ...first, ...second };
   if (!isPart(all['properties']) && !Array.isArray(all['required'])) return all;
   const fieldsOf = ({ properties }: Part): Part => (isPart(properties) ? properties : {});
-  const [earlier, later] = [fieldsOf(first), fieldsOf(second)];
+  const earlier = fieldsOf(first);
+  const later = fieldsOf(second);
   const shared = Object.keys(later)
     .filter((name) => Object.hasOwn(earlier, name))
     .map((name) => [name, { allOf: [later[name], earlier[name]] }] as const);

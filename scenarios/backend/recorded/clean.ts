@@ -24,7 +24,9 @@ const DISTINCT_LENGTH = 8;
 
 export function cleaned(exchanges: readonly Exchange[]): Cleaned {
   const replacements = new Map<string, string>();
-  const [given, passwords, variables] = [new Set<string>(), new Set<string>(), new Map<string, string>()];
+  const given = new Set<string>();
+  const passwords = new Set<string>();
+  const variables = new Map<string, string>();
   const madeUp = (): string =>
     createHash('sha256').update(String(replacements.size)).digest('hex').slice(0, 24);
   const isNew = (field: Field): boolean => !replacements.has(field.value);
@@ -32,7 +34,8 @@ export function cleaned(exchanges: readonly Exchange[]): Cleaned {
   const working = new Set(
     exchanges.filter(hasSucceeded).flatMap(({ request }) => credentialsIn(request).map(({ value }) => value)),
   );
-  const [shown, refused] = [new Set<string>(), new Set<string>()];
+  const shown = new Set<string>();
+  const refused = new Set<string>();
   for (const exchange of exchanges) {
     for (const field of credentialsIn(exchange.request)) {
       const { value } = field;
@@ -103,7 +106,8 @@ function replacer(replacements: ReadonlyMap<string, string>): (message: Message)
     .sort((a, b) => b.from.length - a.from.length);
   const byStart = group(spellings, ({ from }) => from.slice(0, DISTINCT_LENGTH));
   const inText = (text: string): string => {
-    let [result, done] = ['', 0];
+    let result = '';
+    let done = 0;
     for (const { index } of text.matchAll(/(?<![a-z\d])\S|(?<=%[\da-f]{2}|\\[nrt])\w/gi)) {
       const alike = index < done ? undefined : byStart.get(text.slice(index, index + DISTINCT_LENGTH));
       const found = alike?.find(({ from }) => text.startsWith(from, index));

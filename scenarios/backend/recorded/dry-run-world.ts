@@ -13,11 +13,14 @@ import type { Script } from './script.ts';
 import { DryRun, type Asking, type Failure, type Verdict } from './dry-run.ts';
 
 const SEED = 1;
-/** The run ends with its last request, so these are only limits. */
-const [LENGTH_MS, REQUESTS_MAX] = [3_600_000, 20_000];
+/** The run ends with its last request, so these two are only limits. */
+const LENGTH_MS = 3_600_000;
+const REQUESTS_MAX = 20_000;
+
 const RESTART_MS = 1_000;
 /** A system that has given no response after so many crashes, or seconds, does not come up. */
-const [CRASHES_MAX, START_SECONDS_MAX] = [12, 180];
+const CRASHES_MAX = 12;
+const START_SECONDS_MAX = 180;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
 
@@ -53,8 +56,9 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
   const client: System['client'] = (...args) => {
     const process = system.client!(...args);
     const invoke = process.invoke.bind(process);
-    process.invoke = (id) =>
-      void (next.done !== true && invoke(id, { f: 'dryRun', $dryRun: next.value, to }, 0));
+    process.invoke = (id) => {
+      if (next.done !== true) invoke(id, { f: 'dryRun', $dryRun: next.value, to }, 0);
+    };
     return process;
   };
   const start = { crashes: [] as string[], seconds: 0, hasResponse: false };

@@ -89,7 +89,8 @@ export class DryRun {
     for (const [i, journey] of journeysOf(this.#script).entries()) {
       // The clients repeat a journey, so it must work twice, and the last time without a correction.
       for (let whole = 0, isSettled = false; whole < 2 || !isSettled;) {
-        const [script, failures] = [this.#script, this.#failures.size];
+        const script = this.#script;
+        const failures = this.#failures.size;
         whole = (yield* this.#pass(journey)) ? whole + 1 : 0;
         isSettled = script === this.#script && failures === this.#failures.size;
       }
@@ -99,7 +100,8 @@ export class DryRun {
   }
 
   #verdictOf(journey: Journey, position: number): Verdict {
-    const [script, all] = [this.#script, this.#stepsOf(journey)];
+    const script = this.#script;
+    const all = this.#stepsOf(journey);
     const left = journey.own.filter((at) => all.includes(at));
     const tried = withNeeds(script, journey.own).flatMap((at) => [at, ...(this.#hidden.get(at) ?? [])]);
     return {

@@ -59,7 +59,8 @@ export function chosenValues(
   sent: readonly (readonly Field[])[],
 ): readonly (readonly Chosen[])[] {
   const uses = group(sent.flat(), ({ value }) => value);
-  const [chosen, seen] = [new Map<string, Chosen>(), new Set<string>()];
+  const chosen = new Map<string, Chosen>();
+  const seen = new Set<string>();
   return exchanges.map((exchange, step) => {
     const isFree = ({ value }: Field): boolean => {
       const chooser = exchanges[chosen.get(value)?.step ?? -1];

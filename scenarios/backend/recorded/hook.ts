@@ -58,7 +58,8 @@ function hook(load: (id: string) => unknown, folder: string): void {
     // Supertest takes a new port from the system for each request. Such ports begin here on all systems.
     const { localPort = Infinity } = request.socket;
     const origin = `http://localhost${localPort < 32_768 ? `:${localPort}` : ''}`;
-    const [sent, answered] = [tap(request, ['push']), tap(response, ['write', 'end'])];
+    const sent = tap(request, ['push']);
+    const answered = tap(response, ['write', 'end']);
     response.once('finish', () => {
       // Only this text also has the headers that were given to `writeHead`.
       const head = (response as { _header?: string })._header ?? '';

@@ -11,8 +11,10 @@ export interface Journey {
   readonly session: readonly number[];
 }
 
-/** The most steps that a journey tests, and the most writes among them. */
-const [OWN_MAX, WRITES_MAX] = [12, 6];
+/** The most steps that a journey tests. */
+const OWN_MAX = 12;
+/** The most writes among them. */
+const WRITES_MAX = 6;
 /** A journey takes at most so many earlier writes at a time. */
 const EARLIER_MAX = 12;
 const VARIANTS_MAX = 8;

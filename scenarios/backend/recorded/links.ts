@@ -69,7 +69,8 @@ function routeNames(exchange: Exchange): readonly string[] {
 }
 
 function wantedBy(exchange: Exchange): (field: Field) => readonly Thing[] {
-  const [route, args] = [routeNames(exchange), argumentsOf(exchange)];
+  const route = routeNames(exchange);
+  const args = argumentsOf(exchange);
   return (field) => {
     const names = field.names.map(
       (name, i) => (field.names[i - 1] === 'variables' && args.get(name)) || name,
@@ -81,12 +82,15 @@ function wantedBy(exchange: Exchange): (field: Field) => readonly Thing[] {
 }
 
 function givenBy(exchange: Exchange, step: number): readonly Given[] {
-  const [route, isMade, type] = [routeNames(exchange), creates(exchange), resultTypeOf(exchange)];
+  const route = routeNames(exchange);
+  const isMade = creates(exchange);
+  const type = resultTypeOf(exchange);
   const { response, source } = exchange;
   return [...group(fieldsOf(response), keyOf)].flatMap(([key, fields]) => {
     const first = fields[0]!;
     const names = first.names.map((name, i) => (i === 1 && first.names[0] === 'data' && type) || name);
-    const [things, hasIdName] = [thingsIn([...route, ...ownerNames({ ...first, names })]), isId(first)];
+    const things = thingsIn([...route, ...ownerNames({ ...first, names })]);
+    const hasIdName = isId(first);
     return fields
       .map((field, index) => ({
         from: { step, key, index },

@@ -53,11 +53,15 @@ export function clientOf(
   const callee = new Callee(client, settings, warn);
   /** The last error of each function, or null once it has succeeded. */
   const errors = new Map<string, string | null>();
-  const [start, describe] = [kernel.start.bind(kernel), kernel.describe.bind(kernel)];
+  const start = kernel.start.bind(kernel);
+  const describe = kernel.describe.bind(kernel);
   return Object.assign(kernel, {
     start() {
       start();
-      if (callee.isWaiting) kernel.call(() => void callee.begin());
+      if (callee.isWaiting)
+        kernel.call(() => {
+          void callee.begin();
+        });
     },
     isWaiting: () => callee.isWaiting,
     describe: (): ClientState => Object.assign(describe(), callee.obstacles, failingIn(errors)),

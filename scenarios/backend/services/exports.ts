@@ -30,16 +30,17 @@ export function serveExports(guest: Guest): void {
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
-    request.on(
-      'end',
-      () => void answer(program, request.url!.slice(1), String(Buffer.concat(chunks)), response),
-    );
+    request.on('end', () => {
+      void answer(program, request.url!.slice(1), String(Buffer.concat(chunks)), response);
+    });
   });
   const listen = (): void => {
     server.listen(EXPORTS_PORT);
     closeAtSigterm(guest, server);
   };
-  guest.immediate(() => void Promise.resolve(program.main?.ready).then(listen, () => {}));
+  guest.immediate(() => {
+    void Promise.resolve(program.main?.ready).then(listen, () => {});
+  });
 }
 
 /** The server is ours, so it must neither keep the program alive, nor drop its calls. */

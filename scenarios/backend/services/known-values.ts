@@ -46,7 +46,8 @@ export function ownersOf(path: string): readonly string[] {
 
 /** Where a field or a parameter finds its value, best first. */
 export function keysOf(name: string, owner: string): readonly string[] {
-  const [own, thing] = [singular(name), singular(owner)];
+  const own = singular(name);
+  const thing = singular(owner);
   const isId = /^(uu|gu)?id$/.test(own);
   const keys = isId ? [thing + own, `${thing}id`, `${thing}uuid`, own] : [thing + own, own];
   // A parameter `{user}`, or a field `authorId`, may take any id.
@@ -106,7 +107,8 @@ export class KnownValues {
   #valueOf({ $known: keys, pick, otherwise }: Known, deletes: boolean): unknown {
     const isBold = pick % BOLD_EVERY === 0;
     for (const key of keys) {
-      const [made = [], seen = []] = [this.#made.get(key), this.#seen.get(key)];
+      const made = this.#made.get(key) ?? [];
+      const seen = this.#seen.get(key) ?? [];
       const spares = deletes && (made.length > 0 || !isBold);
       const values = spares || (made.length > 0 && !isBold) ? made : seen;
       if (values.length === 0) continue;

@@ -87,7 +87,9 @@ function sendHttp2(
   const stream = session.request(headers, { endStream: false });
   const chunks: Buffer[] = [];
   const got: Http2.IncomingHttpHeaders = {};
-  const keep = (more: Http2.IncomingHttpHeaders): void => void Object.assign(got, more);
+  const keep = (more: Http2.IncomingHttpHeaders): void => {
+    Object.assign(got, more);
+  };
   stream
     .on('response', keep)
     .on('trailers', keep)
