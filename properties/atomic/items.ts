@@ -1,6 +1,7 @@
 /** The changes of a trial that count, in a form that can be compared. */
 import type { Json } from '../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../core/text/shapes.ts';
+import { firstOfEach } from '../map-entries.ts';
 import { idempotencyKeyOf } from '../suspicions/writes.ts';
 import { changesOutside, shownArea } from './areas.ts';
 import type { DataChange } from './outcome.ts';
@@ -60,14 +61,13 @@ export function itemsOf(changes: readonly DataChange[], isExcepted: IsExcepted):
  * nothing.
  */
 function withoutRepeats(changes: readonly DataChange[]): readonly DataChange[] {
-  const seen = new Set<string>();
-  return changes.filter(({ kind, area, name, after, headers = {} }) => {
-    if (kind !== 'request') return true;
+  return firstOfEach(changes, (change) => {
+    const { kind, area, name, after, headers = {} } = change;
+    if (kind !== 'request') return change;
     const text = JSON.stringify(after);
     const header = Object.entries(headers).find(([one]) => isIdempotencyHeader(one))?.[1];
     const key = header ?? idempotencyKeyOf({ text }) ?? (/^(PUT|DELETE) /.test(name) ? text : null);
-    const identity = JSON.stringify([area, name, key]);
-    return key === null || (!seen.has(identity) && seen.add(identity));
+    return key === null ? change : JSON.stringify([area, name, key]);
   });
 }
 

@@ -4,7 +4,7 @@
  * for blank nodes in RDF).
  */
 import type { Json } from '../../core/observe-requests.ts';
-import { addAt } from '../map-entries.ts';
+import { addAt, madeAt } from '../map-entries.ts';
 import type { Field, Item } from './items.ts';
 import { isObject, opened, textsIn } from './items.ts';
 import type { Token } from './tokens.ts';
@@ -46,9 +46,7 @@ export class Vocabulary {
   }
 
   tokensOf(text: string): readonly Token[] {
-    let tokens = this.#cache.get(text);
-    if (tokens === undefined) this.#cache.set(text, (tokens = tokensOf(text, this.#ids)));
-    return tokens;
+    return madeAt(this.#cache, text, () => tokensOf(text, this.#ids));
   }
 }
 
@@ -100,7 +98,10 @@ export class View {
 
   idsIn(item: Item): ReadonlySet<string> {
     const ids = new Set<string>();
-    this.lineOf(item, (id) => (ids.add(id), ''));
+    this.lineOf(item, (id) => {
+      ids.add(id);
+      return '';
+    });
     return ids;
   }
 

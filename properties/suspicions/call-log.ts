@@ -106,7 +106,9 @@ export class CallLog {
     invoked: (o, e) => this.#invoked(o, e),
     completed: ({ id, outcome }, { at, node }) => {
       const call = this.#byId.get(id);
-      if (call === undefined || (call.open -= 1) > 0) return;
+      if (call === undefined) return;
+      call.open -= 1;
+      if (call.open > 0) return;
       const text = `${outcome === 'ok' ? 'returned from' : 'failed in'} ${shownCall(call.name)}`;
       call.end = { at, node, text, observation: { kind: 'completed', id } };
       call.outcome = outcome;

@@ -1,6 +1,6 @@
 /** A call wrote a part of what its function always writes, and nothing finished or undid that. */
 import { side } from '../finding.ts';
-import { groupBy } from '../map-entries.ts';
+import { firstOfEach, groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
@@ -136,8 +136,7 @@ function changesOf({ writes }: LoggedCall): ReadonlyMap<string, Write> {
 
 /** A request that went out twice counts once. */
 function numbered(all: readonly Write[]): ReadonlyMap<string, Write> {
-  const posts = new Set<string>();
-  const writes = all.filter(({ kind, text }) => kind !== 'post' || (!posts.has(text) && posts.add(text)));
+  const writes = firstOfEach(all, (write) => (write.kind === 'post' ? write.text : write));
   const counts = new Map<string, number>();
   return new Map(
     writes.map((write) => {
@@ -249,7 +248,8 @@ function takesFinish({ call, missing }: Half, strays: Set<Write>): boolean {
   const finish = [...strays].find(
     ({ step, commit, calls }) => steps.has(step) && commit.at >= call.began.at && !calls.includes(call),
   );
-  return finish !== undefined && strays.delete(finish);
+  if (finish !== undefined) strays.delete(finish);
+  return finish !== undefined;
 }
 
 /** Anything unusual after the half may be a refund, a mark for later, or a sweep. */

@@ -78,8 +78,11 @@ export function drains(rules: SuspicionRules): Property {
           },
         });
       };
-      const takeAllOf = (node: number): readonly Open[] =>
-        [...open].flatMap(([id, one]) => (one.node === node && open.delete(id) ? [one] : []));
+      const takeAllOf = (node: number): readonly Open[] => {
+        const own = [...open].filter(([, one]) => one.node === node);
+        for (const [id] of own) open.delete(id);
+        return own.map(([, one]) => one);
+      };
       return {
         on: {
           requestTaken(taken, { node, at: fromUs }) {

@@ -47,7 +47,8 @@ export class FailedStarts {
     listened: (_, { node }) => {
       this.#listening.add(node);
       const streak = this.#streaks.get(node);
-      if (this.#streaks.delete(node)) this.#verdicts.cameUp(streak!);
+      this.#streaks.delete(node);
+      if (streak !== undefined) this.#verdicts.cameUp(streak);
     },
     exited: (_, { node }) => this.#listening.delete(node),
     crashed: (_, { node }) => this.#listening.delete(node),

@@ -77,7 +77,9 @@ export function noLeaks(options: Exceptions): Property {
       };
       return {
         on: {
-          invoked: ({ id: call }) => rests.length > 0 && callsOfRounds.set(call, calls.open.get(call)),
+          invoked: ({ id: call }) => {
+            if (rests.length > 0) callsOfRounds.set(call, calls.open.get(call));
+          },
           rested(o, { at }) {
             // A client that was restarted begins again.
             if (o.calls === 0) rests.length = 0;

@@ -119,7 +119,8 @@ export class ApiDocument {
     const visit = (value: unknown, depth: number): void => {
       if (typeof value !== 'object' || value === null) return;
       if (depth > DEPTH_MAX) refuse(place, `it is nested more than ${DEPTH_MAX} levels deep`);
-      if ((parts += 1) > PARTS_MAX) refuse(place, `it has more than ${PARTS_MAX} parts`);
+      parts += 1;
+      if (parts > PARTS_MAX) refuse(place, `it has more than ${PARTS_MAX} parts`);
       if (home !== undefined && '$ref' in value) this.#homes.set(value, home);
       if ('$anchor' in value) anchors.set(value.$anchor, value);
       for (const inner of Object.values(value)) visit(inner, depth + 1);

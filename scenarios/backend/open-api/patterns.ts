@@ -19,7 +19,8 @@ class BoundedGenerator extends RandExp {
   #steps = 0;
 
   override _gen(...args: Parameters<RandExp['_gen']>): string {
-    if ((this.#steps += 1) > STEPS_MAX) throw new RangeError('The pattern asks for too long a text.');
+    this.#steps += 1;
+    if (this.#steps > STEPS_MAX) throw new RangeError('The pattern asks for too long a text.');
     return super._gen(...args);
   }
 }

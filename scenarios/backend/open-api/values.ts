@@ -76,7 +76,8 @@ export class Values {
   }
 
   #fresh(schema: Part, spot: Spot): unknown {
-    if ((this.#left -= 1) < 0) return null;
+    this.#left -= 1;
+    if (this.#left < 0) return null;
     if ('const' in schema) return schema['const'];
     const choices = listOf(schema['enum']).filter((one) => one !== null);
     if (choices.length > 0) return this.#one(choices);

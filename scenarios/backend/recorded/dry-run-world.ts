@@ -65,9 +65,10 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
   const isDead = (): boolean =>
     !start.hasResponse && (start.crashes.length >= CRASHES_MAX || start.seconds >= START_SECONDS_MAX);
   const counting = listening({
-    exited: ({ code, message, error, details = error?.details ?? [] }, { node }) =>
-      code !== 0 &&
-      start.crashes.push([`${system.hostNames?.[node]} failed: ${message}`, ...details].join('\n  ')),
+    exited: ({ code, message, error, details = error?.details ?? [] }, { node }) => {
+      if (code !== 0)
+        start.crashes.push([`${system.hostNames?.[node]} failed: ${message}`, ...details].join('\n  '));
+    },
   });
   const world = worldOf({ ...system, client }, REQUESTS_MAX, [counting]);
   const { unserved = 'the run has ended before' } = runSeed(world, SEED, {

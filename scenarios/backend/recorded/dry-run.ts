@@ -135,7 +135,8 @@ export class DryRun {
   /** @returns false if the journey must begin again */
   *#pass(journey: Journey): Asking<boolean> {
     const all = this.#stepsOf(journey);
-    const pass: Pass = { id: `t${(this.#passes += 1)}`, all, given: new Map(), values: new Map() };
+    this.#passes += 1;
+    const pass: Pass = { id: `t${this.#passes}`, all, given: new Map(), values: new Map() };
     const session = this.#sessionOf(journey, all);
     const kept = session.every((at) => this.#sessions.has(at)) ? session : [];
     for (const at of kept) pass.given.set(at, this.#sessions.get(at)!);

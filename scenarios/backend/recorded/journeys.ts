@@ -26,7 +26,9 @@ export function journeysOf(script: Script): readonly Journey[] {
   const isNew = (at: number): boolean => {
     const { name, status, hasErrors, variant } = steps[at]!;
     const variants = madeAt(covered, `${name} ${status} ${hasErrors}`, () => new Set());
-    return variants.size < VARIANTS_MAX && !variants.has(variant) && Boolean(variants.add(variant));
+    if (variants.size >= VARIANTS_MAX || variants.has(variant)) return false;
+    variants.add(variant);
+    return true;
   };
   const hasRoom = (own: readonly number[]): boolean =>
     own.length < OWN_MAX && own.filter((at) => isWrite(steps[at]!)).length < WRITES_MAX;
@@ -67,7 +69,11 @@ function sessionsOf(script: Script): readonly (readonly number[])[] {
   const first = [...script.steps.keys()];
   const rootOf = (i: number): number => {
     let root = i;
-    while (first[root] !== root) root = first[root] = first[first[root]!]!;
+    while (first[root] !== root) {
+      // Union-find with path halving.
+      first[root] = first[first[root]!]!;
+      root = first[root]!;
+    }
     return root;
   };
   for (const at of first.keys()) for (const other of needsOf(script, at)) first[rootOf(at)] = rootOf(other);

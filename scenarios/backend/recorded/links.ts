@@ -58,7 +58,8 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Gues
 
 /** The request that has made a thing outlasts the lists that show it. */
 function addCandidate(candidates: Given[], one: Given): void {
-  if (candidates.push(one) <= CANDIDATES_MAX) return;
+  candidates.push(one);
+  if (candidates.length <= CANDIDATES_MAX) return;
   const oldestOfList = candidates.findIndex(({ isMade }) => !isMade);
   candidates.splice(Math.max(0, oldestOfList), 1);
 }

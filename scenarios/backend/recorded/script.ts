@@ -65,7 +65,9 @@ export function withOtherValues(script: Script, at: number, said: string): reado
   const fresh = own.filter((one) => script.fresh.has(one));
   const toggled = (some: readonly Chosen[]): Script => {
     const next = new Set(script.fresh);
-    for (const one of some) if (!next.delete(one)) next.add(one);
+    for (const one of some)
+      if (next.has(one)) next.delete(one);
+      else next.add(one);
     return { ...script, fresh: next };
   };
   const singles = [...new Set([...own.filter(({ value }) => said.includes(value)), ...fresh, ...own])];

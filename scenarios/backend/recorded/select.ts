@@ -80,6 +80,8 @@ function repeatFinder(): (exchange: Exchange) => boolean {
     const { source, method, request, response } = exchange;
     const cookies = response.headers.filter(([name]) => name === 'set-cookie');
     const key = JSON.stringify([source, method, request, response.body, cookies]);
-    return seen.has(key) || !seen.add(key);
+    const wasSeen = seen.has(key);
+    seen.add(key);
+    return wasSeen;
   };
 }

@@ -17,7 +17,9 @@ export class Login {
 
   /** Rejects as the user's function does. */
   ensure(): Promise<void> {
-    return (this.#attempt ??= this.#logIn((this.#attempts += 1)).then(
+    if (this.#attempt !== null) return this.#attempt;
+    this.#attempts += 1;
+    this.#attempt = this.#logIn(this.#attempts).then(
       () => {
         this.error = null;
       },
@@ -26,7 +28,8 @@ export class Login {
         this.error = error;
         throw error;
       },
-    ));
+    );
+    return this.#attempt;
   }
 
   /**

@@ -44,7 +44,10 @@ export class Readiness {
         this.obstacle ??= { host, what: `${name} did not listen` };
         const what = await this.#lackOf(replica, service);
         if (what !== null) this.obstacle = { host, what: `${name} ${what}` };
-        else if (left.delete(replica)) untilUs = Math.min(untilUs, client.clockUs + STRAGGLER_US);
+        else if (left.has(replica)) {
+          left.delete(replica);
+          untilUs = Math.min(untilUs, client.clockUs + STRAGGLER_US);
+        }
       }
       const listens = [...left].some(({ host }) => this.#portsOf(host, service).length > 0);
       if (left.size > 0)

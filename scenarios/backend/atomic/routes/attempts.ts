@@ -97,7 +97,8 @@ export class Attempts {
     if (found === null || !isUseful(found.data)) return null;
     refused.delete(path.route);
     this.explored.walk.push({ client: this.client, op: { f: path.route, ...found.call } });
-    return { ...found, index: this.#responses.push(found.data) - 1 };
+    this.#responses.push(found.data);
+    return { ...found, index: this.#responses.length - 1 };
   }
 
   *#send({ route }: Path, call: HttpCall): Script<HttpResponse & { readonly hasWritten: boolean }> {

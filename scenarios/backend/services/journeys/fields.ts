@@ -35,7 +35,10 @@ const plainHeader = /^(accept.*|content-.*|user-agent|origin|referer|date|vary|c
 
 export function fieldsOf(message: Message): readonly Field[] {
   const fields: Field[] = [];
-  withFields(message, (field) => (fields.push(field), field.value));
+  withFields(message, (field) => {
+    fields.push(field);
+    return field.value;
+  });
   return fields;
 }
 

@@ -68,7 +68,8 @@ export class JourneySender {
    * respond with a 5xx, so every second one ends it, too.
    */
   #failure(why: string, status: number): RouteError {
-    const keepsSession = status === 429 || (status >= 500 && (this.#serverErrors += 1) % 2 === 1);
+    if (status >= 500) this.#serverErrors += 1;
+    const keepsSession = status === 429 || (status >= 500 && this.#serverErrors % 2 === 1);
     if (!keepsSession) this.#sessions.clear();
     // Earlier requests of the journey may have had an effect, so its outcome is unknown.
     return new RouteError(-1, why);
