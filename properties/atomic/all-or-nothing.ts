@@ -2,16 +2,18 @@
  * The rule for one request that a fault has hit: no part of its writes may remain, unless something has
  * finished, undone or marked it.
  */
-import { common, isAmong, isLog } from './areas.ts';
+import { assert } from '../assert.ts';
+import { common, isAmong, isExternalService, isLog } from './areas.ts';
 import { identityOf, numbersItems, risingIn } from './counters.ts';
 import type { IsExcepted, Item } from './items.ts';
+import type { Run } from './noise.ts';
 import { Runs } from './noise.ts';
 import type { Outcome, OwnedStep } from './outcome.ts';
 import { causedSteps, nameIn } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Step } from './steps.ts';
 import { lastingCommits } from './steps.ts';
-import type { Row } from './table.ts';
+import type { Column, Row } from './table.ts';
 import { dataRows } from './table.ts';
 
 export interface PartFacts {
@@ -40,17 +42,20 @@ export function partsOf(step: Step, { caches, incidental }: Roles): readonly str
 export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts): HalfDone | null {
   const { roles, isExcepted, usual } = facts;
   const runs = new Runs([], isExcepted);
-  const columns = [broken, whole]
-    .map((outcome) => runs.add(outcome))
-    .map((run) => {
-      const view = runs.viewOf(run);
-      const parts = causedSteps(whole).flatMap((step) => partsOf(step, roles));
-      const isPart = (item: Item): boolean =>
-        item.kind === 'mail' ||
-        (isAmong(item.area, parts) && !roles.queues.includes(item.area) && !item.isTemporary);
-      return { view, items: run.items.filter((item) => isPart(item) && view.tells(item)) };
-    });
-  const [left, wanted] = columns.map(({ items }) => items) as [Item[], Item[]];
+  const brokenRun = runs.add(broken);
+  const wholeRun = runs.add(whole);
+  const parts = causedSteps(whole).flatMap((step) => partsOf(step, roles));
+  const isPart = (item: Item): boolean =>
+    item.kind === 'mail' ||
+    (isAmong(item.area, parts) && !roles.queues.includes(item.area) && !item.isTemporary);
+  const columnOf = (run: Run): Column => {
+    const view = runs.viewOf(run);
+    return { view, items: run.items.filter((item) => isPart(item) && view.tells(item)) };
+  };
+  const withFault = columnOf(brokenRun);
+  const withoutFault = columnOf(wholeRun);
+  const left = withFault.items;
+  const wanted = withoutFault.items;
   const areasOf = (step: Step): readonly string[] =>
     common(
       common(partsOf(step, roles), usual),
@@ -61,16 +66,18 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
   const done = causedSteps(broken).findLast((step) => common(partsOf(step, roles), remains).length > 0);
   if (broken.hit === null || done === undefined) return null;
   const missingAreas = missing.flatMap(areasOf);
-  const rows = dataRows([columns[0]!, { ...columns[0]!, items: [] }, columns[1]!]);
-  if (missing.length === 0) {
+  const before = { ...withFault, items: [] };
+  const rows = dataRows([withFault, before, withoutFault]);
+  const [firstMissing] = missing;
+  if (firstMissing === undefined) {
     const [sent, due] = [left, wanted].map((items) => items.filter(({ kind }) => kind === 'mail').length);
     return sent === due ? null : { differs: 'mail', done: writeOf(done, broken), missing: null, rows };
   }
   if (isHandled(broken, whole, { remains, missing: missingAreas }, roles)) return null;
-  const isRead = (area: string): boolean => area.endsWith('/') || isAmong(area, roles.read);
+  const isRead = (area: string): boolean => isExternalService(area) || isAmong(area, roles.read);
   const matters = missingAreas.filter((area) => isRead(area) || !isLog(area));
   const isHarmful = matters.length > 0 && [...matters, ...remains].some(isRead);
-  const first = missing.find((step) => common(areasOf(step), matters).length > 0) ?? missing[0]!;
+  const first = missing.find((step) => common(areasOf(step), matters).length > 0) ?? firstMissing;
   return {
     differs: isHarmful ? 'read' : 'unread',
     done: writeOf(done, broken),
@@ -124,7 +131,8 @@ function isHandled(
   { remains, missing }: { readonly remains: readonly string[]; readonly missing: readonly string[] },
   roles: Roles,
 ): boolean {
-  const hit = broken.hit!;
+  const { hit } = broken;
+  assert(hit !== null, 'a fault has hit the request');
   const usual = new Set(whole.steps.map(({ name }) => name));
   const handles = (step: OwnedStep): boolean => {
     const parts = partsOf(step, roles);

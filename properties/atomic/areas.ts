@@ -10,7 +10,8 @@ const ID_LENGTH_LEAST = 16;
 
 /** Statements name a table with or without its schema, so only the last part counts. */
 export function areaOfTable(service: string, name: string): string {
-  return `${service}/${name.replaceAll('"', '').split('.').at(-1)!.toLowerCase()}`;
+  const table = name.slice(name.lastIndexOf('.') + 1).replaceAll('"', '');
+  return `${service}/${table.toLowerCase()}`;
 }
 
 export function areaOfAnyTable(service: string): string {
@@ -28,6 +29,10 @@ export function areaOfKey(service: string, key: string): string {
 
 export function areaOfOutside(service: string): string {
   return `${service}/`;
+}
+
+export function isExternalService(area: string): boolean {
+  return area.endsWith('/');
 }
 
 /** The area as people know it: `orders`, `cart:*`, or the outside service. */

@@ -1,5 +1,6 @@
 /** Puts races and half-done requests into words. */
 import { cutApart } from '../../core/text/cut-apart.ts';
+import { assert } from '../assert.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import type { HalfDone } from './all-or-nothing.ts';
 import { common } from './areas.ts';
@@ -55,7 +56,8 @@ export function toldRace(
   }: { readonly onTwo: boolean; readonly queues: readonly string[]; readonly isDriver: IsDriver },
 ): Told {
   const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
-  const [statusA, statusB] = together.responses.map((response) => response!.status);
+  const [statusA, statusB] = together.responses.map((response) => response?.status);
+  assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
   const got = statusA === statusB ? `both get ${statusA}` : `get ${statusA} and ${statusB}`;
   const message = {
     responses: `${both} ${got}. Neither order of the two gives these responses.`,
@@ -88,7 +90,7 @@ export function toldRace(
       rule: 'race',
       // One line for two steps is that of a helper, which other races share.
       subject:
-        writeAt === '' || (readAt === writeAt && steps![0] !== steps![1]) ? name : `${readAt} ${writeAt}`,
+        writeAt === '' || (readAt === writeAt && steps?.[0] !== steps?.[1]) ? name : `${readAt} ${writeAt}`,
       ...(writeAt !== '' && { place: writeAt }),
       ...(readAt !== '' && readAt !== writeAt && { earlierPlace: readAt }),
       cause: `Fails when ${overlapOf(readAt, writeAt)}. Passes when B runs before or after A.`,
@@ -198,10 +200,10 @@ function tableOf(heads: readonly string[], rows: readonly Row[]): string[] {
     [more, ...heads],
     ...rows.slice(0, ROWS_MAX).map(({ label, cells }) => [cutLabel(label), ...cutCells(cells)]),
   ];
-  const widths = lines[0]!.map((_, i) => Math.max(...lines.map((cells) => cells[i]!.length)));
+  const widthOf = (column: number): number => Math.max(...lines.map((cells) => cells[column]?.length ?? 0));
   return lines.map((cells) =>
     cells
-      .map((cell, i) => cell.padEnd(widths[i]!))
+      .map((cell, column) => cell.padEnd(widthOf(column)))
       .join('  ')
       .trimEnd(),
   );

@@ -48,8 +48,7 @@ export function itemsOf(changes: readonly DataChange[], isExcepted: IsExcepted):
     const isNamed = action === 'removed' && (key !== undefined || kind === 'key');
     const all = isNamed ? [] : action === 'removed' ? fieldsOf(undefined, before) : fieldsOf(before, after);
     const isLeftOut = ({ path }: Field): boolean =>
-      DURATION.test(path) ||
-      [path, path.split('.', 1)[0]!].some((column) => isExcepted(`${table}.${column}`));
+      DURATION.test(path) || [path, ...path.split('.', 1)].some((column) => isExcepted(`${table}.${column}`));
     const fields = all.filter((field) => !isLeftOut(field));
     if (action === 'changed' && fields.length === 0) return [];
     return [{ kind, area, name, key, action, fields, isTemporary: expiresInMs < Infinity, change }];

@@ -22,7 +22,7 @@ export function linesOf(first: Step, second: Step, isDriver: IsDriver): readonly
     return sibling === undefined || isIn(other, frame.line) ? [] : [{ frame, sibling }];
   });
   // The stacks may also part inside a library that the application calls.
-  const parting = partings.find(({ frame }) => frame.owner === partings.at(-1)!.frame.owner);
+  const parting = partings.find(({ frame }) => frame.owner === partings.at(-1)?.frame.owner);
   if (parting !== undefined) return [parting.frame.line, parting.sibling.line];
   const lineOf = (step: Step, stack: CallStack, beside: CallStack): string => {
     const differing = stack.filter(({ line }) => !isIn(beside, line));
@@ -38,7 +38,7 @@ function framesOf(first: Step, second: Step, isDriver: IsDriver): readonly [Call
   const ownFrames = ({ stack }: Step): CallStack => stack.filter(({ owner }) => owner === '');
   const one = ownFrames(first);
   const other = ownFrames(second);
-  const differ = one.length > 0 && other.length > 0 && one[0]!.line !== other[0]!.line;
+  const differ = one.length > 0 && other.length > 0 && one[0]?.line !== other[0]?.line;
   return differ ? [one, other] : [applicationFrames(first, isDriver), applicationFrames(second, isDriver)];
 }
 

@@ -4,6 +4,7 @@
  *
  * The rule asks for the runs that it needs, so cheap trials and fresh runs are judged by the same code.
  */
+import { assert } from '../assert.ts';
 import { common, isAmong } from './areas.ts';
 import type { Comparison, Difference } from './compare.ts';
 import { countsIn, differenceOf, readAmong } from './compare.ts';
@@ -81,15 +82,14 @@ export function* judgeRace(
   given: Outcome,
   facts: RaceFacts,
 ): Generator<Wanted, Race | 'unsure' | null, Outcome> {
-  const serial = [yield { order: A_THEN_B, repeat: 0 }, yield { order: B_THEN_A, repeat: 0 }];
+  const serial = [yield { order: A_THEN_B, repeat: 0 }, yield { order: B_THEN_A, repeat: 0 }] as const;
   const outcome = withRefusals(given, serial);
   const runs = new Runs(facts.requests, facts.isExcepted);
   const together = runs.add(outcome);
-  const orders = [A_THEN_B, B_THEN_A].map((order, i): Reference => ({
-    order,
-    run: runs.add(serial[i]!),
-    notMade: [],
-  }));
+  const orders: readonly Reference[] = [
+    { order: A_THEN_B, run: runs.add(serial[0]), notMade: [] },
+    { order: B_THEN_A, run: runs.add(serial[1]), notMade: [] },
+  ];
   const references = [...orders];
   function* referenceOf(order: Order): Generator<Wanted, Reference, Outcome> {
     const run = runs.add(order.sides.length === 0 ? NOTHING : yield { order, repeat: 0 });
@@ -119,8 +119,9 @@ export function* judgeRace(
   const isRepeatable =
     (facts.isIdempotent || (facts.isOverwrite === true && isNeverRefused)) && fitting().length === 0;
   const candidates = (isRepeatable ? orders : fitting()).filter((one) => mayDifferInNoise(comparison, one));
-  for (let repeat = 1; repeat <= facts.repeats && candidates.length > 0; repeat += 1) {
-    const counts = countsIn(comparison, candidates[0]!.run, candidates[0]!.notMade);
+  const [first] = candidates;
+  for (let repeat = 1; repeat <= facts.repeats && first !== undefined; repeat += 1) {
+    const counts = countsIn(comparison, first.run, first.notMade);
     for (const { order, run } of repeat === 1
       ? [{ order: null, run: together }, ...candidates]
       : candidates) {
@@ -152,7 +153,7 @@ function withRefusals(together: Outcome, orders: readonly Outcome[]): Outcome {
   const responses = together.responses.map((response, side): Response | null => {
     if (response?.result !== 'succeeded' || writesIn(together, side)) return response;
     const isOwn = orders.every(
-      (order) => writesIn(order, side) && gistOf(order.responses[side]!.body) !== gistOf(response.body),
+      (order) => writesIn(order, side) && gistOf(responseIn(order, side).body) !== gistOf(response.body),
     );
     return isOwn ? { ...response, result: 'refused' } : response;
   });
@@ -206,7 +207,15 @@ function responsesFit(together: Outcome, reference: Outcome): boolean {
     if (own.result === 'refused' && other?.result !== 'succeeded') return true;
     return own.status === other?.status;
   };
-  return together.responses.every((own, side) => fits(own!, reference.responses[side]!));
+  return together.responses.every((_, side) =>
+    fits(responseIn(together, side), reference.responses[side] ?? null),
+  );
+}
+
+function responseIn({ responses }: Outcome, side: number): Response {
+  const response = responses[side];
+  assert(response != null, 'this run has sent both requests');
+  return response;
 }
 
 /** A repeat can explain other values, but no further row. */

@@ -157,10 +157,11 @@ function queuesIn(
     polled.filter((area) => changedByJobs.includes(area) && !lookedUp.includes(area)),
   );
   const beside = [...ofJobs, ...idle].map(keysOf).filter((areas) => common(areas, queues).length > 0);
-  const prefixes = queues.map((area) => area.split(':', 1)[0]!);
+  const prefixOf = (area: string): string => area.replace(/:.*/s, '');
+  const prefixes = queues.map(prefixOf);
   return withAll(
     queues,
-    beside.flat().filter((area) => prefixes.includes(area.split(':', 1)[0]!)),
+    beside.flat().filter((area) => prefixes.includes(prefixOf(area))),
   );
 }
 

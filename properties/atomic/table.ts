@@ -60,20 +60,22 @@ export function dataRows(columns: readonly Column[]): readonly Row[] {
     titlesIn.filter((titles) => titles.has(title)).length === 1;
   const titleOf = (item: Item, view: View): string =>
     isOwn(item, view.titleOf(item)) ? `${item.name} <id>` : view.titleOf(item);
-  const titled = columns.map(({ view, items }) =>
-    groupBy(
+  const titled = columns.map(({ view, items }) => ({
+    view,
+    groups: groupBy(
       items.filter((item) => view.tells(item)),
       (item) => `${item.area}\0${titleOf(item, view)}`,
     ),
-  );
-  const titles = [...new Set(titled.flatMap((groups) => [...groups.keys()]))];
-  const rows = titles.flatMap((title) =>
-    rowsOfTitle(
-      title.split('\0')[1]!,
-      columns.map(({ view }, i) => ({ view, items: titled[i]!.get(title) ?? [] })),
-    ),
-  );
-  const isUnique = ({ cells: [first, ...others] }: Row): boolean => !others.includes(first!);
+  }));
+  const keys = new Set(titled.flatMap(({ groups }) => [...groups.keys()]));
+  const rows = [...keys].flatMap((key) => {
+    const [, title = ''] = key.split('\0');
+    return rowsOfTitle(
+      title,
+      titled.map(({ view, groups }) => ({ view, items: groups.get(key) ?? [] })),
+    );
+  });
+  const isUnique = ({ cells: [first, ...others] }: Row): boolean => others.every((cell) => cell !== first);
   const differing = rows.filter(differs);
   return [...differing.filter(isUnique), ...differing.filter((row) => !isUnique(row))];
 }
@@ -102,10 +104,10 @@ function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] 
     label: path === '' ? label : `${label}: ${path}`,
     cells: columns.map((column) => valuesAt(column, path, sample)),
   }));
-  // Where a run lacks the item, only a field tells something that differs among the other runs.
+  // If a run lacks the item, a field is shown only if it differs among the runs that have it.
   const whereItIs = ({ cells }: Row): Row => ({
     label,
-    cells: cells.filter((_, i) => columns[i]!.items.length > 0),
+    cells: cells.filter((_, i) => columns[i]?.items.length !== 0),
   });
   return counts.length === 0 ? rows : [...rows.filter((row) => differs(whereItIs(row))), ...counts];
 }

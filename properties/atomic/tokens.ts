@@ -20,7 +20,9 @@ const TIME = [
   alone(String.raw`[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?`),
 ].join('|');
 const UUID = String.raw`[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}-[\da-fA-F]{12}`;
-const SERIAL = alone(String.raw`0*(?:7[3-9]|8[0-2])\d{6}`);
+/** Serials are the ten million numbers from `FIRST_SERIAL` on. */
+const MILLIONS = Array.from({ length: 10 }, (_, i) => FIRST_SERIAL / 1_000_000 + i);
+const SERIAL = alone(String.raw`0*(?:${MILLIONS.join('|')})\d{6}`);
 const KNOWN_FORM = new RegExp(`(${UUID})|(${TIME})|(${SERIAL})`, 'g');
 /** All signs of base64 and of hashed passwords, so that a random text is one word. */
 const WORD = /([\p{L}\d_+/=.$-]+)/u;
@@ -63,5 +65,5 @@ export function looksGenerated(word: string): boolean {
 
 export function isTime(text: string): boolean {
   const tokens = tokensOf(text);
-  return tokens.length === 1 && tokens[0]!.type === 'time';
+  return tokens.length === 1 && tokens[0]?.type === 'time';
 }

@@ -72,9 +72,12 @@ export class Attempts {
     let guess = 0;
     for (const given of drafts) {
       const draft = yield* fill(given);
-      const places = draft.choices.map(({ key, values }) => (this.#chosen.get(key) ?? guess) % values.length);
-      const call = draft.choices.reduce(
-        (one, { at, values }, i) => withValue(one, at, values[places[i]!]),
+      const choices = draft.choices.map((one) => ({
+        ...one,
+        position: (this.#chosen.get(one.key) ?? guess) % one.values.length,
+      }));
+      const call = choices.reduce(
+        (one, { at, values, position }) => withValue(one, at, values[position]),
         draft.call,
       );
       const text = JSON.stringify(call, (name, value: unknown) => (name === 'pick' ? 0 : value));
@@ -90,7 +93,7 @@ export class Attempts {
       if (hasWritten || found === null) found = { call, data };
       // Some routes succeed for any id, and then do nothing.
       if (hasWritten || (isRead(path) && !isEmpty(data)))
-        draft.choices.forEach(({ key }, i) => this.#chosen.set(key, places[i]!));
+        for (const { key, position } of choices) this.#chosen.set(key, position);
       if (hasWritten || isRead(path)) break;
       guess += 1;
     }

@@ -1,4 +1,5 @@
 /** Orders the drawn requests of a route, and lists the places in them that may name a thing. */
+import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isObject } from '../../../../properties/atomic/items.ts';
 import type { HttpCall } from '../../services/http-calls.ts';
@@ -60,7 +61,8 @@ export function inStyle(
 ): readonly HttpCall[] {
   const rising = drafts.toSorted((a, b) => slotsOf(a).length - slotsOf(b).length);
   const small = rising.flatMap((draft) => [draft, plainer(draft)]);
-  const largest = rising.at(-1)!;
+  const largest = rising.at(-1);
+  assert(largest !== undefined, 'a route has drafts');
   if (style === 'large') return [...rising.slice(-FIRST_TRIES).toReversed(), ...small];
   const links = slotsOf(largest).filter(
     (slot) => slot.at[0] === 'body' && slot.at[1] === slot.name && isLink(slot),

@@ -141,7 +141,7 @@ class Explorer {
       if (isKnown(drawn))
         choices.push({
           at: ['path', name],
-          key: keyOf(parameter),
+          key: choiceKey(parameter),
           values: yield* this.#valuesFor(parameter, drawn, path, scope),
         });
     }
@@ -153,7 +153,7 @@ class Explorer {
       const isSecond =
         own !== undefined &&
         (scope.get(thing)?.length ?? 0) > 0 &&
-        fieldIn(slot.name, thing) !== fieldIn(own.at[1]!, thing);
+        fieldIn(slot.name, thing) !== fieldIn(own.at[1] ?? '', thing);
       if (own !== undefined && !isSecond) {
         choices.push({ ...own, at: slot.at });
         continue;
@@ -170,7 +170,7 @@ class Explorer {
       else if (isKnown(slot.drawn))
         choices.push({
           at: slot.at,
-          key: keyOf(parameter),
+          key: choiceKey(parameter),
           values: yield* this.#valuesFor(parameter, slot.drawn, path, scope),
         });
     }
@@ -208,15 +208,15 @@ class Explorer {
       this.#found.set(thing, []);
       this.#found.set(thing, yield* this.#find(thing, scope));
     }
-    return scope.get(thing) ?? this.#found.get(thing)!;
+    return scope.get(thing) ?? this.#found.get(thing) ?? [];
   }
 
   *#make(maker: Path, scope: Scope, style: Style): Script {
     const { thing } = maker;
     scope.set(thing, []);
     const made = yield* this.#succeed(maker, scope, style);
-    const told = made === null ? [] : namesOfMade(maker, made);
-    const names = made === null || told.length > 0 ? told : yield* this.#find(thing, scope);
+    const given = made === null ? [] : namesOfMade(maker, made);
+    const names = made === null || given.length > 0 ? given : yield* this.#find(thing, scope);
     if (names.length > 0) {
       scope.set(thing, names);
       this.#worked.add(maker);
@@ -247,6 +247,6 @@ function isConflict(refusal: string | undefined): boolean {
   return /^(400|409|412|422|423)/.test(refusal ?? '');
 }
 
-function keyOf({ name, thing }: Parameter): string {
+function choiceKey({ name, thing }: Parameter): string {
   return `${thing} ${fieldIn(name, thing)}`;
 }

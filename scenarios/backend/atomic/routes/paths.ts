@@ -75,7 +75,7 @@ export class Api {
    */
   thingOfField(name: string, isId: boolean, path: Path): string | undefined {
     const words = name.split(/[_-]|(?<=[a-z])(?=[A-Z])/).map(singular);
-    const named = NAMES.includes(words.at(-1)!) ? words.slice(0, -1) : words;
+    const named = NAMES.includes(words.at(-1) ?? '') ? words.slice(0, -1) : words;
     if (isId && named.join() === 'parent') return this.#things.has(path.thing) ? path.thing : undefined;
     const candidates =
       isId && named.length === 0
@@ -107,9 +107,9 @@ function pathOf(route: string): Path {
     route,
     method,
     shape: path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, ''),
-    parameters: [...path.matchAll(/\{([^}]+)\}/g)].map(({ 1: name, index }) => ({
-      name: name!,
-      thing: thingAt(path.slice(0, index)) || singular(name!),
+    parameters: [...path.matchAll(/\{([^}]+)\}/g)].map(({ 1: name = '', index }) => ({
+      name,
+      thing: thingAt(path.slice(0, index)) || singular(name),
     })),
     thing: thingAt(path.replace(CREATES, '')),
   };

@@ -1,4 +1,5 @@
 /** Finds a thing in a response, and the fields by which later requests can name it. */
+import assert from 'node:assert';
 import { least } from 'd3-array';
 import { isObject } from '../../../../properties/atomic/items.ts';
 import type { Json } from '../../../../core/observe-requests.ts';
@@ -51,14 +52,18 @@ export function namesOfMade(
   { call, data, index }: Success,
 ): readonly Name[] {
   const only = (planned: unknown): Name => ({ field: 'id', planned, isNumber: false });
-  if (method === 'PUT') return [only(call.path![parameters.at(-1)!.name])];
-  const body = (call.body ?? {}) as Json;
+  if (method === 'PUT') {
+    const last = parameters.at(-1);
+    assert(last !== undefined && call.path !== undefined, 'a PUT that makes a thing ends with a parameter');
+    return [only(call.path[last.name])];
+  }
+  const body = (call.body ?? {}) as NonNullable<Json>;
   const names = [
     ...namesInResponse(data, thing, index, true),
     ...fieldValuesIn(body, { depth: 0, items: 0 }).map((one) => nameFrom(one, thing, one.value)),
   ];
   if (names.some(({ field }) => NAMES.includes(field))) return names;
-  return Object.values(body!)
+  return Object.values(body)
     .filter((one: Json) => isObject(one) && '$from' in one)
     .map(only);
 }
