@@ -1,0 +1,77 @@
+/**
+ * Files of release 0.5.0 still open. README.md in this folder says what each is. No test relies on what a
+ * seed tries today. `npm test` builds first.
+ */
+import { cpSync, mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { installPackage, runCommand, type Ran } from '../../cli/installed-package.test-support.ts';
+
+let folder = '';
+
+beforeAll(() => {
+  folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-released-')));
+  cpSync(join(import.meta.dirname, 'cacb7e0e'), folder, { recursive: true });
+  for (const name of readdirSync(folder).filter((one) => one.endsWith('.txt')))
+    renameSync(join(folder, name), join(folder, name.replace(/\.txt$/, '')));
+  installPackage(folder);
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function stormglass(command: string): Promise<Ran> {
+  const ran = await runCommand(folder, command.split(' '));
+  return { ...ran, out: ran.out.replace(/\s+/g, ' ') };
+}
+
+test.each([
+  ['a race with a hold', 'stormglass-known/bab72c0b6ad0.json', 95, 'bbc795b28188', 'POST /names/*/* at once both get 201'],
+  ['a race at a limit', 'stormglass-known/0c7b305767cb.json', 351, 'f52aa4b43f34', 'POST /shows/* at once both get 201'],
+  ['a half-done request', 'stormglass-known/f96888092ab8.json', 445, '135124674753', 'POST /orders/* stays half done'],
+  ['a race for a generated id', 'trials-1-1096af.json', 416, 'ab5762d9e8de', 'POST /coupons/*/redeem at once both get 200'],
+  ['a race of openApi()', 'stormglass-known/1ab3cc90af83.json', 155, 'eaf6558b339b', 'POST /coupons/{id}/redeem at once both get 200'],
+  ['a fault sweep with stages', 'stages-2.json', 96, '716e562fcd7c', 'api died of an unhandled rejection'],
+])('the repro of %s replays the same run', async (_, repro, events, hash, message) => {
+  const { code, out } = await stormglass(`replay ${repro}`);
+  expect(out).toContain(`Same run: ${events} events, hash ${hash} as recorded.`);
+  expect(out).toContain(message);
+  expect(code).toBe(1);
+});
+
+test('the report of an unfinished campaign says how many runs are left', async () => {
+  const { code, out } = await stormglass('report result.json');
+  expect(out).toContain('No failure so far: 2 runs');
+  expect(out).toContain('19 of 20 pairs are left. That takes 3 more runs');
+  expect(out).toContain('hash 7a63493580bc');
+  expect(code).toBe(0);
+  expect((await stormglass('report result.json --verbose')).out).toContain(
+    '1 of 1 pair tried, in 10 trials. Seeds 1 to 2 have all of them.',
+  );
+});
+
+test('the report of a campaign with an idle baseline run says why it ended', async () => {
+  const { code, out } = await stormglass('report result-idle.json');
+  expect(out).toContain('no call succeeded, not even in the baseline run');
+  expect(out).toContain('1 of 3 runs done');
+  expect(code).toBe(4);
+});
+
+test('a cleaned recording replays, with its password, its token, its id and its variable', async () => {
+  const { code, out } = await stormglass('run --scenario recording.mjs --seeds 1 --workers 1 --verbose');
+  expect(out).toContain('4 of 4 operations work');
+  expect(code).toBe(0);
+});
+
+test('known findings are still known', async () => {
+  const { code, out } = await stormglass('run trials crash --scenario scenarios.mjs --until-covered --workers 1 --json');
+  const { findings } = JSON.parse(out) as { findings: { status: string; places: { file: string; line: number }[] }[] };
+  const failures = findings.filter(({ status }) => status !== 'warning');
+  expect(failures.map(({ status, places: [place] }) => `${status} ${place?.file}:${place?.line}`).sort()).toEqual([
+    'known api.mjs:13',
+    'known api.mjs:18',
+    'known api.mjs:35',
+    'known api.mjs:7',
+    'known bell.mjs:5',
+  ]);
+  expect(code).toBe(0);
+});
