@@ -109,6 +109,7 @@ export const commands = {
       'other-seeds': text(
         'if a repro passes now, try its faults and operations with up to this many other seeds (200; 0: none)',
       ),
+      'allow-known': flag('exit with 0 if all findings of the replay are known: see accept'),
       ignore: { ...ignore, describe: 'with the name of a scenario: go on past these findings, as in run' },
       trace: flag('print the events, and what programs printed'),
       grep: text("print only lines of the trace that contain this text: 'order 7'"),

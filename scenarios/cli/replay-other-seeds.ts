@@ -10,6 +10,7 @@ import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { pinnedOf } from '../engine/replay/repro-file.ts';
+import type { KnownInReplay } from './findings/allow-known.ts';
 
 /**
  * Wall time, for processes that take very long for each event. A number of runs that was asked for has no
@@ -25,10 +26,12 @@ export interface OtherSeedsArguments {
   /** Undefined: as many as when the repro was made, or the standard number. */
   readonly runs: number | undefined;
   readonly watchdogMs: number;
+  /** Null: known findings fail, too. */
+  readonly known: KnownInReplay | null;
 }
 
 export async function replayOtherSeeds(
-  { repro, ref, what, scenario, runs: asked, watchdogMs }: OtherSeedsArguments,
+  { repro, ref, what, scenario, runs: asked, watchdogMs, known }: OtherSeedsArguments,
   outlet: Outlet,
 ): Promise<number> {
   const { violation: found, otherSeeds: before = null } = repro;
@@ -55,7 +58,11 @@ export async function replayOtherSeeds(
   outlet.say(wrap(formatOtherSeeds({ property: found.property, before, now: tried }), columns));
   const endless = stop.aborted ? null : unfinished;
   if (endless !== null) outlet.say([`With seed ${exact(endless)}, an event did not end.`]);
-  const example = tried.example ?? endless;
+  const failing = [...(tried.examples ?? []), ...(endless === null ? [] : [endless])];
+  const example =
+    known === null
+      ? (tried.example ?? endless)
+      : await known.firstNewSeed(failing, { ref, repro, watchdogMs }, interrupt);
   if (example !== null) {
     const run = { scenario: ref.name, seed: example, repro: what, file: null, isOtherSeed: true };
     const from = scenario === undefined ? '' : ` --scenario ${shellWord(scenario)}`;

@@ -27,6 +27,7 @@ import type { ArgumentsOf } from './commands.ts';
 import { checkedRef } from './checked-ref.ts';
 import { eventLimitOf } from './event-limit.ts';
 import { exportTargets, writeExports } from './export-file.ts';
+import { KnownInReplay } from './findings/allow-known.ts';
 import { historyFile, writeHistoryFile } from './history-file.ts';
 import { inspectRun, looksInside } from './inspect.ts';
 import { Outlet } from '../engine/output/outlet.ts';
@@ -40,12 +41,14 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   const targets = exportTargets(args.export ?? []);
   const pages = args.report === undefined ? null : await import('./page-file.ts');
   const page = pages?.pageTarget(args.report!, args.until) ?? null;
+  const known = args['allow-known'] ? await KnownInReplay.read(outlet) : null;
   const perform = async (
     what: ReplayOptions,
     command: string,
     conclude: (replayed: Replayed) => number,
   ): Promise<number> => {
-    const keep = async (replayed: Replayed, code: number): Promise<number> => {
+    const keep = async (replayed: Replayed, verdict: number): Promise<number> => {
+      const code = (await known?.judge(replayed, what, verdict)) ?? verdict;
       if (target !== null) writeHistoryFile(target, replayed, outlet);
       writeExports(targets, replayed, outlet);
       return page === null ? code : pages!.writePage(page, replayed, what, code, outlet);
@@ -103,9 +106,10 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   });
   if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0 || repro.plan.trials !== undefined)
     return code;
+  if (known?.hasAllowed(repro.violation) === true) return code;
   const { replayOtherSeeds } = await import('./replay-other-seeds.ts');
   const { what, scenario } = args;
-  return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs }, outlet);
+  return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs, known }, outlet);
 }
 
 /** Writes the page of a repro, and prints only its name. Returns the exit code. */

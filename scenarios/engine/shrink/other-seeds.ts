@@ -5,6 +5,7 @@
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { worldWithSeed } from '../replay/with-seed.ts';
+import { withId } from '../run/going-on.ts';
 import type { FoundViolation } from '../run/same-violation.ts';
 import { recordedSought } from '../run/same-violation.ts';
 import { isShown, tryRun } from './try-run.ts';
@@ -18,6 +19,8 @@ export interface SeedCount {
 
 export interface OtherSeeds extends SeedCount {
   readonly example: number | null;
+  /** The first seed of each finding. One rule may be violated in several places, of which some are known. */
+  readonly examples?: readonly number[];
 }
 
 export interface OtherSeedsOptions {
@@ -45,6 +48,7 @@ export function tryOtherSeeds(
   const sought = recordedSought(found);
   let tried: OtherSeeds = { runs: 0, violated: 0, example: null };
   let events = 0;
+  const firstSeeds = new Map<string | undefined, number>();
   for (let seed = 1; tried.runs < runsMax && (tried.runs < runsMin || events < eventsMax); seed += 1) {
     if (seed === plan.world.seed) continue;
     onRun(tried, seed);
@@ -52,10 +56,15 @@ export function tryOtherSeeds(
     const run = { plan: { ...plan, world: worldWithSeed(plan.world, seed) }, decisions, resolutions: [] };
     const one = tryRun(scenario, sought, run, onProgress);
     events += workOf(scenario, plan, isShown(one) ? one.result.events : one.events);
+    if (isShown(one)) {
+      const { id } = withId(scenario, one.finding);
+      if (!firstSeeds.has(id)) firstSeeds.set(id, seed);
+    }
     tried = {
       runs: tried.runs + 1,
       violated: tried.violated + (isShown(one) ? 1 : 0),
       example: tried.example ?? (isShown(one) ? seed : null),
+      examples: [...firstSeeds.values()],
     };
   }
   return tried;

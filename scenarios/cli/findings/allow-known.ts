@@ -1,0 +1,111 @@
+/** `replay --allow-known`: a replay fails only for new findings, as `run` does. */
+import type { Finding } from '../../../properties/finding.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import { exitCodes } from '../../../reports/result/verdict.ts';
+import { columns, wrap } from '../../../reports/words/figures.ts';
+import { describeSources } from '../../engine/campaign/campaign.ts';
+import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
+import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import { knownFile } from '../../engine/findings/known-names.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
+import { sourceOf, type ScenarioDescription } from '../../engine/project/scenario-ref.ts';
+import { violationOf } from '../../engine/replay/shrunk-repro.ts';
+import { reproWithSeed } from '../../engine/replay/with-seed.ts';
+import {
+  isSameViolation,
+  recordedSought,
+  soughtOf,
+  type FoundViolation,
+} from '../../engine/run/same-violation.ts';
+import { identityOf, idOf } from '../../engine/sources/identity.ts';
+import { SourceFiles } from '../../engine/sources/source-files.ts';
+import { readKnown } from './known.ts';
+
+type Subject = Pick<ReplayOptions, 'ref' | 'watchdogMs'>;
+
+interface Judged {
+  readonly finding: Finding;
+  readonly isKnown: boolean;
+}
+
+export class KnownInReplay {
+  readonly #accepted: ReadonlySet<string>;
+  readonly #outlet: Outlet;
+  #allowed: readonly Finding[] = [];
+  #described: Promise<readonly ScenarioDescription[]> | undefined;
+
+  private constructor(accepted: ReadonlySet<string>, outlet: Outlet) {
+    this.#accepted = accepted;
+    this.#outlet = outlet;
+  }
+
+  /** Without a file, nothing is known. @throws InputError BAD_KNOWN_FINDINGS */
+  static async read(outlet: Outlet): Promise<KnownInReplay> {
+    const known = await readKnown();
+    return new KnownInReplay(new Set(known.flatMap(({ fingerprints }) => fingerprints)), outlet);
+  }
+
+  /** Says whether the findings of a replay are known. Takes and returns its exit code. */
+  async judge(replayed: Replayed, what: ReplayOptions, code: number): Promise<number> {
+    if (code !== exitCodes.violated) return code;
+    const judged = await this.#judged(replayed, what);
+    const fresh = judged.find(({ isKnown }) => !isKnown);
+    if (fresh !== undefined) {
+      const why = this.#accepted.size === 0 ? 'no finding has been accepted' : 'it is not';
+      this.#say(
+        `New: the finding of ${fresh.finding.property} fails the replay, because ${why} in ${knownFile}.`,
+      );
+      return code;
+    }
+    this.#allowed = judged.map(({ finding }) => finding);
+    const mayHaveMore = what.repro === null || replayed.result.wentPast !== undefined;
+    const more = mayHaveMore ? ' The seed may have other findings, which only run lists.' : '';
+    this.#say(`Known: this replay fails only with what is in ${knownFile}.${more}`);
+    return exitCodes.held;
+  }
+
+  /** Whether the replay has shown this violation as a known one. If not, another may have hidden it. */
+  hasAllowed(violation: FoundViolation): boolean {
+    const sought = { ...recordedSought(violation), id: violation.id };
+    return this.#allowed.some((finding) => isSameViolation(soughtOf(finding), sought));
+  }
+
+  /**
+   * Replays the repro with each seed, because a fingerprint may need the timeline.
+   * @param seeds with these, the repro has failed
+   * @returns null if none has a new finding
+   */
+  async firstNewSeed(
+    seeds: readonly number[],
+    { repro, ...subject }: Subject & { readonly repro: Repro },
+    stop: AbortSignal,
+  ): Promise<number | null> {
+    for (const seed of seeds) {
+      if (this.#accepted.size === 0 || stop.aborted) return seed;
+      const what = { ...subject, seed, repro: reproWithSeed(repro, seed), isOtherSeed: true };
+      const judged = await this.#judged(await replayRun(what, acquireWorker), subject);
+      // A failure that does not come again cannot be called known.
+      if (judged.length === 0 || judged.some(({ isKnown }) => !isKnown)) return seed;
+    }
+    if (seeds.length > 0) this.#say(`Known: these runs fail only with what is in ${knownFile}.`);
+    return null;
+  }
+
+  async #judged(replayed: Replayed, { ref, watchdogMs }: Subject): Promise<readonly Judged[]> {
+    this.#described ??= describeSources([sourceOf(ref)], acquireWorker, watchdogMs);
+    const scenario = (await this.#described).find(({ name }) => name === ref.name);
+    const sources = new SourceFiles(scenario?.folders);
+    return replayed.result.findings.map((found) => {
+      // In a campaign, each finding of programs has an id. Only then is it also known by its line.
+      const finding = scenario?.ofPrograms
+        ? { ...found, id: found.id ?? idOf(ref.name, found, sources) }
+        : found;
+      const run = { ...violationOf(replayed.result, replayed, found), finding, repro: null, file: null };
+      return { finding, isKnown: identityOf(run, sources).matches.some((one) => this.#accepted.has(one)) };
+    });
+  }
+
+  #say(text: string): void {
+    this.#outlet.say(['', ...wrap(text, columns)]);
+  }
+}
