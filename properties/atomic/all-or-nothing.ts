@@ -101,7 +101,7 @@ function lastingAreas(
     .filter((area) => isAmong(area, usual) && !(isLog(area) && !isAmong(area, roles.read)));
 }
 
-/** The commit of a transaction says nothing, so its first write stands for it. */
+/** A `COMMIT` means little to a reader, so a finding shows the first write of its transaction. */
 function writeOf(commit: Step, { steps }: Outcome): Step {
   if (commit.writes.length > 0) return commit;
   const own = steps.filter(

@@ -52,7 +52,7 @@ export function common(some: readonly string[], others: readonly string[]): read
   return some.filter((area) => isAmong(area, others));
 }
 
-/** By the names that teams give to such tables. */
+/** Guesses from its name whether an area is an audit log or the like. */
 export function isLog(area: string): boolean {
   return /audit|(?<!cata|b|dia)logs?\b|log_|event|histor|activit|metric|analytic/.test(shownArea(area));
 }

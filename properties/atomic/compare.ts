@@ -24,7 +24,7 @@ export interface Comparison {
   readonly ignoresPayloads?: boolean;
 }
 
-/** A second write of the same values raises it, too. */
+/** Version fields. They rise even if a second write stores the same values. */
 const VERSION = /^_*(v|ver|version|rev|revision|lock_?version)$/i;
 
 /** @param notMade the requests that `reference` lacks, because they were refused together */
@@ -63,7 +63,7 @@ export function countsIn(
   const leftOut = [
     ...roles.queues,
     ...strayAreas(outcomes),
-    // A key has less time left in an order than together.
+    // An order takes longer, so a key may count as short-lived there and not in the run together.
     ...outcomes.flatMap(({ changes }) => changes.filter(isShortLived).map(({ area }) => area)),
     ...handledAreas(
       together.outcome,
@@ -79,7 +79,10 @@ export function countsIn(
     !leftOut.includes(area) && !(isTemporary && notMade.length > 0 && !roles.caches.includes(area));
 }
 
-/** Background work has written these. If requests write there too, it must have written equally often. */
+/**
+ * The areas that background work has written. One that requests write too is left out only if background
+ * work wrote it more often in one of the runs.
+ */
 function strayAreas(outcomes: readonly [Outcome, Outcome]): readonly string[] {
   const caused = areasIn(outcomes.flatMap(causedSteps), 'commits');
   const [some, others] = outcomes.map(({ steps }) =>
@@ -154,8 +157,8 @@ export function readAmong(items: readonly Item[], view: View, { read }: Roles): 
 }
 
 /**
- * An absent entry is no difference. A present one must be that of the order, or of the order that fills it
- * last.
+ * Whether a cache holds a wrong value. An absent entry is never wrong. A present one must equal that of the
+ * reference or, if the reference has none, that of some order.
  */
 function hasStaleEntry(
   { runs, roles, together, orders }: Comparison,

@@ -12,7 +12,7 @@ export interface Counter {
   readonly to: number;
 }
 
-/** Two requests do not take more numbers. */
+/** The most numbers that two requests take from one counter. */
 const STEP_MAX = 4;
 const NUMBER_FIELD = /^_?id$|number|(^|_)(no|nr|num|seq|ref)$|[a-z](No|Nr|Num|Seq|Ref)$|reference/i;
 

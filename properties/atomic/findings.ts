@@ -88,7 +88,7 @@ export function toldRace(
     name,
     violation: {
       rule: 'race',
-      // One line for two steps is that of a helper, which other races share.
+      // If two steps have the same line, it is in a helper. Other races share it, so it names none.
       subject:
         writeAt === '' || (readAt === writeAt && steps?.[0] !== steps?.[1]) ? name : `${readAt} ${writeAt}`,
       ...(writeAt !== '' && { place: writeAt }),

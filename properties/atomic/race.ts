@@ -49,7 +49,7 @@ export interface RaceFacts {
 
 export interface Race {
   /**
-   * - `responses`: the callers were told what no order tells them.
+   * - `responses`: no order gives these responses.
    * - `read`, `unread`: data differs that requests read, or only other data.
    * - `repeat`: B only repeats A, and only a status differs.
    */
@@ -145,7 +145,7 @@ export function* judgeRace(
   };
 }
 
-/** A request is refused, whatever its status, if it writes nothing and says what it says in neither order. */
+/** A success counts as a refusal if it wrote nothing, and in both orders it writes and has another body. */
 function withRefusals(together: Outcome, orders: readonly Outcome[]): Outcome {
   const gistOf = (body: string): string => body.replace(/[\w+/=.-]*\d[\w+/=.-]*/g, '');
   const writesIn = ({ steps }: Outcome, side: number): boolean =>

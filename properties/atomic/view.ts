@@ -19,11 +19,11 @@ export interface Noise {
   readonly randomFields: ReadonlySet<string>;
 }
 
-type NameOf = (id: string) => string;
+type ShowId = (id: string) => string;
 
-/** An id is told from others by its rows, their rows, and theirs. */
+/** Ids are distinguished by the rows that are at most this many references away. */
 const ROUNDS = 3;
-const anyId: NameOf = () => '<id>';
+const anyId: ShowId = () => '<id>';
 
 export function fieldName({ area }: Item, { path }: Field): string {
   return `${area} ${path}`;
@@ -73,27 +73,27 @@ export class View {
     return item.action !== 'changed' || this.fieldsOf(item).length > 0;
   }
 
-  valueOf(item: Item, field: Field, nameOf = anyId): string {
+  valueOf(item: Item, field: Field, showId = anyId): string {
     const name = fieldName(item, field);
     if (field.after === undefined) return '(none)';
     if (this.#noise.randomFields.has(name) && field.after !== null) return '<random>';
     const isAmount = item.action === 'changed' && /^-?[\d.]+$/.test(String(field.after));
-    return this.render(field.after, isAmount ? null : name, nameOf);
+    return this.render(field.after, isAmount ? null : name, showId);
   }
 
   /** `orders 7`, `cart:<id>`, `POST /charges` */
-  titleOf({ kind, area, name, key }: Item, nameOf = anyId): string {
-    const title = kind === 'record' ? name : this.render(name, area, nameOf);
+  titleOf({ kind, area, name, key }: Item, showId = anyId): string {
+    const title = kind === 'record' ? name : this.render(name, area, showId);
     if (key === undefined) return title;
     const values = isObject(key) ? Object.values(key) : [key];
-    return `${title} ${values.map((one) => this.render(one, area, nameOf)).join('/')}`;
+    return `${title} ${values.map((one) => this.render(one, area, showId)).join('/')}`;
   }
 
-  lineOf(item: Item, nameOf = anyId): string {
+  lineOf(item: Item, showId = anyId): string {
     const fields = this.fieldsOf(item).map(
-      (field) => `${this.render(field.path, item.area, nameOf)}=${this.valueOf(item, field, nameOf)}`,
+      (field) => `${this.render(field.path, item.area, showId)}=${this.valueOf(item, field, showId)}`,
     );
-    return `${item.area} ${this.titleOf(item, nameOf)} ${item.action} ${fields.sort().join(' ')}`;
+    return `${item.area} ${this.titleOf(item, showId)} ${item.action} ${fields.sort().join(' ')}`;
   }
 
   idsIn(item: Item): ReadonlySet<string> {
@@ -111,10 +111,10 @@ export class View {
     const holders = new Map<string, Item[]>();
     for (const item of telling) for (const id of this.idsIn(item)) addAt(holders, id, item);
     let names = new Map<string, string>();
-    const nameOf: NameOf = (id) => `<${names.get(id) ?? ''}>`;
+    const showId: ShowId = (id) => `<${names.get(id) ?? ''}>`;
     for (let round = 0; round < ROUNDS; round += 1) {
       const seenFrom = (id: string, item: Item): string =>
-        this.lineOf(item, (other) => (other === id ? '<self>' : nameOf(other)));
+        this.lineOf(item, (other) => (other === id ? '<self>' : showId(other)));
       names = new Map(
         [...holders].map(([id, own]) => [
           id,
@@ -128,7 +128,7 @@ export class View {
       );
     }
     return telling
-      .map((item) => this.lineOf(item, nameOf))
+      .map((item) => this.lineOf(item, showId))
       .sort()
       .join('\n');
   }
@@ -137,9 +137,9 @@ export class View {
    * The order within a list does not count: two requests may append to two lists in different orders.
    * @param field names the numbers that a counter has given out; null: it has none
    */
-  render(given: Json, field: string | null, nameOf = anyId): string {
+  render(given: Json, field: string | null, showId = anyId): string {
     const value = opened(given);
-    const inner = (one: Json): string => this.render(one, field, nameOf);
+    const inner = (one: Json): string => this.render(one, field, showId);
     if (Array.isArray(value)) return `[${value.map(inner).sort().join(', ')}]`;
     if (isObject(value))
       return `{${Object.entries(value)
@@ -148,10 +148,10 @@ export class View {
         .join(', ')}}`;
     const { isGenerated, issued } = this.#noise;
     const named = (digits: string): string =>
-      issued.has(Number(digits)) ? nameOf(`${field} ${digits}`) : digits;
+      issued.has(Number(digits)) ? showId(`${field} ${digits}`) : digits;
     const shown = (token: Token): string => {
       if (token.type === 'gap') return token.text;
-      if (isGenerated(token)) return token.type === 'time' ? '<time>' : nameOf(token.text);
+      if (isGenerated(token)) return token.type === 'time' ? '<time>' : showId(token.text);
       return field === null || issued.size === 0 || token.type === 'time'
         ? token.text
         : token.text.replace(/\d+/g, named);

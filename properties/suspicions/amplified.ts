@@ -71,9 +71,9 @@ function hasPaused({ at, answeredAt, hasFailed }: Request, next: Request): boole
 const STEPS_MAX = 4;
 
 function foundOf(log: CallLog, call: LoggedCall, most: number): Found {
-  const nameOf = (host: number): string => log.serviceOf(host).name;
+  const serviceName = (host: number): string => log.serviceOf(host).name;
   const stepOf = ({ taken, facts, server }: Request): string =>
-    `${nameOf(taken.from)} → ${nameOf(server)}: ${facts.shape}`;
+    `${serviceName(taken.from)} → ${serviceName(server)}: ${facts.shape}`;
   const steps = [...groupBy(call.requests, stepOf)].sort(([, a], [, b]) => b.length - a.length);
   const [, commonest] = steps[0]!;
   const { length } = call.requests;

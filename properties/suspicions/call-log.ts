@@ -228,11 +228,11 @@ export class CallLog {
         ? request.facts.kind === 'command' && facts.error !== undefined && facts.isExpected !== true
         : status >= 500 || status === 429;
     if (isError) request.hasFailed = true;
-    // A stub that has failed has said what it did.
+    // The note `stubFailed` may have logged its write already.
     else if (request.facts.kind === 'http' && !this.#posted.has(request)) this.#carriedOut(request);
   }
 
-  /** Only counts at an outside service. Of other services, the log has the writes that they make. */
+  /** Logs a request to an outside service as a write. Other services make their own writes in the log. */
   #carriedOut(request: Request): void {
     const { taken, parent, server, status } = request;
     const to = this.serviceOf(server);

@@ -56,7 +56,7 @@ export function learnParts(log: CallLog, baseline: readonly LoggedCall[]): PartH
   return { functions, background: [...new Set(usual.map(({ step }) => step))] };
 }
 
-/** A few calls may lack a step, if as many writes of it have gone to other causes. */
+/** The steps that all calls make. A few may lack one, if its missing writes were credited to other causes. */
 function stepsOfAll(log: CallLog, calls: readonly LoggedCall[]): readonly string[] {
   const steps = groupBy(
     calls.flatMap((call) => [...changesOf(call)]),
@@ -192,7 +192,7 @@ function halfOf(call: LoggedCall, parts: readonly Part[]): Half | null {
   const tried = numbered(call.writes);
   const changed = changesOf(call);
   const has = parts.map(({ steps }) => steps.some((step) => tried.has(step)));
-  // If it went on after a part, that may have been its way to give up.
+  // A skipped part does not count if a later one was written: the call may have left it out on purpose.
   const lacking = parts.filter(({ before }, i) => !has[i] && !before.some((later) => has[later]));
   const made = parts.flatMap((part) => {
     const write = part.steps.map((step) => changed.get(step)).find((one) => one?.isSure);

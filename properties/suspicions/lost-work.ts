@@ -25,7 +25,7 @@ export function howItWasLost(log: CallLog, call: LoggedCall, lastCommit: Request
   return evidence.filter(({ at }) => call.end !== null && at > call.end.at);
 }
 
-/** One that hit the request itself says most, then one on its hosts. */
+/** Prefers a fault on the request's connection, then one on its hosts, then the next one. */
 function faultAfter({ troubles }: CallLog, { at, taken, server, hasFailed }: Request): Trouble | undefined {
   const later = troubles.filter(
     ({ fromUs, isMild, began }) => fromUs >= at && !isMild && began !== undefined,

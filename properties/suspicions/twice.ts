@@ -121,7 +121,7 @@ function pairsIn(writes: readonly Write[], keyOf: (write: Write) => string): rea
   );
 }
 
-/** Not if the receiver can tell that it is one, or if a removal may have taken one of the two back. */
+/** False if the receiver can recognise the repeat, or if a removal may have undone one of the two. */
 function isRepeat(log: CallLog, [first, second]: Pair): boolean {
   if (first.idempotencyKey !== undefined && first.idempotencyKey === second.idempotencyKey) return false;
   const statuses = [first.request.status, second.request.status];

@@ -68,7 +68,7 @@ export class Activity {
       if (phase === 'all') this.#healedUs = at;
     },
     loopRan: ({ place }, { node, at }) =>
-      this.#last.set(keyOf({ ...this.#nameOf('timer', node, node), place }), { node, at }),
+      this.#last.set(keyOf({ ...this.#workName('timer', node, node), place }), { node, at }),
     connectionOpened: ({ connection, peer: server }, { node: client, at }) => {
       this.#connections.set(connection, {
         client,
@@ -77,7 +77,7 @@ export class Activity {
         open: null,
         isDead: false,
       });
-      const key = keyOf(this.#nameOf('connection', client, server));
+      const key = keyOf(this.#workName('connection', client, server));
       this.#last.set(key, { node: client, at });
       addAt(this.#opened, key, at);
     },
@@ -89,7 +89,7 @@ export class Activity {
     requestTaken: (taken, { node: server, at }) => {
       const facts = factsOfRequest(taken);
       const keyAs = (kind: 'poll' | 'subscription'): string => {
-        const key = keyOf({ ...this.#nameOf(kind, taken.from, server), request: requestName(facts, kind) });
+        const key = keyOf({ ...this.#workName(kind, taken.from, server), request: requestName(facts, kind) });
         this.#last.set(key, { node: taken.from, at });
         return key;
       };
@@ -119,7 +119,7 @@ export class Activity {
     const key = keyOf(name);
     const has = ({ subscriptions, open, client, server }: Connection): boolean =>
       name.kind === 'connection'
-        ? keyOf(this.#nameOf('connection', client, server)) === key
+        ? keyOf(this.#workName('connection', client, server)) === key
         : subscriptions.has(key) || open?.poll === key || open?.stream === key;
     return [...this.#connections.values()].filter((one) => !one.isDead && has(one)).length;
   }
@@ -169,7 +169,7 @@ export class Activity {
     return serviceNameAt(this.#plan.services, host);
   }
 
-  #nameOf(kind: WorkName['kind'], client: number, server: number): WorkName {
+  #workName(kind: WorkName['kind'], client: number, server: number): WorkName {
     return { kind, service: this.#serviceOf(client), peer: this.#serviceOf(server), request: '', place: '' };
   }
 }

@@ -18,7 +18,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
     settleMs: withinUs / 1_000,
     watch(context) {
       const calls = Calls.of(context);
-      const nameOf = namesOf(context);
+      const hostName = namesOf(context);
       const hangs = new Hangs(context);
       const { overdue } = calls;
       let healedUs = Infinity;
@@ -36,15 +36,15 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
         const since = hasHadFaults
           ? `the faults have been over for ${wholeSeconds(at - healedUs)}`
           : 'there was no fault';
-        const waited = `${nameOf(node)} has waited for ${wholeSeconds(at - fromUs)}, and ${since}.`;
-        // A missing time limit is common. As a kind of its own, it hides no promise that a package has lost.
+        const waited = `${hostName(node)} has waited for ${wholeSeconds(at - fromUs)}, and ${since}.`;
+        // A missing time limit is common. It has its own rule, so that it cannot hide a lost promise.
         const silent = hangs.silenceOf(call, silenced);
         const hang =
           silent === undefined
             ? { rule: 'never-ends', message: `A call of ${shownCall(name)} never ends. ${waited}` }
             : {
                 rule: 'no-time-limit',
-                message: `A call of ${shownCall(name)} has no timeout. ${waited} A connection from ${nameOf(silent.client)} to ${nameOf(silent.server)} had gone silent.`,
+                message: `A call of ${shownCall(name)} has no timeout. ${waited} A connection from ${hostName(silent.client)} to ${hostName(silent.server)} had gone silent.`,
               };
         context.fail({
           ...hang,

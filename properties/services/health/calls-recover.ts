@@ -20,7 +20,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
     settleMs: 0,
     watch(context) {
       const calls = Calls.of(context);
-      const nameOf = namesOf(context);
+      const hostName = namesOf(context);
       const streaks = new Streaks(withinUs);
       const hangs = new Hangs(context);
       const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
@@ -39,12 +39,12 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         const first = streak[0]!;
         const last = streak.at(-1)!;
         const { name, client } = last;
-        const tried = `${nameOf(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
+        const tried = `${hostName(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
         const lastCall = `The last call ${last.trouble!.text}`.replace(/\.?$/, '.');
         const when = hasHadFaults ? 'After the faults were over' : 'Without any fault';
         const silence = hangs.silenceOf(last, streaks.silences);
         firstName ??= name;
-        // Many programs keep a silent connection. As a kind of its own, that hides no other cause.
+        // Many programs keep a silent connection. That has its own rule, so it cannot hide other causes.
         const failure =
           silence === undefined
             ? {
@@ -53,7 +53,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
               }
             : {
                 rule: 'after-silence',
-                message: `${shownCall(name)} does not recover after a connection from ${nameOf(silence.client)} to ${nameOf(silence.server)} has gone silent. ${when}, ${tried}. ${lastCall}`,
+                message: `${shownCall(name)} does not recover after a connection from ${hostName(silence.client)} to ${hostName(silence.server)} has gone silent. ${when}, ${tried}. ${lastCall}`,
               };
         context.fail({
           ...failure,
@@ -84,7 +84,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
           },
           completed(o, e) {
             if (calls.ended !== null) judge(calls.ended);
-            // Only now may it forget the requests of the call.
+            // This comes last, because `hangs` forgets the requests of the call.
             hangs.on.completed!(o, e);
           },
         },

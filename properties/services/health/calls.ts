@@ -72,10 +72,10 @@ export class Calls implements Watch {
   /** Those of them that it has reported. */
   readonly hung = new Set<number>();
   readonly #unanswered = new Map<string, Answer>();
-  readonly #nameOf: (host: number) => string;
+  readonly #hostName: (host: number) => string;
 
-  constructor(nameOf: (host: number) => string) {
-    this.#nameOf = nameOf;
+  constructor(hostName: (host: number) => string) {
+    this.#hostName = hostName;
   }
 
   static of(context: WatchContext): Calls {
@@ -125,7 +125,10 @@ export class Calls implements Watch {
   /** @param error with which the call then rejected. It often has the cause */
   troubleOf({ status, server, line }: Answer, error?: string): Trouble {
     const failed = error === undefined ? '' : `, and failed with ${error}`;
-    return { kind: 'server-error', text: `got ${status} from ${this.#nameOf(server)} for ${line}${failed}` };
+    return {
+      kind: 'server-error',
+      text: `got ${status} from ${this.#hostName(server)} for ${line}${failed}`,
+    };
   }
 
   #forget({ node }: Envelope): void {

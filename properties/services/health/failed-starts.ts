@@ -41,7 +41,7 @@ export class FailedStarts {
     this.#verdicts = verdicts;
   }
 
-  /** Call `died` before these hear of the same end. */
+  /** Call `died` before these handlers get the note of the same exit. */
   readonly on: Handlers = {
     ...this.#faults.on,
     listened: (_, { node }) => {

@@ -11,7 +11,7 @@ const RESTS_LEAST = 3;
 const PLENTY = 30;
 /** After the last round, less is enough. */
 const ENOUGH = 12;
-/** No pool is meant to hold open transactions, and a leak ends at its size. */
+/** Fewer suffice for open transactions: no pool should hold any, and its size limits their number. */
 const ENOUGH_TRANSACTIONS = 3;
 /** A bounded store, such as a timer for each of 50 keys, grows slower and slower. A leak keeps its rate. */
 const RATE_KEPT = 0.75;
@@ -25,16 +25,16 @@ export interface Series {
   readonly counts: readonly number[];
 }
 
-export function keyOf({ host, resource, what, place, within }: OpenResources): string {
+export function resourceKey({ host, resource, what, place, within }: OpenResources): string {
   return JSON.stringify([host, resource, what, place, within]);
 }
 
 /** @param rests the first is before any round */
 export function seriesOf(rests: readonly Rest[]): readonly Series[] {
-  const counts = rests.map(({ held }) => new Map(held.map((one) => [keyOf(one), one.count])));
+  const counts = rests.map(({ held }) => new Map(held.map((one) => [resourceKey(one), one.count])));
   return (rests.at(-1)?.held ?? []).map((held) => ({
     held,
-    counts: counts.map((at) => at.get(keyOf(held)) ?? 0),
+    counts: counts.map((at) => at.get(resourceKey(held)) ?? 0),
   }));
 }
 
@@ -62,6 +62,6 @@ export function growsSteadily({ held, counts }: Series, rests: readonly Rest[]):
 
 /** Whether it is still there after a longer rest. */
 export function isLeft({ held, counts }: Series, later: Rest): boolean {
-  const left = later.held.find((one) => keyOf(one) === keyOf(held))?.count ?? 0;
+  const left = later.held.find((one) => resourceKey(one) === resourceKey(held))?.count ?? 0;
   return left >= LEFT * counts.at(-1)!;
 }

@@ -94,8 +94,8 @@ function violationOf(
   silence: Silence | undefined,
   now: { readonly at: number; readonly node: number },
 ): Violation {
-  const nameOf = namesOf(context);
-  const host = nameOf(server);
+  const hostName = namesOf(context);
+  const host = hostName(server);
   const line = requestLine(taken);
   const { request } = taken;
   const waited = `${host} has waited for ${wholeSeconds(now.at - takenUs)}, long after its client gave up and the faults were over.`;
@@ -109,7 +109,7 @@ function violationOf(
       : {
           rule: 'no-time-limit',
           topic: `${serviceOf(context, server)} to ${serviceOf(context, silence.server)}`,
-          message: `The handler of ${line} has no timeout. ${waited} A connection from ${host} to ${nameOf(silence.server)} had gone silent.`,
+          message: `The handler of ${line} has no timeout. ${waited} A connection from ${host} to ${hostName(silence.server)} had gone silent.`,
         };
   return {
     ...hang,

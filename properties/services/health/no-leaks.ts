@@ -15,13 +15,13 @@ import {
   wholeSeconds,
   type Exceptions,
 } from './check.ts';
-import { growsSteadily, isLeft, keyOf, seriesOf, type Series } from './growth.ts';
+import { growsSteadily, isLeft, resourceKey, seriesOf, type Series } from './growth.ts';
 
 type Rest = ObservationOf<'rested'> & { readonly at: number };
 
 const id = 'no-leaks';
 
-/** The earlier ones often bring the later ones along. */
+/** In order of precedence: a leak of an earlier kind often causes leaks of the later ones. */
 const words: {
   readonly [R in OpenResources['resource']]: (what: string) => readonly [things: string, made: string];
 } = {
@@ -104,7 +104,7 @@ function reported(
   const { host: node, resource, what, place, within } = held;
   const [things, made] = words[resource](what);
   const lines = [place, within].filter((line) => line !== '');
-  const at = (rest: Rest): OpenResources => rest.held.find((one) => keyOf(one) === keyOf(held))!;
+  const at = (rest: Rest): OpenResources => rest.held.find((one) => resourceKey(one) === resourceKey(held))!;
   const grown = counts.findIndex((count) => count > counts[0]!);
   const call = callOf(at(rounds[grown]!).cause);
   const where = lines.length === 0 ? '' : ` They are ${made} at ${lines.join(', through ')}.`;

@@ -1,4 +1,4 @@
-/** Something that has stopped is seen to have stopped within this time, however seldom it came. */
+/** Even a frequent event counts as over only after this much silence. */
 const QUIET_LEAST_US = 3_000_000;
 const GAPS = 3;
 /** Events that are this close count as one. */

@@ -17,14 +17,14 @@ export function replicasUsed(rules: SuspicionRules, withinUs: number): Property 
     settleMs: 0,
     watch(context) {
       const rotations = new Rotations(context.programs ?? { services: [], rotations: [] });
-      const nameOf = namesOf(context);
+      const hostName = namesOf(context);
       const suspect = reporter(context, 'replicas', rules);
       const report = ({ sender: node, service, sinceUs, lastUs: at, requests, left }: Spread): void => {
-        const names = [...left].map(nameOf).join(', ');
+        const names = [...left].map(hostName).join(', ');
         const sent = `sent ${requests} requests to ${service} in ${wholeSeconds(at - sinceUs)}, and none to ${names}`;
         const violation = {
           rule: 'left-out',
-          message: `${nameOf(node)} never uses ${names} again. After the faults were over, it ${sent}.`,
+          message: `${hostName(node)} never uses ${names} again. After the faults were over, it ${sent}.`,
           expected: side('all replicas get requests', 'Without faults, it uses them in turn.'),
           observed: side(`${names} got none`, 'It may keep an old address, or take a replica for dead.'),
           evidence: [{ at, node, text: `had ${sent}` }],

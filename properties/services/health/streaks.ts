@@ -5,7 +5,7 @@ import { collectSilences, type Silence } from './silences.ts';
 
 /** A connection that a fault broke may fail once, and a pool has several. */
 const TRIES_LEAST = 8;
-/** So many tries a plan has of each function. */
+/** A plan tries each function this many times. */
 export const TRIES_MAX = 40;
 
 /** Broken calls of one function by one client, without another result in between. */

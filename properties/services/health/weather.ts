@@ -90,7 +90,7 @@ export class Weather implements Watch {
     return costs.reduce((sum, us) => sum + us, 0);
   }
 
-  /** Whether another fault than a deployment may have kept this host from ending since then. */
+  /** Whether a fault other than a deployment may have kept this host from ending since then. */
   hasHeldUp(fromUs: number, host: number, peers: readonly number[]): boolean {
     const isSilent = ({ client, server }: Silence): boolean => {
       const ends = [client, server];

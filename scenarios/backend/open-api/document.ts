@@ -105,7 +105,7 @@ export class ApiDocument {
     if (!this.#byFile.has(file)) {
       if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
         refuse(shownPath(from), `the reference ${reference} leads to no file`);
-      this.#byFile.set(file, parsed(textOf(file), shownPath(file)));
+      this.#byFile.set(file, parsed(readText(file), shownPath(file)));
       this.#walk(this.#byFile.get(file), shownPath(file), file);
     }
     return this.#byFile.get(file);
@@ -130,12 +130,12 @@ export class ApiDocument {
 }
 
 function contentOf(file: string): unknown {
-  if (!/^\.[cm]?js$/.test(extname(file))) return parsed(textOf(file), shownPath(file));
+  if (!/^\.[cm]?js$/.test(extname(file))) return parsed(readText(file), shownPath(file));
   const exported = require(file) as Part;
   return exported['default'] ?? exported;
 }
 
-function textOf(file: string): string {
+function readText(file: string): string {
   const { size } = statSync(file);
   if (size > BYTES_MAX) refuseSize(shownPath(file), size);
   return decodeText(readFileSync(file));

@@ -43,7 +43,7 @@ export class Values {
   readonly #document: ApiDocument;
   readonly #random: Words;
   readonly #id: string;
-  /** The shares of optional fields that are sent, and of examples that are taken, count in halves. */
+  /** Two shares, each 0, 1 or 2 halves: of the optional fields to send, and of the examples to take. */
   readonly #optional: number;
   readonly #examples: number;
   readonly #reuses: boolean;

@@ -2,10 +2,10 @@
 import { group, min, rollup } from 'd3-array';
 import type { Words } from '../../../sim/distributions.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { keyOf } from '../services/journeys/journey.ts';
+import { fieldKey } from '../services/journeys/journey.ts';
 import { isPassword } from './credentials.ts';
 import type { Exchange } from './har.ts';
-import { creates, hasSucceeded, isLogin, methodOf, nameOf, writes } from './operations.ts';
+import { creates, hasSucceeded, isLogin, methodOf, operationName, writes } from './operations.ts';
 
 export interface Chosen {
   readonly value: string;
@@ -25,7 +25,7 @@ const uniqueName =
   /^(x-)?(user_?name|login|handle|nick(name)?|name|title|slug|code|sku|key|_?id|identifier|alias|domain|idempotency.?key|\w*request.?(id|key))$/i;
 const longerName = /(?<!(class|type|field|table|method|event)_?)(name|slug|code|key)$/i;
 
-/** A field is a setting only in a recording with so many requests that have it. */
+/** A field counts as a setting only if at least this many requests have it. */
 const SETTING_LEAST = 8;
 
 /**
@@ -39,7 +39,7 @@ export function settingsOf(sent: readonly (readonly Field[])[]): ReadonlySet<str
     ([first]) => first!.step,
     ({ value }) => value,
   );
-  const settings = [...group(uses, keyOf)].filter(
+  const settings = [...group(uses, fieldKey)].filter(
     ([, [first, ...later]]) =>
       later.length + 1 >= Math.max(SETTING_LEAST, sent.length / 2) &&
       first!.step === firstUses.get(first!.value) &&
@@ -90,7 +90,11 @@ function createsAgain(earlier: Exchange, later: Exchange): boolean {
       )
       .map(({ value }) => value)
       .join();
-  return creates(later) && nameOf(earlier) === nameOf(later) && parentsOf(earlier) === parentsOf(later);
+  return (
+    creates(later) &&
+    operationName(earlier) === operationName(later) &&
+    parentsOf(earlier) === parentsOf(later)
+  );
 }
 
 function likelyUnique(own: readonly Field[], isUsedAgain: (value: string) => boolean): ReadonlySet<string> {

@@ -3,9 +3,9 @@ import { group, sort } from 'd3-array';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { keyOf, type Link } from '../services/journeys/journey.ts';
+import { fieldKey, type Link } from '../services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
-import { argumentsOf, creates, nameOf, resultTypeOf } from './operations.ts';
+import { argumentsOf, creates, operationName, resultTypeOf } from './operations.ts';
 import { isId, likeness, ownerNames, thingsIn, type Thing } from './things.ts';
 
 export interface GuessedLink extends Link {
@@ -41,7 +41,7 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Gues
       const candidates = given.get(field.value);
       const sources = candidates ? sourcesOf(field, wanted(field), exchange.source, candidates) : [];
       const [from, ...others] = sources.slice(0, 1 + OTHERS_MAX).map((one) => one.from);
-      return from === undefined ? [] : [{ key: keyOf(field), value: field.value, from, others }];
+      return from === undefined ? [] : [{ key: fieldKey(field), value: field.value, from, others }];
     });
     for (const { value } of sent) if (!given.has(value) && !/^\d+$/.test(value)) ofClients.add(value);
     const sentByValue = group(sent, ({ value }) => value);
@@ -56,7 +56,7 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Gues
   });
 }
 
-/** The request that has made a thing outlasts the lists that show it. */
+/** When there are too many, drops a list that shows the thing before the request that made it. */
 function addCandidate(candidates: Given[], one: Given): void {
   candidates.push(one);
   if (candidates.length <= CANDIDATES_MAX) return;
@@ -66,7 +66,7 @@ function addCandidate(candidates: Given[], one: Given): void {
 
 /** The segments of its path, and the field of GraphQL. */
 function routeNames(exchange: Exchange): readonly string[] {
-  return nameOf(exchange).replaceAll('{id}', '').split(/[ /.]/).slice(1);
+  return operationName(exchange).replaceAll('{id}', '').split(/[ /.]/).slice(1);
 }
 
 function wantedBy(exchange: Exchange): (field: Field) => readonly Thing[] {
@@ -87,7 +87,7 @@ function givenBy(exchange: Exchange, step: number): readonly Given[] {
   const isMade = creates(exchange);
   const type = resultTypeOf(exchange);
   const { response, source } = exchange;
-  return [...group(fieldsOf(response), keyOf)].flatMap(([key, fields]) => {
+  return [...group(fieldsOf(response), fieldKey)].flatMap(([key, fields]) => {
     const first = fields[0]!;
     const names = first.names.map((name, i) => (i === 1 && first.names[0] === 'data' && type) || name);
     const things = thingsIn([...route, ...ownerNames({ ...first, names })]);

@@ -15,7 +15,7 @@ const proves = /pass|pwd|secret|mail|user_?name|grant|code$|(refresh|id)_?token/
  * Requests of one operation have the same name: `POST /orders/{id}/items`, `POST /graphql addItem`.
  * @param ids values that are ids, though they may not look so
  */
-export function nameOf(exchange: Sent, ids: readonly string[] = []): string {
+export function operationName(exchange: Sent, ids: readonly string[] = []): string {
   const segments = exchange.request.target.split('?')[0]!.split('/');
   const isId = (segment: string): boolean =>
     /^\d|%|@/.test(segment) ||
@@ -35,7 +35,7 @@ function procedureOf({ request: { target, body } }: Sent): readonly string[] {
 
 /** The name of the step that has sent this live request. */
 export function stepNameOf(sent: Sent, { $journey: steps }: JourneyCall): string {
-  const own = nameOf(sent);
+  const own = operationName(sent);
   const parts = own.split(/[ /]/);
   const fits = (name: string): boolean =>
     name
@@ -74,7 +74,7 @@ export function hasSucceeded({ status, request, response }: Exchange): boolean {
 
 /** Such a request names an account that exists, and makes none. */
 export function isLogin(exchange: Exchange): boolean {
-  const name = nameOf(exchange).split(/[/ ]/).slice(-2).join(' ');
+  const name = operationName(exchange).split(/[/ ]/).slice(-2).join(' ');
   if (/regist|sign[_-]?up/i.test(name)) return false;
   if (/log[_-]?in|sign[_-]?in|authenticate/i.test(name)) return true;
   const changesAccount = /reset|chang|(password|user|account|customer|member)s?$/i.test(name);
@@ -87,7 +87,7 @@ export function isLogin(exchange: Exchange): boolean {
 
 /** After such a request, the tokens of its login may be of no use. */
 export function endsSession(exchange: Exchange): boolean {
-  return /(log|sign)[_-]?(out|off)|refresh|revoke|^DELETE .*(session|auth\b)/i.test(nameOf(exchange));
+  return /(log|sign)[_-]?(out|off)|refresh|revoke|^DELETE .*(session|auth\b)/i.test(operationName(exchange));
 }
 
 /** For each variable of GraphQL, the argument that takes it: `orderId` for `orderId: $id`. */

@@ -1,6 +1,6 @@
 /** The steps of a recording, with the guesses about them that a dry run may correct. */
 import { fieldsOf } from '../services/journeys/fields.ts';
-import { keyOf, type JourneyStep } from '../services/journeys/journey.ts';
+import { fieldKey, type JourneyStep } from '../services/journeys/journey.ts';
 import type { Chosen } from './fresh.ts';
 import type { Step } from './steps.ts';
 
@@ -94,7 +94,7 @@ export function withRecordedValue(script: Script, at: number): readonly Script[]
   return fieldsOf(step.request)
     .filter((field) => earlier.some(({ value }) => value === field.value))
     .slice(0, TOGGLES_MAX)
-    .map((field) => ({ ...step, settings: [...(step.settings ?? []), keyOf(field)] }))
+    .map((field) => ({ ...step, settings: [...(step.settings ?? []), fieldKey(field)] }))
     .map((changed) => ({ ...script, steps: script.steps.with(at, changed) }));
 }
 

@@ -2,7 +2,7 @@
 import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
 import {
   firstError,
-  keyOf,
+  fieldKey,
   leadsToLogin,
   redirectOf,
   type JourneyStep,
@@ -10,7 +10,7 @@ import {
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { linksOf, type GuessedLink } from './links.ts';
-import { endsSession, hasSucceeded, isLogin, nameOf, writes } from './operations.ts';
+import { endsSession, hasSucceeded, isLogin, operationName, writes } from './operations.ts';
 
 /** Steps name each other by their positions in the recording. */
 export interface Step extends JourneyStep {
@@ -32,8 +32,8 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
   const sent = exchanges.map(({ request }) => fieldsOf(request));
   const settings = settingsOf(sent);
   const isOwn = (field: Field, i: number): boolean =>
-    !settings.has(keyOf(field)) &&
-    !links[i]!.some(({ key, value }) => value === field.value && key === keyOf(field));
+    !settings.has(fieldKey(field)) &&
+    !links[i]!.some(({ key, value }) => value === field.value && key === fieldKey(field));
   const allChosen = chosenValues(
     exchanges,
     sent.map((fields, i) => fields.filter((field) => isOwn(field, i))),
@@ -49,14 +49,14 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
       effect === 'write' ? sent[i]!.filter(({ names }) => choosesBranch.test(names.at(-1) ?? '')) : [];
     const ids = [...links[i]!, ...chosen.filter(({ seemsUnique }) => seemsUnique)].map(({ value }) => value);
     return {
-      name: nameOf(exchange, ids),
+      name: operationName(exchange, ids),
       method,
       request: withoutOrigin(/^(GET|HEAD)$/.test(method) ? { ...request, body: '' } : request),
       links: links[i]!,
       status,
       hasErrors: firstError(request, response) !== undefined,
       leadsToLogin: leadsToLogin(status, response),
-      settings: sent[i]!.map(keyOf).filter((key) => settings.has(key)),
+      settings: sent[i]!.map(fieldKey).filter((key) => settings.has(key)),
       chosen,
       effect,
       logins: cookies.flatMap((cookie) => loginOfCookie.get(cookie) ?? []),

@@ -27,7 +27,7 @@ interface Waiting {
 
 export class CheckTraffic implements SegmentWatcher {
   readonly #nowUs: () => number;
-  readonly #nameOf: (host: number) => string;
+  readonly #hostName: (host: number) => string;
   /** The last peer that has closed or broken a connection, also before the check. */
   #lostPeer: number | null = null;
   /** Requests of the current try, by connection. Null before the first check. */
@@ -35,9 +35,9 @@ export class CheckTraffic implements SegmentWatcher {
   #unanswered: Unanswered | null = null;
   #readAtUs: number | null = null;
 
-  constructor(nowUs: () => number, nameOf: (host: number) => string) {
+  constructor(nowUs: () => number, hostName: (host: number) => string) {
     this.#nowUs = nowUs;
-    this.#nameOf = nameOf;
+    this.#hostName = hostName;
   }
 
   /** A try of a check begins. */
@@ -69,7 +69,7 @@ export class CheckTraffic implements SegmentWatcher {
     if (data !== null) this.#readAtUs = this.#nowUs();
     else if (isEnd && request !== undefined) {
       const did = request.isConnecting ? 'refused' : fin ? 'closed' : 'reset';
-      this.#unanswered = { why: `${this.#nameOf(peer)} ${did} the connection`, untilUs: this.#nowUs() };
+      this.#unanswered = { why: `${this.#hostName(peer)} ${did} the connection`, untilUs: this.#nowUs() };
     }
     if (isEnd || data !== null || type === 'accept') this.#waiting.delete(key);
   }
@@ -84,20 +84,20 @@ export class CheckTraffic implements SegmentWatcher {
     const silences = [...(this.#waiting?.values() ?? [])].map((request) => this.#silenceOf(request));
     const unanswered = silences.findLast((one) => one !== null) ?? this.#unanswered;
     const readAtUs = this.#readAtUs;
-    // The check's own error is about what it has read, if it has read anything.
+    // If the check has read anything, its own error is a verdict on that data.
     if (causes.every(isOwnError)) return readAtUs === null ? (unanswered?.why ?? null) : null;
     if (unanswered !== null && unanswered.untilUs > (readAtUs ?? -Infinity)) return unanswered.why;
     if (causes.some(isAborted)) return 'it timed out';
     // A package may know that its connection has ended, and send nothing.
     if (readAtUs === null && this.#lostPeer !== null && isFromPackage(error))
-      return `its connection to ${this.#nameOf(this.#lostPeer)} had ended`;
+      return `its connection to ${this.#hostName(this.#lostPeer)} had ended`;
     return null;
   }
 
   #silenceOf({ peer, sinceUs }: Waiting): Unanswered | null {
     const nowUs = this.#nowUs();
     if (nowUs - sinceUs < SILENT_US) return null;
-    return { why: `${this.#nameOf(peer)} did not answer`, untilUs: nowUs - REACTION_US };
+    return { why: `${this.#hostName(peer)} did not answer`, untilUs: nowUs - REACTION_US };
   }
 }
 

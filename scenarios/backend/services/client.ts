@@ -44,7 +44,7 @@ export function clientOf(
 ): ClientProcess {
   const kernel = new Kernel(ports, program);
   const client = kernel.service;
-  const traffic = new CheckTraffic(ports.clock.monotonicUs, (host) => nameOf(host, program));
+  const traffic = new CheckTraffic(ports.clock.monotonicUs, (host) => ownHostName(host, program));
   kernel.endpoints.watcher = traffic;
   const warn = (called: string, error: unknown): void => {
     const { name, message } = formatError(error);
@@ -122,7 +122,7 @@ function failingIn(errors: ReadonlyMap<string, string | null>): Pick<ClientState
 }
 
 /** The replicas of a service share its name, and have a longer one each. */
-function nameOf(host: number, { names }: Program): string {
+function ownHostName(host: number, { names }: Program): string {
   const own = [...names].find(([, hosts]) => hosts.length === 1 && hosts[0] === host);
   return own?.[0] ?? `host ${host}`;
 }

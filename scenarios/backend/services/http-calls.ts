@@ -112,7 +112,7 @@ export class HttpCalls {
       body,
       redirect: 'manual',
     });
-    const text = await textOf(answer);
+    const text = await bodyText(answer);
     // Another client may have deleted the thing. Many services answer that with a 500.
     const mayBeGone = answer.status === 404 || answer.status >= 500;
     if (mayBeGone) this.#known.forget(Object.values(call.path ?? {}).at(-1), ownersOf(template));
@@ -201,7 +201,7 @@ function withoutIds(body: unknown): Fields {
 }
 
 /** A stream of events has no end. */
-async function textOf(answer: Response): Promise<string> {
+async function bodyText(answer: Response): Promise<string> {
   if (answer.headers.get('content-type')?.startsWith('text/event-stream') !== true) return answer.text();
   await answer.body?.cancel();
   return '';

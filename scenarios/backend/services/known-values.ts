@@ -101,10 +101,10 @@ export class KnownValues {
    * @param deletes then it spares what others have made, if it can. That may be the user who is logged in
    */
   filled(planned: unknown, deletes: boolean): unknown {
-    return fillIn<Known>(planned, '$known', (known) => this.#valueOf(known, deletes));
+    return fillIn<Known>(planned, '$known', (known) => this.#choose(known, deletes));
   }
 
-  #valueOf({ $known: keys, pick, otherwise }: Known, deletes: boolean): unknown {
+  #choose({ $known: keys, pick, otherwise }: Known, deletes: boolean): unknown {
     const isBold = pick % BOLD_EVERY === 0;
     for (const key of keys) {
       const made = this.#made.get(key) ?? [];

@@ -7,7 +7,7 @@ import { happenedAtUs } from '../run/what-led-to.ts';
 import { isInSlack, type Setup } from './setup.ts';
 
 /**
- * Whether the run has handled the data of the shown finding, and has failed only later, for other data.
+ * Whether the original failure is gone, and another record fails later.
  * A cause must explain the case that the timeline shows, so such a run counts as one that held.
  */
 export function isLaterCase(found: Finding, shown: Finding, setup: Setup, record: RunRecord): boolean {

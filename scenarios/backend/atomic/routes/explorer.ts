@@ -132,7 +132,7 @@ class Explorer {
     );
   }
 
-  /** @param seconds things beside those of the path: the parent of a comment is another comment */
+  /** @param seconds second things of a kind in the path: the parent of a comment is a comment */
   *#filled(draft: HttpCall, path: Path, scope: Scope, seconds: Scope): Script<Draft> {
     const choices: Draft['choices'][number][] = [];
     for (const parameter of path.parameters) {

@@ -43,7 +43,7 @@ export function isJourney(op: unknown): op is JourneyCall {
 }
 
 /** The same in a recorded and a live message. In a path, the name of a field may itself be an id. */
-export function keyOf({ place, names }: Field): string {
+export function fieldKey({ place, names }: Field): string {
   return `${place} ${names.map((name) => (/\d/.test(name) ? '*' : name)).join('.')}`;
 }
 

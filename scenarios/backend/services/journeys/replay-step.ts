@@ -1,6 +1,6 @@
 /** Makes the live request of a recorded step, and compares its response. */
 import { withFields, type Field, type Message } from './fields.ts';
-import { firstError, keyOf, leadsToLogin, type Fresh, type JourneyStep, type Link } from './journey.ts';
+import { firstError, fieldKey, leadsToLogin, type Fresh, type JourneyStep, type Link } from './journey.ts';
 
 export interface LiveResponse extends Message {
   readonly status: number;
@@ -26,9 +26,9 @@ export function liveRequest(step: JourneyStep, at: number, given: Given, all: re
     all.flatMap(([recorded, value, from = 0]) => (from <= at ? [[recorded, value]] : [])),
   );
   return withFields(step.request, (field) => {
-    const link = step.links.find(({ key, value }) => value === field.value && key === keyOf(field));
+    const link = step.links.find(({ key, value }) => value === field.value && key === fieldKey(field));
     if (link !== undefined) return liveValue(link, given)!;
-    return step.settings?.includes(keyOf(field)) === true ? field.value : renamed(field, fresh);
+    return step.settings?.includes(fieldKey(field)) === true ? field.value : renamed(field, fresh);
   });
 }
 
@@ -47,7 +47,7 @@ export function mismatchOf(step: JourneyStep, response: LiveResponse): string | 
 }
 
 function liveValue({ from, value }: Link, given: Given): string | undefined {
-  const alike = given.get(from.step)?.filter((one) => keyOf(one) === from.key) ?? [];
+  const alike = given.get(from.step)?.filter((one) => fieldKey(one) === from.key) ?? [];
   // The set-up has made such a thing, and its place in a list may change. A number may be equal by chance.
   if (!/^\d+$/.test(value) && alike.some((one) => one.value === value)) return value;
   // A live list may be shorter than the recorded one.

@@ -52,7 +52,10 @@ function conditionsOf(filter: Doc): Doc[] {
   );
 }
 
-/** It passes another filter only on its way past a further stage: that filter may guard it. */
+/**
+ * Moves a condition as far up as it can go. It overtakes a `$match` only to pass a further stage, because
+ * that `$match` may drop documents on which the condition throws.
+ */
 function earliest(stages: readonly Doc[], given: Doc): { at: number; condition: Doc } {
   let best = { at: stages.length, condition: given };
   for (let at = stages.length - 1; at >= 0; at -= 1) {
