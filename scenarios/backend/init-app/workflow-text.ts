@@ -59,14 +59,14 @@ jobs:
     steps:
 ${prepare}${build}
       ${restore('again')}
-      - name: Replay them, and forget those that pass now
+      - name: Replay them, and forget those that pass now or are known
         run: |
           mkdir -p stormglass-failing
           shopt -s nullglob
           failed=0
           for repro in stormglass-failing/*.json; do
             code=0
-            ${stormglass} replay "$repro" --other-seeds 5 || code=$?
+            ${stormglass} replay "$repro" --other-seeds 5 --allow-known || code=$?
             case $code in
               0) rm "$repro" ;;
               1) failed=1; echo "::error::$repro still fails" ;;
