@@ -60,10 +60,12 @@ const plainFolders = [
   'properties/atomic',
   'properties/services/health',
   'properties/suspicions',
-  'scenarios/backend/atomic/routes',
+  'scenarios/backend/atomic',
   'scenarios/backend/open-api',
+  'scenarios/backend/production',
   'scenarios/backend/recorded',
   'scenarios/backend/services',
+  'scenarios/engine/schedule',
 ];
 const plainSyntax = [
   {
@@ -150,7 +152,7 @@ const layers = {
   scenarios: [['engine'], ['backend', 'raft'], ['serve'], ['testing', 'dev'], ['cli']],
   'scenarios/engine': [
     ['input'],
-    ['secrets', 'sources'],
+    ['secrets', 'sources', 'schedule'],
     ['runtimes'],
     ['author'],
     ['run', 'recording'],
@@ -281,7 +283,7 @@ export default tseslint.config(
   },
   {
     files: plainFolders.map((folder) => `${folder}/**/*.ts`),
-    ignores: ['**/*.test.ts', '**/*.test-support.ts', 'scenarios/backend/open-api/offered.ts'],
+    ignores: ['**/*.test.ts', '**/*.test-support.ts'],
     rules: { 'no-restricted-syntax': ['error', spreadLiteral, ...plainSyntax] },
   },
   {

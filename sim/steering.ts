@@ -35,6 +35,8 @@ export interface Probe {
   stubFails(request: string): boolean;
   /** Whether the notes of a told run should now have whole stacks, which cost time. */
   readonly wantsStacks: boolean;
+  /** Whether a told run should note no lines at all for now, because nobody will read them. */
+  readonly skipsLines?: boolean;
 }
 
 /** The body of a queue entry of the kind `STEERED`. */

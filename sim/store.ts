@@ -21,6 +21,12 @@ export interface Change {
   readonly after?: Json;
 }
 
+export interface UniqueKey {
+  /** The table or the collection. */
+  readonly place: string;
+  readonly fields: readonly string[];
+}
+
 export interface Store {
   /** Why the data cannot be saved now, such as "a transaction is open". Null: it can. */
   obstacle(): string | null;
@@ -33,6 +39,8 @@ export interface Store {
    * text. A sequence that is higher already, or cannot get so high, stays. There must be no obstacle.
    */
   moveSequences?(first: number, apart: number): void;
+  /** Its unique indexes. Listing does not change the run. There must be no obstacle. */
+  uniqueKeys?(): readonly UniqueKey[];
 }
 
 /**
@@ -98,6 +106,7 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
   return {
     obstacle,
     isReplica: () => store.isReplica?.() ?? false,
+    uniqueKeys: () => store.uniqueKeys?.() ?? [],
     moveSequences(first, apart) {
       refuse('changed', obstacle());
       store.moveSequences?.(first, apart);

@@ -23,7 +23,7 @@ export interface Shown {
   readonly call: string;
 }
 
-export interface Told {
+export interface Described {
   readonly violation: Violation & { readonly subject: string };
   /** The text that names this finding in `except` and in `rule`. */
   readonly name: string;
@@ -45,7 +45,7 @@ export function nameOfSingle(route: string): string {
 }
 
 /** @param onTwo whether the requests went to two replicas */
-export function toldRace(
+export function describeRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
@@ -54,7 +54,7 @@ export function toldRace(
     queues,
     isDriver,
   }: { readonly onTwo: boolean; readonly queues: readonly string[]; readonly isDriver: IsDriver },
-): Told {
+): Described {
   const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
   const [statusA, statusB] = together.responses.map((response) => response?.status);
   assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
@@ -141,12 +141,12 @@ function racingSteps(
 }
 
 /** @param fault the rest of a sentence that begins with "If": `shop-1 crashes` */
-export function toldHalfDone(
+export function describeHalfDone(
   request: Shown,
   { differs, done, missing, rows }: HalfDone,
   fault: string,
   isDriver: IsDriver,
-): Told {
+): Described {
   const [doneAt, missingAt] = missing === null ? [done.place, ''] : linesOf(done, missing, isDriver);
   const name = nameOfSingle(request.route);
   const what =

@@ -2,9 +2,8 @@
 import type { ChangeFacts } from '../../core/observe-requests.ts';
 import type { Step } from './steps.ts';
 
-/** The two requests of a trial: 0 is A, and 1 is B. */
-export type Side = 0 | 1;
-export const SIDES: readonly Side[] = [0, 1];
+/** The number of a party of a trial: 0 is A, 1 is B, and so on. */
+export type Side = number;
 
 export interface Response {
   /** `201`, `200 with errors`, `gRPC 9`, `no response` */
@@ -30,7 +29,7 @@ export interface OwnedStep extends Step {
 }
 
 export interface Outcome {
-  /** Of A and of B. Null: it was not sent. */
+  /** By side. Null: it was not sent. */
   readonly responses: readonly (Response | null)[];
   /** How the data differs from that before the trial. */
   readonly changes: readonly DataChange[];

@@ -2,7 +2,8 @@
  * The rule for two requests: together they must do what they do one after the other, in some order. This is
  * linearizability with the application as its own model (Burckhardt et al., Line-Up, PLDI 2010).
  *
- * The rule asks for the runs that it needs, so cheap trials and fresh runs are judged by the same code.
+ * The rule asks for the runs that it needs, so trials on restored data and fresh runs are judged by the same
+ * code.
  */
 import { assert } from '../assert.ts';
 import { common, isAmong } from './areas.ts';
@@ -12,7 +13,7 @@ import type { IsExcepted } from './items.ts';
 import type { Run } from './noise.ts';
 import { Runs, shapeOf } from './noise.ts';
 import type { Outcome, Response, Side } from './outcome.ts';
-import { hasSucceeded, SIDES } from './outcome.ts';
+import { causedSteps, hasSucceeded } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import { areasIn, withAll } from './steps.ts';
 import type { Row } from './table.ts';
@@ -45,6 +46,8 @@ export interface RaceFacts {
   readonly hasJobs: boolean;
   /** How often an order is repeated before its values count. One repeat may draw the same values. */
   readonly repeats: number;
+  /** Data that no request reads does not count. That saves the repeats which it would need. */
+  readonly ignoresUnread?: boolean;
 }
 
 export interface Race {
@@ -60,6 +63,7 @@ export interface Race {
   readonly unread?: readonly string[];
 }
 
+const SIDES: readonly Side[] = [0, 1];
 export const A_THEN_B: Order = { sides: [0, 1] };
 export const B_THEN_A: Order = { sides: [1, 0] };
 
@@ -73,6 +77,25 @@ interface Reference {
 
 export function isHarmful({ differs }: Race): boolean {
   return differs === 'responses' || differs === 'read';
+}
+
+function isNone(difference: Difference, { ignoresUnread = false }: RaceFacts): boolean {
+  return difference === 'none' || (difference === 'unread' && ignoresUnread);
+}
+
+/** Whether this one order plainly explains the outcome. If not, `judgeRace` must decide. */
+export function fitsOrder(outcome: Outcome, order: Outcome, facts: RaceFacts): boolean {
+  // The comparison leaves out what a step writes that no order has. The other order may have it.
+  const usual = new Set(order.steps.map(({ name }) => name));
+  const hasOwnWrite = causedSteps(outcome).some(({ name, writes }) => writes.length > 0 && !usual.has(name));
+  if (hasOwnWrite || !responsesFit(outcome, order)) return false;
+  const runs = new Runs(facts.requests, facts.isExcepted);
+  const together = runs.add(outcome);
+  const reference = runs.add(order);
+  return isNone(
+    differenceOf({ runs, roles: facts.roles, together, orders: [reference] }, reference, []),
+    facts,
+  );
 }
 
 /**
@@ -100,7 +123,7 @@ export function* judgeRace(
     references.filter(({ run }) => responsesFit(outcome, run.outcome));
   const differences = (some: readonly Reference[]): readonly Difference[] =>
     some.map(({ run, notMade }) => differenceOf(comparison, run, notMade));
-  const isExplained = (): boolean => differences(fitting()).includes('none');
+  const isExplained = (): boolean => differences(fitting()).some((one) => isNone(one, facts));
 
   if (isExplained()) return null;
   // A request that was refused or has failed may count as not made.

@@ -11,6 +11,15 @@ export interface Counters {
   readonly [section: string]: Counts;
 }
 
+/** Lists things before any run has counted them. A section without a name is left out. */
+export function zeroCounts(sections: { readonly [section: string]: readonly string[] }): Counters {
+  return Object.fromEntries(
+    Object.entries(sections)
+      .filter(([, names]) => names.length > 0)
+      .map(([section, names]) => [section, Object.fromEntries(names.map((name) => [name, 0]))]),
+  );
+}
+
 /** The texts of findings that runs went on past. */
 export function ignoredIn(counters: Counters | undefined): { readonly ignore?: readonly string[] } {
   const counts = counters?.['ignored'];

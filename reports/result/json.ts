@@ -86,6 +86,8 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     firstSeed,
     planned,
     seeds,
+    lastSeed: tally.lastSeed,
+    isBaselineIdle: tally.isBaselineIdle,
     verified,
     troubled,
     minSeeds,
@@ -213,6 +215,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     firstSeed,
     planned,
     seeds,
+    ...scheduleIn(document),
     verified,
     troubled,
     events,
@@ -237,6 +240,15 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     violations,
     undecided,
   };
+}
+
+/** Release 0.5.0 kept these two among the counters. */
+function scheduleIn(document: ScenarioDocument): Pick<ScenarioTally, 'lastSeed' | 'isBaselineIdle'> {
+  const { counters } = document;
+  const [oldLastSeed] = Object.keys(counters?.['last-seed'] ?? {}).map(Number);
+  const lastSeed = document.lastSeed ?? oldLastSeed;
+  const isIdle = document.isBaselineIdle === true || counters?.['baseline']?.['idle'] !== undefined;
+  return { ...(lastSeed !== undefined && { lastSeed }), ...(isIdle && { isBaselineIdle: true }) };
 }
 
 function fromKindDocument(

@@ -9,9 +9,11 @@ export interface LeftToTry {
   readonly pairsLeft: readonly string[];
   /** Their seeds have run, and could not try them. */
   readonly pairsNotTried: readonly string[];
+  /** The kinds of experiments that have had no seed. */
+  readonly kindsLeft: readonly string[];
   readonly functions: number;
   readonly neverSucceeded: readonly string[];
-  /** The runs that would give each pair its seed. */
+  /** The runs that would give each pair and each kind its seed. 0 also if that is not known yet. */
   readonly runsLeft: number;
   /** Their wall time, at the pace of this campaign. */
   readonly msLeft: number;
@@ -27,6 +29,7 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
     pairs: sum(each, (one) => one.pairs),
     pairsLeft: each.flatMap((one) => one.pairsLeft),
     pairsNotTried: each.flatMap((one) => one.pairsNotTried),
+    kindsLeft: [...new Set(each.flatMap((one) => one.kindsLeft))],
     functions: sum(each, (one) => one.functions),
     neverSucceeded: each.flatMap((one) => one.neverSucceeded),
     runsLeft,
@@ -34,10 +37,10 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
   };
 }
 
-/** Whether all pairs were tried, and each function has succeeded. */
+/** Whether all pairs and kinds of experiments were tried, and each function has succeeded. */
 export function isCovered(campaign: CampaignTally): boolean {
-  const { pairsLeft, pairsNotTried, neverSucceeded } = leftToTry(campaign);
-  return pairsLeft.length + pairsNotTried.length + neverSucceeded.length === 0;
+  const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded } = leftToTry(campaign);
+  return pairsLeft.length + pairsNotTried.length + kindsLeft.length + neverSucceeded.length === 0;
 }
 
 function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 'msLeft'> {
@@ -46,20 +49,28 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
   const untried = pairs.filter(([, times]) => times === 0).map(([name]) => name);
   const calls = counters['calls'] ?? {};
   const functions = [...new Set(Object.keys(calls).map((key) => key.slice(key.indexOf(' ') + 1)))];
-  const runsLeft = untried.length === 0 ? 0 : seedsLeftIn(tally, campaign);
+  const kindsLeft = Object.entries(counters['experiments'] ?? {}).flatMap(([kind, seeds]) =>
+    seeds === 0 ? kind : [],
+  );
+  const runsLeft = untried.length + kindsLeft.length === 0 ? 0 : seedsLeftIn(tally, campaign);
+  // A seed that was cut off counts as a run. Seed 1 does not know how many there are.
+  const hasSeedsLeft =
+    runsLeft > 0 || campaign.interrupted || (tally.lastSeed === undefined && kindsLeft.length > 0);
   return {
     pairs: pairs.length,
-    pairsLeft: runsLeft === 0 ? [] : untried,
-    pairsNotTried: runsLeft === 0 ? untried : [],
+    pairsLeft: hasSeedsLeft ? untried : [],
+    pairsNotTried: hasSeedsLeft ? [] : untried,
+    kindsLeft,
     functions: functions.length,
     neverSucceeded: functions.filter((name) => (calls[`ok ${name}`] ?? 0) === 0),
     runsLeft,
   };
 }
 
-function seedsLeftIn({ counters, firstSeed, seeds }: ScenarioTally, { shard }: CampaignTally): number {
-  // Documents of earlier versions do not know it.
-  const last = Number(Object.keys(counters?.['last-seed'] ?? {})[0] ?? 0);
+function seedsLeftIn(
+  { lastSeed: last = 0, firstSeed, seeds }: ScenarioTally,
+  { shard }: CampaignTally,
+): number {
   const upToLast = Math.max(0, Math.floor((last - firstSeed) / shard.of) + 1);
   return last - Math.min(seeds, upToLast);
 }

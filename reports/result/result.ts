@@ -170,6 +170,10 @@ const scenario = z.strictObject({
   planned: count,
   /** Seeds done. */
   seeds: count,
+  /** Seeds 1 to this one try each kind of experiment and each pair. */
+  lastSeed: count.optional(),
+  /** Set if no call has succeeded in the baseline run. */
+  isBaselineIdle: z.literal(true).optional(),
   /** Seeds that were run twice more in lockstep. */
   verified: count,
   /** Seeds of which the result is not to be trusted. */

@@ -71,6 +71,9 @@ export interface SeedOutcome extends Readonly<
   readonly suspicions?: readonly Suspicion[] | undefined;
   /** The counts of the run and of its properties. */
   readonly counters?: Counters | undefined;
+  /** As in `ScenarioTally`. */
+  readonly lastSeed?: number | undefined;
+  readonly isBaselineIdle?: true | undefined;
   /** Properties whose search ran out of budget, with the sentence. */
   readonly undecided: readonly { readonly property: string; readonly message: string }[];
   /** Properties switched off because the plan breaks an assumption. */
@@ -232,8 +235,12 @@ export interface ScenarioTally {
   readonly about: ScenarioAbout;
   readonly firstSeed: number;
   /** Seeds that were asked for, and seeds done. */
-  readonly planned: number;
+  planned: number;
   seeds: number;
+  /** Seeds 1 to this one try each kind of experiment and each pair. Absent: no seed has needed to know it. */
+  lastSeed?: number | undefined;
+  /** No call has succeeded in the baseline run. */
+  isBaselineIdle?: true | undefined;
   /** Seeds that were run twice more, in lockstep. */
   verified: number;
   /** Seeds of which the result is not to be trusted: they differed when run again, or could not be run. */
@@ -280,7 +287,7 @@ export interface CampaignTally {
   readonly workers: number;
   readonly first: number;
   /** Seeds asked for, over all shards. */
-  readonly seeds: number;
+  seeds: number;
   readonly shard: { readonly index: number; readonly of: number };
   /** How long one event could take, if it is more than the standard limit. */
   readonly eventLimitMs?: number;
@@ -430,6 +437,8 @@ export function addTally(
   for (const name of Object.keys(noCounts) as (keyof CountData)[]) into.counts[name] += from.counts[name];
   into.measures = addMeasures(into.measures, from.measures);
   into.counters = addCounters(into.counters, from.counters);
+  if (from.lastSeed !== undefined) into.lastSeed = from.lastSeed;
+  if (from.isBaselineIdle) into.isBaselineIdle = true;
   into.suspicions = addSuspicions(into.suspicions, from.suspicions);
   into.unserved = lowest(into.unserved, from.unserved);
   into.slowest = slowestOf(into.slowest, from.slowest);

@@ -4,28 +4,29 @@ import type { Counters } from '../result/counters.ts';
 import { verdictOf } from '../result/verdict.ts';
 import { verdictSentence } from './terminal.ts';
 
-function verdictWith(counters: Counters): string {
-  const tally = campaign([1, 2].map((seed) => ({ ...outcome(seed), counters })));
+function verdictWith(counters: Counters, lastSeed?: number): string {
+  const tally = campaign([1, 2].map((seed) => ({ ...outcome(seed), counters, lastSeed })));
   expect(verdictOf(tally)).toBe('held');
   return verdictSentence(tally);
 }
 
 test('"Passed" needs all pairs, and a success of each function', () =>
-  expect(verdictWith({ pairs: { a: 1 }, calls: { 'ok pay': 1 }, 'last-seed': { 9: 0 } })).toMatch(
-    /^Passed: /,
-  ));
+  expect(verdictWith({ pairs: { a: 1 }, calls: { 'ok pay': 1 } }, 9)).toMatch(/^Passed: /));
 
 test('an ignored finding is no pass', () =>
   expect(verdictWith({ ignored: { late: 1 } })).toMatch(/^All but the ignored findings passed: /));
 
 test('pairs that are left come with the time that they take', () =>
-  expect(verdictWith({ pairs: { a: 1, b: 0 }, 'atomic-pairs': { c: 0 }, 'last-seed': { 6: 0 } })).toMatch(
+  expect(verdictWith({ pairs: { a: 1, b: 0 }, 'atomic-pairs': { c: 0 } }, 6)).toMatch(
     /^No failure so far: .* 2 of 3 pairs are left\. That takes 4 more runs, about 1 min 22 s: .*--until-covered/,
   ));
 
 test('a pair whose seed has run could not be tried', () =>
-  expect(verdictWith({ pairs: { a: 0 }, 'last-seed': { 2: 0 } })).toMatch(
-    /^No failure so far: .* 1 pair could not be tried/,
+  expect(verdictWith({ pairs: { a: 0 } }, 2)).toMatch(/^No failure so far: .* 1 pair could not be tried/));
+
+test('a kind of experiment without a seed is left, also if all known pairs were tried', () =>
+  expect(verdictWith({ 'atomic-pairs': { a: 1 }, experiments: { trials: 1, sweep: 0 } })).toMatch(
+    /^No failure so far: .* Not tried yet: the fault sweep\. To try the rest: .*--until-covered/,
   ));
 
 test('a function that no run has called never succeeded', () =>

@@ -8,6 +8,7 @@ import { unjudgedIn } from '../result/unjudged.ts';
 import { uncalledChecks } from '../result/verdict.ts';
 import { counted, duration, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
+import { experimentWords } from '../words/experiment-words.ts';
 
 export function noFailureTitle(campaign: CampaignTally): string {
   const { scenarios } = campaign;
@@ -22,14 +23,19 @@ export function noFailureTitle(campaign: CampaignTally): string {
 
 /** Sentences, each after a space. Empty: nothing is left. */
 export function whatIsLeft(campaign: CampaignTally): string {
-  const { pairs, pairsLeft, pairsNotTried, neverSucceeded, runsLeft, msLeft } = leftToTry(campaign);
+  const { pairs, pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, runsLeft, msLeft } =
+    leftToTry(campaign);
   const time = duration(Math.max(1, Math.round(msLeft / 1_000)) * 1_000_000);
+  const rest =
+    runsLeft === 0 ? 'To try the rest' : `That takes ${counted(runsLeft, 'more run')}, about ${time}`;
   const [first = '', ...others] = neverSucceeded;
   const functions =
     others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, 'function');
   return [
     pairsLeft.length > 0 &&
-      ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left. That takes ${counted(runsLeft, 'more run')}, about ${time}: npx stormglass run --until-covered.`,
+      ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left.`,
+    kindsLeft.length > 0 && ` Not tried yet: ${kindsLeft.map(experimentWords).join(', ')}.`,
+    pairsLeft.length + kindsLeft.length > 0 && ` ${rest}: npx stormglass run --until-covered.`,
     pairsNotTried.length > 0 && ` ${counted(pairsNotTried.length, 'pair')} could not be tried.`,
     neverSucceeded.length > 0 && ` ${functions} never succeeded.`,
   ]

@@ -36,9 +36,10 @@ const maxSilentNamed = 6;
 const maxOpenNamed = 3;
 
 /** `stormglass 0.1.0 · node 20.20.2 · 2 workers · 16 scenarios × seeds 1–40` */
-export function formatHeader(campaign: CampaignTally): string {
+export function formatHeader(campaign: CampaignTally, untilCovered = false): string {
   const { version, node, workers, scenarios, first, seeds, shard } = campaign;
-  const range = seeds === 1 ? `seed ${exact(first)}` : `seeds ${exact(first)}–${exact(first + seeds - 1)}`;
+  const fixed = seeds === 1 ? `seed ${exact(first)}` : `seeds ${exact(first)}–${exact(first + seeds - 1)}`;
+  const range = untilCovered ? 'seeds until all is tried' : fixed;
   const part = shard.of === 1 ? '' : `, shard ${shard.index}/${shard.of}`;
   return `stormglass ${version} · node ${node} · ${counted(workers, 'worker')} · ${counted(scenarios.length, 'scenario')} × ${range}${part}`;
 }
@@ -96,7 +97,10 @@ export function formatProgress(at: {
   readonly planned: number;
   readonly pace: Pace | null;
   readonly violations: number;
+  /** What a worker with programs is doing. */
+  readonly activity?: string | null;
 }): string {
+  if (at.activity != null) return clip(`  ▸ ${runsOf(at.done, at.planned)} · ${at.activity}`);
   const width = 12;
   const full = Math.floor((at.done / Math.max(1, at.planned)) * width);
   const bar = '▇'.repeat(full) + '▁'.repeat(width - full);
@@ -112,9 +116,15 @@ export function formatProgressPlainly(at: {
   readonly planned: number;
   readonly pace: Pace | null;
   readonly violations: number;
+  readonly activity?: string | null;
 }): string {
   const found = at.violations === 0 ? 'no violation' : counted(at.violations, 'violation');
-  return `  … ${exact(at.runs)}/${exact(at.planned)} runs, now ${at.scenario} · ${formatPace(at.pace)} · ${found}`;
+  return `  … ${runsOf(at.runs, at.planned)}, now ${at.activity ?? at.scenario} · ${formatPace(at.pace)} · ${found}`;
+}
+
+/** @param planned Infinity: it is not known yet */
+function runsOf(done: number, planned: number): string {
+  return planned === Infinity ? counted(done, 'run') : `${exact(done)}/${exact(planned)} runs`;
 }
 
 interface Pace {
@@ -129,6 +139,7 @@ function formatPace(pace: Pace | null): string {
   const { seedsPerMinute, leftMs } = pace;
   const rate = seedsPerMinute < 10 ? seedsPerMinute.toFixed(1) : exact(seedsPerMinute);
   const stepMs = leftMs < 60_000 ? 1_000 : 60_000;
+  if (leftMs === Infinity) return `${rate} seeds/min`;
   const left = Math.max(1, Math.round(leftMs / stepMs)) * stepMs;
   return `${rate} seeds/min · ${duration(left * 1_000)} left`;
 }

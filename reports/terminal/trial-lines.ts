@@ -25,18 +25,24 @@ export function trialLines(
   const trials = counted(counters['judged']?.['atomic-calls trials'] ?? 0, 'trial');
   const ofSingles = Object.keys(singles).length === 0 ? '' : ` and ${share(singles, 'single request')}`;
   const tried = `${share(pairs, 'pair')}${ofSingles} tried, in ${trials}.`;
-  const [lastSeed] = Object.keys(counters['atomic-last-seed'] ?? {});
   const unfinished = counters['atomic-unfinished'] ?? {};
   const left = [...leftIn(pairs), ...leftIn(singles)].filter((name) => !(name in unfinished));
-  const seeds = lastSeed === '1' ? 'Seed 1 has all of them.' : `Seeds 1 to ${lastSeed} have all of them.`;
+  const begun = left.filter((name) => name in (counters['atomic-begun'] ?? {})).length;
+  const partly =
+    begun === 0 ? '' : ` ${exact(begun)} more ${begun === 1 ? 'has had its' : 'have had their'} first trial.`;
   return [
-    ['atomic', `${tried} ${seeds}${left.length === 0 ? '' : ' Left for other seeds:'}`],
+    ['atomic', `${tried}${partly}${left.length === 0 ? '' : ' Left for other seeds:'}`],
     ...listed(left, 'atomic-pairs'),
   ];
 }
 
-export function unfinishedLines(counts: Counts): readonly Line[] {
-  const names = Object.keys(counts);
+export function unfinishedLines(
+  counts: Counts,
+  { counters = {} }: Pick<ScenarioTally, 'counters'>,
+): readonly Line[] {
+  // Another pass through the list may have finished it.
+  const tried = { ...counters['atomic-pairs'], ...counters['atomic-singles'] };
+  const names = Object.keys(counts).filter((name) => (tried[name] ?? 0) === 0);
   const text =
     'atomicCalls() could not finish these. In their trials a request was always refused, or the runs could not be compared:';
   return names.length === 0 ? [] : [['warning', text], ...listed(names, 'atomic-unfinished')];

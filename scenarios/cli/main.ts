@@ -23,6 +23,7 @@ import { standardInput } from './check/history-input.ts';
 import { markLiterals, unmarked, withoutMarks } from './group/literal-words.ts';
 import { endWithNpm } from './npm-above.ts';
 import { endWithReader, Outlet } from '../engine/output/outlet.ts';
+import { sharedEntries } from '../engine/schedule/shared-entries.ts';
 
 const badInput = 2;
 const internalError = 3;
@@ -209,6 +210,8 @@ function problemOf(error: unknown): InputProblem {
 const environment = { ...process.env };
 // Workers load the scenario files, and have the zone of the process when they start.
 process.env['TZ'] = 'UTC';
+// Tests run several commands in one process.
+sharedEntries.clear();
 endWithReader();
 endWithNpm();
 const { words: given, command: givenCommand } = markLiterals(hideBin(process.argv));

@@ -1,6 +1,11 @@
-/** Progress of a campaign: a line that is redrawn on a terminal, a plain line a minute elsewhere. */
+/**
+ * Progress of a campaign: a line that is redrawn on a terminal, a plain line a minute elsewhere. A log also
+ * gets one line when a phase first begins.
+ */
+import { formatActivity, formatOperations } from '../../reports/terminal/status-lines.ts';
 import { formatProgress, formatProgressPlainly } from '../../reports/terminal/terminal.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
+import type { Status } from '../engine/schedule/phases.ts';
 
 const redrawEveryMs = 200;
 const plainEveryMs = 60_000;
@@ -8,12 +13,17 @@ const plainEveryMs = 60_000;
 export class Progress {
   readonly #outlet: Outlet;
   readonly #names: readonly string[];
-  readonly #perScenario: number;
+  /** Infinity: it is not known yet. */
+  #perScenario: number;
   readonly #timeLimitMs: number;
   readonly #done: number[];
   readonly #timer: NodeJS.Timeout;
   readonly #began = performance.now();
   #violations = 0;
+  /** Of the worker that has spoken last. */
+  #activity: string | null = null;
+  /** What has been said once, with the number of its scenario. */
+  readonly #said = new Set<string>();
 
   constructor(outlet: Outlet, names: readonly string[], perScenario: number, timeLimitMs = Infinity) {
     this.#timeLimitMs = timeLimitMs;
@@ -27,6 +37,28 @@ export class Progress {
   seedDone(scenario: number, violated: boolean): void {
     this.#done[scenario] = (this.#done[scenario] ?? 0) + 1;
     if (violated) this.#violations += 1;
+  }
+
+  setSeeds(perScenario: number): void {
+    this.#perScenario = perScenario;
+  }
+
+  hear(scenario: number, status: Status): void {
+    const whose = this.#names.length === 1 ? '' : `${this.#names[scenario]}: `;
+    if (status.type === 'operations') {
+      this.#sayOnce(`${scenario} operations`, formatOperations(status, whose));
+      return;
+    }
+    const { phase, what } = status;
+    this.#activity = whose + formatActivity(status);
+    // Each step of these two may take long. The other phases come again with each seed.
+    const key = `${scenario} ${phase} ${phase === 'set up' || phase === 'learn' ? what : ''}`;
+    if (!this.#outlet.live) this.#sayOnce(key, [`  … ${whose}${formatActivity({ phase, what })}`]);
+  }
+
+  #sayOnce(key: string, lines: readonly string[]): void {
+    if (!this.#said.has(key)) this.#outlet.say(lines);
+    this.#said.add(key);
   }
 
   end(): void {
@@ -45,6 +77,7 @@ export class Progress {
       scenario: this.#names[at] ?? '',
       pace: runs === 0 ? null : { seedsPerMinute: (runs * 60_000) / elapsedMs, leftMs },
       violations: this.#violations,
+      activity: this.#activity,
     };
     if (this.#outlet.live)
       this.#outlet.redraw(

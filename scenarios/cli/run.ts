@@ -48,14 +48,17 @@ import type { KnownFinding } from '../engine/findings/known-file.ts';
 import { keepLastRun } from '../engine/findings/last-run.ts';
 import { locate } from '../engine/findings/locate.ts';
 import { applyKnown, isCutAtKnown, readKnown } from './findings/known.ts';
+import { LiveFindings } from './findings/live-findings.ts';
 import { Printer } from './findings/printer.ts';
-import { checkUntilCovered, seedsToCover } from './until-covered.ts';
+import { checkUntilCovered } from './until-covered.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
 const mainJobSeeds = 10;
 /** Processor time of the search for smaller runs. */
 const standardShrinkMs = 30_000;
 const totalPerShrinkMs = 4;
+/** Runs of programs are long. So long after `--time-limit`, seeds are cut off, and then all other runs. */
+const GRACE_MS = { seeds: 25_000, all: 45_000 };
 
 /** Runs a campaign and prints it; returns the exit code. `introduce` makes the lines before the header. */
 export async function run(
@@ -71,22 +74,33 @@ export async function run(
     : null;
   const outlet = wordsOutlet(plan);
   const printer = new Printer(outlet, args, options.scenarios, known.length === 0);
-  outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
+  outlet.say([...introduce(options), formatHeader(emptyCampaign(options), args['until-covered']), '']);
   const stop = stopOnSignal();
+  const hasDeadline = options.graceMs !== undefined && Number.isFinite(options.timeLimitMs);
+  const deadline = hasDeadline ? AbortSignal.timeout(options.timeLimitMs + GRACE_MS.all) : undefined;
+  const live = new LiveFindings(outlet, options.scenarios, options.known);
   // Loaded while the campaign runs, so that the search can begin with the workers of the campaign.
   let shrinking: Promise<typeof Shrinking> | undefined;
   const onViolation = (): void => {
     if (args.shrink) shrinking ??= import('../engine/campaign/shrink-kinds.ts');
   };
   const attempt = (asked: CampaignOptions): Promise<CampaignTally> =>
-    perform(asked, plan.out, printer, stop, onViolation, coverage?.acquire);
+    perform(asked, plan.out, { printer, live }, stop, onViolation, coverage?.acquire);
   let tally = await attempt(options);
   if (isCutAtKnown(tally, options)) tally = await attempt({ ...options, failFast: false });
   await coverage?.collect(stop);
-  await applyKnown(tally, known, options, outlet, stop);
+  await applyKnown(
+    tally,
+    known,
+    options,
+    outlet,
+    deadline === undefined ? stop : AbortSignal.any([stop, deadline]),
+  );
   printer.found(tally);
   if (shrinking !== undefined && !tally.interrupted) {
-    const searches = await shrinkViolations(await shrinking, tally, options, plan.out, limits, printer, stop);
+    // A time for shrinking that the user has given holds.
+    const own = { ...limits, deadline: args['shrink-time'] === undefined ? deadline : undefined };
+    const searches = await shrinkViolations(await shrinking, tally, options, plan.out, own, printer, stop);
     printer.shrunk(searches);
     if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   }
@@ -103,7 +117,7 @@ async function shrinkViolations(
   tally: CampaignTally,
   { scenarios, workers, watchdogMs }: CampaignOptions,
   out: string,
-  { cpuMs, experiments }: Pick<Shrinking.ShrinkKindsOptions, 'cpuMs' | 'experiments'>,
+  { cpuMs, experiments, deadline }: Pick<Shrinking.ShrinkKindsOptions, 'cpuMs' | 'experiments' | 'deadline'>,
   printer: Printer,
   stop: AbortSignal,
 ): Promise<ReadonlyMap<ViolationKind, Search>> {
@@ -121,7 +135,18 @@ async function shrinkViolations(
   const keep = (repro: Repro, found: FoundIn): string =>
     writeShrunkRepro(out, withEventLimit(repro, watchdogMs), found);
   try {
-    const options = { refs, workers, watchdogMs, cpuMs, totalCpuMs, onSmaller, experiments, onKnown, keep };
+    const options = {
+      refs,
+      workers,
+      watchdogMs,
+      cpuMs,
+      totalCpuMs,
+      deadline,
+      onSmaller,
+      experiments,
+      onKnown,
+      keep,
+    };
     return await shrinkKinds(tally, options, acquireWorker, stop);
   } finally {
     outlet.redraw('');
@@ -192,13 +217,15 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const files = asksForFiles(reporters, args.out);
   const { json, color } = args;
   const plan = { reporters, out, files, json, color, resultName };
-  const covering = args['until-covered'] ? await seedsToCover(scenarios, watchdogMs) : 0;
-  const least = covering > 0 && args.seeds === undefined ? 0 : seeds;
-  // Each shard needs a seed.
-  const count = args['until-covered'] ? Math.max(covering, least, of) : seeds;
+  // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
+  const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
+  const range = args['until-covered']
+    ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
+    : { seeds };
+  const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
   const accepted = new Set(known.flatMap(({ fingerprints }) => fingerprints));
   return {
-    options: { ...asked, seeds: count, workers, watchdogMs, scenarios, known: accepted },
+    options: { ...asked, ...range, graceMs, workers, watchdogMs, scenarios, known: accepted },
     plan,
     known,
   };
@@ -207,14 +234,19 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
 async function perform(
   options: CampaignOptions,
   out: string,
-  printer: Printer,
+  { printer, live }: { readonly printer: Printer; readonly live: LiveFindings },
   stop: AbortSignal,
   onViolation: () => void,
   acquire: AcquireWorker = acquireWorker,
 ): Promise<CampaignTally> {
   const names = options.scenarios.map((scenario) => scenario.name);
   const { count } = shardSeeds(options.first, options.seeds, options.shard);
-  const progress = new Progress(printer.outlet, names, count, options.timeLimitMs);
+  const progress = new Progress(
+    printer.outlet,
+    names,
+    options.untilCovered === undefined ? count : Infinity,
+    options.timeLimitMs,
+  );
   const reported = new Set<ScenarioTally>();
   const print = (tally: ScenarioTally): void => {
     reported.add(tally);
@@ -229,6 +261,9 @@ async function perform(
           progress.seedDone(scenario, violated);
           if (violated) onViolation();
         },
+        onStatus: (scenario, status) => progress.hear(scenario, status),
+        onFinding: (...found) => live.add(...found),
+        onSeedCount: (seeds) => progress.setSeeds(seeds),
         onFirstStory: (kind) => printer.firstViolation(kind),
         onScenario: print,
         keep: (repro, subject) => writeRepro(out, withEventLimit(repro, options.watchdogMs), subject),

@@ -40,6 +40,12 @@ export class SharedMap<Value> {
     return mapNamed(this.#name) as Map<string, Value>;
   }
 
+  /** Only this thread and its later workers forget the entries. */
+  clear(): void {
+    receive();
+    mapNamed(this.#name).clear();
+  }
+
   set(key: string, value: Value): void {
     const entry: Entry = [this.#name, key, value];
     keep(entry);

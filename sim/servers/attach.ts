@@ -63,6 +63,7 @@ function restoringAsProgram(store: Store, { machine, program }: Guest): Store {
   return {
     obstacle: () => store.obstacle(),
     isReplica: () => store.isReplica?.() ?? false,
+    uniqueKeys: () => store.uniqueKeys?.() ?? [],
     moveSequences: (first, apart) => store.moveSequences?.(first, apart),
     save() {
       const state = store.save();

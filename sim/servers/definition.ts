@@ -28,8 +28,8 @@ export interface ServerDefinition<Request = unknown> {
   readonly detection?: Detection;
   /** The server passes requests on. Stories follow them through it, as through any program. */
   readonly isProxy?: boolean;
-  /** Loads what the server needs from the real machine, before a set-up runs it. */
-  prepare?(): void;
+  /** Loads what the server needs from the real machine, before its first run. */
+  readonly prepare?: () => void;
   /** Makes `simulator().host`: the part of the server that runs in the simulator, outside its program. */
   makeHost?(guest: Guest): unknown;
   /** Checks a service of this kind against the other hosts of its system. Null: it fits. */

@@ -1,5 +1,6 @@
 /** The findings of a campaign, one line each. */
 import { findingsOf, type ListedFinding } from '../../result/findings.ts';
+import { harmOf } from '../../result/harm.ts';
 import { formatPlace } from '../../result/places.ts';
 import type { CampaignTally, UnseenFinding } from '../../result/tally.ts';
 import { counted, exact } from '../../words/figures.ts';
@@ -34,6 +35,13 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
   ];
 }
 
+/** The line of a finding while the campaign goes on. It has no number yet. */
+export function formatNewFinding(found: Pick<ListedFinding, 'finding' | 'places'>, style: Style): string {
+  const head = `${harmOf(found.finding).padEnd(7)}  ${placeOf(found)}  `;
+  // Routes with long paths differ only at their ends, so the message keeps its length.
+  return `${style.bad('✗')} ${head}${oneLine(found.finding.message, 2 * lineMax)}`;
+}
+
 /** The known findings that no run has shown, with an empty line at the end. */
 export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): string[] {
   return Object.entries(unseenWords).flatMap(([state, heading]) => {
@@ -61,7 +69,7 @@ function wordOf({ status, harm }: ListedFinding): string {
 }
 
 /** An application that is a package has no line of the user. A long path keeps its end. */
-function placeOf({ places: [first], finding }: ListedFinding): string {
+function placeOf({ places: [first], finding }: Pick<ListedFinding, 'finding' | 'places'>): string {
   const place = oneLine(
     first === undefined ? (finding.place ?? finding.property) : formatPlace(first),
     1_000,

@@ -9,7 +9,7 @@ const files = {
   'shop.mjs': `import { createServer } from 'node:http';
     import { Redis } from 'ioredis';
     const redis = new Redis('redis://redis');
-    let tickets = 0;
+    let tickets = 0, welcomed = 0;
     const routes = {
       async seat(id) {
         if ((await redis.scard('seats')) >= 3) return 409;
@@ -28,6 +28,11 @@ const files = {
         await redis.set('ticket:' + id, 'yes');
         tickets += 1;
       },
+      async welcome(id) {
+        const isSecond = ++welcomed === 2;
+        await redis.set('guest:' + id, 'yes');
+        if (isSecond) await redis.set('second', id);
+      },
       closed: async () => 403,
     };
     createServer(async ({ url }, response) => {
@@ -35,7 +40,7 @@ const files = {
       response.writeHead((await routes[name](id)) ?? 200).end();
     }).listen(80);`,
   'bank.mjs': `export default { 'POST /charges': () => ({}) };`,
-  'client.mjs': ['seat', 'safeSeat', 'pay', 'ticket', 'closed']
+  'client.mjs': ['seat', 'safeSeat', 'pay', 'ticket', 'welcome', 'closed']
     .map(
       (name) =>
         `export const ${name} = async ({ id }) => (await fetch('http://shop/${name}/' + id, { method: 'POST' })).text();`,
@@ -48,7 +53,7 @@ function shop(name: string, options?: AtomicCallsOptions, more: Partial<Scenario
   const hosts = {
     redis: redis(),
     bank: stub(`${from}/bank.mjs`),
-    shop: { run: './shop.mjs', replicas: name === 'ticket' ? 1 : 2 },
+    shop: { run: './shop.mjs', replicas: name === 'ticket' || name === 'welcome' ? 1 : 2 },
   };
   return scenario({
     name: 'shop',
@@ -116,7 +121,13 @@ test('a race in the memory of a program is found in fresh runs', async () => {
   expect(findings).toMatchObject([{ rule: 'race', message: expect.stringContaining('both get 200') }]);
 });
 
-test('a crash in the baseline run is reported, and nothing counts as tried', async () => {
+test('a correct program is not accused because restored data meets its old memory', async () => {
+  const { findings, counters } = await run(shop('welcome', { except: ['POST /welcome/* alone'] }));
+  expect(findings).toEqual([]);
+  expect(counters!['atomic-pairs']).toEqual({ 'POST /welcome/* + POST /welcome/*': 1 });
+});
+
+test('a crash in the survey is reported, and nothing counts as tried', async () => {
   const client = `export const seat = () => void setTimeout(() => { throw new Error('broken'); });`;
   const process = services(
     { redis: redis() },
@@ -134,12 +145,13 @@ test('an accepted pair is not tried, and a route that never succeeds is named', 
   );
   expect(findings).toEqual([]);
   expect(counters).toMatchObject({
-    'atomic-untried': { 'POST /closed/* never succeeded in the baseline run': 0 },
+    'atomic-untried': { 'POST /closed/* never succeeded in the survey (status 403)': 0 },
   });
 });
 
-test('beside faults, the trials take the second seed, and no other', async () => {
+test('beside faults, the trials take the first seed, and come again with other arguments', async () => {
   const world = shop('safeSeat', {}, { faults: [pauses()] });
-  const plans = await inMacrotask(() => [1, 2, 3, 6].map((seed) => world.plan(seed)));
-  expect(plans.map(({ trials }) => trials !== undefined)).toEqual([false, true, false, false]);
+  const plans = await inMacrotask(() => [1, 2, 3, 4].map((seed) => world.plan(seed)));
+  expect(plans.map(({ trials }) => trials !== undefined)).toEqual([true, false, false, true]);
+  expect(plans[3]!.trials).not.toEqual(plans[0]!.trials);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { atomicCalls, inMacrotask, recorded, redis, runSeed, scenario, services } from '../../index.ts';
 import { entry } from '../recorded/entry.test-support.ts';
-import type { Baseline } from './requests/kinds.ts';
+import type { Survey } from './requests/operations.ts';
 
 const token = 'a8f3k2j9d7s6h5g4f3d2';
 const bearer = { headers: { authorization: `Bearer ${token}` } };
@@ -48,6 +48,7 @@ test('a race in the middle of a journey is found, and named by its own route', a
   ]);
   expect(Object.keys(counters!['calls']!).filter((key) => key.startsWith('open'))).toEqual([]);
   // The first journey tests the login. The second one needs it once for each client.
-  const { kinds, walk } = shop.baselineRuns!.get('atomic-calls') as Baseline;
-  expect(kinds.find(({ name }) => name === 'POST /login')!.instances).toHaveLength(walk.length / 2 + 2);
+  const [, survey] = [...shop.learnt!].find(([name]) => name.includes('reads and writes'))!;
+  const { operations, walk } = survey.value as Survey;
+  expect(operations.find(({ name }) => name === 'POST /login')!.instances).toHaveLength(walk.length / 2 + 2);
 });

@@ -1,23 +1,22 @@
 /** Gives the world of each task its script. */
+import assert from 'node:assert';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { Steering } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Scenario, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
-import { explore } from './routes/explorer.ts';
-import type { Tried } from './trials/cheap-trials.ts';
-import { tryCheaply } from './trials/cheap-trials.ts';
-import { tryFreshly, walkTo } from './trials/fresh-trial.ts';
-import { Hosts } from './world/hosts.ts';
-import { withoutTrials } from './requests/kinds.ts';
-import type { Script } from './world/lab.ts';
-import { Lab } from './world/lab.ts';
-import { climb } from './baseline/ladders.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Settings } from './options.ts';
-import { progressOf } from './trials/search.ts';
+import { withoutTrials } from './requests/operations.ts';
+import { explore } from './routes/explorer.ts';
+import { climb } from './survey/ladders.ts';
+import { findLimits, type Limit } from './survey/limits.ts';
+import { survey } from './survey/survey.ts';
+import { taskOf, type Task } from './task.ts';
+import { tryFresh } from './trials/fresh-world.ts';
+import { searchAll } from './trials/search-world.ts';
+import { Hosts } from './world/hosts.ts';
+import { Lab, type Script } from './world/lab.ts';
 import { Obstacle } from './world/starts.ts';
-import { survey } from './baseline/survey.ts';
-import type { Task } from './task.ts';
-import { taskOf } from './task.ts';
+import { walkTo } from './world/walk.ts';
 
 export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
   return new Hosts(system.services ?? [], plan.world);
@@ -26,12 +25,11 @@ export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
   const isTold = task.type === 'trial' && task.isTold;
-  return new Lab(hostsOf(scenario, plan), world, isTold, (lab) =>
-    scriptOf(lab, task, settings, scenario.workload!),
-  );
+  return new Lab(hostsOf(scenario, plan), world, isTold, (lab) => guarded(lab, task, settings, scenario));
 }
 
-function* scriptOf(lab: Lab, task: Task, settings: Settings, workload: Workload): Script<unknown> {
+/** After an obstacle, the result is what the script has set so far. */
+function* guarded(lab: Lab, task: Task, settings: Settings, scenario: Scenario): Script<unknown> {
   // Steering is no public interface, so another installation may steer in another way.
   if (!(lab.steering instanceof Steering))
     throw new CannotRun(
@@ -39,36 +37,42 @@ function* scriptOf(lab: Lab, task: Task, settings: Settings, workload: Workload)
       'atomicCalls() comes from another installation of Stormglass than the one that runs it.',
       'Run npx stormglass in the project of the scenario.',
     );
-  const { comparesBody } = settings;
   try {
-    switch (task.type) {
-      case 'routes':
-        return yield* explore(lab, workload);
-      case 'survey':
-        return yield* survey(lab, task.walk, comparesBody);
-      case 'ladder':
-        yield* walkTo(lab, task.walk, task.start);
-        return yield* climb(lab, task.ladder);
-      case 'trial':
-        return yield* tryFreshly({ lab, roles: task.roles, comparesBody }, task);
-      case 'subjects': {
-        const { roles, subjects } = task;
-        const tried: Tried = {
-          progress: new Map(subjects.map((one) => [one.name, progressOf(one)])),
-          trials: 0,
-        };
-        lab.result = tried;
-        if (task.walk.length > 0)
-          yield* tryCheaply({ lab, roles, comparesBody }, task, { roles, hosts: lab.hosts, settings }, tried);
-        return tried;
-      }
-    }
+    return yield* scriptOf(lab, task, settings, scenario);
   } catch (error) {
     if (!(error instanceof Obstacle)) throw error;
-    if (task.type !== 'survey') return null;
-    return withoutTrials(
-      task.walk,
-      `no trial was made, because Stormglass cannot put back the data of ${error.message}`,
-    );
+    if (task.type !== 'survey') return lab.result;
+    const why = `no trial was made, because Stormglass cannot put back the data of ${error.message}`;
+    return withoutTrials(task.walk, why);
+  }
+}
+
+function* scriptOf(lab: Lab, task: Task, settings: Settings, { workload }: Scenario): Script<unknown> {
+  const { comparesBody } = settings;
+  switch (task.type) {
+    case 'routes':
+      assert(workload !== undefined, 'atomicCalls() has refused a scenario without a workload');
+      lab.endAtCrashLoop(undefined);
+      return yield* explore(lab, workload, task.pass);
+    case 'survey':
+      lab.endAtCrashLoop(withoutTrials(task.walk));
+      return yield* survey(lab, task.walk, comparesBody);
+    case 'limits': {
+      const found: Limit[] = [];
+      lab.result = found;
+      yield* findLimits(lab, task, found);
+      return found;
+    }
+    case 'ladder':
+      yield* walkTo(lab, task.walk, task.start);
+      return yield* climb(lab, task.ladder);
+    case 'trial':
+    case 'subjects': {
+      const { roles } = task;
+      const bench = { lab, roles, comparesBody };
+      const judge = { roles, hosts: lab.hosts, settings, isRestoring: true };
+      yield* task.type === 'trial' ? tryFresh(bench, task, judge) : searchAll(bench, task, judge);
+      return lab.result;
+    }
   }
 }

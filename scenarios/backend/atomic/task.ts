@@ -1,42 +1,56 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
 import type { Roles } from '../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { Ladder } from './baseline/ladders.ts';
-import type { PlannedCall, Start, Subject, Trial } from './trial.ts';
+import type { Ladder } from './survey/ladders.ts';
+import type { Wanted } from './survey/limits.ts';
+import type { Case, PlannedCall, Start, Subject, Trial } from './trial.ts';
 
 /**
  * The value of `ScenarioPlan.trials`. Each world first makes the calls of the walk, as far as it needs them.
  */
 export type Task = { readonly walk: readonly PlannedCall[] } & (
-  | { readonly type: 'routes' }
+  | { readonly type: 'routes'; readonly pass: number }
   | { readonly type: 'survey' }
+  | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }
   | { readonly type: 'ladder'; readonly start: Start; readonly ladder: Ladder }
   | {
       readonly type: 'subjects';
       readonly roles: Roles;
       readonly subjects: readonly Subject[];
-      /** As in `Baseline`. */
+      /** The world ends at its first harmful suspect, so that the user sees a finding early. */
+      readonly stopsAtSuspect?: boolean;
+      /** It takes only so many subjects, which need little of the walk. Further worlds take the rest. */
+      readonly head?: number | undefined;
+      /** As in `Survey`. */
       readonly whyNone?: string | undefined;
     }
   | {
       readonly type: 'trial';
       readonly roles: Roles;
       readonly trial: Trial;
-      /** As in `Subject`. */
-      readonly usual?: readonly string[] | undefined;
-      /** Whether the run notes lines of code, for a finding. */
+      /** Whether the run records stack traces, for a finding. */
       readonly isTold: boolean;
+      /** After the trial, the same world runs its references on restored data. */
+      readonly hasReferences?: boolean;
     }
 );
 
 export type TaskOf<Type extends Task['type']> = Extract<Task, { readonly type: Type }>;
+
+/** A trial as repros of 0.5.0 have it. */
+interface TaskOfOldRepro {
+  readonly usual?: readonly string[];
+  readonly trial: Omit<Trial, 'kind' | 'case'> & {
+    readonly case: Omit<Case, 'parties'> & { readonly requests: readonly unknown[] };
+  };
+}
 
 /** The script stops the world, so this is only a limit. */
 const LENGTH_US = 24 * 3_600_000_000;
 /** A program that a trial has killed, or that dies of one, comes back after this long. */
 export const RESTART_MS = 1_000;
 
-/** A world without faults or chance delays. All trials of a scenario have it, and so the same ids. */
+/** A world without faults or chance delays. All trials of a pass have it, and so the same ids. */
 export function quietPlan({ world, clients }: ScenarioPlan): ScenarioPlan {
   const delay = { minUs: 100, maxUs: 300, tailPpm: 0, tailMaxUs: 0 };
   return {
@@ -56,5 +70,13 @@ export function withTask({ world, configuration, clients }: ScenarioPlan, task: 
 }
 
 export function taskOf(plan: ScenarioPlan): Task {
-  return plan.trials as Task;
+  const task = plan.trials as Task;
+  if (task.type !== 'trial' || Object.hasOwn(task.trial, 'kind')) return task;
+  const { usual, trial } = plan.trials as TaskOfOldRepro;
+  const { requests: parties, ...rest } = trial.case;
+  const given = { ...rest, parties, ...(usual && { usual }) };
+  // A crash in a reference has a repro, too.
+  const isWhole = usual !== undefined && (trial.schedule as { readonly type: string }).type === 'order';
+  const schedule = isWhole ? { type: 'whole' } : trial.schedule;
+  return { ...task, trial: { ...trial, kind: usual ? 'half-done' : 'race', case: given, schedule } };
 }

@@ -1,12 +1,12 @@
 /** Trials as plain data. Repro files store these types, so a change must keep old files readable. */
-import type { Side, StepName } from '../../../properties/atomic/outcome.ts';
-import type { Order } from '../../../properties/atomic/race.ts';
 import type { WholeRequest } from '../../../sim/wire/whole-requests.ts';
 
 /** One call of the walk. */
 export interface PlannedCall {
   readonly client: number;
   readonly op: unknown;
+  /** Its place in the whole walk, if earlier calls are left out. */
+  readonly index?: number;
 }
 
 /** The moment before one request of one call of the walk. Both count from 0. */
@@ -37,55 +37,64 @@ export interface Start extends Position {
 }
 
 /**
- * An id in a request was the nth one that a call of the walk has seen. After a change of the code it differs.
+ * A call of the walk has given this id. In another world the id differs, and its place finds it. Repros of
+ * 0.5.0 have the number of the id among the new ones of that call.
  */
-export type Link = readonly [id: string, call: number, nth: number];
+export type Link = readonly [id: string, call: number, place: string | number];
 
-/** One or two requests in one state. */
-export interface Case {
+/** Parties in one state. Only the kind of a trial knows what its parties are, and how many it has. */
+export interface Case<Party = unknown> {
   readonly start: Start;
-  readonly requests: readonly Request[];
-  /** What the first request does alone. If it does not, the state is another one. */
+  readonly parties: readonly Party[];
+  /** What the first party does alone. If it does not, the state is another one. */
   readonly expected: { readonly status: string; readonly writes: boolean };
   /** The system has settled when it has done nothing for so long. */
   readonly quietUs: number;
+  /** The same, without the jobs that only write logs. */
+  readonly quickUs?: number;
   readonly hasJobs: boolean;
   readonly links: readonly Link[];
 }
 
-/** The first request stands still after the response to this step, or inside this statement. */
-export interface Hold extends StepName {
-  readonly isInside?: true;
-}
-
-/** `halt`: the program only stands still, which shows what a crash would leave. */
-export type StepFault = 'crash' | 'halt' | 'lost-answer' | 'stub-error';
-
-export type Schedule =
-  | { readonly type: 'order'; readonly order: Order }
-  /** Without a hold, both are sent at the same moment. */
-  | { readonly type: 'overlap'; readonly first: Side; readonly hold: Hold | null }
-  | { readonly type: 'fault'; readonly fault: StepFault; readonly at: StepName };
-
-export interface Trial {
-  readonly case: Case;
+/** One run of a case. */
+export interface Trial<C extends Case = Case, Schedule = unknown> {
+  /** The id of its `TrialKind`. */
+  readonly kind: string;
+  readonly case: C;
   readonly schedule: Schedule;
-  /** Whether B goes to the replica of A, even if there is another one. */
+  /** Whether all parties act on one replica, even if there is another one. */
   readonly isOnOne: boolean;
   /** From 1: the run has other random numbers and another clock than the first one of this trial. */
   readonly repeat: number;
+  /** It settles after `quickUs`, so logs may differ by chance. */
+  readonly isQuick?: boolean;
+  /** A finding will name lines of this run, although it is only a reference. */
+  readonly needsStacks?: true;
 }
 
-/** The unit that the summary counts: two kinds of requests, or one kind with faults. */
-export interface Subject {
+/**
+ * - `best`: the most promising trial of the most promising case.
+ * - `case`: all promising trials of that case.
+ * - `all`: every trial of every case. Only then does the subject count as tried.
+ */
+export type Depth = 'best' | 'case' | 'all';
+
+/** The unit that the summary counts, such as a pair of routes. */
+export interface Subject<C extends Case = Case> {
+  readonly kind: string;
   readonly name: string;
-  readonly cases: readonly Case[];
+  /** The most promising first. */
+  readonly cases: readonly C[];
+  readonly depth: Depth;
   /** Restored data is not enough for it, so each of its trials needs a fresh world. */
   readonly usesMemory: boolean;
-  /** Set for a single request: the areas that it always writes. */
-  readonly usual?: readonly string[];
   /** The keys of the trials that fresh runs have cleared. */
   readonly cleared?: readonly string[];
+}
+
+export function keyOfTrial(trial: Trial): string {
+  const { case: given, schedule, isOnOne, repeat, isQuick = false } = trial;
+  return JSON.stringify([given.start, given.parties, schedule, isOnOne, repeat, isQuick]);
 }
 
 export function isBefore(a: Position, b: Position): boolean {

@@ -1,8 +1,8 @@
 /** Gets a document that a service offers, in a run of its own: without faults, and with a fixed seed. */
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../engine/author/define.ts';
-import type { PlannedOperation, Scenario, System } from '../../engine/author/scenario.ts';
-import { cachedRun } from '../../engine/run/run-cache.ts';
+import type { Learner, PlannedOperation, Scenario } from '../../engine/author/scenario.ts';
+import { learn } from '../../engine/run/learning.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { DOWNLOAD } from '../services/http-calls.ts';
 import { ApiDocument, refuse } from './document.ts';
@@ -14,7 +14,7 @@ const SECONDS = 90;
 const beside = ['', '-json', '/json', '.json', '/swagger-ui-init.js', '/openapi.json', '/swagger.json'];
 
 /** @throws CannotRun `BAD_OPENAPI` */
-export function offeredAt(address: string, system: System): ApiDocument {
+export function offeredAt(address: string, learner: Learner): ApiDocument {
   const urls = beside.map((end) => (end === '' ? address : address.replace(/\/$/, '') + end));
   const round = urls.map((url, i): PlannedOperation => ({
     waitUs: i === 0 ? 1e6 : 0,
@@ -23,14 +23,18 @@ export function offeredAt(address: string, system: System): ApiDocument {
   const operations = Array.from({ length: SECONDS }, () => round).flat();
   const download = scenario({
     name: 'openapi',
-    process: system,
+    process: learner.system,
     clients: 1,
     durationMs: SECONDS * 1_000,
     network: { lossPpm: 0 },
     workload: { draw: () => ({ mode: 'closed', operations }) },
     properties: [],
   });
-  const text = cachedRun(download, address, download.plan(SEED), () => textAt(address, download));
+  const text = learn(learner, {
+    what: 'the OpenAPI document',
+    inputs: () => download.plan(SEED),
+    run: () => textAt(address, download),
+  });
   return ApiDocument.inText(text, address);
 }
 
@@ -44,7 +48,8 @@ function textAt(address: string, download: Scenario): string {
   });
   const [text] = answers.flatMap((one) => (one.status === 200 ? (documentIn(one.text) ?? []) : []));
   if (text !== undefined) return text;
-  const [[finding], [answer]] = [findings, answers];
+  const [finding] = findings;
+  const [answer] = answers;
   if (answer !== undefined)
     refuse(
       address,

@@ -52,7 +52,7 @@ export function openApi(source: string, options: OpenApiOptions = {}): Workload 
     return lazyWorkload(() => callsOf(ApiDocument.inFile(file), located), true);
   }
   const url = options.url ?? new URL(source).origin;
-  return lazyWorkload((system) => callsOf(offeredAt(source, system), { ...located, url }), true);
+  return lazyWorkload((learner) => callsOf(offeredAt(source, learner), { ...located, url }), true);
 }
 
 function checkArguments(source: string, options: OpenApiOptions): void {

@@ -1,14 +1,17 @@
 /** Makes a run with given faults, and lists the requests that follow each of them. */
+import assert from 'node:assert';
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
 import { factsOfRequest } from '../../../properties/data/facts.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import { runsUserCode } from '../../../properties/services/service-at.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
-import type { AmendContext } from '../../engine/author/amend-plan.ts';
-import { baselineRun } from '../../engine/author/baseline-runs.ts';
+import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import { learn } from '../../engine/run/learning.ts';
+import { listening } from '../../engine/run/listening.ts';
 import { stepsOf } from '../../engine/run/request-triggers.ts';
-import { runWithFaults } from './baseline-run.ts';
+import { planWithFaults, runUnjudged } from './baseline-run.ts';
 import type { Draft } from './pairs.ts';
 
 export interface Answered extends StepTaken {
@@ -29,12 +32,24 @@ export interface Aftermath {
   readonly after: Answered[];
 }
 
-export function aftermathsOf(context: AmendContext, drafts: readonly Draft[]): readonly Aftermath[] {
-  return baselineRun(context.scenario, JSON.stringify(drafts), () => runAndList(context, drafts));
+export function aftermathsOf(
+  context: PlanContext,
+  drafts: readonly Draft[],
+  hosts: readonly number[],
+): readonly Aftermath[] {
+  const plan = planWithFaults(context, drafts);
+  return learn(context.scenario, {
+    what: 'how the system recovers',
+    // A scenario may have several `production()`, for other hosts.
+    tag: hosts.join(),
+    inputs: () => plan,
+    run: () => runAndList(context.scenario, plan),
+  });
 }
 
-function runAndList(context: AmendContext, drafts: readonly Draft[]): readonly Aftermath[] {
-  const { system } = context.scenario;
+/** It only listens, because recording the run would cost much. */
+function runAndList(scenario: Scenario, plan: ScenarioPlan): readonly Aftermath[] {
+  const { system } = scenario;
   const steps = stepsOf(system);
   const aftermaths: Aftermath[] = [];
   const open = new Map<string, Pick<Answered, 'values' | 'isRoutine' | 'mayWrite'>>();
@@ -52,8 +67,10 @@ function runAndList(context: AmendContext, drafts: readonly Draft[]): readonly A
       });
     }
     const taken = steps.hear(note, envelope);
-    if (taken === null || !runsUserCode(system.services!, taken.sender)) return;
-    last = { ...taken, ...open.get(taken.request)!, called: functions.get(taken.call?.id) };
+    if (taken === null || !runsUserCode(system.services ?? [], taken.sender)) return;
+    const request = open.get(taken.request);
+    assert(request !== undefined, 'a server takes a request before it answers');
+    last = { ...taken, ...request, called: functions.get(taken.call?.id) };
     if (!openedAfter.has(taken.connection)) openedAfter.set(taken.connection, aftermaths.length);
     // Drivers also send their chatter to watch a server. Only on a new connection is it a handshake.
     if (!last.isRoutine || openedAfter.get(taken.connection) === aftermaths.length)
@@ -67,5 +84,6 @@ function runAndList(context: AmendContext, drafts: readonly Draft[]): readonly A
     requestAnswered: hear,
     faultStarted: ({ episode }) => aftermaths.push({ episode, hit: last, after: [] }),
   };
-  return runWithFaults(context, drafts, listener, () => aftermaths);
+  runUnjudged(scenario, plan, {}, [{ ...listening(listener), hearsNotes: true }]);
+  return aftermaths;
 }

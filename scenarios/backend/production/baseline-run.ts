@@ -4,13 +4,11 @@
  */
 import { sum } from 'd3-array';
 import { processAlive } from '../../../properties/process-alive.ts';
-import type { Handlers, Property } from '../../../properties/property.ts';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
+import type { Property } from '../../../properties/property.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { earliestUs } from '../../../sim/targets.ts';
-import type { AmendContext } from '../../engine/author/amend-plan.ts';
-import { baselineRun } from '../../engine/author/baseline-runs.ts';
+import type { PlanContext } from '../../engine/author/experiments.ts';
 import type {
   ClientPlan,
   PlannedOperation,
@@ -18,13 +16,15 @@ import type {
   ScenarioPlan,
   Workload,
 } from '../../engine/author/scenario.ts';
-import { listening } from '../../engine/run/listening.ts';
-import { cachedRun } from '../../engine/run/run-cache.ts';
+import { learn } from '../../engine/run/learning.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { longerLoad } from './longer-load.ts';
 import type { Draft } from './pairs.ts';
+import { showOperations, showProgress } from '../../engine/schedule/phases.ts';
+import { factsOf, type BaselineFacts } from './baseline-facts.ts';
+import { steererOf } from '../../engine/run/steerer.ts';
 
 export const BASELINE_SEED = 1;
 /** Enough calls to see each function several times. */
@@ -45,20 +45,24 @@ const PAUSE_LEAST_US = 400_000;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
 
-/** Makes the run at the first call, which therefore must not be inside a promise or another run. */
-export function baselineRunOf(context: AmendContext): RunRecord {
+export function baselineOf(context: PlanContext): BaselineFacts {
   const { scenario } = context;
-  return baselineRun(scenario, 'baseline', () => {
-    const plan = baselinePlanOf(context);
-    return cachedRun(scenario, 'baseline', plan, () => {
+  const facts = learn(scenario, {
+    what: 'the baseline run',
+    inputs: () => baselinePlanOf(context),
+    run() {
+      const plan = baselinePlanOf(context);
       const recorder = recorderOf(scenario, plan);
-      runUnjudged(scenario, { plan, recorder });
-      return withoutResults(recorder.record(scenario.name, BASELINE_SEED, plan.world));
-    });
+      runUnjudged(scenario, plan, { recorder });
+      return factsOf(scenario.system, recorder.record(scenario.name, BASELINE_SEED, plan.world));
+    },
   });
+  // The survey of `atomicCalls()` has tried harder to make them work.
+  if (steererOf(scenario) === undefined) showOperations(facts.operations);
+  return facts;
 }
 
-export function baselinePlanOf({ scenario, drawn }: AmendContext): ScenarioPlan {
+export function baselinePlanOf({ scenario, drawn }: PlanContext): ScenarioPlan {
   const first = drawn(BASELINE_SEED);
   const clients = first.clients.map((one, i) => ({
     ...one,
@@ -67,25 +71,10 @@ export function baselinePlanOf({ scenario, drawn }: AmendContext): ScenarioPlan 
   return planWith(first, clients, [], Math.max(0, ...clients.map(lengthUs)) + REST_US);
 }
 
-/** A function of a client may return anything, and another thread can only get plain data. */
-function withoutResults(record: RunRecord): RunRecord {
-  const observations = record.observations.map((one) =>
-    one.observation.kind === 'completed' ? { ...one, observation: { ...one.observation, value: null } } : one,
-  );
-  return { ...record, observations };
-}
-
-/**
- * The same run with these faults, and with calls for as long as they last. Recording it would cost much.
- * @param heard returns what the listener has collected
- */
-export function runWithFaults<T>(
-  { scenario, drawn }: AmendContext,
-  drafts: readonly Draft[],
-  listener: Handlers,
-  heard: () => T,
-): T {
-  const [first, { workload }] = [drawn(BASELINE_SEED), scenario];
+/** The same run with these faults, and with calls for as long as they last. */
+export function planWithFaults({ scenario, drawn }: PlanContext, drafts: readonly Draft[]): ScenarioPlan {
+  const first = drawn(BASELINE_SEED);
+  const { workload } = scenario;
   const untilUs = Math.max(...drafts.map(({ when }) => earliestUs(when))) + AFTER_FAULT_US;
   const slowed = (call: PlannedOperation): PlannedOperation => ({
     ...call,
@@ -100,19 +89,26 @@ export function runWithFaults<T>(
       operations: (isShort ? longerLoad(workload, first, i, isEnough) : one.operations).map(slowed),
     };
   });
-  const listens = { ...listening(listener), hearsNotes: true };
-  const plan = planWith(first, clients, drafts, untilUs);
-  return cachedRun(scenario, 'faults', plan, () => {
-    runUnjudged(scenario, { plan }, [listens]);
-    return heard();
-  });
+  return planWith(first, clients, drafts, untilUs);
 }
 
-function runUnjudged(scenario: Scenario, options: RunOptions, listeners: readonly Property[] = []): void {
-  runSeed({ ...scenario, properties: [processAlive, ...listeners] }, BASELINE_SEED, {
+export function runUnjudged(
+  scenario: Scenario,
+  plan: ScenarioPlan,
+  options: RunOptions,
+  listeners: readonly Property[] = [],
+): void {
+  const seconds = (us: number): number => Math.ceil(us / 1_000_000);
+  // What is learnt under other properties must not be mixed up with the scenario's own.
+  const unjudged = { ...scenario, properties: [processAlive, ...listeners], learnt: new Map() };
+  runSeed(unjudged, BASELINE_SEED, {
     ...options,
+    plan,
     tellStory: false,
-    onProgress: heartbeat,
+    onProgress(nowUs) {
+      heartbeat();
+      showProgress(`${seconds(nowUs)} of ${seconds(plan.world.phases.weatherUs)} simulated seconds`);
+    },
   });
 }
 
@@ -153,7 +149,7 @@ function baselineLoad(
       : [Math.max(CALLS_PER_CLIENT, share(CALLS_PER_FUNCTION)), share(CALLS_LEAST)];
   const hasAll = (operations: readonly PlannedOperation[]): boolean =>
     names.every((name) => operations.filter((one) => nameOf(one) === name).length >= each);
-  const { operations: planned } = plan.clients[client]!;
+  const planned = plan.clients[client]?.operations ?? [];
   const load =
     workload === undefined || hasAll(planned) ? planned : longerLoad(workload, plan, client, hasAll);
   const counts = new Map<string, number>();

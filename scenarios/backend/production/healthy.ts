@@ -13,10 +13,9 @@ import { noLeaks } from '../../../properties/services/health/no-leaks.ts';
 import { replicasUsed } from '../../../properties/services/health/replicas-used.ts';
 import { stopsInTime } from '../../../properties/services/health/stops-in-time.ts';
 import { lostUpdates } from '../../../properties/services/lost-updates.ts';
-import type { PlanAmender } from '../../engine/author/amend-plan.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { withLaterCalls } from './later-plan.ts';
+import { laterCalls } from './later-plan.ts';
 import type { SuspicionOptions, SuspicionRules } from './suspicions.ts';
 import { checkedRules, suspicions } from './suspicions.ts';
 
@@ -79,7 +78,7 @@ const WITHIN_MS = 120_000;
 
 /**
  * The checks that every backend should pass. Only for `services()`. Once the faults are over, clients call
- * each function again; in every fourth seed, rounds of calls and rest follow.
+ * each function again; in some seeds, rounds of calls and rest follow.
  *
  * ```ts
  * properties: [...healthy({ hangs: { except: ['subscribe'] } }), atEnd('everyOrderIsPaidOnce')]
@@ -138,10 +137,9 @@ export function healthy(options: HealthyOptions = {}): Property[] {
       background: options.background !== false,
     },
   };
-  const amender: PlanAmender = { amendPlan: (plan, context) => withLaterCalls(plan, context, later) };
   return [
     // These checks share the calls after the healing, so one of them plans for all.
-    ...(first === undefined ? [] : [{ ...first, ...amender }, ...others]),
+    ...(first === undefined ? [] : [{ ...first, ...laterCalls(later) }, ...others]),
     ...check('crashes', (exceptions) => noCrashes(exceptions, rulesOf('starts'))),
     ...check('shutdown', stopsInTime),
     ...check('errors', noErrors),

@@ -40,8 +40,9 @@ test('a program in a crash loop gets only the baseline run, which reports its er
     faults: production(),
     properties: [...healthy(), atomicCalls()],
   });
-  const result = await inMacrotask(() => runSeed(world, 2));
-  expect([hasNoWorkingCall(result), [...world.baselineRuns!.keys()]]).toEqual([true, ['baseline']]);
+  const result = await inMacrotask(() => runSeed(world, 1));
+  expect(hasNoWorkingCall(result)).toBe(true);
+  expect([...world.learnt!.keys()].join()).not.toMatch(/recovers|limits/);
   expect(result.virtualUs).toBeLessThan(20_000_000);
   expect(result.findings).toMatchObject([
     { property: 'no-crashes', message: expect.stringContaining('bad configuration') },
@@ -49,7 +50,7 @@ test('a program in a crash loop gets only the baseline run, which reports its er
 });
 
 test.each([{ ready: true }, {}])(
-  'the trial of a recording gives up in a crash loop, with its error: %j',
+  'the dry run of a recording gives up in a crash loop, with its error: %j',
   async (more) => {
     const from = folderWith({ ...files, 'a.har': JSON.stringify({ log: { entries: [entry('GET /a')] } }) });
     const process = services({ api: { run: 'dead.mjs', ...more } }, { from });

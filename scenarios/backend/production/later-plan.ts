@@ -1,26 +1,23 @@
 /** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
-import { group } from 'd3-array';
+import assert from 'node:assert';
+import { group, sum } from 'd3-array';
 import type { Baseline } from '../../../properties/baseline.ts';
-import type { Rotation } from '../../../properties/property.ts';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { Calls, functionOf } from '../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../properties/services/health/calls.ts';
 import { ROUNDS } from '../../../properties/services/health/growth.ts';
-import { rotationsIn } from '../../../properties/services/health/rotations.ts';
 import { TRIES_MAX } from '../../../properties/services/health/streaks.ts';
-import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import type { Experiment, PlanContext, Planner } from '../../engine/author/experiments.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
-import { usualWorkOf } from './usual-work.ts';
-import { baselineRunOf } from './baseline-run.ts';
+import type { Afterwards, PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { SEED_EVENTS } from '../../engine/schedule/deal.ts';
+import { baselineOf } from './baseline-run.ts';
 import { markedIfIdle } from './idle-baseline.ts';
-import { longerLoad } from './longer-load.ts';
-import { notesOf, replayNotes } from './notes-of-run.ts';
+import { furtherCalls, longerLoad } from './longer-load.ts';
 
-/** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
-const ROUNDS_EVERY = 4;
-/** With long calls they cost as much as several seeds, so the seeds 5, 21, 37 … have them. */
-const LONG_ROUNDS = { every: 16, first: 5 };
-const ROUND_CALLS = ROUNDS.reduce((sum, calls) => sum + calls);
+/** Rounds that cost as much as the rest of their seed take only the second of each five turns. */
+const COSTLY_ROUNDS = { every: 5, first: 1 };
+/** The first two rounds are always made. */
+const ROUND_CALLS_LEAST = sum(ROUNDS.slice(0, 2));
+const ROUND_CALLS = sum(ROUNDS);
 /** The run ends as soon as the calls are over, so this is only a limit: in multiples of `withinUs`. */
 const LIMIT = 30;
 
@@ -32,38 +29,73 @@ export interface LaterOptions {
   readonly learns: { readonly [K in keyof Baseline]-?: boolean };
 }
 
-export function withLaterCalls(
-  plan: ScenarioPlan,
-  context: AmendContext,
-  options: LaterOptions,
-): ScenarioPlan {
-  const { workload } = context.scenario;
-  const { phases, seed } = plan.world;
-  if (workload === undefined || plan.clients.length === 0) return plan;
-  const { withinUs, findsLeaks, watchesReplicas, learns } = options;
-  const { working, rotations, learnt } = usualIn(context);
+export function laterCalls(options: LaterOptions): Planner {
+  return {
+    amendPlan: (plan, context) => withLaterCalls(plan, context, options),
+    relatedFunctions: (name, context) => baselineOf(context).calls.related.get(name) ?? [],
+    experiments: options.findsLeaks ? [leakRounds] : [],
+  };
+}
+
+/** The first client goes on with rounds of calls and rest. */
+const leakRounds: Experiment = {
+  kind: 'leaks',
+  plan(plan, { index }, context) {
+    const [first, ...others] = plan.clients;
+    if (first?.afterwards === undefined) return plan;
+    const { working, eventsPerCall } = baselineOf(context);
+    const isCostly = ROUND_CALLS_LEAST * working.length * eventsPerCall > SEED_EVENTS / 2;
+    const isSkipped = isCostly && index % COSTLY_ROUNDS.every !== COSTLY_ROUNDS.first;
+    if (isSkipped) return plan;
+    const functions = functionsOf(plan, context, 0, TRIES_MAX + ROUND_CALLS);
+    const afterwards = { ...first.afterwards, functions, hasRounds: true };
+    return { ...plan, clients: [{ ...first, afterwards }, ...others] };
+  },
+};
+
+function withLaterCalls(plan: ScenarioPlan, context: PlanContext, options: LaterOptions): ScenarioPlan {
+  if (context.scenario.workload === undefined || plan.clients.length === 0) return plan;
+  const { withinUs, watchesReplicas, learns } = options;
+  const facts = baselineOf(context);
   const baseline: Baseline = Object.fromEntries(
-    Object.entries(learnt).filter(([part]) => learns[part as keyof Baseline]),
+    Object.entries(facts.usualWork).filter(([part]) => learns[part as keyof Baseline]),
   );
-  const drawn = context.drawn(seed);
-  const source = withWorld(drawn, { seed: plan.pickedFrom?.seed ?? seed });
-  const { every, first } = workload.hasLongCalls === true ? LONG_ROUNDS : { every: ROUNDS_EVERY, first: 1 };
+  const rotations = watchesReplicas ? facts.rotations : [];
   const clients = plan.clients.map((client, i) => {
-    const hasRounds = findsLeaks && i === 0 && seed % every === first;
-    const used = plan.pickedFrom?.calls[i] ?? drawn.clients[i]?.operations.length ?? 0;
-    const fresh = freshCalls(workload, source, i, used, TRIES_MAX + (hasRounds ? ROUND_CALLS : 0));
-    const functions = [...fresh].map(([name, operations]) => ({
-      name,
-      works: working.has(name),
-      operations,
-    }));
-    return {
-      ...client,
-      afterwards: { withinUs, functions, rotations: watchesReplicas ? rotations : [], hasRounds, baseline },
-    };
+    const functions = functionsOf(plan, context, i, TRIES_MAX);
+    return { ...client, afterwards: { withinUs, functions, rotations, hasRounds: false, baseline } };
   });
+  const { phases } = plan.world;
   const allUs = phases.allUs + LIMIT * withinUs;
   return markedIfIdle(withWorld({ ...plan, clients }, { phases: { ...phases, allUs } }), context);
+}
+
+/** @param count how many calls of each function the client gets */
+function functionsOf(
+  plan: ScenarioPlan,
+  context: PlanContext,
+  client: number,
+  count: number,
+): Afterwards['functions'] {
+  const { workload } = context.scenario;
+  assert(workload !== undefined, 'only a scenario with a workload has later calls');
+  const { seed } = plan.world;
+  const drawn = context.drawn(seed);
+  const source = withWorld(drawn, { seed: plan.pickedFrom?.seed ?? seed });
+  const used = plan.pickedFrom?.calls[client] ?? drawn.clients[client]?.operations.length ?? 0;
+  const { working } = baselineOf(context);
+  const further = furtherCalls(workload, drawn, client, 'z');
+  const fresh =
+    further === undefined
+      ? [...freshCalls(workload, source, client, used, count)]
+      : (workload.functions ?? []).map(
+          (name) => [name, Array.from({ length: count }, () => further(name))] as const,
+        );
+  return fresh.map(([name, operations]) => ({
+    name,
+    works: working.includes(name),
+    operations,
+  }));
 }
 
 /** Calls by function. Faults may use those that follow the plan's, so these are the last of a longer load. */
@@ -83,32 +115,4 @@ function freshCalls(
   return new Map(
     [...found].map(([name, all]) => [name, all.slice(-count).map(({ waitUs, op }) => ({ waitUs, op }))]),
   );
-}
-
-interface Usual {
-  /** The functions that work. */
-  readonly working: ReadonlySet<string>;
-  readonly rotations: readonly Rotation[];
-  readonly learnt: Baseline;
-}
-
-const known = new WeakMap<RunRecord, Usual>();
-
-function usualIn(context: AmendContext): Usual {
-  const record = baselineRunOf(context);
-  if (!known.has(record)) {
-    const calls = new Calls(String);
-    const notes = notesOf(record);
-    replayNotes(notes, calls.on);
-    const requests = notes.flatMap(({ note, host }) =>
-      note.kind === 'requestTaken' ? { from: note.from, to: host } : [],
-    );
-    const { services = [] } = context.scenario.system;
-    known.set(record, {
-      working: new Set(calls.firstWorkedUs.keys()),
-      rotations: rotationsIn(requests, services),
-      learnt: usualWorkOf(record, services),
-    });
-  }
-  return known.get(record)!;
 }

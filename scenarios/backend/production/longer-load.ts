@@ -2,6 +2,8 @@
 import { inUtc } from '../../../sim/guest/index.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import { drawCallOf } from '../services/single-calls.ts';
 
 /** A workload is drawn for twice the time, at most so often. */
 const DOUBLINGS_MAX = 9;
@@ -20,10 +22,38 @@ export function longerLoad(
 ): readonly PlannedOperation[] {
   for (let doublings = 2; ; doublings += 1) {
     const totalUs = (phases.weatherUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
-    const [random, common] = [streamOf(seed, `plan/clients/${client}`), streamOf(seed, 'plan/load')];
+    const random = streamOf(seed, `plan/clients/${client}`);
+    const common = streamOf(seed, 'plan/load');
     const { operations } = inUtc(() =>
       workload.draw({ servers, client, clients, weatherUs: phases.weatherUs, totalUs, random, common }),
     );
+    heartbeat();
     if (isEnough(operations) || doublings === DOUBLINGS_MAX) return operations;
   }
+}
+
+/**
+ * Draws further calls one by one. With dozens of functions, a load that has enough of each takes a minute.
+ * @param purpose a letter for the ids of `unique()`, whose own have an `x`
+ * @returns undefined if the workload draws only whole loads
+ */
+export function furtherCalls(
+  workload: Workload,
+  { world, clients }: ScenarioPlan,
+  client: number,
+  purpose: 'y' | 'z',
+): ((name: string) => PlannedOperation) | undefined {
+  const drawCall = drawCallOf(workload);
+  const planned = clients[client]?.operations ?? [];
+  if (drawCall === undefined) return undefined;
+  const random = streamOf(world.seed, `plan/further/${purpose}/${client}`);
+  let calls = planned.length;
+  let ids = 0;
+  const unique = (): string => `c${client + 1}${purpose}${(ids += 1)}`;
+  return (name) => {
+    heartbeat();
+    const op = inUtc(() => drawCall(name, { client, clients: world.clients, calls, random, unique }));
+    calls += 1;
+    return { waitUs: planned[calls % planned.length]?.waitUs ?? 0, op };
+  };
 }

@@ -1,4 +1,5 @@
-import type { CustomObservation, KnownObservation } from '../../../core/observe.ts';
+import assert from 'node:assert';
+import type { CustomObservation, Envelope, KnownObservation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 
@@ -9,12 +10,23 @@ export interface PlacedNote {
 }
 
 /** Lists the observations of a run in order, each with the host and the time of its event. */
-export function notesOf({ observations, steps }: RunRecord): readonly PlacedNote[] {
-  return observations.map(({ step, observation }) => ({
-    note: observation as KnownObservation,
-    host: steps.host[step]!,
-    atUs: steps.at[step]!,
-  }));
+export function notesOf(record: RunRecord): readonly PlacedNote[] {
+  return record.observations.map(({ step, observation }) => {
+    const { node: host, at: atUs } = eventOf(record, step);
+    return { note: observation as KnownObservation, host, atUs };
+  });
+}
+
+/** @param step its place in the record */
+export function eventOf({ steps }: RunRecord, step: number): Pick<Envelope, 'at' | 'node' | 'seq'> {
+  const at = steps.at[step];
+  const node = steps.host[step];
+  const seq = steps.seq[step];
+  assert(
+    at !== undefined && node !== undefined && seq !== undefined,
+    'a record has each event that it names',
+  );
+  return { at, node, seq };
 }
 
 /** Calls the handlers as the run would have. */

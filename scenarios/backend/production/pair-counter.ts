@@ -1,26 +1,31 @@
-/** Counts the pairs of a step and a fault that a run has tried, and lists those that it has not. */
+/** Counts the pairs of a step and a fault that a run has tried. */
+import assert from 'node:assert';
 import type { Count, Counter } from '../../../properties/counters.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import { isEpisodeOf, nameOf } from './pairs.ts';
+import { isEpisodeOf, nameOfPair } from './pairs.ts';
 import { RECOVERY, type Recovery } from './recoveries.ts';
-import type { SystemFacts } from './system-facts.ts';
+import type { Sweep } from './sweep.ts';
 
-/** @param facts undefined if the plan comes from a repro */
+/** The names of all pairs. */
+export function namesOfPairs({ pairs, recoveries }: Sweep): readonly string[] {
+  return [...pairs.map(nameOfPair), ...recoveries.map(nameOfRecovery)];
+}
+
+/** @param sweep undefined if the plan comes from a repro */
 export function pairCounter(
-  facts: SystemFacts | undefined,
+  sweep: Sweep | undefined,
   { world: { episodes } }: ScenarioPlan,
   count: Count,
 ): Counter {
-  const { pairs = [], recoveries = [], unswept = [] } = facts ?? {};
+  const { pairs = [], recoveries = [] } = sweep ?? {};
   const ofRecoveries = recoveries.map(nameOfRecovery);
-  for (const name of unswept) count('unswept', name, 0);
-  for (const name of [...pairs.map(nameOf), ...ofRecoveries]) count('pairs', name, 0);
   return {
     on: {
       faultStarted({ episode: id }) {
-        const episode = episodes.find((one) => one.id === id)!;
+        const episode = episodes.find((one) => one.id === id);
+        assert(episode !== undefined, 'only an episode of the plan starts');
         const pair = pairs.find((one) => isEpisodeOf(one, episode));
-        const name = ofRecoveries[Number(episode.args[RECOVERY])] ?? (pair && nameOf(pair));
+        const name = ofRecoveries[Number(episode.args[RECOVERY])] ?? (pair && nameOfPair(pair));
         if (name !== undefined) count('pairs', name, 1);
       },
     },
@@ -29,5 +34,5 @@ export function pairCounter(
 
 /** The same step of a recovery may follow many first faults. It counts once. */
 function nameOfRecovery({ first, second }: Recovery): string {
-  return `${nameOf(second)}, in a ${first === second ? 'retry' : 'recovery'}`;
+  return `${nameOfPair(second)}, in a ${first === second ? 'retry' : 'recovery'}`;
 }

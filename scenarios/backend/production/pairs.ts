@@ -142,7 +142,7 @@ export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Dra
 }
 
 /** The key of a pair in `counters`: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
-export function nameOf({ step: { step, place }, how, fault, row }: Pair): string {
+export function nameOfPair({ step: { step, place }, how, fault, row }: Pair): string {
   const what = {
     lose: 'lose the answer',
     hold: fault === overtakenAnswer ? 'hold the answer' : 'delay the answer',

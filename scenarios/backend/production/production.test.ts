@@ -1,4 +1,3 @@
-import { group } from 'd3-array';
 import { expect, test } from 'vitest';
 import { pairLines } from '../../../reports/terminal/sweep-lines.ts';
 import { streamOf } from '../../../sim/random.ts';
@@ -21,9 +20,8 @@ import {
   silentConnections,
 } from '../../index.ts';
 import { isEpisodeOf, pairsOf } from './pairs.ts';
-import type { SystemFacts } from './system-facts.ts';
-import { sweepOf } from './sweep.ts';
-import { turnOf } from './turns.ts';
+import { timedSweep } from './sweep.ts';
+import { dealt } from './timed-runs.ts';
 import { from, plain } from './production.test-support.ts';
 
 const letters = (id: string): string => id.replace(/\d/g, (digit) => 'abcdefghij'[Number(digit)]!);
@@ -102,10 +100,14 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });
   const weatherUs = 20_000_000;
-  const sweep = sweepOf({ pairs, recoveries: [], mayStage: false } as unknown as SystemFacts, weatherUs);
+  const sweep = timedSweep({ pairs, recoveries: [] }, dealt(pairs, weatherUs), weatherUs);
   const runs = [...Array(16).keys()].map((turn) => {
     const context = { servers: 2, clients: 1, atlas: [], weatherUs, random: streamOf(turn + 1, 'test') };
-    const run = sweep.draw(turn, context, turn + 1);
+    const run = sweep.draw(
+      { index: turn % sweep.runs, pass: Math.floor(turn / sweep.runs), isRepeat: false },
+      context,
+      turn + 1,
+    );
     return 'drafts' in run ? run.drafts : [];
   });
   expect(pairs.length).toBe(120);
@@ -121,16 +123,6 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
   const [one, other] = runs.at(-1)!.map(({ when }) => 'afterUs' in when && when.afterUs);
   expect(one).toBe(other);
 });
-
-test.each([0, 1, 4, 7, 15])(
-  'with %i runs of the sweep, the seeds take each turn of each kind once',
-  (runs) => {
-    const turns = [...Array(60).keys()].map((i) => turnOf(i + 1, runs));
-    for (const own of group(turns, ({ kind }) => kind).values())
-      expect(own.map(({ turn }) => turn)).toEqual([...own.keys()]);
-    expect(turns.some(({ kind }) => kind === 'sweep')).toBe(runs > 0);
-  },
-);
 
 test('the summary counts the pairs, and names those that are left', () => {
   expect(pairLines({ 'crash just after: a': 0, 'lose the answer: a': 3 })).toEqual([

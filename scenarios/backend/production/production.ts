@@ -1,4 +1,5 @@
 /** `production()`: all faults that a backend meets, for those who do not know where their bug is. */
+import assert from 'node:assert';
 import type { DrawContext, Nemesis } from '../../../sim/faults.ts';
 import {
   callerLeaves,
@@ -15,18 +16,18 @@ import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statemen
 import { BadFaultError, withDefaults } from '../../../sim/nemesis/storm.ts';
 import { streamOf } from '../../../sim/random.ts';
 import { earliestUs } from '../../../sim/targets.ts';
-import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import { zeroCounts } from '../../../reports/result/counters.ts';
+import type { Experiment, PlanContext } from '../../engine/author/experiments.ts';
 import type { Mix, Mixed } from '../../engine/author/fault-mix.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { BASELINE_SEED, baselineOf } from './baseline-run.ts';
 import { markedIfIdle, planOfCrashLoop } from './idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
-import { drawRun, type Drawn } from './kinds-of-runs.ts';
-import { pairCounter } from './pair-counter.ts';
+import { namesOfPairs, pairCounter } from './pair-counter.ts';
+import { delayRun, faultRun, type Choices, type Drawn } from './random-runs.ts';
 import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName } from './storms.ts';
-import { systemFactsOf, type SystemFacts } from './system-facts.ts';
-import { sweepOf } from './sweep.ts';
-import { lastSeedOfSweep } from './turns.ts';
+import { sweepOf, type Sweep } from './sweep.ts';
 
 /** Options of `production()`. */
 export interface ProductionOptions {
@@ -68,43 +69,59 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
         overtakenStatement,
       ]
     : [];
+  const choicesFor = (plan: ScenarioPlan, planning: PlanContext): Choices => {
+    const context = drawContextOf(plan, planning);
+    return { context, facts: baselineOf(planning), hosts: serversNamed(context, only), isUsed };
+  };
   // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
-  const factsByMix = new WeakMap<Mixed, SystemFacts>();
-  const factsFor = (amending: AmendContext, hosts: readonly number[]): SystemFacts => {
-    const { mixed } = amending.scenario;
-    const uses = { sweep: isUsed('sweep'), repeatedCalls: isUsed('repeatedCalls') };
-    if (!factsByMix.has(mixed!)) factsByMix.set(mixed!, systemFactsOf(amending, hosts, uses));
-    return factsByMix.get(mixed!)!;
+  const sweeps = new WeakMap<Mixed, Sweep>();
+  const sweepFor = (planning: PlanContext): Sweep => {
+    const { mixed } = planning.scenario;
+    assert(mixed !== undefined, 'a scenario with production() has a mix');
+    const hostsOf = (): readonly number[] => choicesFor(planning.drawn(BASELINE_SEED), planning).hosts;
+    const sweep = sweeps.get(mixed) ?? sweepOf(planning, hostsOf(), isUsed('repeatedCalls'));
+    sweeps.set(mixed, sweep);
+    return sweep;
+  };
+  const onlyPlan = (planning: PlanContext): ScenarioPlan | null => {
+    const plan = planning.scenario.system.services === undefined ? null : planOfCrashLoop(planning);
+    return plan && { ...plan, configuration: { restartMs } };
+  };
+  const delays: Experiment = {
+    kind: 'delays',
+    plan: (plan, { index }, planning) => withDrawn(plan, delayRun(index, choicesFor(plan, planning))),
+  };
+  const faults: Experiment = {
+    kind: 'faults',
+    plan: (plan, { index }, planning) =>
+      withDrawn(plan, { drafts: faultRun(index, choicesFor(plan, planning)) }),
+  };
+  const sweep: Experiment = {
+    kind: 'sweep',
+    batches: (planning) => (onlyPlan(planning) === null ? sweepFor(planning).runs : 0),
+    plan(plan, turn, planning) {
+      const { runs, draw } = sweepFor(planning);
+      // Another `production()` of the scenario may have a longer list.
+      if (turn.index >= runs) return plan;
+      const run = draw(turn, drawContextOf(plan, planning), plan.world.seed);
+      return 'staged' in run
+        ? stagedPlan(plan, planning.scenario.workload, run.staged)
+        : withDrawn(plan, run);
+    },
+    listed(planning) {
+      if (onlyPlan(planning) !== null) return {};
+      const { withSteps } = baselineOf(planning);
+      const unswept = planning.scenario.workload?.functions?.filter((name) => !withSteps.includes(name));
+      return zeroCounts({ pairs: namesOfPairs(sweepFor(planning)), unswept: unswept ?? [] });
+    },
   };
   const mix: Mix = {
     faults: [...new Set([slow, ...ofSweep, ...ofStorms])],
     drawEpisodes: () => [],
-    onlyPlan(amending) {
-      const plan = amending.scenario.system.services === undefined ? null : planOfCrashLoop(amending);
-      return plan && { ...plan, configuration: { restartMs } };
-    },
-    amendPlan(plan, amending) {
-      const context = drawContextOf(plan, amending);
-      const hosts = serversNamed(context, only);
-      const facts = factsFor(amending, hosts);
-      const sweep = isUsed('sweep') ? sweepOf(facts, context.weatherUs) : null;
-      const { seed } = plan.world;
-      const drawn = drawRun(amending.turn ?? seed, seed, { context, facts, sweep, hosts, isUsed });
-      const amended =
-        'staged' in drawn
-          ? stagedPlan(plan, amending.scenario.workload!, drawn.staged)
-          : withDrawn(plan, drawn);
-      return markedIfIdle({ ...amended, configuration: { restartMs } }, amending);
-    },
-    lastTurn(amending) {
-      if (!isUsed('sweep')) return 0;
-      const context = drawContextOf(amending.drawn(1), amending);
-      const facts = factsFor(amending, serversNamed(context, only));
-      const { runs, laterRuns } = sweepOf(facts, context.weatherUs);
-      return lastSeedOfSweep(runs, laterRuns);
-    },
-    counter: ({ mixed }, plan, count) =>
-      pairCounter(isUsed('sweep') ? factsByMix.get(mixed!) : undefined, plan, count),
+    experiments: [delays, faults, ...(isUsed('sweep') ? [sweep] : [])],
+    onlyPlan,
+    amendPlan: (plan, planning) => markedIfIdle({ ...plan, configuration: { restartMs } }, planning),
+    counter: ({ mixed }, plan, count) => pairCounter(mixed && sweeps.get(mixed), plan, count),
   };
   return [mix];
 }
@@ -125,7 +142,7 @@ function check(without: readonly string[], restartMs: number): void {
   }
 }
 
-function drawContextOf({ world }: ScenarioPlan, { scenario }: AmendContext): DrawContext {
+function drawContextOf({ world }: ScenarioPlan, { scenario }: PlanContext): DrawContext {
   const { services } = scenario.system;
   if (services === undefined) {
     throw new BadFaultError(

@@ -37,10 +37,14 @@ test('a retry and the work of a catch block get a second fault', async () => {
     const seed = seeds.find((one) => world.plan(one).world.episodes.some(({ args }) => 'recovery' in args))!;
     return runSeed(world, seed, { tellStory: false });
   });
-  expect(Object.keys(counters!['pairs']!).filter((name) => name.includes(', in a '))).toEqual([
+  expect(
+    Object.keys(counters!['pairs']!)
+      .filter((name) => name.includes(', in a '))
+      .sort(),
+  ).toEqual([
+    'crash just after: shop → bank: PUT /refund, in a recovery',
     'lose the answer: shop → bank: PUT /charge (shop.mjs:2), in a retry',
     'lose the answer: shop → bank: PUT /refund, in a recovery',
-    'crash just after: shop → bank: PUT /refund, in a recovery',
   ]);
   expect(findings).toMatchObject([{ property: 'no-crashes' }]);
 });

@@ -2,13 +2,14 @@
  * Finds the steps by which a system recovers from a fault: reconnects, retries, rollbacks, and the work of
  * `catch` blocks. The baseline run has none of them, so a second run loses one response after another.
  */
+import assert from 'node:assert';
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import { crash } from '../../../sim/nemesis/crashes.ts';
 import { lostAnswer } from '../../../sim/nemesis/answers.ts';
 import { fitsStep } from '../../../sim/request-match.ts';
 import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
-import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import type { PlanContext } from '../../engine/author/experiments.ts';
 import { aftermathsOf, type Aftermath, type Answered } from './aftermaths.ts';
 import type { BaselineStep } from './baseline-steps.ts';
 import { episodeOf, timeOf, type Draft, type Pair, type Reach } from './pairs.ts';
@@ -22,7 +23,7 @@ export interface Recovery {
 }
 
 /** The single pairs, and the hosts that faults may hit. */
-interface Sweep extends Reach {
+interface Targets extends Reach {
   readonly pairs: readonly Pair[];
   readonly databases: readonly number[];
 }
@@ -45,13 +46,14 @@ export function secondEpisodeOf(position: number, { second, nth }: Recovery, aft
 }
 
 /** Each step of a recovery comes once, and then again after other first faults. */
-export function recoveriesOf(context: AmendContext, facts: Sweep): readonly Recovery[] {
-  const firsts = firstFaults(facts);
+export function recoveriesOf(context: PlanContext, targets: Targets): readonly Recovery[] {
+  const firsts = firstFaults(targets);
   const drafts = inTurn(firsts);
   if (drafts.length === 0) return [];
-  const all = aftermathsOf(context, drafts).flatMap((aftermath) => {
-    const first = firsts[aftermath.episode - 1]!;
-    return [...retryOf(first, aftermath), ...newSteps(first, aftermath, facts)];
+  const all = aftermathsOf(context, drafts, targets.hosts).flatMap((aftermath) => {
+    const first = firsts[aftermath.episode - 1];
+    assert(first !== undefined, 'each episode of the run is one of these pairs');
+    return [...retryOf(first, aftermath), ...newSteps(first, aftermath, targets)];
   });
   const keyOf = ({ second: { step, how } }: Recovery): string => `${how} ${step.step}`;
   const distinct = firstOfEach(all, keyOf);
@@ -63,7 +65,7 @@ function isUsual({ gapUs, isRoutine }: BaselineStep): boolean {
 }
 
 /** A restart of a database also breaks the connections that are idle, such as those of subscribers. */
-function firstFaults({ pairs, databases }: Sweep): readonly Pair[] {
+function firstFaults({ pairs, databases }: Targets): readonly Pair[] {
   const lost = pairs.filter(({ how, step }) => how === 'lose' && isUsual(step));
   const restarts = databases.flatMap((host): Pair | [] => {
     const step = lost.find((one) => one.step.server === host)?.step;
@@ -93,7 +95,7 @@ function retryOf(first: Pair, { hit, after }: Aftermath): readonly Recovery[] {
 function newSteps(
   first: Pair,
   { hit, after }: Aftermath,
-  { pairs, hosts, programs }: Sweep,
+  { pairs, hosts, programs }: Targets,
 ): readonly Recovery[] {
   // A statement that mostly finds nothing to change has no gap, but it is usual work.
   const isOften = ({ calls, isRoutine }: BaselineStep): boolean => !isRoutine && calls.length > OFTEN;
@@ -116,7 +118,9 @@ function newSteps(
 }
 
 function stepOf(all: readonly Answered[]): BaselineStep {
-  const { step, effect, sender, server, isRoutine } = all.find((one) => one.effect === 'writes') ?? all[0]!;
+  const typical = all.find((one) => one.effect === 'writes') ?? all[0];
+  assert(typical !== undefined, 'a step has come at least once');
+  const { step, effect, sender, server, isRoutine } = typical;
   const unknown = { place: '', rows: 0, gapUs: null, lastUs: 0, streamsUs: 0, calls: [], fullCalls: [] };
   return { step, effect, sender, server, isRoutine, ...unknown, isFirstWait: false, waitsForEver: false };
 }

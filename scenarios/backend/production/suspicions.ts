@@ -2,18 +2,16 @@
 import type { Property, Watch, WatchContext } from '../../../properties/property.ts';
 import { findAmplified } from '../../../properties/suspicions/amplified.ts';
 import { CallLog } from '../../../properties/suspicions/call-log.ts';
-import type { Habits, Observed } from '../../../properties/suspicions/habits.ts';
-import { learnHabits } from '../../../properties/suspicions/habits.ts';
+import type { Habits } from '../../../properties/suspicions/habits.ts';
 import { findHalfDone, isAnyHalfDone } from '../../../properties/suspicions/half-done.ts';
 import type { Found, SuspicionRules } from '../../../properties/suspicion-rules.ts';
 import { reporter } from '../../../properties/suspicion-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
-import type { AmendContext, PlanAmender } from '../../engine/author/amend-plan.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
+import type { Planner } from '../../engine/author/experiments.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { PlanReader } from '../../engine/run/properties-for.ts';
-import { baselineRunOf } from './baseline-run.ts';
+import { baselineOf } from './baseline-run.ts';
 
 export type { SuspicionRules };
 
@@ -120,7 +118,7 @@ export function suspicions(options: SuspicionOptions = {}): readonly Property[] 
 function propertyOf(
   option: keyof SuspicionOptions,
   rules: SuspicionRules,
-): Property & PlanAmender & PlanReader & { readonly rules: SuspicionRules } {
+): Property & Planner & PlanReader & { readonly rules: SuspicionRules } {
   const { watch, ...about } = checks[option];
   const unlearnt: Property = {
     ...about,
@@ -137,7 +135,7 @@ function propertyOf(
   return {
     ...unlearnt,
     rules,
-    amendPlan: (plan, context) => ({ ...plan, habits: habitsOf(context) }),
+    amendPlan: (plan, context) => ({ ...plan, habits: baselineOf(context).habits }),
     forPlan: ({ habits }) => (habits === undefined ? unlearnt : { ...unlearnt, watch: watchWith(habits) }),
   };
 }
@@ -148,22 +146,6 @@ export function halfDoneExceptions(properties: readonly Property[]): readonly st
     | { readonly rules?: SuspicionRules }
     | undefined;
   return halfDone?.rules?.except ?? [];
-}
-
-const learnt = new WeakMap<Scenario, Habits>();
-
-function habitsOf(context: AmendContext): Habits {
-  const { scenario } = context;
-  let habits = learnt.get(scenario);
-  if (habits === undefined) {
-    const { observations, steps } = baselineRunOf(context);
-    const run = observations.map(({ step, group, observation }): Observed => [
-      observation,
-      { at: steps.at[step]!, node: steps.host[step]!, seq: steps.seq[step]!, group, boot: 0 },
-    ]);
-    learnt.set(scenario, (habits = learnHabits(scenario.system.services ?? [], run)));
-  }
-  return habits;
 }
 
 /** @throws ScenarioError */

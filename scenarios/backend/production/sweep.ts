@@ -1,64 +1,106 @@
 /**
  * Decides what each run of the sweep tries. The first runs try each pair alone, and a second fault during
- * each recovery. Later rounds combine pairs, or try single ones again.
+ * each recovery. Later passes combine pairs, or try single ones again.
  */
-import type { DrawContext } from '../../../sim/faults.ts';
-import { BASELINE_SEED } from './baseline-run.ts';
-import type { Draft } from './pairs.ts';
+import assert from 'node:assert';
+import type { DrawContext, ServiceFacts } from '../../../sim/faults.ts';
+import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { Turn } from '../../engine/schedule/deal.ts';
+import type { BaselineCalls } from './baseline-calls.ts';
+import type { BaselineFacts } from './baseline-facts.ts';
+import { BASELINE_SEED, baselineOf } from './baseline-run.ts';
+import { pairsOf, type Draft, type Pair } from './pairs.ts';
+import { recoveriesOf, type Recovery } from './recoveries.ts';
 import { dealtToStages, type StagedRun } from './staged/deal.ts';
 import type { Staged } from './staged/staged-plan.ts';
 import { stagesOf } from './staged/stages.ts';
-import type { SystemFacts } from './system-facts.ts';
+import { isDatabase } from './storms.ts';
 import { combined, dealt, inTurn, recoveryRuns } from './timed-runs.ts';
 
 /** The usual load overlaps more calls. So it stays where it meets all pairs within so many runs. */
 const TIMED_RUNS_MAX = 4;
-/** After the first round, a single pair hits one of the first requests of its step, up to this one. */
+/** After the first pass, a single pair hits one of the first requests of its step, up to this one. */
 const SINGLE_NTH_MAX = 3;
 
 export type SweepRun = { readonly drafts: readonly Draft[] } | { readonly staged: Staged };
 
-export interface Sweep {
-  /** The runs that it takes to try each pair once. */
-  readonly runs: number;
-  /** The runs after those that try the recoveries. With stages, they are among the first. */
-  readonly laterRuns: number;
-  /** @param number from 0: the number of this run among those of the sweep */
-  draw(number: number, context: DrawContext, seed: number): SweepRun;
+interface Listed {
+  readonly pairs: readonly Pair[];
+  readonly recoveries: readonly Recovery[];
 }
 
-export function sweepOf(facts: SystemFacts, weatherUs: number): Sweep {
-  const timed = dealt(facts.pairs, weatherUs);
-  if (facts.mayStage && timed.length > TIMED_RUNS_MAX) return stagedSweep(facts);
-  const ofRecoveries = recoveryRuns(facts.recoveries, weatherUs);
+export interface Sweep extends Listed {
+  /** The runs that it takes to try each pair and each recovery once. */
+  readonly runs: number;
+  draw(turn: Turn, context: DrawContext, seed: number): SweepRun;
+}
+
+/** @param hosts those that faults may hit @param repeatsCalls whether the options allow that */
+export function sweepOf(context: PlanContext, hosts: readonly number[], repeatsCalls: boolean): Sweep {
+  const { system, workload } = context.scenario;
+  const facts = baselineOf(context);
+  const hostsOf = (isWanted: (service: ServiceFacts) => boolean): number[] =>
+    (system.services ?? [])
+      .filter(isWanted)
+      .flatMap((one) => one.hosts.filter((host) => hosts.includes(host)));
+  const mayRepeat = repeatsCalls && facts.speaksHttp;
+  const reach = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
+  const pairs = pairsOf(facts.steps, reach);
+  const listed = {
+    pairs,
+    recoveries: recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }),
+  };
+  const drawn = context.drawn(BASELINE_SEED);
+  const { weatherUs } = drawn.world.phases;
+  const timed = dealt(pairs, weatherUs);
+  const isStaged = workload !== undefined && mayStage(facts.calls, drawn) && timed.length > TIMED_RUNS_MAX;
+  return isStaged ? stagedSweep(listed, facts) : timedSweep(listed, timed, weatherUs);
+}
+
+/** A stage waits for the end of its calls. So a single client with `perSecond` would lose all overlap. */
+function mayStage({ all, haveAllEnded }: BaselineCalls, { clients }: ScenarioPlan): boolean {
+  return all.length > 0 && haveAllEnded && (clients.length > 1 || clients[0]?.mode === 'closed');
+}
+
+function combinesPairs({ pass, isRepeat }: Turn): boolean {
+  return pass % 2 === 1 && !isRepeat;
+}
+
+/** @forTests */
+export function timedSweep(listed: Listed, timed: readonly (readonly Pair[])[], weatherUs: number): Sweep {
+  const ofRecoveries = recoveryRuns(listed.recoveries, weatherUs);
   return {
-    runs: timed.length,
-    laterRuns: ofRecoveries.length,
-    draw(number, { random }) {
-      const recovering = ofRecoveries[number - timed.length];
-      if (recovering !== undefined) return { drafts: recovering };
-      const turn = number < timed.length ? number : number - ofRecoveries.length;
-      const round = Math.floor(turn / timed.length);
-      if (round % 2 === 1) return { drafts: combined(facts.pairs, weatherUs, random) };
-      const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
-      return { drafts: inTurn(timed[turn % timed.length]!, weatherUs, drawNth) };
+    ...listed,
+    runs: timed.length + ofRecoveries.length,
+    draw(turn, { random }) {
+      if (combinesPairs(turn)) return { drafts: combined(listed.pairs, weatherUs, random) };
+      const drawNth = (): number => (turn.pass === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
+      const pairs = timed[turn.index];
+      const drafts =
+        pairs === undefined ? ofRecoveries[turn.index - timed.length] : inTurn(pairs, weatherUs, drawNth);
+      assert(drafts !== undefined, 'a turn names one of the runs');
+      return { drafts };
     },
   };
 }
 
-function stagedSweep({ pairs, recoveries, baseline, isBusyAtRest }: SystemFacts): Sweep {
-  const runs = dealtToStages(pairs, recoveries, baseline);
+function stagedSweep(listed: Listed, facts: BaselineFacts): Sweep {
+  const { pairs, recoveries } = listed;
+  const { calls: baseline, isBusyAtRest } = facts;
+  const runs = dealtToStages(pairs, recoveries, facts);
   return {
+    ...listed,
     runs: runs.length,
-    laterRuns: 0,
-    draw(number, { clients, random, weatherUs }, ownSeed) {
-      const round = Math.floor(number / runs.length);
-      if (round % 2 === 1 || clients === 0) return { drafts: combined(pairs, weatherUs, random) };
-      const dealtRun = runs[number % runs.length]!;
-      const run = round === 0 ? dealtRun : turned(dealtRun, random.below(Math.max(1, pairs.length)));
-      const drawNth = (): number => (round === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
-      // The arguments of the baseline run are known to reach the steps. Later rounds try others.
-      const seed = round === 0 ? BASELINE_SEED : ownSeed;
+    draw(turn, { clients, random, weatherUs }, ownSeed) {
+      if (combinesPairs(turn) || clients === 0) return { drafts: combined(pairs, weatherUs, random) };
+      const isFirst = turn.pass === 0;
+      const dealtRun = runs[turn.index];
+      assert(dealtRun !== undefined, 'a turn names one of the runs');
+      const run = isFirst ? dealtRun : turned(dealtRun, random.below(Math.max(1, pairs.length)));
+      const drawNth = (): number => (isFirst ? 1 : random.between(1, SINGLE_NTH_MAX));
+      // The arguments of the baseline run are known to reach the steps. Later passes try others.
+      const seed = isFirst ? BASELINE_SEED : ownSeed;
       return {
         staged: { stages: stagesOf(run, { baseline, clients, random }, drawNth), seed, isBusyAtRest },
       };
@@ -68,6 +110,9 @@ function stagedSweep({ pairs, recoveries, baseline, isBusyAtRest }: SystemFacts)
 
 /** A system that does not recover from one pair leaves the later ones untried, so each may come first. */
 function turned(run: StagedRun, by: number): StagedRun {
-  const turn = <T>(all: readonly T[]): readonly T[] => all.map((_, i) => all[(i + by) % all.length]!);
+  const turn = <T>(all: readonly T[]): readonly T[] => [
+    ...all.slice(by % all.length),
+    ...all.slice(0, by % all.length),
+  ];
   return { ...run, usual: turn(run.usual), recoveries: turn(run.recoveries) };
 }

@@ -1,5 +1,6 @@
 /** Learns from the baseline run what services do by themselves, and which of their requests last. */
-import { group } from 'd3-array';
+import assert from 'node:assert';
+import { group, pairs } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { ProgramsPlan } from '../../../properties/property.ts';
 import { requestsOf, wholeText, type Request } from '../../../properties/run/requests.ts';
@@ -9,7 +10,7 @@ import type { BackgroundWork, Baseline } from '../../../properties/baseline.ts';
 import { ErrorLog } from '../../../properties/services/health/error-log.ts';
 import { isStarting } from '../../../properties/services/health/weather.ts';
 import { runsUserCode, serviceNameAt } from '../../../properties/services/service-at.ts';
-import { notesOf, replayNotes, type PlacedNote } from './notes-of-run.ts';
+import { eventOf, notesOf, replayNotes, type PlacedNote } from './notes-of-run.ts';
 
 type Services = ProgramsPlan['services'];
 
@@ -69,7 +70,7 @@ function lastingRoutes(run: BaselineRun): readonly string[] {
   const { record, requests, endsUs } = run;
   const lasting = requests.filter(({ id, facts, taken }) => {
     if (facts.kind !== 'http') return false;
-    const [fromUs, toUs] = [record.steps.at[taken]!, endsUs.get(id)];
+    const [fromUs, toUs] = [eventOf(record, taken).at, endsUs.get(id)];
     // A slow request that writes, or that meets the start of its server, is no long poll.
     const mayPoll = toUs === undefined || (facts.effect === 'reads' && fromUs >= STARTS_US);
     return mayPoll && (toUs ?? record.untilUs) - fromUs >= LASTING_US;
@@ -81,7 +82,7 @@ function usualErrors({ services, notes }: BaselineRun): readonly string[] {
   const log = new ErrorLog({ services });
   replayNotes(notes, log.on);
   const workedUs = notes.find(({ note }) => note.kind === 'completed' && note.outcome === 'ok')?.atUs;
-  return log.kinds.flatMap((all) => (isStarting(all.at(-1)!.at, workedUs) ? [] : all[0]!.key));
+  return log.kinds.flatMap((all) => (isStarting(lastOf(all).at, workedUs) ? [] : firstOf(all).key));
 }
 
 /** The order matters: a warning names only the first work of a service that has changed. */
@@ -96,7 +97,7 @@ function backgroundWork(run: BaselineRun): readonly BackgroundWork[] {
       facts.routine === undefined &&
       isRoutine !== true,
   );
-  const atRest = own.filter(({ taken }) => record.steps.at[taken]! >= run.restsFromUs);
+  const atRest = own.filter(({ taken }) => eventOf(record, taken).at >= run.restsFromUs);
   const all = [
     ...subscriptions(run, own, activity),
     ...polls(run, atRest),
@@ -123,11 +124,11 @@ function subscriptions(run: BaselineRun, requests: readonly Request[], activity:
     facts.kind === 'http' &&
     answered >= 0 &&
     !run.endsUs.has(id) &&
-    run.record.steps.at[taken]! < run.restsFromUs;
+    eventOf(run.record, taken).at < run.restsFromUs;
   return [...group(requests, (one) => keyOf(workOf(run, 'subscription', one))).values()].flatMap((alike) => {
     if (!alike.every((one) => isBackground(one) && (one.facts.action === 'subscribes' || isStream(one))))
       return [];
-    const work = workOf(run, 'subscription', alike[0]!);
+    const work = workOf(run, 'subscription', firstOf(alike));
     const count = activity.connectionsWith(work);
     return count === 0 ? [] : { ...work, count };
   });
@@ -140,9 +141,9 @@ function polls(run: BaselineRun, atRest: readonly Request[]): BackgroundWork[] {
   return [...group(atRest.filter(isBackground), withoutTimes).values()].flatMap((alike) => {
     const periodUs = periodOf(
       run,
-      alike.map(({ taken }) => run.record.steps.at[taken]!),
+      alike.map(({ taken }) => eventOf(run.record, taken).at),
     );
-    return periodUs === null ? [] : { ...workOf(run, 'poll', alike[0]!), periodUs };
+    return periodUs === null ? [] : { ...workOf(run, 'poll', firstOf(alike)), periodUs };
   });
 }
 
@@ -164,7 +165,7 @@ function timers(run: BaselineRun): BackgroundWork[] {
       run,
       alike.map(({ atUs }) => atUs),
     );
-    return periodUs === null ? [] : { ...alike[0]!.name, periodUs, count: 0 };
+    return periodUs === null ? [] : { ...firstOf(alike).name, periodUs, count: 0 };
   });
 }
 
@@ -175,7 +176,7 @@ function keptConnections(run: BaselineRun, activity: Activity): BackgroundWork[]
       : [],
   );
   return [...group(opened, ({ name }) => keyOf(name)).values()].flatMap((alike) => {
-    const { name, atUs } = alike.at(-1)!;
+    const { name, atUs } = lastOf(alike);
     const isKept = atUs < run.restsFromUs && activity.connectionsWith(name) > 0;
     return isKept ? { ...name, periodUs: 0, count: 0 } : [];
   });
@@ -194,8 +195,17 @@ function namesOf(run: BaselineRun, kind: WorkName['kind'], host: number, peer: n
 /** The longest gap in the rest; null: what came at these times does not go on to its end. */
 function periodOf({ record, restsFromUs }: BaselineRun, timesUs: readonly number[]): number | null {
   const all = [restsFromUs, ...timesUs, record.untilUs];
-  const gapsUs = all.slice(1).map((us, i) => us - all[i]!);
+  const gapsUs = pairs(all, (before, us) => us - before);
   const periodUs = gapsUs.slice(1, -1).reduce((most, us) => Math.max(most, us), 0);
-  const isSteady = gapsUs.at(-1)! <= periodUs + LINGERS_US && gapsUs[0]! <= PERIOD_MAX_US;
+  const isSteady = lastOf(gapsUs) <= periodUs + LINGERS_US && firstOf(gapsUs) <= PERIOD_MAX_US;
   return timesUs.length >= 2 && isSteady && periodUs <= PERIOD_MAX_US ? periodUs : null;
+}
+
+function firstOf<T>([first]: readonly T[]): T {
+  assert(first !== undefined, 'a group is not empty');
+  return first;
+}
+
+function lastOf<T>(all: readonly T[]): T {
+  return firstOf(all.slice(-1));
 }

@@ -4,9 +4,9 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { streamOf } from '../../../sim/random.ts';
 import { scenario } from '../../engine/author/define.ts';
-import type { Scenario, System } from '../../engine/author/scenario.ts';
+import type { Learner, Scenario, System } from '../../engine/author/scenario.ts';
+import { learn } from '../../engine/run/learning.ts';
 import { listening } from '../../engine/run/listening.ts';
-import { cachedRun } from '../../engine/run/run-cache.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
 import type { Script } from './script.ts';
@@ -26,17 +26,19 @@ const EVERY_FINDING = '';
 
 /** @param to as in `JourneyCall`. @param variables by their placeholders */
 export function verdictsOf(
-  file: string,
+  learner: Learner,
   script: Script,
   variables: ReadonlyMap<string, string>,
-  system: System,
   to: string,
 ): readonly Verdict[] {
-  const world = worldOf(system, 1);
-  const inputs = { ...world.plan(SEED), configuration: [script.steps, [...variables], to] };
+  const { system } = learner;
   const tried = (known: readonly Failure[]): readonly Verdict[] =>
     answered(new DryRun(script, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
-  return cachedRun(world, file, inputs, () => withoutSpoilers(script, tried));
+  return learn(learner, {
+    what: 'the journeys that work',
+    inputs: () => [script.steps, [...variables], to],
+    run: () => withoutSpoilers(script, tried),
+  });
 }
 
 /** A write that works only once has used something up, such as a row of the set-up. Others may need that. */

@@ -2,11 +2,11 @@
 import { inspect } from 'node:util';
 import { sum } from 'd3-array';
 import type { Counters } from '../../../reports/result/counters.ts';
-import { baselineRun } from '../../engine/author/baseline-runs.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { System, Workload } from '../../engine/author/scenario.ts';
+import type { Learner, System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
+import { showOperations } from '../../engine/schedule/phases.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import { calls, type CallContext, type CallFields, type CallsOptions } from '../services/calls.ts';
 import type { JourneyCall } from '../services/journeys/journey.ts';
@@ -18,12 +18,14 @@ import { readHar, refuse } from './har.ts';
 import { scriptOf, type Form } from './script.ts';
 import { selected } from './select.ts';
 import { stepsOf } from './steps.ts';
-import { countersOf, lossesOf, rawWarning } from './summary.ts';
+import { countersOf, lossesOf, operationsOf, rawWarning } from './summary.ts';
 import { verdictsOf } from './dry-run-world.ts';
 
 /** Options of `recorded()`. */
 export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
-  /** Where the service listens: `http://api:3000`. Default: the balancer, else `api`, else the first program. */
+  /**
+   * Where the service listens: `http://api:3000`. Default: the balancer, else `api`, else the first program.
+   */
   readonly url?: string;
   /** The values for the credentials that `stormglass record` has replaced by variables. */
   readonly variables?: { readonly [name: string]: string };
@@ -51,12 +53,7 @@ const MANY_REQUESTS = 40;
 export function recorded(file: string, options: RecordedOptions = {}): Workload {
   checkArguments(file, options);
   const path = fileOfCaller(recorded, file);
-  return lazyWorkload((system, shared) =>
-    workloadOf(
-      baselineRun(shared, 'recorded', () => replayOf(path, system, options)),
-      options,
-    ),
-  );
+  return lazyWorkload((learner) => workloadOf(replayOf(path, learner, options), options));
 }
 
 function checkArguments(file: string, options: RecordedOptions): void {
@@ -82,7 +79,7 @@ function checkArguments(file: string, options: RecordedOptions): void {
     wrong(`the variable ${name} must be a string`, `Write variables: { ${name}: '…' }.`);
 }
 
-function replayOf(file: string, system: System, options: RecordedOptions): Replay {
+function replayOf(file: string, learner: Learner, options: RecordedOptions): Replay {
   const place = shownPath(file);
   const { exchanges, isClean } = readHar(file);
   const { kept } = selected(exchanges);
@@ -96,8 +93,8 @@ function replayOf(file: string, system: System, options: RecordedOptions): Repla
   const steps = stepsOf(raw?.exchanges ?? kept);
   const given = [...(raw?.variables ?? []), ...Object.entries(options.variables ?? {})];
   const variables = new Map(given.map(([name, value]) => [`\${${name}}`, value]));
-  const to = options.url?.replace(/\/$/, '') ?? entranceOf(system, place);
-  const verdicts = verdictsOf(file, scriptOf(steps), variables, system, to);
+  const to = options.url?.replace(/\/$/, '') ?? entranceOf(learner.system, place);
+  const verdicts = verdictsOf(learner, scriptOf(steps), variables, to);
   const journeys = verdicts.flatMap(({ name, form }) => (form === null ? [] : { name, ...form }));
   const losses = lossesOf(verdicts, steps, variables);
   if (journeys.length === 0)
@@ -107,7 +104,9 @@ function replayOf(file: string, system: System, options: RecordedOptions): Repla
       'Record from the state that the set-up makes, and give recorded() the variables that it needs.',
     );
   const warnings = [...(isClean ? [] : [rawWarning(file)]), ...losses];
-  return { to, journeys, variables, counters: countersOf(steps, journeys, warnings) };
+  const operations = operationsOf(steps, journeys, losses);
+  showOperations(operations);
+  return { to, journeys, variables, counters: countersOf(operations, journeys.length, warnings) };
 }
 
 function workloadOf({ to, journeys, variables, counters }: Replay, options: RecordedOptions): Workload {

@@ -8,6 +8,7 @@ import { variablesIn } from './credentials.ts';
 import type { Form } from './script.ts';
 import type { Step } from './steps.ts';
 import type { Verdict } from './dry-run.ts';
+import type { Operations } from '../../engine/schedule/phases.ts';
 
 /** One sentence for each step that has failed. @param variables by their placeholders */
 export function lossesOf(
@@ -37,18 +38,26 @@ export function rawWarning(file: string): string {
   return `${basename(file)} is a raw recording. It may hold passwords and tokens, and so may repros, reports and the cache. Make a clean one: npx stormglass record --from ${shownPath(file)}`;
 }
 
-export function countersOf(
+export function operationsOf(
   all: readonly Step[],
   forms: readonly Form[],
-  warnings: readonly string[],
-): Counters {
+  failing: readonly string[],
+): Operations {
   // An operation of which only the refusals are left does not count.
   const succeeding = new Set(all.filter(isSuccess).map(({ name }) => name));
   const working = forms
     .flatMap(({ steps }) => steps)
     .filter((one) => isSuccess(one) || !succeeding.has(one.name));
   const count = (steps: readonly JourneyStep[]): number => new Set(steps.map(({ name }) => name)).size;
-  const summary = `${count(working)} of ${count(all)} operations work, in ${forms.length === 1 ? 'one journey' : `${forms.length} journeys`}`;
+  return { working: count(working), all: count(all), failing };
+}
+
+export function countersOf(
+  { working, all }: Operations,
+  journeys: number,
+  warnings: readonly string[],
+): Counters {
+  const summary = `${working} of ${all} operations work, in ${journeys === 1 ? 'one journey' : `${journeys} journeys`}`;
   return {
     recorded: { [summary]: 1 },
     ...(warnings.length > 0 && {

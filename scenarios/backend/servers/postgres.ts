@@ -1,8 +1,7 @@
 /** A PostgreSQL server as a service. */
-import { CannotRun } from '../../../sim/cannot-run.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
-import { prepare } from '../../../sim/servers/postgres/package.ts';
+import { findPackage } from '../../../sim/servers/postgres/package.ts';
 import type { Settings } from '../../../sim/servers/postgres/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
@@ -25,14 +24,13 @@ export interface PostgresOptions {
  * A PostgreSQL server on port 5432, for unmodified clients:
  * `services({ db: postgres({ schema: './schema.sql' }), shop: './shop.ts' })`. Programs connect to the host
  * `db` with any user, password and database name. Requires the package `@electric-sql/pglite`.
- * @throws ScenarioError if the package or the schema is missing; CannotRun if PostgreSQL cannot be prepared
+ * @throws ScenarioError if the package or the schema is missing
  */
 export function postgres(options: PostgresOptions = {}): Service {
   checkNames('options of postgres()', options, { schema: true, settings: true });
   try {
-    prepare();
+    findPackage();
   } catch (error) {
-    if (error instanceof CannotRun) throw error;
     throw new ScenarioError((error as Error).message, 'Then run the command again.');
   }
   const files = [options.schema ?? []].flat().map((path) => fileOfCaller(postgres, path));

@@ -5,6 +5,7 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
 import { drawRange, operationsMax } from '../../engine/author/workload.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { withSingleCalls } from './single-calls.ts';
 
 /** The argument of a call: plain data, because repros store it. */
 export interface CallFields {
@@ -60,7 +61,14 @@ export function calls(
     );
   }
   const table = names.flatMap((name) => Array<string>(weightOf(name, weights[name])).fill(name));
-  return {
+  const drawCall = (f: string, context: CallContext): unknown => {
+    const given = functions[f] as (typeof functions)[string];
+    const fields = typeof given === 'function' ? given(context) : given;
+    // Models identify an operation by `f`. If the author sets it, the name of the function moves to
+    // `function`.
+    return 'f' in fields ? { ...fields, function: f } : { f, ...fields };
+  };
+  const workload: Workload = {
     functions: names,
     draw({ client, clients, totalUs, random }) {
       const meanUs =
@@ -75,19 +83,15 @@ export function calls(
         const waitUs = drawExponential(meanUs, random);
         spentUs += waitUs;
         const f = table[random.below(table.length)] as string;
-        const given = functions[f] as (typeof functions)[string];
-        const fields =
-          typeof given === 'function'
-            ? given({ client, clients, calls: operations.length, random, unique })
-            : given;
-        // Models identify an operation by `f`. If the author sets it, the name of the function moves to
-        // `function`.
-        const op = 'f' in fields ? { ...fields, function: f } : { f, ...fields };
-        operations.push({ waitUs, op });
+        operations.push({
+          waitUs,
+          op: drawCall(f, { client, clients, calls: operations.length, random, unique }),
+        });
       }
       return { mode: perSecond === undefined ? 'closed' : 'open', operations };
     },
   };
+  return withSingleCalls(workload, () => drawCall);
 }
 
 const WEIGHT_MAX = 1_000;

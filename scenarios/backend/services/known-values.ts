@@ -5,8 +5,6 @@
  */
 import { fieldValuesIn, fillIn, singular, thingNamesIn } from './response-values.ts';
 
-export { singular };
-
 /** A quarter of the calls take what others have made, so that clients compete. */
 const BOLD_EVERY = 4;
 /** The lowest bits of a pick choose the manner, and the higher ones the value. */

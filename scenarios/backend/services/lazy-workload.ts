@@ -1,17 +1,22 @@
 /** A generated workload may need a run of the system. So it is made only when a plan is drawn. */
-import type { SharedRuns, System, Workload } from '../../engine/author/scenario.ts';
+import assert from 'node:assert';
+import type { Learner, Workload } from '../../engine/author/scenario.ts';
+import { drawCallOf, withSingleCalls } from './single-calls.ts';
 
 /** @param hasRoutes whether the workload that it makes has `drawRoute` */
 export function lazyWorkload(
-  make: (system: System, shared: SharedRuns) => Workload,
+  make: (learner: Learner) => Workload,
   hasRoutes = false,
-  given?: readonly [System, SharedRuns],
+  learner?: Learner,
 ): Workload {
   let made: Workload | undefined;
-  const workload = (): Workload => (made ??= make(...given!));
-  const drawRoute: Workload['drawRoute'] = (route, context) => workload().drawRoute!(route, context);
-  return {
-    forSystem: (system, shared = {}) => lazyWorkload(make, hasRoutes, [system, shared]),
+  const workload = (): Workload => {
+    assert(learner !== undefined, 'scenario() has called forSystem');
+    return (made ??= make(learner));
+  };
+  const drawRoute: Workload['drawRoute'] = (route, context) => workload().drawRoute?.(route, context);
+  const lazy: Workload = {
+    forSystem: (given) => lazyWorkload(make, hasRoutes, given),
     get functions() {
       return made?.functions ?? [];
     },
@@ -24,4 +29,5 @@ export function lazyWorkload(
     ...(hasRoutes && { drawRoute }),
     draw: (context) => workload().draw(context),
   };
+  return withSingleCalls(lazy, () => drawCallOf(workload()));
 }

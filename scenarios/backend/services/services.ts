@@ -7,11 +7,13 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Program } from '../../../sim/guest/index.ts';
 import { Kernel, machineCodec, projectOf } from '../../../sim/guest/index.ts';
-import { hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
+import { ownWork } from '../../../sim/heartbeat.ts';
+import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { withSettings } from '../../engine/run/run-inputs.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
+import { inPhase } from '../../engine/schedule/phases.ts';
 import { noteGivenSecrets } from '../../engine/secrets/given.ts';
 import { serviceWords } from '../../engine/secrets/parts.ts';
 import { callerFolder } from './caller-folder.ts';
@@ -86,16 +88,20 @@ export function services(
   for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
   noteGivenSecrets(programs);
   const setUp = setUpOf(options.setup, hosts, from);
+  const prepare = (): void => {
+    prepareServers(kinds);
+    setUp?.ensure();
+  };
   const system: System = {
     name: 'services',
-    runtime:
-      setUp === null
-        ? programRuntime
-        : {
-            ...programRuntime,
-            aroundRun: (work) => (setUp.ensure(), programRuntime.aroundRun(work)),
-            refusalsBefore: () => setUp.refusals,
-          },
+    runtime: {
+      ...programRuntime,
+      aroundRun(work) {
+        prepare();
+        return programRuntime.aroundRun(work);
+      },
+      refusalsBefore: () => setUp?.refusals ?? [],
+    },
     runsPrograms: true,
     addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
     servers: programs.length,
@@ -117,7 +123,7 @@ export function services(
     ...clientsOf(options, all, hosts, from),
   };
   return withSettings(system, () => {
-    setUp?.ensure();
+    prepare();
     // `names` and `prepare` follow from the services, and the programs have the results of the functions.
     return [
       { ...options, from, setup: programs.map(({ name }) => setUp?.dataOf(name)?.id) },
@@ -125,6 +131,18 @@ export function services(
       programs.map((program) => ({ ...program, names: null, prepare: null })),
     ];
   });
+}
+
+/** The kinds of servers that this thread has prepared. */
+const prepared = new Set<string>();
+
+/** It waits for the first run, because it may take seconds, and a scenario must load at once. */
+function prepareServers(kinds: readonly string[]): void {
+  for (const kind of kinds) {
+    const prepare = prepared.has(kind) ? undefined : definitionOf(kind)?.prepare;
+    if (prepare !== undefined) inPhase('set up', kind, () => ownWork(prepare));
+    prepared.add(kind);
+  }
 }
 
 /**

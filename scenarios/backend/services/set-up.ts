@@ -5,24 +5,21 @@
  * file stays in memory.
  */
 import { spawnSync } from 'node:child_process';
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { randomUUID } from 'node:crypto';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Program, Refusal, SetUpData } from '../../../sim/guest/index.ts';
-import { cacheFolder } from '../../../sim/guest/index.ts';
 import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
-import { withLock } from '../../../sim/platform/once.ts';
 import { realFolder } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
-import { isUnchanged } from '../../../sim/platform/real-reads.ts';
-import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
-import { checkWritable, remove } from '../../engine/input/whole-file.ts';
+import { remove } from '../../engine/input/whole-file.ts';
+import { cached, digestOf, writableCache, type Made } from '../../engine/schedule/cache.ts';
+import { inPhase } from '../../engine/schedule/phases.ts';
 
 /** A program as plain data. Its hosts have other numbers in the set-up. */
 export type PlainProgram = Omit<Program, 'names' | 'prepare' | 'setUp'>;
@@ -43,18 +40,16 @@ export type SetUpOutcome =
   /** `data`: by the name of a host, serialized and compressed. `refusals`: the jobs went on after these. */
   | { readonly data: ReadonlyMap<string, Uint8Array>; readonly refusals: readonly Refusal[] };
 
-/** The content of a cache file. */
+/** What the process of the set-up returns. Release 0.5.0 and older ones wrote it into the cache as it is. */
 export type SetUpResult = SetUpOutcome & {
   readonly reads: readonly Read[];
   /** The texts of the env files that jobs have read, by path. Older releases did not note them. */
   readonly envFiles?: ReadonlyMap<string, string>;
 };
 
-/** The descriptor on which the process returns a result that must not reach the disk. */
+/** The descriptor on which the process returns its result, which may hold secrets. */
 export const PRIVATE_OUTPUT = 3;
 
-/** Such results, by the file that would have cached them. */
-const inMemory = new SharedMap<Uint8Array>('set-ups');
 const main = fileURLToPath(new URL('dist/scenarios/backend/set-up/main.js', packageUrl));
 
 export class SetUp {
@@ -91,53 +86,39 @@ function dataIn(result: SetUpOutcome): ReadonlyMap<string, SetUpData> | CannotRu
   if ('problem' in result)
     return new CannotRun(result.problem.code, result.problem.message, result.problem.next);
   const read = (bytes: Uint8Array) => (): unknown => deserialize(gunzipSync(bytes));
-  return new Map([...result.data].map(([host, bytes]) => [host, { id: digest(bytes), read: read(bytes) }]));
+  return new Map([...result.data].map(([host, bytes]) => [host, { id: digestOf(bytes), read: read(bytes) }]));
 }
 
 function resultOf(order: SetUpOrder): SetUpOutcome {
-  // The main file names all other files of this build by their hashes.
-  const key = JSON.stringify([order, realFolder(), process.version, readFileSync(main, 'utf8')]);
-  const file = join(writableCache(), `setup-${digest(key)}`);
-  return cached(file) ?? withLock(file, () => cached(file) ?? made(order, file));
+  const entry = { name: ['setup', order], key: null, mayStore: !order.hasSecrets } as const;
+  return cached(entry, () => inPhase('set up', 'the jobs of setup', () => made(order)));
 }
 
-function cached(file: string): SetUpResult | null {
-  try {
-    const result = deserialize(inMemory.all.get(file) ?? readFileSync(file)) as SetUpResult;
-    return 'data' in result && result.reads.every(isUnchanged) ? result : null;
-  } catch {
-    // The cached file is missing or damaged.
-    return null;
-  }
-}
-
-function made(order: SetUpOrder, file: string): SetUpOutcome {
-  removeOldSecrets(dirname(file));
+function made(order: SetUpOrder): Made<SetUpOutcome> {
+  const folder = writableCache();
+  removeOldSecrets(folder);
   // The order goes into a file, not to the standard input: after a stat of a socket, Node's `realpathSync`
   // does not follow links.
-  const ordered = `${file}.${randomUUID()}`;
+  const ordered = join(folder, `order-${randomUUID()}`);
   writeFileSync(ordered, serialize(order), { mode: 0o600 });
   // No time limit is needed: the process stops a job that loops for ever.
-  const { status, signal, stderr, output, error } = spawnSync(process.execPath, [main, ordered, file], {
+  const { status, signal, stderr, output, error } = spawnSync(process.execPath, [main, ordered], {
     cwd: realFolder(),
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     maxBuffer: Infinity,
   });
   rmSync(ordered, { force: true });
-  if (status === 0) return returned(file, output[PRIVATE_OUTPUT]!);
+  const returned = output?.[PRIVATE_OUTPUT];
+  if (status === 0 && returned != null) {
+    const { reads, envFiles = [], ...value } = deserialize(returned) as SetUpResult;
+    for (const [path, text] of envFiles) noteEnvFile(path, text);
+    return { value, reads: 'problem' in value ? null : reads };
+  }
   const printed = /^.*Error\b.*/m.exec(String(stderr))?.[0];
   const reason = error?.message ?? printed ?? `it ended with ${signal ?? `code ${status}`}`;
+  const message = `The process of the set-up failed: ${reason}.`;
   const next = 'See that the machine has free memory and room on its disk, and run the command again.';
-  return { problem: { code: 'CANNOT_RUN', message: `The process of the set-up failed: ${reason}.`, next } };
-}
-
-function returned(file: string, privateBytes: Uint8Array): SetUpResult {
-  if (privateBytes.length === 0) return deserialize(readFileSync(file)) as SetUpResult;
-  const result = deserialize(privateBytes) as SetUpResult;
-  for (const [path, text] of result.envFiles ?? []) noteEnvFile(path, text);
-  inMemory.set(file, privateBytes);
-  remove(file);
-  return result;
+  return { value: { problem: { code: 'CANNOT_RUN', message, next } }, reads: null };
 }
 
 /** Older releases cached set-ups that had read an env file. Their failures do not say what they read. */
@@ -148,24 +129,7 @@ function removeOldSecrets(folder: string): void {
       const mayHaveRead = reads?.some(([look, path]) => look === 'content' && isEnvFile(path)) ?? true;
       if (envFiles === undefined && mayHaveRead) remove(join(folder, name));
     } catch {
-      // Another process has removed it, or it is damaged.
+      // Another process has removed it, or it has the format of `cached`.
     }
   }
-}
-
-function writableCache(): string {
-  const spare = join(tmpdir(), 'stormglass');
-  const folder = cacheFolder(realFolder()) ?? spare;
-  try {
-    mkdirSync(folder, { recursive: true });
-    checkWritable(folder);
-    return folder;
-  } catch {
-    mkdirSync(spare, { recursive: true });
-    return spare;
-  }
-}
-
-function digest(data: string | Uint8Array): string {
-  return createHash('sha256').update(data).digest('hex').slice(0, 32);
 }

@@ -1,19 +1,16 @@
-/**
- * Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. A
- * result that may hold secrets goes to `PRIVATE_OUTPUT` instead.
- */
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+/** Reads a `SetUpOrder` from the given file, and writes the `SetUpResult` to `PRIVATE_OUTPUT`. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { recordReads } from '../../../sim/platform/real-reads.ts';
 import { optimizeLater, tuneEngine } from '../../engine/campaign/engine.ts';
 import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
 
-const [ordered, file] = process.argv.slice(2) as [string, string];
+const [ordered] = process.argv.slice(2) as [string];
 const order = deserialize(readFileSync(ordered)) as SetUpOrder;
 // After Ctrl-C, its writer could not remove it.
 rmSync(ordered);
-const reads = recordReads({ cache: dirname(file) });
+const reads = recordReads({ cache: dirname(ordered) });
 const { runJobs } = await import('./run-jobs.ts');
 const { envFilesRead } = await import('../../../sim/platform/env-files.ts');
 const { PRIVATE_OUTPUT } = await import('../services/set-up.ts');
@@ -24,11 +21,6 @@ optimizeLater();
 setImmediate(() => {
   const outcome = runJobs(order);
   const result: SetUpResult = { ...outcome, reads: reads(), envFiles: envFilesRead.all };
-  if (order.hasSecrets || envFilesRead.all.size > 0) writeFileSync(PRIVATE_OUTPUT, serialize(result));
-  else {
-    const draft = `${file}.${process.pid}`;
-    writeFileSync(draft, serialize(result));
-    renameSync(draft, file);
-  }
+  writeFileSync(PRIVATE_OUTPUT, serialize(result));
   process.exit(0);
 });

@@ -45,7 +45,7 @@ test('the report of an unfinished campaign says how many runs are left', async (
   expect(out).toContain('hash 7a63493580bc');
   expect(code).toBe(0);
   expect((await stormglass('report result.json --verbose')).out).toContain(
-    '1 of 1 pair tried, in 10 trials. Seeds 1 to 2 have all of them.',
+    '1 of 1 pair tried, in 10 trials.',
   );
 });
 

@@ -7,10 +7,10 @@ import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { amendedPlan, lastSeedOf } from './amend-plan.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
 import { drawPlan } from './draw-plan.ts';
+import { Experiments } from './experiments.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
@@ -177,11 +177,11 @@ function withUsualDuration(written: WrittenSpec): ScenarioSpec {
   return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
 }
 
-function withGeneratedWorkload(spec: ScenarioSpec, baselineRuns: Map<string, unknown>): ScenarioSpec {
+function withGeneratedWorkload(spec: ScenarioSpec, learnt: NonNullable<Scenario['learnt']>): ScenarioSpec {
   if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
   const client = spec.process.client ?? spec.process.emptyClient;
   const system = client === undefined ? spec.process : { ...spec.process, client };
-  return { ...spec, process: system, workload: spec.workload.forSystem(system, { baselineRuns }) };
+  return { ...spec, process: system, workload: spec.workload.forSystem({ name: spec.name, system, learnt }) };
 }
 
 /**
@@ -190,8 +190,8 @@ function withGeneratedWorkload(spec: ScenarioSpec, baselineRuns: Map<string, unk
  * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
  */
 export function scenario(written: WrittenSpec): Scenario {
-  const baselineRuns = new Map<string, unknown>();
-  const spec = withGeneratedWorkload(withUsualDuration(written), baselineRuns);
+  const learnt: Scenario['learnt'] = new Map();
+  const spec = withGeneratedWorkload(withUsualDuration(written), learnt);
   const name = spec.name;
   if (typeof name !== 'string' || !/^[A-Za-z0-9][A-Za-z0-9/-]*$/.test(name)) {
     throw new ScenarioError(
@@ -308,13 +308,16 @@ export function scenario(written: WrittenSpec): Scenario {
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
     workload: spec.workload,
-    baselineRuns,
-    lastSeed: () => lastSeedOf([...nemeses, ...properties], { scenario: defined, drawn }),
+    learnt,
+    lastSeed: () => experiments.lastSeed(),
+    relatedFunctions: (called) => experiments.relatedFunctions(called),
+    usualPlan: () => experiments.usualPlan(),
     plan(seed) {
-      const plan = amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn });
+      const plan = experiments.planOf(seed);
       const counters = spec.workload?.counters;
       return counters === undefined ? plan : { ...plan, counters: { ...plan.counters, ...counters } };
     },
   };
+  const experiments = new Experiments([...nemeses, ...properties], { scenario: defined, drawn });
   return defined;
 }

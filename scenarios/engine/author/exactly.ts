@@ -26,6 +26,7 @@ import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
+import { usualPlanOf } from './plan-parts.ts';
 
 /**
  * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or
@@ -241,9 +242,9 @@ class Exactly {
     const { messageMs, fsyncMs } = this.#run;
     const givenDelay = messageMs === undefined ? undefined : always(this.#us('messageMs', messageMs));
     const givenFsync = fsyncMs === undefined ? undefined : always(this.#us('fsyncMs', fsyncMs));
-    // Not at once: a plan may need a calm run, which cannot be made inside a promise.
+    // Not at once: a plan may need a baseline run, which cannot be made inside a promise.
     let first: ScenarioPlan | undefined;
-    const usualPlan = (): ScenarioPlan => (first ??= this.#scenario.plan(1));
+    const usualPlan = (): ScenarioPlan => (first ??= usualPlanOf(this.#scenario));
 
     const plan = (seed: number): ScenarioPlan => {
       const usual = usualPlan().world;

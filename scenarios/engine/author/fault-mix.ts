@@ -4,11 +4,13 @@
  */
 import type { Count, Counter } from '../../../properties/counters.ts';
 import type { Fault, Nemesis } from '../../../sim/faults.ts';
-import type { PlanAmender } from './amend-plan.ts';
+import type { PlanContext, Planner } from './experiments.ts';
 import type { Scenario, ScenarioPlan } from './scenario.ts';
 
-export interface Mix extends Nemesis, PlanAmender {
+export interface Mix extends Nemesis, Planner {
   counter(scenario: Scenario, plan: ScenarioPlan, count: Count): Counter;
+  /** @deprecated Nothing calls it. Test doubles for release 0.5.0 may have it. */
+  lastTurn?(context: PlanContext): number;
 }
 
 /** The mixes of a scenario, and the ids of the classes that only they draw. */

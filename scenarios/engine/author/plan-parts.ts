@@ -1,7 +1,7 @@
 /** Reads parts of plans, and replaces them. */
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
-import type { Range, ScenarioPlan } from './scenario.ts';
+import type { Range, Scenario, ScenarioPlan } from './scenario.ts';
 
 export function withWorld(plan: ScenarioPlan, change: Partial<WorldPlan>): ScenarioPlan {
   return { ...plan, world: { ...plan.world, ...change } };
@@ -19,4 +19,9 @@ export function startOf({ when }: Episode): number {
 
 export function leastOf(range: Range): number {
   return typeof range === 'number' ? range : range[0];
+}
+
+/** A plan with the scenario's usual load. That of seed 1 may have trials instead. */
+export function usualPlanOf(scenario: Scenario): ScenarioPlan {
+  return scenario.usualPlan?.() ?? scenario.plan(1);
 }

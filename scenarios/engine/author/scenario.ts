@@ -177,15 +177,15 @@ export interface Afterwards {
   readonly baseline?: Baseline | undefined;
 }
 
-/** Where a scenario keeps the outcomes of its baseline runs. @internal */
-export type SharedRuns = Pick<Scenario, 'baselineRuns'>;
+/** The parts of a scenario that `learn()` needs. @internal */
+export type Learner = Pick<Scenario, 'name' | 'system' | 'learnt'>;
 
 /** Draws the operations of one client. */
 export interface Workload {
   /** Client functions that the operations call by name. */
   readonly functions?: readonly string[];
   /** A generated workload may have to ask the system. It needs no module of the user. @internal */
-  forSystem?(system: System, shared?: SharedRuns): Workload;
+  forSystem?(learner: Learner): Workload;
   /** A workload of routes draws the request of one of them. @internal */
   drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
   /** What a generated workload says of itself in the summary. Known after the first draw. @internal */
@@ -275,11 +275,23 @@ export interface Scenario {
   readonly rhoPpm: number;
   /** @internal */
   readonly workload?: Workload | undefined;
-  /** Seeds 1 to this one give each pair its run. 0: the scenario has no pairs. @internal */
+  /**
+   * Seeds 1 to this one try each kind of experiment and each pair. 0: the scenario has no pairs. @internal
+   */
   lastSeed?(): number;
-  /** See `baseline-runs.ts`. @internal */
+  /** A plan with a load, whatever seed 1 tries. @internal */
+  usualPlan?(): ScenarioPlan;
+  /** The functions that use the same data as this one, as far as a baseline run has shown. @internal */
+  relatedFunctions?(name: string): readonly string[];
+  /** @deprecated Nothing reads it. Test doubles for release 0.5.0 may have it. @internal */
   readonly baselineRuns?: Map<string, unknown>;
-  /** Returns the whole plan of a seed: always the same for the same seed. */
+  /** What `learn()` has returned in this thread, by name. @internal */
+  readonly learnt?: Map<string, { readonly pass: number; readonly value: unknown }>;
+  /**
+   * Returns the whole plan of a seed: always the same for the same seed. With `production()`, `healthy()` or
+   * `atomicCalls()` it first learns what that seed needs. That takes runs, so do not call it inside a
+   * promise.
+   */
   plan(seed: number): ScenarioPlan;
 }
 
@@ -302,13 +314,21 @@ export interface ScenarioPlan {
    * The run ends only at a finding of this property whose id is not among `past`. A repro has it if its
    * campaign went on past findings. @internal
    */
-  readonly seeks?: { readonly property: string; readonly past: readonly string[] };
+  readonly seeks?: {
+    readonly property: string;
+    readonly past: readonly string[];
+    /** If set, the plan has only calls of these. */ readonly functions?: readonly string[];
+  };
   /** The suspicions have learnt these habits from the baseline run. @internal */
   readonly habits?: Habits;
   /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */
   readonly trials?: object;
   /** Counts that the run begins with. A repro does not keep them. @internal */
   readonly counters?: Counters;
+  /** As `Scenario.lastSeed`, if planning this seed has shown it. A repro does not keep it. @internal */
+  readonly lastSeed?: number | undefined;
+  /** No call has succeeded in the baseline run. A repro does not keep it. @internal */
+  readonly isBaselineIdle?: true;
   /** Outcomes of single messages. A repro keeps them beside its plan. */
   readonly decisions?: readonly Decision[];
 }

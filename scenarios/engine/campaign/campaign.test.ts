@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { addHashes } from '../../../reports/result/campaign-hash.ts';
-import { idleBaseline } from '../../../reports/result/idle-baseline.ts';
 import { toRunDocument } from '../../../reports/result/json.ts';
 import { verdictOf } from '../../../reports/result/verdict.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
@@ -111,7 +110,7 @@ describe('a campaign', () => {
       const answer: Answer = (request) => {
         const isIdle = request.ref.name === 'one';
         const reply = ran(request, isIdle && request.seed === 6);
-        return isIdle ? { ...reply, result: { ...reply.result, counters: idleBaseline } } : reply;
+        return isIdle ? { ...reply, result: { ...reply.result, isBaselineIdle: true } } : reply;
       };
       const { scenarios, complete } = await runCampaign(
         { ...options, workers, failFast: true },
@@ -358,6 +357,35 @@ describe('a campaign', () => {
     expect(verdictOf(tally)).toBe('internal-error');
     expect(tally.scenarios.map((s) => s.troubled)).toEqual([1, 1]);
     expect(tally.failures[0]).toMatchObject({ seed: 7, trace: 'at fold (kv.mjs:3:7)' });
+  });
+
+  test.each(['Ctrl-C', 'the time limit'])('keeps the findings of a seed that %s cuts off', async (cause) => {
+    const stop = new AbortController();
+    const endless = (): RunWorker => {
+      let lose = (_: unknown): void => {};
+      return {
+        ask: (request, _, onPart) =>
+          new Promise((_resolve, reject) => {
+            lose = reject;
+            const { result, plan: own } = ran(request as Request & { type: 'run' }, true);
+            onPart!({ type: 'found', soFar: { ...result, runs: [{ plan: own!, result }] }, seedEpoch: 1 });
+            if (cause === 'Ctrl-C') stop.abort();
+          }),
+        stop: async () => lose(new WorkerLost('died', '', 0)),
+        release() {},
+      };
+    };
+    const shown: string[] = [];
+    const limit = cause === 'Ctrl-C' ? {} : { timeLimitMs: 50, graceMs: 1 };
+    const tally = await runCampaign(
+      { ...options, workers: 1, ...limit },
+      endless,
+      { onFinding: (_, { finding }) => shown.push(finding.message) },
+      stop.signal,
+    );
+    expect(shown).toEqual(['went back']);
+    expect(tally.scenarios[0]?.kinds.map(({ told }) => told.finding.message)).toEqual(shown);
+    expect(tally).toMatchObject({ complete: false, interrupted: cause === 'Ctrl-C' });
   });
 
   test('keeps its results when it is interrupted', async () => {

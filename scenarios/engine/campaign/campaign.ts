@@ -4,15 +4,21 @@
  * depend on the number of workers. Under a time limit each seed runs in all scenarios before the next seed
  * starts, so that no scenario is left out.
  */
+import assert from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hadAddons } from '../../../reports/result/counters.ts';
-import { hasIdleBaseline, hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
+import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
 import { addLedTo, addSeed, emptyTally, noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { emptyMeasures } from '../../../reports/result/measures.ts';
-import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
+import type {
+  CampaignTally,
+  ExplainedViolation,
+  ScenarioTally,
+  ViolationKind,
+} from '../../../reports/result/tally.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { definitionLine } from '../project/definition-line.ts';
@@ -24,8 +30,8 @@ import { withEndless } from '../run/going-on.ts';
 import type { OwnRun, SeedResult } from '../run/run-contract.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
-import { sharingBaselines } from './share-baselines.ts';
-import type { Reply } from './worker-messages.ts';
+import type { Status } from '../schedule/phases.ts';
+import type { Part, Reply } from './worker-messages.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
 
 /** Processor time without a sign of life after which an event counts as endless, in ms. */
@@ -44,6 +50,8 @@ export interface CampaignOptions {
   readonly first: number;
   /** Seeds a scenario, over all shards. */
   readonly seeds: number;
+  /** The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. */
+  readonly untilCovered?: { readonly seedsWithoutPairs: number } | undefined;
   /** This shard takes the seeds with (seed − first) mod of = index − 1. */
   readonly shard: { readonly index: number; readonly of: number };
   readonly workers: number;
@@ -55,14 +63,27 @@ export interface CampaignOptions {
   readonly known?: ReadonlySet<string>;
   /** Wall time; Infinity without a limit. */
   readonly timeLimitMs: number;
+  /** So long after the time limit, the runs that are still going are cut off. Default: never. */
+  readonly graceMs?: number | undefined;
   readonly watchdogMs: number;
   /** Violations are shrunk after the campaign, and told again. */
   readonly willShrink?: boolean;
 }
 
+export type FoundViolation = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'story'>;
+
 export interface CampaignWatch {
   /** A seed has ended, in any order. */
   onSeed?(scenario: number, violated: boolean): void;
+  /** A worker has come further, or has learnt something that the user should know. */
+  onStatus?(scenario: number, status: Status): void;
+  /**
+   * A run has a finding, in any order. It may come again, and it may be a known one.
+   * @param hasTimeline false: it may come again with a timeline, which knows more lines
+   */
+  onFinding?(scenario: number, run: FoundViolation, hasTimeline: boolean): void;
+  /** `untilCovered` has found the number of seeds of this shard. */
+  onSeedCount?(count: number): void;
   /** The first violation of the campaign has its story. Reports can show it while other seeds still run. */
   onFirstStory?(kind: ViolationKind): void;
   /**
@@ -159,6 +180,7 @@ function failureIn(reply: Reply): Failure {
 
 /** A seed with a violation that reports tell, and that was not told yet. */
 interface PendingStory {
+  readonly scenario: number;
   readonly tally: ScenarioTally;
   readonly ref: ScenarioRef;
   readonly kind: ViolationKind;
@@ -174,9 +196,7 @@ export async function runCampaign(
   watch: CampaignWatch = {},
   signal?: AbortSignal,
 ): Promise<CampaignTally> {
-  const ofPrograms = options.scenarios.flatMap(({ name, ofPrograms: is }) => (is === true ? name : []));
-  const isShared = options.workers > 1 && options.seeds > 1 && ofPrograms.length > 0;
-  return new Campaign(options, isShared ? sharingBaselines(acquire, ofPrograms) : acquire, watch).run(signal);
+  return new Campaign(options, acquire, watch).run(signal);
 }
 
 class Campaign {
@@ -184,12 +204,17 @@ class Campaign {
   readonly #acquire: AcquireWorker;
   readonly #watch: CampaignWatch;
   readonly #tally: CampaignTally;
-  readonly #seeds: ReturnType<typeof shardSeeds>;
-  readonly #tasks: number;
+  #seeds: ReturnType<typeof shardSeeds>;
+  #tasks: number;
+  /** With `untilCovered`: one worker finds the number of seeds, when no first seed is left to start. */
+  #counting: Promise<void> | null = null;
+  #isOpenEnded: boolean;
   /** Whether each seed goes through all scenarios before the next one. */
   readonly #bySeed: boolean;
   readonly #workers = new Set<RunWorker>();
   readonly #arrived = new Map<number, Arrival>();
+  /** What the seeds of trials that are still running have found so far. */
+  readonly #unfinished = new Map<number, Arrival>();
   readonly #withoutStory: PendingStory[] = [];
   /**
    * The first violation, while it waits for its story. Undefined: there is none yet. Null: it has its story.
@@ -202,6 +227,7 @@ class Campaign {
   #next = 0;
   /** Tasks from here on do not count: with `failFast` those after the lowest violation. */
   #end: number;
+  #hasFailedFast = false;
   /** First task that was not added up yet. */
   #folded = 0;
   /** No further task is started. */
@@ -215,40 +241,48 @@ class Campaign {
     this.#watch = watch;
     this.#seeds = shardSeeds(options.first, options.seeds, options.shard);
     this.#tasks = options.scenarios.length * this.#seeds.count;
-    this.#bySeed = Number.isFinite(options.timeLimitMs);
+    this.#isOpenEnded = options.untilCovered !== undefined;
+    this.#bySeed = Number.isFinite(options.timeLimitMs) || this.#isOpenEnded;
     this.#end = this.#tasks;
     this.#tally = emptyCampaign(options);
   }
 
   async run(signal: AbortSignal | undefined): Promise<CampaignTally> {
     const began = performance.now();
-    const interrupt = (): void => {
-      this.#tally.interrupted = true;
+    const { timeLimitMs, graceMs = Infinity } = this.#options;
+    const cutOff = (): void => {
       this.#stopped = true;
       this.#leaving = true;
       for (const worker of this.#workers) void worker.stop();
     };
+    const interrupt = (): void => {
+      this.#tally.interrupted = true;
+      cutOff();
+    };
     signal?.addEventListener('abort', interrupt, { once: true });
     if (signal?.aborted === true) interrupt();
-    const limit = Number.isFinite(this.#options.timeLimitMs)
-      ? setTimeout(() => (this.#stopped = true), this.#options.timeLimitMs)
-      : undefined;
+    const after = (ms: number, work: () => void): NodeJS.Timeout | undefined =>
+      Number.isFinite(ms) ? setTimeout(work, ms) : undefined;
+    const limits = [after(timeLimitMs, () => (this.#stopped = true)), after(timeLimitMs + graceMs, cutOff)];
     try {
-      const workers = Math.max(1, Math.min(this.#options.workers, this.#tasks));
+      const workers = Math.max(
+        1,
+        Math.min(this.#options.workers, this.#isOpenEnded ? Infinity : this.#tasks),
+      );
       const first = this.#work();
       await Promise.all([first, this.#help(first, workers - 1)]);
       // The workers have loaded the scenarios, which a search for smaller runs needs, too.
       if (!this.#leaving) for (const worker of this.#workers) worker.release();
       this.#workers.clear();
     } finally {
-      clearTimeout(limit);
+      limits.forEach(clearTimeout);
       signal?.removeEventListener('abort', interrupt);
       this.#stopped = true;
       this.#leaving = true;
       await Promise.all([...this.#workers].map((worker) => worker.stop()));
     }
     this.#foldRest();
-    const lacksSeeds = this.#givenUp.size > 0;
+    const lacksSeeds = this.#givenUp.size > 0 || this.#isOpenEnded;
     this.#tally.complete = this.#folded === this.#tasks && !lacksSeeds && !this.#tally.interrupted;
     this.#tally.wallMs = performance.now() - began;
     return this.#tally;
@@ -260,7 +294,7 @@ class Campaign {
    */
   async #help(first: Promise<void>, workers: number): Promise<void> {
     await Promise.race([first, sleep(helpAfterMs, undefined, { ref: false })]);
-    if (this.#stopped || this.#next >= this.#end) return;
+    if (this.#stopped || (this.#next >= this.#end && !this.#isOpenEnded)) return;
     await Promise.all(Array.from({ length: workers }, () => this.#work()));
   }
 
@@ -273,6 +307,10 @@ class Campaign {
         this.#workers.delete(worker);
         if (this.#leaving) return;
         worker = this.#newWorker();
+      }
+      if (this.#isOpenEnded && !this.#stopped && this.#next >= this.#end && !this.#hasFailedFast) {
+        await (this.#counting ??= this.#countSeeds(worker));
+        continue;
       }
       if (this.#stopped || this.#next >= this.#end) return;
       const task = this.#next;
@@ -292,6 +330,47 @@ class Campaign {
     }
   }
 
+  /** Learns all lists. The first seed does not wait for that. @throws InputError as a seed would */
+  async #countSeeds(given: RunWorker): Promise<void> {
+    const { scenarios, untilCovered, first, seeds, shard, watchdogMs } = this.#options;
+    const lastSeeds: number[] = [];
+    for (const [scenario, { ref }] of scenarios.entries()) {
+      const onPart = (part: Part): void => this.#hear(scenario, part);
+      const reply = await orLost(given.ask({ type: 'last-seed', ref }, watchdogMs * loadingFactor, onPart));
+      if (reply instanceof WorkerLost || reply.type !== 'last-seed')
+        return this.#failToCount(scenario, reply);
+      lastSeeds.push(reply.seed);
+    }
+    const count = Math.max(seeds, Math.max(...lastSeeds) || (untilCovered?.seedsWithoutPairs ?? 0));
+    this.#seeds = shardSeeds(first, count, shard);
+    this.#tasks = scenarios.length * this.#seeds.count;
+    if (!this.#hasFailedFast) this.#end = this.#tasks;
+    this.#tally.seeds = count;
+    for (const tally of this.#tally.scenarios) tally.planned = this.#seeds.count;
+    this.#isOpenEnded = false;
+    this.#watch.onSeedCount?.(this.#seeds.count);
+  }
+
+  #failToCount(scenario: number, reply: Reply | WorkerLost): void {
+    this.#stopped = true;
+    if (this.#leaving) return;
+    const failure =
+      reply instanceof WorkerLost
+        ? { message: `drawing its plan never ended, or ended its thread (${reply.message})`, trace: null }
+        : failureIn(reply);
+    this.#fail(this.#tallyOf(scenario), this.#options.first, failure);
+  }
+
+  #hear(scenario: number, part: Part): void {
+    if (part.type === 'status') this.#watch.onStatus?.(scenario, part.status);
+  }
+
+  #tallyOf(scenario: number): ScenarioTally {
+    const tally = this.#tally.scenarios[scenario];
+    assert(tally !== undefined, 'each scenario has its tally');
+    return tally;
+  }
+
   /** Returns false if the worker was lost. The violation then stays without a story. */
   async #addStory(worker: RunWorker, pending: PendingStory): Promise<boolean> {
     const hasStory = await this.#askForStory(worker, pending);
@@ -303,16 +382,17 @@ class Campaign {
     return hasStory;
   }
 
-  async #askForStory(worker: RunWorker, { tally, ref, kind }: PendingStory): Promise<boolean> {
+  async #askForStory(worker: RunWorker, { scenario, tally, ref, kind }: PendingStory): Promise<boolean> {
     const { seed, finding, seeks } = kind.told;
     const { watchdogMs, willShrink } = this.#options;
     // The test of isolation takes less time in the smallest run.
     const findIsolation = willShrink !== true;
     const request = { type: 'tell-seed', ref, seed, finding, findIsolation, seeks } as const;
-    const reply = await orLost(worker.ask(request, watchdogMs));
+    const reply = await orLost(worker.ask(request, watchdogMs, (part) => this.#hear(scenario, part)));
     if (reply instanceof WorkerLost) return false;
     if (reply.type === 'seed-told') addLedTo(tally, kind, reply.ledTo);
     else this.#fail(tally, seed, failureIn(reply));
+    this.#watch.onFinding?.(scenario, kind.told, true);
     return true;
   }
 
@@ -357,7 +437,20 @@ class Campaign {
     const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
     const { ref } = this.#description(task);
     const request = { type: 'run', ref, seed, verify, mayGoOn, ...(locate && { locate }) } as const;
-    const reply = await worker.ask(request, watchdogMs);
+    const reply = await worker.ask(request, watchdogMs, (part) => {
+      this.#hear(this.#scenario(task), part);
+      if (part.type !== 'found') return;
+      const { soFar: result, seedEpoch } = part;
+      const soFar = {
+        type: 'ran',
+        result,
+        plan: result.runs?.[0]?.plan ?? null,
+        seedEpoch,
+        difference: null,
+      } as const;
+      this.#unfinished.set(task, { type: 'ran', reply: soFar, ended: true, verified: false });
+      this.#showFindings(task, result.findings);
+    });
     if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
     return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
   }
@@ -409,16 +502,32 @@ class Campaign {
   #arrive(task: number, arrival: Arrival): void {
     const findings = arrival.type === 'ran' ? this.#findingsOf(task, arrival.reply.result) : [];
     const violated = findings.some(({ id = '' }) => this.#options.known?.has(id) !== true);
+    this.#unfinished.delete(task);
     this.#arrived.set(task, arrival);
+    this.#showFindings(task, findings);
     this.#watch.onSeed?.(this.#scenario(task), violated);
     // Such a seed may not count. Whether it has run at all depends on the number of workers.
     const mayBeDropped =
-      this.#ordinal(task) > 0 && arrival.type === 'ran' && hasIdleBaseline(arrival.reply.result.counters);
-    if (violated && this.#options.failFast && !mayBeDropped) this.#end = Math.min(this.#end, task + 1);
+      this.#ordinal(task) > 0 && arrival.type === 'ran' && arrival.reply.result.isBaselineIdle === true;
+    if (violated && this.#options.failFast && !mayBeDropped) {
+      this.#end = Math.min(this.#end, task + 1);
+      this.#hasFailedFast = true;
+    }
     while (this.#folded < this.#end && this.#arrived.has(this.#folded)) {
       this.#fold(this.#folded);
       this.#folded += 1;
     }
+  }
+
+  #showFindings(task: number, findings: readonly Finding[]): void {
+    const { name: scenario } = this.#description(task);
+    // A trial, which has a subject, names its lines without a timeline.
+    for (const finding of findings)
+      this.#watch.onFinding?.(
+        this.#scenario(task),
+        { scenario, finding, servers: 0 },
+        finding.subject !== undefined,
+      );
   }
 
   /**
@@ -435,8 +544,9 @@ class Campaign {
     });
   }
 
-  /** After an interruption: adds up the results behind a gap. */
+  /** After an interruption: adds up the results behind a gap, and the findings of seeds that were cut off. */
   #foldRest(): void {
+    for (const [task, arrival] of this.#unfinished) this.#arrived.set(task, arrival);
     const rest = [...this.#arrived.keys()].filter((task) => task < this.#end).sort((a, b) => a - b);
     for (const task of rest) this.#fold(task);
   }
@@ -447,7 +557,7 @@ class Campaign {
     if (arrival.type === 'skipped' || this.#givenUp.has(this.#scenario(task))) return;
     const { ref } = this.#description(task);
     const seed = this.#seed(task);
-    const tally = this.#tally.scenarios[this.#scenario(task)]!;
+    const tally = this.#tallyOf(this.#scenario(task));
     if (arrival.type === 'failed') this.#fail(tally, seed, arrival);
     else {
       const { plan, seedEpoch, difference } = arrival.reply;
@@ -471,9 +581,9 @@ class Campaign {
       addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
       // Seeds are added up in order, so no later one takes the place of this one.
       for (const kind of tally.kinds.filter(({ told }) => told.seed === seed && arrival.ended))
-        this.#awaitStory({ tally, ref, kind }, result);
+        this.#awaitStory({ scenario: this.#scenario(task), tally, ref, kind }, result);
     }
-    if (this.#ordinal(task) !== this.#seeds.count - 1) {
+    if (this.#isOpenEnded || this.#ordinal(task) !== this.#seeds.count - 1) {
       if (!hasNoWorkingCall(tally)) return;
       this.#givenUp.add(this.#scenario(task));
     }

@@ -2,7 +2,7 @@
 import { Session, type Profiler } from 'node:inspector';
 import { serialize } from 'node:v8';
 import { countWith, type CountedScript, type ScriptWatch } from '../../../sim/guest/index.ts';
-import { stopCachingRuns } from '../run/run-cache.ts';
+import { stopStoring } from '../run/learning.ts';
 import { usedMs } from '../run/thread-time.ts';
 import type { Reply } from './worker-messages.ts';
 
@@ -34,7 +34,7 @@ const watch: ScriptWatch = {
 /** Returns a function that runs a seed, and counts. */
 export function counting(runSeed: () => Reply): () => Reply {
   // Baseline runs count, too.
-  stopCachingRuns();
+  stopStoring();
   return () => {
     session ??= start();
     seeds += 1;

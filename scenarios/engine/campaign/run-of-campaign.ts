@@ -1,9 +1,12 @@
 /** Runs one seed of a campaign. For programs, that does more than `runSeed`. */
-import { addCounters, type Counters } from '../../../reports/result/counters.ts';
-import type { Scenario } from '../author/scenario.ts';
+import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
+import { experimentWords } from '../../../reports/words/experiment-words.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { goesOn, withId } from '../run/going-on.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
+import { inPhase } from '../schedule/phases.ts';
+import { withFewerCalls } from './fewer-calls.ts';
 
 /** Each finding gets its id, and the counters say what there is to try. */
 export function runOfCampaign(
@@ -16,20 +19,21 @@ export function runOfCampaign(
   const { plan = scenario.plan(seed) } = options;
   // Each trial of `atomicCalls()` has a world of its own.
   const isGoingOn = mayGoOn && goesOn(scenario) && plan.trials === undefined;
-  const result = runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn });
-  return {
+  const completed = (result: SeedResult): SeedResult => ({
     ...result,
     findings: result.findings.map((finding) => withId(scenario, finding)),
-    counters: addCounters(result.counters, toTry(scenario)),
-  };
+    // The summary must also know of functions that no run has called.
+    counters: addCounters(
+      result.counters,
+      zeroCounts({ calls: (scenario.workload?.functions ?? []).map((name) => `ok ${name}`) }),
+    ),
+  });
+  const onFinding = (soFar: SeedResult): void => options.onFinding?.(completed(soFar));
+  const run = (): SeedResult => runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn, onFinding });
+  return completed(withFewerCalls(scenario, inPhase('try', `seed ${seed}${kindIn(plan)}`, run), options));
 }
 
-/** The summary must also know of functions that no run has called. */
-function toTry(scenario: Scenario): Counters {
-  const lastSeed = scenario.lastSeed?.() ?? 0;
-  const functions = scenario.workload?.functions ?? [];
-  return {
-    ...(lastSeed > 0 && { 'last-seed': { [lastSeed]: 0 } }),
-    ...(functions.length > 0 && { calls: Object.fromEntries(functions.map((name) => [`ok ${name}`, 0])) }),
-  };
+function kindIn({ counters }: ScenarioPlan): string {
+  const [kind] = Object.entries(counters?.['experiments'] ?? {}).find(([, seeds]) => seeds > 0) ?? [];
+  return kind === undefined ? '' : `, ${experimentWords(kind)}`;
 }

@@ -20,6 +20,7 @@ import { explainShrunk } from './explain-violation.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 import { newFindingsOf } from '../../../reports/result/findings.ts';
+import { withSeeks } from '../run/going-on.ts';
 
 export interface ShrinkKindsOptions {
   /** The scenarios of the campaign by name. */
@@ -33,6 +34,8 @@ export interface ShrinkKindsOptions {
   readonly cpuMs: number;
   /** After this processor time all ends, also in the middle of a run. It includes the experiments. */
   readonly totalCpuMs?: number | undefined;
+  /** Ends all, too. Unlike the signal, it is no interruption. */
+  readonly deadline?: AbortSignal | undefined;
   /** Called with each smaller run of a violation. */
   readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
   /** The most runs of the experiments on each. Undefined: a number that suits the size of its run. */
@@ -78,20 +81,21 @@ export async function shrinkKinds(
   const searches = new Map<ViolationKind, Search>();
   const lanes = Math.min(options.workers, tasks.length);
   const total = cpuBudget(options.totalCpuMs ?? Infinity);
+  const spent = AbortSignal.any([total.signal, ...(options.deadline ? [options.deadline] : [])]);
   const searchLeftMs = (): number => options.cpuMs - total.usedMs();
   const smallest = new Map<Task, ShrunkRun>();
   let ended = 0;
   try {
     await inLanes(tasks, lanes, async (task) => {
-      if (signal.aborted || searchLeftMs() <= 0) return;
+      if (signal.aborted || spent.aborted || searchLeftMs() <= 0) return;
       const cpuMs = searchLeftMs() / Math.min(SHARES_MAX, tasks.length - ended);
-      const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal, total.signal);
+      const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal, spent);
       searches.set(task.kind, search);
       if (shrunk !== undefined) smallest.set(task, shrunk);
       ended += 1;
     });
     // A number of experiments that the user has given takes as long as it takes.
-    const end = options.experiments === undefined ? AbortSignal.any([signal, total.signal]) : signal;
+    const end = options.experiments === undefined ? AbortSignal.any([signal, spent]) : signal;
     await inLanes(
       tasks.filter((task) => smallest.has(task)),
       lanes,
@@ -151,7 +155,7 @@ async function shrinkKind(
     {
       ref,
       pinned: {
-        plan: { ...planned.plan, ...(told.seeks && { seeks: told.seeks }) },
+        plan: withSeeks(planned.plan, told.seeks),
         decisions: [],
         resolutions: [],
       },

@@ -27,6 +27,7 @@ import type { FoundViolation } from '../run/same-violation.ts';
 import type { LedTo } from '../run/what-led-to.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
+import type { Status } from '../schedule/phases.ts';
 
 /** The operations of clients in a run. */
 export interface RecordedHistory {
@@ -65,10 +66,6 @@ export type Request =
       readonly locate?: boolean;
       /** Count which code runs. */
       readonly coverage?: boolean;
-      /** Send a `baseline` message as soon as the plan is drawn. */
-      readonly sharesBaseline?: boolean;
-      /** From such a message of another worker. */
-      readonly baseline?: Uint8Array | undefined;
     }
   /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
   | { readonly type: 'take-coverage'; readonly isLast: boolean }
@@ -81,8 +78,6 @@ export type Request =
       readonly finding: Finding;
       readonly findIsolation: boolean;
       readonly seeks?: ScenarioPlan['seeks'];
-      /** As in `run`. */
-      readonly baseline?: Uint8Array | undefined;
     }
   | {
       readonly type: 'plan';
@@ -201,7 +196,9 @@ export type Reply =
  */
 export type Part =
   | { readonly type: 'traced'; readonly events: readonly TraceLine[] }
-  | { readonly type: 'baseline'; readonly baseline: Uint8Array }
+  | { readonly type: 'status'; readonly status: Status }
+  /** A seed of trials has a new finding, and goes on. */
+  | { readonly type: 'found'; readonly soFar: SeedResult; readonly seedEpoch: number }
   | (SmallerRun & { readonly type: 'smaller' })
   | { readonly type: 'known'; readonly known: Explained }
   | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };

@@ -10,7 +10,6 @@ import type { Explained } from '../../../reports/story/explanation.ts';
 import { watchingTimers } from '../../../sim/guest/index.ts';
 import { onHeartbeat, onOwnWork } from '../../../sim/heartbeat.ts';
 import { isAtEnd } from '../author/at-end.ts';
-import { exportBaseline, importBaseline } from '../author/baseline-runs.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
@@ -36,6 +35,8 @@ import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
+import { inPhase, onStatus } from '../schedule/phases.ts';
+import { withSeeks } from '../run/going-on.ts';
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;
@@ -70,6 +71,7 @@ export class WorkerService {
     // Our modules are loaded.
     showOwnWork(false);
     onOwnWork(showOwnWork);
+    onStatus((status) => sendPart({ type: 'status', status }));
   }
 
   /** Returns the reply to a request; never rejects. */
@@ -105,7 +107,6 @@ export class WorkerService {
     if (request.type === 'take-coverage') return (await import('./count-code.ts')).taking(request.isLast);
     const scenario = ignoring(await this.#scenario(request.ref), request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
-    if ('baseline' in request && request.baseline !== undefined) importBaseline(scenario, request.baseline);
     const onProgress = (us = 0): void => this.#beat(us);
     switch (request.type) {
       case 'plan':
@@ -128,8 +129,10 @@ export class WorkerService {
           // The run has ended before. Telling it may take longer.
           Atomics.store(this.#life, heartbeats.reporting, 1);
           const { seed, finding, findIsolation, seeks } = request;
-          const plan = { ...scenario.plan(seed), ...(seeks && { seeks }) };
-          const ledTo = explainSeed(scenario, seed, finding, { plan, findIsolation, onProgress });
+          const plan = withSeeks(scenario.plan(seed), seeks);
+          const ledTo = inPhase('explain', `seed ${seed}`, () =>
+            explainSeed(scenario, seed, finding, { plan, findIsolation, onProgress }),
+          );
           return { type: 'seed-told', ledTo };
         };
       case 'replay': {
@@ -205,10 +208,15 @@ export class WorkerService {
   #run(scenario: Scenario, request: Request & { type: 'run' }): Reply {
     const { seed, verify, locate, mayGoOn = false } = request;
     const plan = scenario.plan(seed);
-    if (request.sharesBaseline === true)
-      this.#sendPart({ type: 'baseline', baseline: exportBaseline(scenario) });
     const onProgress = (us: number): void => this.#beat(us);
-    const options = { plan, tellStory: false, onProgress, ...(locate === true && this.#locating()) };
+    const onFinding = (soFar: SeedResult): void => this.#sendPart({ type: 'found', soFar, seedEpoch });
+    const options = {
+      plan,
+      tellStory: false,
+      onProgress,
+      onFinding,
+      ...(locate === true && this.#locating()),
+    };
     const result = runOfCampaign(scenario, seed, options, mayGoOn);
     this.#beat(result.virtualUs);
     // After a violation the judged run stopped early, so its hash cannot be compared.

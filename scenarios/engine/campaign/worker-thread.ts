@@ -3,6 +3,7 @@
  * be stopped only from outside, so a worker that shows no sign of life for too long is terminated.
  */
 import { Worker } from 'node:worker_threads';
+import { freeLocksOf } from '../../../sim/platform/once.ts';
 import { joinThreads } from '../../../sim/platform/shared-map.ts';
 import { whereBusy } from '../run/where-busy.ts';
 import { masked } from '../secrets/mask.ts';
@@ -115,7 +116,11 @@ class WorkerThread implements RunWorker {
       if (worker === this.#thread) this.#lost('died', masked(message));
     };
     worker.on('error', (error: unknown) => lost(error instanceof Error ? error.message : String(error)));
-    worker.on('exit', (code) => lost(`its thread ended with code ${code}`));
+    const { threadId } = worker;
+    worker.on('exit', (code) => {
+      freeLocksOf(threadId);
+      lost(`its thread ended with code ${code}`);
+    });
     return worker;
   }
 
@@ -225,7 +230,7 @@ class WorkerThread implements RunWorker {
 }
 
 function isPart(message: Reply | Part | ThreadState): message is Part {
-  return ['traced', 'baseline', 'smaller', 'known', 'seed-begins'].includes(message.type);
+  return ['traced', 'status', 'found', 'smaller', 'known', 'seed-begins'].includes(message.type);
 }
 
 function entry(): string {

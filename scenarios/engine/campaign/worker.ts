@@ -2,7 +2,7 @@
 import { recordReads } from '../../../sim/platform/real-reads.ts';
 
 const reads = recordReads({ stampsPackages: true });
-const { startCachingRuns } = await import('../run/run-cache.ts');
+const { startCaching } = await import('../run/learning.ts');
 // Sources have no hash that tells their version.
-if (!import.meta.url.endsWith('.ts')) startCachingRuns(reads);
+startCaching({ reads, mayStore: !import.meta.url.endsWith('.ts') });
 await import('./worker-port.ts');

@@ -7,6 +7,7 @@ import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { OwnRun, SeedResult } from './run-contract.ts';
+import { functionOf } from '../../../properties/services/health/calls.ts';
 
 /** The result of a run that ends at a finding differs from that of the whole run in these fields. */
 export type Ending = Pick<
@@ -47,6 +48,24 @@ export function seeking(
 }
 
 export type Seeks = NonNullable<ScenarioPlan['seeks']>;
+
+/** The plan of a seed, as the run of one of its findings has it. */
+export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): ScenarioPlan {
+  if (seeks === undefined) return plan;
+  const { functions } = seeks;
+  if (functions === undefined) return { ...plan, seeks };
+  const clients = plan.clients.map(({ afterwards, ...client }) => ({
+    ...client,
+    operations: client.operations.filter(({ op }) => functions.includes(functionOf(op))),
+    ...(afterwards && {
+      afterwards: {
+        ...afterwards,
+        functions: afterwards.functions.filter(({ name }) => functions.includes(name)),
+      },
+    }),
+  }));
+  return { ...plan, clients, seeks };
+}
 
 /** Keeps the first finding of each kind, and what a run that ended there would have come to. */
 export class AllFindings {

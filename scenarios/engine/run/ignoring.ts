@@ -5,13 +5,18 @@ import { addCounters } from '../../../reports/result/counters.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { SeedResult } from './run-contract.ts';
+import { usualPlanOf } from '../author/plan-parts.ts';
 
 const RESTART_US = 1_000_000;
 
 export function ignoring(scenario: Scenario, texts: readonly string[] = []): Scenario {
   if (texts.length === 0) return scenario;
   const ignore = [...new Set(texts)];
-  return { ...scenario, plan: (seed) => ({ ...scenario.plan(seed), ignore }) };
+  return {
+    ...scenario,
+    plan: (seed) => ({ ...scenario.plan(seed), ignore }),
+    usualPlan: () => ({ ...usualPlanOf(scenario), ignore }),
+  };
 }
 
 /** For findings that were made after their runs. */

@@ -37,7 +37,10 @@ export function makeWorldAndLoad(
   const { system } = scenario;
   const groups = plan.groups ?? [];
   const steered = plan.trials === undefined ? null : steererOf(scenario)!.steer(scenario, plan, () => world);
-  if (steered !== null) options.onSteered?.(steered);
+  if (steered !== null) {
+    steered.isRecorded = recorder !== undefined;
+    options.onSteered?.(steered);
+  }
   const clients = new Clients(system, plan, () => world, steered);
   const { afterwards, stages } = clients;
   const mayGoOn = plan.ignore !== undefined || plan.seeks !== undefined || options.goesOn === true;

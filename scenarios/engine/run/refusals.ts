@@ -10,16 +10,12 @@ import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
 import { withOverrides } from '../../../sim/servers/index.ts';
-import { withWorld } from '../author/plan-parts.ts';
+import { usualPlanOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { SeedResult } from './run-contract.ts';
+import { learn } from './learning.ts';
 
-/** The seed of those runs is fixed, so that all workers, and all steps of shrinking, decide alike. */
-const SEED = 1;
-
-/** The texts of the probes. */
-const probesByScenario = new WeakMap<Scenario, ReadonlySet<string>>();
 let isChecking = true;
 
 /** The runs within `work` keep their verdicts. Their results list the refusals. */
@@ -47,10 +43,8 @@ export function checkRefusals(
   const refusals = refusalsOf(scenario, result);
   const hasFailed = result.findings.length > 0 || (isWhole && whyNoCall(result) !== null);
   if (!isChecking || refusals.length === 0 || !hasFailed) return;
-  const probes =
-    probesByScenario.get(scenario) ?? leavingRefusals(() => withOverrides({}, () => probesOf(scenario, run)));
-  probesByScenario.set(scenario, probes);
-  const needed = refusals.filter(({ text, met }) => met === 'printed' || !probes.has(text));
+  const probes = leavingRefusals(() => probesOf(scenario, run));
+  const needed = refusals.filter(({ text, met }) => met === 'printed' || !probes.includes(text));
   if (needed.length > 0) throw noVerdict(needed, result);
 }
 
@@ -76,18 +70,32 @@ function whyNoCall({ counts, unserved, counters }: SeedResult): string | null {
   return counts.operationsOk > 0 ? null : (unserved ?? whyCallsFailed(counters) ?? null);
 }
 
-function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): ReadonlySet<string> {
-  const drawn = scenario.plan(SEED);
-  const network = { ...drawn.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
-  const calm = withWorld({ ...drawn, decisions: [] }, { episodes: [], network });
-  // A race needs no fault, but it mostly needs a second client.
-  const clients = calm.clients.map((one, i) => (i === 0 ? one : { ...one, operations: [] }));
-  for (const plan of clients.length > 1 ? [calm, { ...calm, clients }] : [calm]) {
-    const result = run(plan);
-    if (!wentWell(result)) continue;
-    return new Set(refusalsOf(scenario, result).flatMap(({ text, met }) => (met === 'start' ? [text] : [])));
-  }
-  return new Set();
+/**
+ * The texts of the probes. Their runs have a fixed seed, so all workers and steps of shrinking decide alike.
+ */
+function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): readonly string[] {
+  const plans = (): readonly ScenarioPlan[] => {
+    const usual = usualPlanOf(scenario);
+    const network = { ...usual.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+    const plan = withWorld({ ...usual, decisions: [] }, { episodes: [], network });
+    // A race needs no fault, but it mostly needs a second client.
+    const clients = plan.clients.map((one, i) => (i === 0 ? one : { ...one, operations: [] }));
+    return clients.length > 1 ? [plan, { ...plan, clients }] : [plan];
+  };
+  const probes = (): readonly string[] => {
+    for (const plan of plans()) {
+      const result = run(plan);
+      if (wentWell(result))
+        return refusalsOf(scenario, result).flatMap(({ text, met }) => (met === 'start' ? [text] : []));
+    }
+    return [];
+  };
+  return learn(scenario, {
+    what: 'which features the programs only probe',
+    // The scenario's own properties judge these runs, and no key can describe a function.
+    inputs: () => [plans(), scenario.properties.map(({ id, watch }) => [id, watch])],
+    run: () => withOverrides({}, probes),
+  });
 }
 
 /** Nothing was violated, and no function has only failed. */

@@ -61,6 +61,8 @@ export interface RunOptions {
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
   /** Gets the script of a steered world. @internal */
   readonly onSteered?: (steered: SteeredWorld) => void;
+  /** Gets the result so far of a seed of trials, each time that it has a new finding. @internal */
+  readonly onFinding?: (soFar: SeedResult) => void;
   /** Stop after this event, and do not judge the history. */
   readonly until?: number;
   /** With `until`: hosts whose state is returned. */

@@ -1,5 +1,5 @@
-/** Describes all that decides a run, apart from files. That is the key of `run-cache.ts`. */
-import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
+/** Describes all that decides a run, apart from files. That is the key of `learning.ts`. */
+import type { Learner, System } from '../author/scenario.ts';
 
 interface Described {
   readonly system: System;
@@ -14,11 +14,16 @@ export function withSettings(system: System, settings: () => unknown): System {
   return system;
 }
 
-/** Null: the run depends on something unknown, such as a function of the scenario or a native addon. */
-export function inputsOf({ system, progressBoundUs, rhoPpm }: Scenario, plan: ScenarioPlan): string | null {
+export interface Inputs {
+  readonly text: string;
+  /** False: the run also depends on something unknown, such as a function of the scenario. */
+  readonly isComplete: boolean;
+}
+
+export function inputsOf({ system }: Learner, inputs: unknown): Inputs {
   const known = described.get(system.process);
-  if (known === undefined || isWrapped(system, known.system) || (system.addons ?? []).length > 0) return null;
-  return exactJson([known.settings(), system.services, progressBoundUs, rhoPpm, plan]);
+  const { text, isComplete } = exactJson([known?.settings(), system.services, inputs]);
+  return { text, isComplete: isComplete && known !== undefined && !isWrapped(system, known.system) };
 }
 
 /** A user may spread a system, and replace its parts. A generated workload adds the empty client. */
@@ -28,17 +33,17 @@ function isWrapped(system: System, original: System): boolean {
   return Object.keys({ ...now, ...before }).some((name) => now[name] !== before[name]);
 }
 
-/** Null: JSON would lose something. */
-function exactJson(data: unknown): string | null {
-  let isExact = true;
+function exactJson(data: unknown): Inputs {
+  let isComplete = true;
   const text = JSON.stringify(data, function (this: Record<string, unknown>, name) {
     const value = this[name];
     if (typeof value === 'object' && isPlain(value)) return value;
-    isExact &&= !['object', 'function', 'symbol'].includes(typeof value);
+    const isLost = ['object', 'function', 'symbol'].includes(typeof value);
+    isComplete &&= !isLost;
     // This tells `undefined`, `NaN` and `null` apart.
-    return isExact ? `${typeof value} ${String(value)}` : null;
+    return isLost ? null : `${typeof value} ${String(value)}`;
   });
-  return isExact ? text : null;
+  return { text, isComplete };
 }
 
 function isPlain(value: object | null): boolean {

@@ -2,6 +2,7 @@
  * Runs one seed from its plan to a verdict: builds the world, checks the scenario's properties, stops at the
  * first violation, and counts.
  */
+import assert from 'node:assert';
 import type { Counter } from '../../../properties/counters.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { perGroup, routed } from '../../../properties/per-group.ts';
@@ -58,15 +59,16 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
     plan.trials === undefined
       ? aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options))
       : runTrials(scenario, seed, plan, options);
-  const isWhole = options.until === undefined && options.untilUs === undefined;
-  checkRefusals(scenario, result, isWhole, (calm) => runCalm(scenario, calm, options));
+  checkRefusalsOf(scenario, result, options);
   return result;
 }
 
-/** If the plan has `trials`, this makes only the first run. That shows whether the calls work. */
-function runCalm(scenario: Scenario, plan: ScenarioPlan, options: RunOptions): SeedResult {
+function checkRefusalsOf(scenario: Scenario, result: SeedResult, options: RunOptions): void {
+  const isWhole = options.until === undefined && options.untilUs === undefined;
   const own = { ...signsOfLife(options), tellStory: false };
-  return aroundPlan(scenario, plan, () => runAndJudge(scenario, plan.world.seed, plan, own));
+  checkRefusals(scenario, result, isWhole, (plan) =>
+    aroundPlan(scenario, plan, () => runAndJudge(scenario, plan.world.seed, plan, own)),
+  );
 }
 
 function signsOfLife({ onProgress, eachSecond }: RunOptions): RunOptions {
@@ -80,9 +82,11 @@ export function runSteered(
   plan: ScenarioPlan,
   options: RunOptions,
 ): SteeredRun {
-  let steered!: SteeredWorld;
-  const own = { ...options, tellStory: false, onSteered: (one: SteeredWorld) => void (steered = one) };
+  const made: SteeredWorld[] = [];
+  const own = { ...options, tellStory: false, onSteered: (one: SteeredWorld) => made.push(one) };
   const result = aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, own));
+  const [steered] = made;
+  assert(steered !== undefined, 'a plan with trials has a steered world');
   return { result, steered };
 }
 
@@ -91,17 +95,28 @@ function runTrials(scenario: Scenario, seed: number, plan: ScenarioPlan, options
   const first = runSteered(scenario, seed, plan, options);
   if (options.until !== undefined) return first.result;
   const refusals = [...(first.result.refusals ?? [])];
-  const judged = steererOf(scenario)!.judge(scenario, plan, first, (other) => {
-    const run = runSteered(scenario, seed, other, signsOfLife(options));
-    refusals.push(...(run.result.refusals ?? []));
-    return run;
-  });
-  const elapsedMs = performance.now() - startedAt;
-  const result = {
+  const completed = (judged: SeedResult): SeedResult => ({
     ...withoutIgnored(judged, plan.ignore),
-    elapsedMs,
+    elapsedMs: performance.now() - startedAt,
     ...(refusals.length > 0 && { refusals }),
-  };
+  });
+  const steerer = steererOf(scenario);
+  assert(steerer !== undefined, 'its world was steered');
+  const result = completed(
+    steerer.judge(scenario, plan, first, {
+      run(other) {
+        const run = runSteered(scenario, seed, other, signsOfLife(options));
+        refusals.push(...(run.result.refusals ?? []));
+        return run;
+      },
+      onFinding(judged) {
+        const soFar = completed(judged);
+        // A finding that may follow from a refusal must not be shown, not even for a moment.
+        checkRefusalsOf(scenario, soFar, options);
+        options.onFinding?.(soFar);
+      },
+    }),
+  );
   const [finding] = result.findings;
   if (finding === undefined || result.runs !== undefined || options.tellStory === false) return result;
   return { ...result, ...explainSeed(scenario, seed, finding, { ...options, plan, findIsolation: false }) };
@@ -258,6 +273,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     findings,
     ...(watchers.suspicions.size > 0 && { suspicions: [...watchers.suspicions.values()] }),
     ...(counters !== undefined && { counters }),
+    ...(plan.lastSeed !== undefined && { lastSeed: plan.lastSeed }),
+    ...(plan.isBaselineIdle && { isBaselineIdle: true }),
     undecided: [...watchers.undecided, ...undecided],
     switchedOff: off,
     faults,

@@ -13,8 +13,15 @@ import type { SeedResult } from './run-contract.ts';
 
 export interface Steerer {
   steer(scenario: Scenario, plan: ScenarioPlan, world: () => World): SteeredWorld;
-  /** @param first the run of the plan itself @param run makes a further one */
-  judge(scenario: Scenario, plan: ScenarioPlan, first: SteeredRun, run: RunSteered): SeedResult;
+  /** @param first the run of the plan itself */
+  judge(scenario: Scenario, plan: ScenarioPlan, first: SteeredRun, judging: Judging): SeedResult;
+}
+
+export interface Judging {
+  /** Makes a further run. */
+  readonly run: RunSteered;
+  /** Takes the result so far, each time that it has a new finding. */
+  readonly onFinding: (soFar: SeedResult) => void;
 }
 
 /** The script of one world. */
@@ -22,6 +29,8 @@ export interface SteeredWorld {
   readonly probe: Probe;
   /** Whether the notes of its run must have lines of code. */
   readonly isTold: boolean;
+  /** Set if a recorder takes all notes, and needs their lines to the end. */
+  isRecorded: boolean;
   /** Takes all observations and notes of the world. */
   hear(observation: Observation, envelope: Envelope): void;
   /** Wraps the process of a client, so that the script can make its calls. */

@@ -8,7 +8,7 @@ import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import { calmNetwork, constant, exactly, type ExactFault, type ExactRun } from '../author/exactly.ts';
-import { faultsOf, startOf } from '../author/plan-parts.ts';
+import { faultsOf, usualPlanOf, startOf } from '../author/plan-parts.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import type { ExactTest } from '../replay/exact-test-text.ts';
@@ -224,7 +224,7 @@ function wholeRun(scenario: Scenario, shown: Shown): ExactRun {
   const { phases, servers, clients } = world;
   const nameOf = (host: number): string => hostName(host, world);
   const untilMs = phases.weatherUs / 1_000;
-  const usual = scenario.plan(1).world;
+  const usual = usualPlanOf(scenario).world;
   const drifting = world.clocks.flatMap(({ driftPpm }, host) =>
     driftPpm === 0 ? [] : [[nameOf(host), driftPpm] as const],
   );

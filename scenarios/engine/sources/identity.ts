@@ -24,7 +24,10 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
 }
 
 /** Adds the line, which for many findings only their timeline knows. */
-export function identityOf(run: ExplainedViolation, sources: SourceFiles): Identity {
+export function identityOf(
+  run: Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'story'>,
+  sources: SourceFiles,
+): Identity {
   const { finding } = run;
   const { property, data = '', id = idOf(run.scenario, finding, sources) } = finding;
   const places = placesOf(run).filter((place) => sources.find(place) !== null);

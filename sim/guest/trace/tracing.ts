@@ -47,7 +47,7 @@ export function isTraced({ ports }: Guest): boolean {
 
 /** Whether people will read the run. Only then do lines of code and the data of connections matter. */
 export function isTold({ ports }: Guest): boolean {
-  return ports.isTold === true && ports.note !== undefined;
+  return ports.isTold === true && ports.note !== undefined && (ports as HostPorts).probe?.skipsLines !== true;
 }
 
 /** Undefined unless a script steers the world. */

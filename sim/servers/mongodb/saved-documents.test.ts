@@ -128,3 +128,11 @@ test('saving and listing keep the hash of a run', async () => {
     });
   expect(await hashOf(true)).toBe(await hashOf(false));
 });
+
+test('it lists its unique indexes', () =>
+  withMongo(({ ask, store }) => {
+    ask('b.createIndex({ team: 1, user: -1 }, { unique: true })');
+    expect(store.uniqueKeys!().filter(({ fields }) => fields[0] !== '_id')).toEqual([
+      { place: 'shop.b', fields: ['team', 'user'] },
+    ]);
+  }));

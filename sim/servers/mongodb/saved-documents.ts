@@ -2,7 +2,7 @@
  * Saves the collections of a server. A stored document never changes, so a saved state only has to keep those
  * that were replaced since.
  */
-import type { Change, SavedState, Store } from '../../store.ts';
+import type { Change, SavedState, Store, UniqueKey } from '../../store.ts';
 import type { Row } from '../changes.ts';
 import { changesBetween } from '../changes.ts';
 import type { Server } from './server.ts';
@@ -36,6 +36,12 @@ export class SavedDocuments implements Store {
     const { store, runningCommands } = this.#server;
     if (store.transactions.size > 0) return 'a transaction is open';
     return runningCommands > 0 ? 'a command is running' : null;
+  }
+
+  uniqueKeys(): readonly UniqueKey[] {
+    return [...this.#server.store.collections].flatMap(([place, { indexes }]) =>
+      indexes.flatMap(({ isUnique, paths }) => (isUnique ? [{ place, fields: paths }] : [])),
+    );
   }
 
   save(): SavedState {

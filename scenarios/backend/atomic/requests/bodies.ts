@@ -66,8 +66,10 @@ function fieldsOfMessage(bytes: Buffer): Json {
   const varint = (): number => {
     let value = 0;
     for (let factor = 1; at < bytes.length; factor *= 0x80) {
-      value += (bytes[at]! & 0x7f) * factor;
-      if (bytes[at++]! < 0x80) break;
+      const byte = bytes.readUInt8(at);
+      at += 1;
+      value += (byte & 0x7f) * factor;
+      if (byte < 0x80) break;
     }
     return value;
   };

@@ -1,7 +1,8 @@
 /** Reads the arguments of a request as named fields, and writes other values into them. */
+import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
-import { singular } from '../../services/known-values.ts';
+import { singular } from '../../services/response-values.ts';
 import { bodyFormatOf } from './bodies.ts';
 import type { HttpRequest, Request } from '../trial.ts';
 
@@ -50,7 +51,7 @@ export function areNamedAlike(field: string, request: Request, otherField: strin
 }
 
 function sortOf(field: string, request: Request): { readonly thing: string; readonly key: string } {
-  const [, thing = '', key = ''] = /^(.*?)(uuid|id|name|slug)?$/.exec(labelOf(field, request))!;
+  const [, thing = '', key = ''] = /^(.*?)(uuid|id|name|slug)?$/.exec(labelOf(field, request)) ?? [];
   const [place, index] = field.split(' ');
   return {
     thing: singular(place === 'path' ? (segmentsOf(request.route)[Number(index) - 1] ?? '') : thing),
@@ -77,9 +78,12 @@ export function routeOf(
     (/^[\w-]{20,}$/.test(part) && /[A-Z]/.test(part) && version === 1);
   // A menu or a list of permissions may name the fixed parts of a path. An id seldom follows another one.
   const isName = (parts: readonly string[], i: number): boolean =>
-    names.has(parts[i]!) && !isId(parts[i - 1]!) && !isName(parts, i - 1) && (i > 1 || parts.length === 2);
+    names.has(parts[i] ?? '') &&
+    !isId(parts[i - 1] ?? '') &&
+    !isName(parts, i - 1) &&
+    (i > 1 || parts.length === 2);
   const path = target
-    .split('?', 1)[0]!
+    .replace(/\?.*/s, '')
     .split('/')
     .map((part, i, parts) => (part !== '' && (isId(part) || isName(parts, i)) ? '*' : part));
   const operation = /"query"\s*:\s*"[^{]*\{(?:\s|\\n)*(\w+)/.exec(rest.body)?.[1];
@@ -141,12 +145,15 @@ function rewritten(request: Request, rewrite: Rewrite): Request {
     value === null
       ? null
       : rewrittenJson(value, 'body', (name, one) => (isFixed(name) ? one : rewrite(name, one)));
-  const body = JSON.stringify(changed) === JSON.stringify(value) ? http.body : format!.write(changed);
+  const isSame = JSON.stringify(changed) === JSON.stringify(value);
+  const body = isSame ? http.body : (format?.write(changed) ?? http.body);
   return { ...request, http: { ...http, target, headers, body } };
 }
 
 function segmentsOf(route: string): readonly string[] {
-  return route.split(' ')[1]!.split('/');
+  const [, path] = route.split(' ');
+  assert(path !== undefined, 'a route of HTTP has a method and a path');
+  return path.split('/');
 }
 
 function rewrittenTarget(target: string, route: string, rewrite: Rewrite): string {

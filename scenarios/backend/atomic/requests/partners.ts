@@ -1,12 +1,14 @@
 /** Chooses second requests whose arguments meet those of a first one. */
-import { madeAt } from '../../../../properties/map-entries.ts';
+import assert from 'node:assert';
+import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
 import type { Fields, Value } from './fields.ts';
 import { areNamedAlike, fieldsOf, labelOf, USER, withFields } from './fields.ts';
-import type { Instance, Kind, Sample } from './kinds.ts';
+import { exampleOf, type Instance, type Operation, type Sample } from './operations.ts';
 import type { Position, Request } from '../trial.ts';
 import { isBefore } from '../trial.ts';
 
-const [OF_SAME_KIND_MAX, OF_OTHER_KIND_MAX] = [7, 5];
+const OF_SAME_OPERATION_MAX = 7;
+const OF_OTHER_OPERATION_MAX = 5;
 const VARIED_FIELDS_MAX = 3;
 /** Ladders use lower numbers. */
 const PARTNER_NUMBER = 999;
@@ -15,7 +17,7 @@ const PARTNER_NUMBER = 999;
  * The request with new values in its unique fields. They keep their form, so they stay valid.
  * @param number tells the new values of several requests apart, up to 999
  */
-export function renewed(request: Request, { unique }: Pick<Kind, 'unique'>, number: number): Request {
+export function renewed(request: Request, { unique }: Pick<Operation, 'unique'>, number: number): Request {
   const fields = fieldsOf(request);
   const renew = (text: string): string => {
     if (/^[\da-f-]{16,}$/i.test(text)) return text.slice(0, -4) + (0xe000 + number).toString(16);
@@ -32,64 +34,76 @@ export function renewed(request: Request, { unique }: Pick<Kind, 'unique'>, numb
 /**
  * The same request again, by another user, for another row of the same parent, and with its roles swapped.
  */
-export function partnersOfSameKind(sample: Sample, kind: Kind, all: readonly Kind[]): readonly Request[] {
+export function partnersOfSameOperation(
+  sample: Sample,
+  operation: Operation,
+  all: readonly Operation[],
+): readonly Request[] {
   const { request, start, refused } = sample;
-  const again = renewed(request, kind, PARTNER_NUMBER);
+  const again = renewed(request, operation, PARTNER_NUMBER);
   const fields = fieldsOf(request);
-  const chosen = [...fields.keys()].filter((name) => !kind.unique.includes(name));
+  const chosen = [...fields]
+    .filter(([name]) => !operation.unique.includes(name))
+    .sort(([a], [b]) => rankOf(a) - rankOf(b));
   const varied = chosen
-    .sort((a, b) => rankOf(a) - rankOf(b))
-    .flatMap((name) =>
-      otherValues(name, fields.get(name)!, start, kind, all)
+    .flatMap(([name, own]) =>
+      otherValues(name, own, start, operation, all)
         .slice(0, 1)
         .map((value) => withFields(again, new Map([[name, value]]))),
     )
     .slice(0, VARIED_FIELDS_MAX);
-  const swapped = chosen.flatMap((one, i) =>
+  const swapped = chosen.flatMap(([one, value], i) =>
     chosen
       .slice(i + 1)
-      .filter((other) => fields.get(one) !== fields.get(other) && mayShare(kind, one, kind, other, all))
-      .map((other) =>
+      .filter(
+        ([other, otherValue]) => value !== otherValue && mayShare(operation, one, operation, other, all),
+      )
+      .map(([other, otherValue]) =>
         withFields(
           again,
           new Map([
-            [one, fields.get(other)!],
-            [other, fields.get(one)!],
+            [one, otherValue],
+            [other, value],
           ]),
         ),
       ),
   );
   // The row of the next request may be there already, while earlier requests have used theirs up.
-  const next = kind.instances.filter(({ position }) => isBefore(start, position)).slice(0, 1);
+  const next = operation.instances.filter(({ position }) => isBefore(start, position)).slice(0, 1);
   const others = [
     ...next,
-    ...nearest(kind.instances, start).slice(0, fields.size === 0 ? OF_SAME_KIND_MAX : 2),
-  ].map((one) => renewed(one.request, kind, PARTNER_NUMBER));
+    ...nearest(operation.instances, start).slice(0, fields.size === 0 ? OF_SAME_OPERATION_MAX : 2),
+  ].map((one) => renewed(one.request, operation, PARTNER_NUMBER));
   const partners = [
     ...(refused === undefined ? [] : [refused]),
-    again,
+    // Swapped roles meet the same rows as a repeat, and also show cycles and deadlocks.
     ...swapped.slice(0, 1),
+    again,
     ...others.slice(0, 1),
     ...varied,
     ...others,
   ];
-  const distinct = withoutAlike(partners, kind).slice(0, OF_SAME_KIND_MAX - 1);
-  return again === request || sample !== kind.samples[0] ? distinct : [...distinct, request];
+  const distinct = withoutAlike(partners, operation).slice(0, OF_SAME_OPERATION_MAX - 1);
+  if (again === request || sample !== operation.samples[0]) return distinct;
+  return operation.checksUnique ? [request, ...distinct] : [...distinct, request];
 }
 
 /**
- * A request of the other kind for the same rows: by the same user, by another one, and as the walk has it.
+ * A request of the other operation for the same rows: by the same user, by another one, and as the walk has
+ * it.
  */
-export function partnersOfOtherKind(
+export function partnersOfOtherOperation(
   sample: Sample,
-  kind: Kind,
-  other: Kind,
-  all: readonly Kind[],
+  operation: Operation,
+  other: Operation,
+  all: readonly Operation[],
 ): readonly Request[] {
   const fields = fieldsOf(sample.request);
   const near = nearest(other.instances, sample.start);
+  const [nearestOne] = near;
+  assert(nearestOne !== undefined, 'an operation is made from its requests');
   const base = renewed(
-    (near.find(({ hasSucceeded }) => hasSucceeded) ?? near[0]!).request,
+    (near.find(({ hasSucceeded }) => hasSucceeded) ?? nearestOne).request,
     other,
     PARTNER_NUMBER,
   );
@@ -97,28 +111,26 @@ export function partnersOfOtherKind(
   const isFixed = (name: string): boolean =>
     name.startsWith('body') &&
     other.instances.length > 2 &&
-    other.instances.every((one) => one.fields.get(name) === near[0]!.fields.get(name));
+    other.instances.every((one) => one.fields.get(name) === nearestOne.fields.get(name));
   const choices = [...fieldsOf(base).keys()]
     .filter((name) => !isFixed(name))
     .flatMap((name) => {
       const isAlike = (own: string): boolean => labelOf(own, sample.request) === labelOf(name, base);
-      const candidates = [...fields.keys()].filter((own) => (own === USER) === (name === USER));
-      const sources = [
-        ...candidates.filter(isAlike),
-        ...candidates.filter((own) => !isAlike(own) && mayShare(kind, own, other, name, all)),
-      ];
-      return sources.length === 0 ? [] : [{ name, values: sources.map((own) => fields.get(own)!) }];
+      const candidates = [...fields].filter(([own]) => (own === USER) === (name === USER));
+      const [value, ...more] = [
+        ...candidates.filter(([own]) => isAlike(own)),
+        ...candidates.filter(([own]) => !isAlike(own) && mayShare(operation, own, other, name, all)),
+      ].map(([, one]) => one);
+      return value === undefined ? [] : [{ name, value, more }];
     });
   const chosen = choices.filter(({ name }) => !other.unique.includes(name));
-  const valuesOf = (some: typeof choices): Fields =>
-    new Map(some.map(({ name, values }) => [name, values[0]!]));
+  const valuesOf = (some: typeof choices): Fields => new Map(some.map(({ name, value }) => [name, value]));
   const aligned = withFields(base, valuesOf(chosen));
-  const crossed = chosen.flatMap(({ name, values }) =>
-    values.slice(1).map((value) => withFields(aligned, new Map([[name, value]]))),
+  const crossed = chosen.flatMap(({ name, more }) =>
+    more.map((value) => withFields(aligned, new Map([[name, value]]))),
   );
-  const stranger = fields.has(USER)
-    ? otherValues(USER, fields.get(USER)!, sample.start, other, all).slice(0, 1)
-    : [];
+  const own = fields.get(USER);
+  const stranger = own === undefined ? [] : otherValues(USER, own, sample.start, other, all).slice(0, 1);
   const byStranger = stranger.map((user) => withFields(aligned, new Map([[USER, user]])));
   const partners = withoutAlike([aligned, ...crossed.slice(0, 2), ...byStranger, base], other);
   // Two routes may compete for one new name or address. The id of a request is never shared.
@@ -127,8 +139,30 @@ export function partnersOfOtherKind(
   );
   return [...partners, ...(names.length > 0 ? [withFields(aligned, valuesOf(names))] : [])].slice(
     0,
-    OF_OTHER_KIND_MAX,
+    OF_OTHER_OPERATION_MAX,
   );
+}
+
+/**
+ * How far a partner is from the things of a request. A part of its path that the request lacks may name
+ * nothing in this state. The removal of a thing that the body refers to is the closest.
+ */
+export function distanceOf(request: Request, partner: Request, operation: Operation): number {
+  const own = [...fieldsOf(request)];
+  const has = (value: Value, place: string): boolean =>
+    own.some(([name, one]) => name.startsWith(place) && String(one) === String(value));
+  const targets = [...fieldsOf(partner)].flatMap(([name, value]) => (name.startsWith('path') ? [value] : []));
+  const isFixed = (value: Value): boolean =>
+    operation.instances.length > 1 &&
+    operation.instances.every(({ fields }) => [...fields.values()].includes(value));
+  const unknown = targets.filter((value) => !has(value, '') && !isFixed(value));
+  const removesReference =
+    removes(operation) && targets.slice(-1).some((value) => has(value, 'body') && !has(value, 'path'));
+  return unknown.length - Number(removesReference);
+}
+
+export function removes({ name }: Operation): boolean {
+  return /delete|remove|archive|cancel|leave/i.test(name);
 }
 
 /** Who asks and which row is meant decide more than the rest. */
@@ -149,10 +183,10 @@ export function otherValues(
   name: string,
   value: Value,
   at: Position,
-  kind: Kind,
-  all: readonly Kind[],
+  operation: Operation,
+  all: readonly Operation[],
 ): readonly Value[] {
-  const label = labelOf(name, kind.instances[0]!.request);
+  const label = labelOf(name, exampleOf(operation));
   const valuesIn = (
     instances: readonly Instance[],
     isWanted: (field: string, request: Request) => boolean,
@@ -166,7 +200,7 @@ export function otherValues(
         all.flatMap(({ instances }) => instances),
         (field, request) => labelOf(field, request) === label,
       )
-    : valuesIn(kind.instances, (field) => field === name);
+    : valuesIn(operation.instances, (field) => field === name);
   return [...new Map(values.map((one) => [String(one), one])).values()].filter(
     (one) => String(one) !== String(value),
   );
@@ -177,46 +211,46 @@ export function otherValues(
  * For a part of a path, a like name is enough.
  */
 export function mayShare(
-  kind: Kind,
+  operation: Operation,
   field: string,
-  other: Kind,
+  other: Operation,
   otherField: string,
-  all: readonly Kind[],
+  all: readonly Operation[],
 ): boolean {
-  const valuesOf = (own: Kind, name: string): ReadonlySet<string> =>
-    valuesByLabel(name.startsWith('path') ? all : own).get(labelOf(name, own.instances[0]!.request)) ??
-    new Set();
+  const valuesOf = (own: Operation, name: string): ReadonlySet<string> =>
+    valuesByLabel(name.startsWith('path') ? all : own).get(labelOf(name, exampleOf(own))) ?? new Set();
   if (field === USER || otherField === USER) return false;
-  const [some, others] = [valuesOf(kind, field), valuesOf(other, otherField)];
+  const some = valuesOf(operation, field);
+  const others = valuesOf(other, otherField);
   return (
     [...some].some((value) => others.has(value)) ||
     ([field, otherField].some((name) => name.startsWith('path')) &&
-      areNamedAlike(field, kind.instances[0]!.request, otherField, other.instances[0]!.request))
+      areNamedAlike(field, exampleOf(operation), otherField, exampleOf(other)))
   );
 }
 
 /** An API has thousands of pairs, and each asks for these. */
 const labelled = new WeakMap<object, ReadonlyMap<string, ReadonlySet<string>>>();
 
-function valuesByLabel(kinds: Kind | readonly Kind[]): ReadonlyMap<string, ReadonlySet<string>> {
-  if (labelled.has(kinds)) return labelled.get(kinds)!;
+function valuesByLabel(
+  operations: Operation | readonly Operation[],
+): ReadonlyMap<string, ReadonlySet<string>> {
+  const known = labelled.get(operations);
+  if (known !== undefined) return known;
   const values = new Map<string, Set<string>>();
-  for (const { fields, request } of [kinds].flat().flatMap(({ instances }) => instances))
+  for (const { fields, request } of [operations].flat().flatMap(({ instances }) => instances))
     for (const [name, value] of fields)
       if (typeof value !== 'boolean')
         madeAt(values, labelOf(name, request), () => new Set()).add(String(value));
-  labelled.set(kinds, values);
+  labelled.set(operations, values);
   return values;
 }
 
 /** Requests that differ only in unique fields do the same. */
-function withoutAlike(requests: readonly Request[], kind: Kind): readonly Request[] {
-  const blank = new Map(kind.unique.map((name) => [name, '']));
-  const seen = new Set<string>();
-  return requests.filter((request) => {
+function withoutAlike(requests: readonly Request[], operation: Operation): readonly Request[] {
+  const blank = new Map(operation.unique.map((name) => [name, '']));
+  return firstOfEach(requests, (request) => {
     const blanked = withFields(request, blank);
-    const { http } = blanked;
-    const key = JSON.stringify([http?.target, [...fieldsOf(blanked)], http?.body]);
-    return !seen.has(key) && seen.add(key);
+    return JSON.stringify([blanked.http?.target, [...fieldsOf(blanked)], blanked.http?.body]);
   });
 }

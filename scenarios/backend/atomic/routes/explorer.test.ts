@@ -65,7 +65,7 @@ test('routes get the things that they name, so a race about a reference is found
     'POST /teams/{team}/notes and DELETE /teams/{team}/labels/{id} at once get 201 and 204. Neither order of the two gives these responses.',
   ]);
   expect(Object.keys(counters!['atomic-untried']!)).toEqual([
-    'POST /teams/{team}/export never succeeded in the baseline run (402 not in your plan)',
+    'POST /teams/{team}/export never succeeded in the survey (402 not in your plan)',
   ]);
 });
 
@@ -120,6 +120,6 @@ test('a claim gets a listed category, and is submitted before it is approved', a
   });
   const { counters } = await inMacrotask(() => world.plan(1));
   expect(Object.keys(counters!['atomic-untried']!)).toEqual([
-    'PUT /folders/{name} never succeeded in the baseline run (403)',
+    'PUT /folders/{name} never succeeded in the survey (403)',
   ]);
 });

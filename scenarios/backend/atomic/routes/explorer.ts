@@ -3,6 +3,7 @@
  * exists. So this script first makes the things that a route names, and keeps only requests that succeed, as
  * RESTler does (Atlidakis et al., ICSE 2019).
  */
+import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { inUtc } from '../../../../sim/guest/index.ts';
 import { streamOf } from '../../../../sim/random.ts';
@@ -31,11 +32,13 @@ const CHANGES_MAX = 8;
 /** Many products begin with one project, workspace or tenant. */
 const USUAL_NAMES = ['default', 1];
 
-export function* explore(lab: Lab, workload: Workload): Script<Explored> {
+export function* explore(lab: Lab, workload: Workload, pass: number): Script<Explored> {
+  const { drawRoute, functions } = workload;
+  assert(drawRoute !== undefined && functions !== undefined, 'only the workload of openApi() is explored');
   let drawn = 0;
-  const context = { random: streamOf(1, 'plan/routes'), unique: () => `c1x${(drawn += 1)}` };
-  const draw = ({ route }: Path): HttpCall => inUtc(() => workload.drawRoute!(route, context)) as HttpCall;
-  const api = new Api(workload.functions!);
+  const context = { random: streamOf(1 + pass, 'plan/routes'), unique: () => `c1x${(drawn += 1)}` };
+  const draw = ({ route }: Path): HttpCall => inUtc(() => drawRoute(route, context)) as HttpCall;
+  const api = new Api(functions);
   const attempts = new Attempts(lab, api.paths);
   lab.result = attempts.explored;
   yield* waitForStart(lab);

@@ -1,9 +1,10 @@
 /** Turns the verdict of a fresh run into a violation or a warning. */
-import type { Told } from '../../../../properties/atomic/findings.ts';
+import type { Described } from '../../../../properties/atomic/findings.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
-import type { Verdict } from './fresh-runs.ts';
-import type { Searcher } from './search.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { Verdict } from '../kinds/kind.ts';
+import type { Settings } from '../options.ts';
 import type { Trial } from '../trial.ts';
 
 export const ID = 'atomic-calls';
@@ -11,20 +12,17 @@ export const ID = 'atomic-calls';
 /** Adds a finding to the result of its run: as a violation, or as a warning. */
 export function withFound(
   result: SeedResult,
-  { told, isHarmful }: Extract<Verdict, { state: 'found' }>,
+  { described, isHarmful }: Extract<Verdict, { state: 'found' }>,
   trial: Trial,
-  { settings }: Searcher,
+  settings: Settings,
 ): SeedResult {
   const line = (option: string): string =>
-    `atomicCalls({ ${option}: ['${told.name.replaceAll(/['\\]/g, '\\$&')}'] })`;
-  const finding = findingOf(told, result);
-  if (
-    isHarmful ||
-    settings.isRule([told.name, ...trial.case.requests.flatMap(({ route, call }) => [route, call])])
-  )
+    `atomicCalls({ ${option}: ['${described.name.replaceAll(/['\\]/g, '\\$&')}'] })`;
+  const finding = findingOf(described, result);
+  if (isHarmful || settings.isRule([described.name, ...kindOf(trial).namesOf(trial)]))
     return {
       ...result,
-      findings: [{ ...finding, details: [...finding.details!, `To accept it: ${line('except')}`] }],
+      findings: [{ ...finding, details: [...(finding.details ?? []), `To accept it: ${line('except')}`] }],
     };
   const warning: Suspicion = {
     finding,
@@ -35,8 +33,8 @@ export function withFound(
   return { ...result, suspicions: [warning] };
 }
 
-function findingOf({ violation }: Told, { virtualUs, events }: SeedResult): Finding {
-  const evidence = [...new Map(violation.evidence!.map((one) => [JSON.stringify(one), one])).values()];
+function findingOf({ violation }: Described, { virtualUs, events }: SeedResult): Finding {
+  const evidence = [...new Map((violation.evidence ?? []).map((one) => [JSON.stringify(one), one])).values()];
   const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
   return { ...violation, property: ID, at: evidence.at(-1)?.at ?? virtualUs, seq: events, nodes, evidence };
 }

@@ -1,12 +1,12 @@
 /** Chooses the steps at which a trial holds a request, or hits it with a fault. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong } from '../../../../properties/atomic/areas.ts';
-import type { Outcome, OwnedStep, Side } from '../../../../properties/atomic/outcome.ts';
+import type { Outcome, OwnedStep, Side, StepName } from '../../../../properties/atomic/outcome.ts';
 import { causedSteps, nameIn } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { areasIn, isWrite } from '../../../../properties/atomic/steps.ts';
-import type { Hold, Schedule, StepFault } from '../trial.ts';
+import type { Hold, StepFault } from '../world/moves.ts';
 
 export interface Held {
   readonly hold: Hold;
@@ -22,7 +22,7 @@ const HOLDS_MAX = 12;
 /** The steps of the first request of an order, with those of its jobs. */
 export function stepsOfFirst(outcome: Outcome, first: Side): readonly OwnedStep[] {
   const steps = causedSteps(outcome);
-  const second = steps.findIndex(({ owner }) => owner === 1 - first);
+  const second = steps.findIndex(({ owner }) => typeof owner === 'number' && owner !== first);
   return second < 0 ? steps : steps.slice(0, second);
 }
 
@@ -39,7 +39,8 @@ export function holdsOf(
   isAnywhere: boolean,
 ): readonly Held[] {
   const isData = (area: string): boolean => !roles.queues.includes(area) && isAmong(area, roles.read);
-  const [read, written] = [areasIn(others, 'reads').filter(isData), areasIn(others, 'writes').filter(isData)];
+  const read = areasIn(others, 'reads').filter(isData);
+  const written = areasIn(others, 'writes').filter(isData);
   const meets = ({ reads, writes, commits }: Step): boolean =>
     common(reads, written).length + common([...writes, ...commits], [...read, ...written]).length > 0;
   const stepBefore = (step: OwnedStep): OwnedStep | undefined =>
@@ -70,17 +71,21 @@ export function holdsOf(
   return chosen.slice(0, HOLDS_MAX);
 }
 
-/**
- * A crash after each commit but the last. Then a lost response or a failing stub at each step.
- */
-export function faultsOf(whole: Outcome, roles: Roles): readonly Schedule[] {
+interface AimedFault {
+  readonly fault: StepFault | 'halt';
+  readonly at: StepName;
+}
+
+/** A halt after each commit but the last. Then a lost response or a failing stub at each step. */
+export function faultsOf(whole: Outcome, roles: Roles): readonly AimedFault[] {
   const steps = causedSteps(whole);
   const commits = steps.filter((step) => partsOf(step, roles).length > 0);
   const hasMail = whole.changes.some(({ kind }) => kind === 'mail');
-  const [first, last] = [steps.findIndex(isWrite), steps.indexOf(commits.at(-1)!)];
+  const first = steps.findIndex(isWrite);
+  const last = steps.findLastIndex((step) => commits.includes(step));
   const between = first < 0 ? [] : steps.slice(first, hasMail ? undefined : last + 1);
-  const at = (fault: StepFault, some: readonly Step[]): readonly Schedule[] =>
-    some.slice(0, HOLDS_MAX).map((step) => ({ type: 'fault', fault, at: nameIn(steps, step) }));
+  const at = (fault: AimedFault['fault'], some: readonly Step[]): readonly AimedFault[] =>
+    some.slice(0, HOLDS_MAX).map((step) => ({ fault, at: nameIn(steps, step) }));
   return [
     ...at('halt', hasMail ? commits : commits.slice(0, -1)),
     ...at(

@@ -1,62 +1,57 @@
 /** Judges the one trial of a repro. */
-import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
+import { kindOf } from '../kinds/index.ts';
+import { progressOf, type Judge, type Verdict } from '../kinds/kind.ts';
+import { withTask, type TaskOf } from '../task.ts';
+import type { Subject, Trial } from '../trial.ts';
 import { ID, withFound } from './found.ts';
-import type { Verdict } from './fresh-runs.ts';
-import { FreshRuns } from './fresh-runs.ts';
-import type { Lab } from '../world/lab.ts';
-import type { Searcher } from './search.ts';
-import { progressOf, search } from './search.ts';
-import type { TaskOf } from '../task.ts';
-import type { Request, Subject } from '../trial.ts';
+import { FreshRuns, resultOf } from './fresh-runs.ts';
 
 export function judgeRepro(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
-  { result, steered }: SteeredRun,
-  searcher: Searcher,
+  first: SteeredRun,
+  judge: Omit<Judge, 'isRestoring'>,
   run: RunSteered,
 ): SeedResult {
-  if (result.findings.length > 0 || isAccepted(task, searcher)) return result;
-  const fresh = new FreshRuns(plan, task.walk, searcher, run);
-  const outcome = (steered as Lab<Outcome | null>).result ?? null;
-  let verdict = fresh.judge(task, outcome);
-  if (verdict.state === 'passed' && outcome!.hit === null) verdict = judgeOtherSteps(task, fresh, searcher);
+  const { trial } = task;
+  const { result } = first;
+  const kind = kindOf(trial);
+  if (result.findings.length > 0) {
+    if (task.hasReferences !== true || resultOf(first) === undefined) return result;
+    // The code has changed, and a program now fails on restored data. It may do so only there.
+    const alone = { ...task, hasReferences: false };
+    return judgeRepro(plan, alone, run(withTask(plan, alone)), judge, run);
+  }
+  if (kind.isAccepted(trial, judge.settings)) return result;
+  const fresh = new FreshRuns(plan, task.walk, judge, run);
+  let verdict = fresh.verdictOf(trial, first);
+  const isStepGone = kind.aimOf(trial) !== null && resultOf(first)?.outcome.hit === null;
+  if (verdict.state === 'passed' && isStepGone) verdict = judgeOtherSteps(trial, fresh);
   if (verdict.state === 'undecided')
     return { ...result, undecided: [{ property: ID, message: verdict.why }] };
-  return verdict.state === 'passed' ? result : withFound(result, verdict, task.trial, searcher);
-}
-
-function isAccepted({ trial, usual = [] }: TaskOf<'trial'>, { settings }: Searcher): boolean {
-  const { requests } = trial.case;
-  const [a, b] = requests as [Request, Request?];
-  if (requests.some(({ route, call }) => settings.exceptsRoute(route, call))) return true;
-  return b === undefined
-    ? settings.exceptsSingle(a.route, a.call, usual)
-    : settings.exceptsPair(a.route, b.route);
+  return verdict.state === 'passed' ? result : withFound(result, verdict, trial, judge.settings);
 }
 
 /** The step of a repro is gone, because the code has changed. So the steps that it has now are tried. */
-function judgeOtherSteps({ trial, usual }: TaskOf<'trial'>, fresh: FreshRuns, searcher: Searcher): Verdict {
-  if (trial.schedule.type === 'overlap' && trial.schedule.hold === null) return { state: 'passed' };
+function judgeOtherSteps(trial: Trial, fresh: FreshRuns): Verdict {
   const subject: Subject = {
+    kind: trial.kind,
     name: '',
     cases: [{ ...trial.case, expected: { status: '', writes: false } }],
+    depth: 'all',
     usesMemory: false,
-    ...(usual && { usual }),
   };
   const progress = progressOf(subject);
-  fresh.answer(search(subject, searcher, progress));
+  fresh.answer(kindOf(subject).search(subject, fresh.judge, progress));
   for (const suspect of progress.suspects) {
-    const { verdict } = fresh.tell(suspect.trial, usual);
+    const { verdict } = fresh.confirm(suspect.trial, true);
+    if (verdict.state !== 'found') continue;
+    const { described } = verdict;
     // The evidence is of another run.
-    if (verdict.state === 'found')
-      return {
-        ...verdict,
-        told: { ...verdict.told, violation: { ...verdict.told.violation, evidence: [] } },
-      };
+    return { ...verdict, described: { ...described, violation: { ...described.violation, evidence: [] } } };
   }
   if (progress.hasVerdict && progress.left.size === 0) return { state: 'passed' };
   return {

@@ -1,162 +1,210 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
-import { addCounters } from '../../../../reports/result/counters.ts';
+import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
-import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
-import type { Tried } from './cheap-trials.ts';
-import { ID, withFound } from './found.ts';
-import { FreshRuns } from './fresh-runs.ts';
+import type { Judging, SteeredRun } from '../../../engine/run/steerer.ts';
+import { inPhase } from '../../../engine/schedule/phases.ts';
+import { kindOf, trialKinds } from '../kinds/index.ts';
+import { progressOf, type Judge, type Progress, type Suspect } from '../kinds/kind.ts';
+import { withTask, type TaskOf } from '../task.ts';
+import { keyOfTrial, type PlannedCall, type Subject } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
-import type { Progress, Searcher, Suspect } from './search.ts';
-import { keyOfTrial, progressOf, search } from './search.ts';
-import type { TaskOf } from '../task.ts';
-import { withTask } from '../task.ts';
-import type { Subject } from '../trial.ts';
+import { ID, withFound } from './found.ts';
+import { FreshRuns, type Confirmation } from './fresh-runs.ts';
+import type { Searched } from './search-world.ts';
 
 /** A subject with unfinished cases gets at most this many worlds with restored data. */
 const WORLDS_MAX = 3;
 /**
  * The most fresh runs for a subject that depends on memory, and for one that restored data has not finished.
  */
-const [MEMORY_RUNS_MAX, RESCUE_RUNS_MAX] = [150, 12];
+const FRESH_RUNS_MAX = { memory: 150, rescue: 12 };
 
 export class SeedJudge {
   readonly #plan: ScenarioPlan;
   readonly #task: TaskOf<'subjects'>;
-  readonly #searcher: Searcher;
-  readonly #run: RunSteered;
+  readonly #first: SteeredRun;
+  readonly #judging: Judging;
   readonly #fresh: FreshRuns;
   /** By the subjects of their findings. */
   readonly #violations = new Map<string, OwnRun>();
   readonly #warnings = new Map<string, Suspicion>();
   /** As in `Suspect`, of those warnings. */
   readonly #unread = new Set<string>();
-  /** The names of the subjects with a verdict for some trial, and of those that have no case left. */
+  /** The names of the subjects with a verdict for some trial. */
   readonly #judged = new Set<string>();
+  /** The names of those that need no further trial: they have a violation, or no case is left. */
   readonly #finished = new Set<string>();
-  /** The names of the subjects with a suspect that a fresh run has neither confirmed nor cleared. */
+  /** The names of those with a suspect that a fresh run has neither confirmed nor cleared. */
   readonly #undecided = new Set<string>();
   #trials = 0;
 
-  constructor(plan: ScenarioPlan, task: TaskOf<'subjects'>, searcher: Searcher, run: RunSteered) {
+  constructor(
+    plan: ScenarioPlan,
+    task: TaskOf<'subjects'>,
+    first: SteeredRun,
+    judge: Omit<Judge, 'isRestoring'>,
+    judging: Judging,
+  ) {
     this.#plan = plan;
     this.#task = task;
-    this.#searcher = searcher;
-    this.#run = run;
-    this.#fresh = new FreshRuns(plan, task.walk, searcher, run);
+    this.#first = first;
+    this.#judging = judging;
+    this.#fresh = new FreshRuns(plan, task.walk, judge, judging.run);
   }
 
-  judge(first: SteeredRun): SeedResult {
+  judge(): SeedResult {
     const { subjects } = this.#task;
-    for (const subject of this.#tryOnRestoredData(first)) this.#searchFreshly(subject, RESCUE_RUNS_MAX);
+    // A failure counts only in a world in which no data was put back.
+    if (subjects.length === 0) this.#keep({ plan: this.#plan, result: this.#first.result });
+    for (const subject of this.#searchRestoredData()) this.#searchFreshWorlds(subject, FRESH_RUNS_MAX.rescue);
     for (const subject of subjects.filter(({ usesMemory }) => usesMemory))
-      this.#searchFreshly(subject, MEMORY_RUNS_MAX);
-    return this.#resultOf(first);
+      this.#searchFreshWorlds(subject, FRESH_RUNS_MAX.memory);
+    return this.#result(true);
   }
 
   /** @returns the subjects that only fresh worlds can finish */
-  #tryOnRestoredData(first: SteeredRun): readonly Subject[] {
+  #searchRestoredData(): readonly Subject[] {
     const unfinished: Subject[] = [];
     let left = this.#task.subjects.filter(({ usesMemory }) => !usesMemory);
-    for (
-      let [run, worlds] = [first, 0];
-      ;
-      run = this.#run(withTask(this.#plan, { ...this.#task, subjects: left }))
-    ) {
-      const tried = (run.steered as Lab<Tried>).result;
-      this.#trials += tried?.trials ?? 0;
-      left = left.flatMap((subject) =>
-        this.#restOf(subject, tried?.progress.get(subject.name) ?? progressOf(subject)),
-      );
-      // A subject that has ended its world would end the next one, too.
-      unfinished.push(...left.filter(({ name }) => name === tried?.current));
-      left = left.filter(({ name }) => name !== tried?.current);
-      if (tried?.current === undefined) worlds += 1;
+    let run = this.#first;
+    let { stopsAtSuspect = false } = this.#task;
+    for (let worlds = 0; ;) {
+      const searched = (run.steered as Lab<Searched>).result;
+      this.#trials += searched?.trials ?? 0;
+      const rest = left.flatMap((subject) => {
+        const own = this.#restOf(
+          subject,
+          searched?.progress.get(subject) ?? progressOf(subject),
+          searched?.walks,
+        );
+        // A subject that has ended its world would end the next one, too.
+        if (subject !== searched?.current) return own;
+        unfinished.push(...own);
+        return [];
+      });
+      left = rest.filter(({ name }) => !this.#finished.has(name));
+      // A world that was meant to end early does not count.
+      if (searched?.current === undefined && !stopsAtSuspect) worlds += 1;
+      stopsAtSuspect &&= run === this.#first && this.#violations.size === 0;
       if (left.length === 0 || worlds === WORLDS_MAX) return [...unfinished, ...left];
+      run = this.#judging.run(
+        withTask(this.#plan, { ...this.#task, subjects: left, stopsAtSuspect, head: undefined }),
+      );
     }
   }
 
-  #searchFreshly(subject: Subject, runsMax: number): void {
+  #searchFreshWorlds(given: Subject, runsMax: number): void {
+    if (this.#finished.has(given.name)) return;
+    const subject = { ...given, usesMemory: true };
     const progress = progressOf(subject);
-    const { failed } = this.#fresh;
+    const { failed, judge } = this.#fresh;
     const failures = failed.length;
-    this.#fresh.answer(search({ ...subject, usesMemory: true }, this.#searcher, progress), runsMax);
-    this.#restOf(
-      subject,
-      failed.length === failures ? progress : { ...progress, left: new Set(), hasVerdict: true },
-    );
+    this.#fresh.answer(kindOf(subject).search(subject, judge, progress), runsMax);
+    const hasFailed = failed.length > failures;
+    this.#restOf(subject, hasFailed ? { ...progress, left: new Set(), hasVerdict: true } : progress);
+    for (const run of failed.slice(failures)) this.#keep(run);
   }
 
   /** Confirms the suspects. @returns nothing if the subject has a violation, or no case is left */
-  #restOf(subject: Subject, { suspects, left, hasVerdict }: Progress): Subject[] {
+  #restOf(subject: Subject, { suspects, left, hasVerdict }: Progress, walks?: Searched['walks']): Subject[] {
+    if (this.#finished.has(subject.name)) return [];
     const ordered = [
       ...suspects.filter(({ isHarmful }) => isHarmful),
       ...suspects.filter((one) => !one.isHarmful && !this.#hasWarnedOf(one)).slice(0, 1),
     ];
     if (hasVerdict) this.#judged.add(subject.name);
-    if (ordered.some((suspect) => this.#isViolation(suspect, subject)) || left.size === 0) {
-      this.#finished.add(subject.name);
-      return [];
-    }
-    const cleared = [...(subject.cleared ?? []), ...ordered.map(({ trial }) => keyOfTrial(trial, false))];
+    const isViolated = ordered.some((suspect) => this.#isViolation(suspect, subject, walks?.get(suspect)));
+    if (isViolated || (left.size === 0 && subject.depth === 'all')) this.#finished.add(subject.name);
+    if (isViolated || left.size === 0) return [];
+    const cleared = [...(subject.cleared ?? []), ...ordered.map(({ trial }) => keyOfTrial(trial))];
     return [{ ...subject, cases: [...left], cleared }];
   }
 
-  /**
-   * Most pairs of an application may differ in its audit log. One warning says so, unless a rule asks for
-   * more.
-   */
+  /** Most pairs may differ in the audit log. One warning says so, unless a rule asks for more. */
   #hasWarnedOf({ unread }: Suspect): boolean {
-    return unread !== undefined && this.#unread.has(unread) && !this.#searcher.settings.hasRules;
+    return unread !== undefined && this.#unread.has(unread) && !this.#fresh.judge.settings.hasRules;
   }
 
-  #isViolation({ trial, unread }: Suspect, { name, usual }: Subject): boolean {
-    const { plan, result: plain, verdict } = this.#fresh.tell(trial, usual);
+  #isViolation(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): boolean {
+    const { name } = subject;
+    const { failed, judge } = this.#fresh;
+    const failures = failed.length;
+    const {
+      plan,
+      result: plain,
+      verdict,
+    } = inPhase('confirm', name, () => this.#confirm(suspect, subject, shortWalk));
+    for (const run of failed.slice(failures)) this.#keep(run);
     if (plain.findings.length > 0) return true;
     if (verdict.state === 'undecided' || plain.undecided.length > 0) this.#undecided.add(name);
     if (verdict.state !== 'found' || plain.undecided.length > 0) return false;
     if (verdict.isHarmful) this.#undecided.delete(name);
-    const result = withFound(plain, verdict, trial, this.#searcher);
+    const result = withFound(plain, verdict, suspect.trial, judge.settings);
     const [warning] = result.suspicions ?? [];
-    if (warning !== undefined && !this.#warnings.has(warning.subject!))
-      this.#warnings.set(warning.subject!, warning);
-    if (warning !== undefined && unread !== undefined) this.#unread.add(unread);
+    const { subject: lines } = verdict.described.violation;
+    if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
+    if (warning !== undefined && suspect.unread !== undefined) this.#unread.add(suspect.unread);
     this.#keep({ plan, result });
     return verdict.isHarmful;
+  }
+
+  /**
+   * A short walk may lack a call that matters. So only the whole walk clears a suspect, or blames a crash.
+   */
+  #confirm(
+    suspect: Suspect,
+    { usesMemory }: Subject,
+    shortWalk: readonly PlannedCall[] | undefined,
+  ): Confirmation {
+    const { trial } = suspect;
+    if (shortWalk !== undefined && shortWalk.length <= trial.case.start.call) {
+      const short = new FreshRuns(this.#plan, shortWalk, this.#fresh.judge, this.#judging.run);
+      const confirmation = short.confirm(trial, usesMemory);
+      const { verdict, result } = confirmation;
+      this.#trials += short.trials;
+      const isClean = short.failed.length + result.undecided.length === 0;
+      if (isClean && verdict.state === 'found' && verdict.isHarmful === suspect.isHarmful)
+        return confirmation;
+    }
+    return this.#fresh.confirm(trial, usesMemory);
   }
 
   /** Keeps the first run of each finding. A crash or a hang has no subject yet. */
   #keep({ plan, result }: OwnRun): void {
     const [first] = result.findings;
     if (first === undefined) return;
-    const finding: Finding = { ...first, subject: first.subject ?? first.message.replace(/\d+/g, '') };
-    if (!this.#violations.has(finding.subject!))
-      this.#violations.set(finding.subject!, { plan, result: { ...result, findings: [finding] } });
+    const subject = first.subject ?? first.message.replace(/\d+/g, '');
+    if (this.#violations.has(subject)) return;
+    const finding: Finding = { ...first, subject };
+    this.#violations.set(subject, { plan, result: { ...result, findings: [finding] } });
+    this.#judging.onFinding(this.#result(false));
   }
 
-  #resultOf({ result }: SteeredRun): SeedResult {
+  /** @param isWhole false: the seed goes on, so no subject is unfinished yet */
+  #result(isWhole: boolean): SeedResult {
     const { subjects, whyNone } = this.#task;
-    // A failure counts only in a world in which no data was put back.
-    if (subjects.length === 0) this.#keep({ plan: this.#plan, result });
-    for (const run of this.#fresh.failed) this.#keep(run);
+    const { result } = this.#first;
     const runs = [...this.#violations.values()];
     const isTried = ({ name }: Subject): boolean =>
       this.#finished.has(name) && this.#judged.has(name) && !this.#undecided.has(name);
-    const ones = (isWanted: (subject: Subject) => boolean): { [name: string]: number } =>
+    const ones = (isWanted: (subject: Subject) => boolean): Counts =>
       Object.fromEntries(subjects.filter(isWanted).map(({ name }) => [name, 1]));
     const counters = {
-      'atomic-pairs': ones((one) => isTried(one) && one.usual === undefined),
-      'atomic-singles': ones((one) => isTried(one) && one.usual !== undefined),
-      'atomic-unfinished': ones((one) => !isTried(one)),
-      judged: { [`${ID} trials`]: this.#trials + this.#fresh.count },
+      ...Object.fromEntries(
+        trialKinds.map(({ id, counter }) => [counter, ones((one) => one.kind === id && isTried(one))]),
+      ),
+      'atomic-begun': ones(({ name }) => this.#judged.has(name)),
+      'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
+      judged: { [`${ID} trials`]: this.#trials + this.#fresh.trials },
     };
-    const warnings = [...this.#warnings].flatMap(([subject, warning]) =>
-      this.#violations.has(subject) ? [] : [warning],
+    const warnings = [...this.#warnings].flatMap(([lines, warning]) =>
+      this.#violations.has(lines) ? [] : [warning],
     );
     return {
       ...result,
-      findings: runs.map((one) => one.result.findings[0]!),
+      findings: runs.flatMap((one) => one.result.findings),
       runs,
       ...(whyNone !== undefined && runs.length === 0 && { undecided: [{ property: ID, message: whyNone }] }),
       ...(warnings.length > 0 && { suspicions: warnings }),

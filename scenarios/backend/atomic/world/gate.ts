@@ -6,9 +6,10 @@ import { looksGenerated } from '../../../../properties/atomic/tokens.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
+import { wordsOf } from '../../services/needed-calls.ts';
 import { isResending } from '../../services/resend.ts';
 import type { Hosts } from './hosts.ts';
-import type { HttpRequest } from '../trial.ts';
+import type { HttpRequest, Link } from '../trial.ts';
 
 export interface Waiting {
   readonly connection: string;
@@ -16,15 +17,22 @@ export interface Waiting {
   readonly requests: HttpRequest[];
 }
 
-const WORD = /[\w-]+/g;
+/** A word that may name a thing, where it has first come. */
+export interface SeenId {
+  readonly word: string;
+  readonly call: number;
+  /** The plain word before it, and how often the call has had that: `id 2`. */
+  readonly place: string;
+  readonly isOfResponse: boolean;
+}
+
 const NAME = /"(?:\w*(?:_id|Id|ID)|id|slug|code|token|key|name)"\s*:\s*"([\w-]+)"/g;
 /** Both cases, but not as in `camelCase`: a short link such as `aMFqxq`. */
 const RANDOM_LETTERS = /:\s*"((?=\w*[a-z])(?=\w*[A-Z](?![a-z]{2}))\w+)"/g;
 
 export class Gate {
   readonly waiting: Waiting[] = [];
-  /** For each call of the walk: the words that look like ids, in the order in which they first came. */
-  readonly ids: string[][] = [];
+  readonly ids: SeenId[] = [];
   /** The words of all responses, and of the requests that have passed. */
   readonly words = new Set<string>();
   /** The words that first came in a response, as random letters or in a field that names a thing. */
@@ -34,6 +42,11 @@ export class Gate {
   readonly #hosts: Hosts;
   readonly #delay: (connection: string, on: boolean) => void;
   readonly #readers = new Map<string, WholeRequests>();
+  /** By call, and by place as in `SeenId`: each word that may name a thing, new or not. */
+  readonly #places = new Map<number, Map<string, string>>();
+  #call = 0;
+  /** How often each plain word has stood before such a word in this call. */
+  readonly #labels = new Map<string, number>();
   /** The host whose requests wait; null: none does. */
   #client: number | null = null;
 
@@ -43,9 +56,16 @@ export class Gate {
   }
 
   /** From now on, the requests of this host wait. */
-  close(client: number): void {
+  close(client: number, call: number): void {
     this.#client = client;
-    this.ids.push([]);
+    this.#call = call;
+    this.#labels.clear();
+  }
+
+  /** The id that this world has in place of a linked one. */
+  idAt([id, call, place]: Link): string {
+    if (typeof place === 'string') return this.#places.get(call)?.get(place) ?? id;
+    return this.ids.filter((one) => one.call === call && looksGenerated(one.word))[place]?.word ?? id;
   }
 
   open(): void {
@@ -55,7 +75,7 @@ export class Gate {
   pass({ connection, requests }: Waiting): void {
     this.forwarded = null;
     for (const request of requests)
-      this.#learn([request.target, ...request.headers.flat(), request.body].join(' '));
+      this.#learn([request.target, ...request.headers.flat(), request.body].join(' '), []);
     this.#delay(connection, false);
   }
 
@@ -65,38 +85,51 @@ export class Gate {
       this.forwarded = { host: peer, port, isTls };
     if (!this.#hosts.isClient(host) || this.#hosts.roleOf(peer).role !== 'service' || isResending(socket))
       return;
-    if (!isSent)
-      return host === this.#client ? this.#learnResponse(Buffer.from(data).toString('latin1')) : undefined;
+    if (!isSent) {
+      if (host === this.#client) this.#learnResponse(Buffer.from(data).toString('latin1'));
+      return;
+    }
     const requests = madeAt(this.#readers, connection, () => new WholeRequests()).read(data);
     if (host !== this.#client) return;
     for (const request of requests) {
-      if (!this.waiting.some((one) => one.connection === connection)) {
-        this.waiting.push({ connection, requests: [] });
-        this.#delay(connection, true);
-      }
-      this.waiting
-        .find((one) => one.connection === connection)!
-        .requests.push({ ...request, host: peer, port, isTls });
+      const waiting = this.waiting.find((one) => one.connection === connection) ?? this.#hold(connection);
+      waiting.requests.push({ ...request, host: peer, port, isTls });
     }
   }
 
-  #learnResponse(text: string): void {
-    for (const name of namesIn(text)) if (!this.words.has(name)) this.names.add(name);
-    this.#learn(text);
+  #hold(connection: string): Waiting {
+    const waiting = { connection, requests: [] };
+    this.waiting.push(waiting);
+    this.#delay(connection, true);
+    return waiting;
   }
 
-  #learn(text: string): void {
+  #learnResponse(text: string): void {
+    const names = namesIn(text);
+    for (const name of names) if (!this.words.has(name)) this.names.add(name);
+    this.#learn(text, names, true);
+  }
+
+  #learn(text: string, names: readonly string[], isOfResponse = false): void {
+    const call = this.#call;
+    const places = madeAt(this.#places, call, () => new Map());
+    const named = new Set(names);
+    let label = '';
     for (const word of wordsOf(text)) {
-      if (!this.words.has(word) && looksGenerated(word)) this.ids.at(-1)!.push(word);
+      if (looksGenerated(word) || named.has(word)) {
+        const nth = (this.#labels.get(label) ?? 0) + 1;
+        const place = `${label} ${nth}`;
+        this.#labels.set(label, nth);
+        places.set(place, word);
+        if (!this.words.has(word)) this.ids.push({ word, call, place, isOfResponse });
+      } else label = word;
       this.words.add(word);
     }
   }
 }
 
 export function namesIn(json: string): readonly string[] {
-  return [NAME, RANDOM_LETTERS].flatMap((pattern) => [...json.matchAll(pattern)].map(([, name]) => name!));
-}
-
-export function wordsOf(text: string): readonly string[] {
-  return text.match(WORD) ?? [];
+  return [NAME, RANDOM_LETTERS].flatMap((pattern) =>
+    [...json.matchAll(pattern)].flatMap(([, name]) => name ?? []),
+  );
 }

@@ -1,4 +1,5 @@
 /** Says what each host of a world is. */
+import assert from 'node:assert';
 import type { HostRole } from '../../../../properties/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';
 import type { ServiceFacts } from '../../../../sim/faults.ts';
@@ -17,7 +18,9 @@ export class Hosts {
     this.clients = world.clients;
     this.#world = world;
     this.#roles = Array.from({ length: world.servers }, (_, host): HostRole => {
-      const { name: service, kind } = serviceAt(services, host)!;
+      const found = serviceAt(services, host);
+      assert(found !== undefined, 'each server belongs to a service');
+      const { name: service, kind } = found;
       const definition = definitionOf(kind);
       if (definition === undefined || definition.isProxy === true) return { service, role: 'service' };
       return { service, role: definition.faults.role === 'database' ? 'database' : 'outside' };

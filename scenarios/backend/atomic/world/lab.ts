@@ -2,6 +2,7 @@
  * Runs a script beside a world. The script is a generator: it yields what it waits for, and goes on between
  * two events. It makes the calls of all clients.
  */
+import assert from 'node:assert';
 import type { Envelope, KnownObservation, Observation } from '../../../../core/observe.ts';
 import type { Process } from '../../../../core/ports.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
@@ -52,6 +53,8 @@ export interface Settling {
 /** A step without a response for so long has been lost. */
 const LOST_US = 30_000_000;
 const LOOK_US = 20_000;
+/** A system that has served no request after so many crashes does not come up. */
+const CRASHES_MAX = 12;
 const never = (): boolean => false;
 
 export class Lab<Result = unknown> implements SteeredWorld, Probe {
@@ -62,15 +65,18 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   readonly isTold: boolean;
   /** The value that the script has returned. A script may also set it earlier. */
   result: Result | undefined;
-  lastCall: Call | null = null;
   listener: StepListener = {};
   wantsStacks = false;
+  isRecorded = false;
   readonly #world: () => World;
   readonly #script: Script<Result>;
   #wait: Wait = { untilUs: 0, isOver: never };
   readonly #callers = new Map<number, Caller>();
   readonly #due = new Map<number, { readonly op: unknown; readonly call: Call }[]>();
   readonly #open = new Map<number, Call>();
+  #lastCall: Call | null = null;
+  /** Called at each crash of a program, until a request of HTTP has succeeded. */
+  #onCrash: (() => void) | null = null;
   #timers: { readonly atUs: number; readonly work: () => void }[] = [];
 
   constructor(hosts: Hosts, world: () => World, isTold: boolean, script: (lab: Lab) => Script<Result>) {
@@ -87,6 +93,11 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     return this;
   }
 
+  /** Programs get their hooks for lines when they start. After that, only a trial needs them. */
+  get skipsLines(): boolean {
+    return this.#lastCall !== null && !this.wantsStacks && !this.isRecorded;
+  }
+
   get nowUs(): number {
     return this.#world().nowUs;
   }
@@ -96,11 +107,24 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   }
 
   get wallMs(): number {
-    return this.#callers.values().next().value!.ports.clock.wallUs() / 1_000;
+    return this.#callerOf(this.hosts.ofClient(0)).ports.clock.wallUs() / 1_000;
   }
 
   get steering(): Steering {
-    return this.#world().steering!;
+    const { steering } = this.#world();
+    assert(steering != null, 'a world with a probe can be steered');
+    return steering;
+  }
+
+  get lastCall(): Call {
+    assert(this.#lastCall !== null, 'the script has made a call');
+    return this.#lastCall;
+  }
+
+  #callerOf(host: number): Caller {
+    const caller = this.#callers.get(host);
+    assert(caller !== undefined, 'a script waits until the clients have started');
+    return caller;
   }
 
   /** Whether all clients have started, have waited for the services, and have logged in. */
@@ -127,6 +151,24 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
 
   *sleep(us: number): Script {
     yield* this.until(never, us);
+  }
+
+  /** Sleeps, and returns the steps that were answered meanwhile. */
+  *stepsDuring(us: number): Script<readonly Step[]> {
+    const seen = this.steps.answered.length;
+    yield* this.sleep(us);
+    return this.steps.answered.slice(seen);
+  }
+
+  /** Each start of a large program takes seconds. So a crash loop ends the world, with this result. */
+  endAtCrashLoop(result: Result | undefined): void {
+    let crashes = 0;
+    this.#onCrash = () => {
+      crashes += 1;
+      if (crashes < CRASHES_MAX) return;
+      this.result = result;
+      this.#world().stop();
+    };
   }
 
   /** Waits until the system has done no work for a while. */
@@ -160,9 +202,9 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   call(client: number, op: unknown): Call {
     const host = this.hosts.ofClient(client);
     const call: Call = { id: -1, fromUs: this.nowUs, end: null };
-    this.lastCall = call;
+    this.#lastCall = call;
     addAt(this.#due, host, { op, call });
-    const { timers, clock } = this.#callers.get(host)!.ports;
+    const { timers, clock } = this.#callerOf(host).ports;
     timers.set(AFTERWARDS_TIMER, clock.monotonicUs());
     return call;
   }
@@ -201,9 +243,13 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     const note = observation as KnownObservation;
     if (note.kind === 'completed') {
       const call = this.#open.get(note.id);
-      if (this.#open.delete(note.id))
-        call!.end = { atUs: envelope.at, isOk: note.outcome === 'ok', value: note.value };
+      this.#open.delete(note.id);
+      if (call !== undefined)
+        call.end = { atUs: envelope.at, isOk: note.outcome === 'ok', value: note.value };
     }
+    if (note.kind === 'requestAnswered' && note.status !== undefined && note.status < 400)
+      this.#onCrash = null;
+    if (note.kind === 'exited' && note.code !== 0) this.#onCrash?.();
     const step = this.steps.hear(note, envelope);
     if (step === undefined) return;
     if (note.kind === 'requestTaken') this.listener.taken?.(step);

@@ -1,4 +1,5 @@
 /** Saves the data of all servers at once, lists what has changed, and puts it back. */
+import assert from 'node:assert';
 import type { ChangeFacts } from '../../../../core/observe-requests.ts';
 import { areaOfKey, areaOfOutside, areaOfTable } from '../../../../properties/atomic/areas.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
@@ -8,6 +9,8 @@ import { definitionOf } from '../../../../sim/servers/index.ts';
 import type { Change, SavedState, Store } from '../../../../sim/store.ts';
 import type { World } from '../../../../sim/world.ts';
 import type { Hosts } from './hosts.ts';
+import { addAt } from '../../../../properties/map-entries.ts';
+import type { UniqueKeys } from '../survey/hazards.ts';
 
 export interface SavedData {
   /** @param nowMs the time from which the life of a key counts */
@@ -48,11 +51,20 @@ export class ServerData {
       );
     return {
       changes: (nowMs) => listed((state) => state.changes(), nowMs),
-      undo: (nowMs) => listed((state) => state.undo!(), nowMs),
+      undo: (nowMs) => listed(undo, nowMs),
       obstacle: () => firstObstacle(states),
       restore: () => states.forEach(([, state]) => state.restore()),
       release: () => states.forEach(([, state]) => state.release()),
     };
+  }
+
+  /** There must be no obstacle. */
+  uniqueKeys(): UniqueKeys {
+    const keys = new Map<string, (readonly string[])[]>();
+    for (const { service, store } of this.#servers())
+      for (const { place, fields } of store.uniqueKeys?.() ?? [])
+        addAt(keys, areaOfTable(service.name, place), fields);
+    return keys;
   }
 
   /** Lets sequences go on with numbers that no other data has. A repeat gets other ones. */
@@ -80,6 +92,11 @@ export class ServerData {
   }
 }
 
+function undo(state: SavedState): readonly Change[] {
+  assert(state.undo !== undefined, 'the world gives each saved state this method');
+  return state.undo();
+}
+
 function firstObstacle(all: readonly (readonly [ServiceFacts, Store | SavedState])[]): string | null {
   for (const [{ name }, one] of all) {
     const obstacle = one.obstacle();
@@ -90,7 +107,7 @@ function firstObstacle(all: readonly (readonly [ServiceFacts, Store | SavedState
 
 function changeOf({ name: service, kind: server }: ServiceFacts, change: Change, nowMs: number): DataChange {
   const { place, ...sides } = change;
-  const record: ChangeFacts = { kind: 'record', name: place.split('.').at(-1)!, ...sides };
+  const record: ChangeFacts = { kind: 'record', name: place.slice(place.lastIndexOf('.') + 1), ...sides };
   const { expiresAtMs, ...facts } = definitionOf(server)?.describeChange?.(change) ?? record;
   const { kind, name } = facts;
   const area =

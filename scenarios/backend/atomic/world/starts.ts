@@ -1,11 +1,20 @@
 /** Brings a world into the state in which a trial starts. */
 import type { Background } from '../../../../properties/atomic/roles.ts';
-import { wordsOf } from './gate.ts';
+import { wordsOf } from '../../services/needed-calls.ts';
+import type { SeenId } from './gate.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
 import { sendAlone, TrialRun } from './trial-run.ts';
-import type { Case, Link, Request } from '../trial.ts';
-import { waitUntilFree } from './walk.ts';
+import {
+  isBefore,
+  keyOfPosition,
+  type Case,
+  type Link,
+  type PlannedCall,
+  type Position,
+  type Request,
+} from '../trial.ts';
+import { waitUntilFree, walk, type Walked } from './walk.ts';
 
 const OBSTACLE_US_MAX = 10_000_000;
 
@@ -52,21 +61,48 @@ export function* waitOrThrow(lab: Lab, obstacleOf: () => string | null): Script 
   if (obstacle !== null) throw new Obstacle(obstacle);
 }
 
-/** @param ids as in `Gate.ids` */
+/**
+ * Makes the walk as far as the last of these positions, or whole if there is none.
+ * @param walked gets its requests
+ * @returns the data at each of them, by `keyOfPosition`
+ */
+export function* statesAt(
+  lab: Lab,
+  calls: readonly PlannedCall[],
+  positions: readonly Position[],
+  walked: Walked[] = [],
+): Script<ReadonlyMap<string, SavedData>> {
+  const wanted = new Set(positions.map(keyOfPosition));
+  const states = new Map<string, SavedData>();
+  yield* walk(lab, calls, {
+    *before(position) {
+      const key = keyOfPosition(position);
+      if (wanted.has(key) && lab.data.obstacle() === null) states.set(key, lab.data.save());
+      return positions.length === 0 || positions.some((one) => isBefore(position, one));
+    },
+    after: (one) => walked.push(one),
+  });
+  return states;
+}
+
+/** The ids in these requests that the first calls of the walk have seen. */
 export function linksOf(
   requests: readonly Request[],
-  ids: readonly (readonly string[])[],
+  ids: readonly SeenId[],
   calls: number,
 ): readonly Link[] {
   const words = new Set(wordsOf(JSON.stringify(requests)));
-  return ids
-    .slice(0, calls)
-    .flatMap((own, call) => own.flatMap((id, nth): Link[] => (words.has(id) ? [[id, call, nth]] : [])));
+  return ids.flatMap(({ word, call, place }): Link[] =>
+    call < calls && words.has(word) ? [[word, call, place]] : [],
+  );
 }
 
 /** The case with the ids of this world. */
-export function withOwnIds(given: Case, { gate }: Lab): Case {
-  const ids = new Map(given.links.map(([id, call, nth]) => [id, gate.ids[call]?.[nth] ?? id]));
-  const text = JSON.stringify(given).replace(/[\w-]+/g, (word) => ids.get(word) ?? word);
-  return JSON.parse(text) as Case;
+export function withOwnIds<C extends Case>(given: C, { gate }: Lab): C {
+  const ids = new Map(given.links.map((link) => [link[0], gate.idAt(link)]));
+  const own = <T>(part: T): T =>
+    JSON.parse(JSON.stringify(part), (_, value: unknown) =>
+      typeof value === 'string' ? value.replace(/[\w-]+/g, (word) => ids.get(word) ?? word) : value,
+    ) as T;
+  return { ...given, start: own(given.start), parties: own(given.parties) };
 }

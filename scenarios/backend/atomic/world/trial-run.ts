@@ -4,10 +4,10 @@ import type {
   Outcome,
   OwnedStep,
   Owner,
+  Response,
   Side,
   StepName,
 } from '../../../../properties/atomic/outcome.ts';
-import { SIDES } from '../../../../properties/atomic/outcome.ts';
 import type { Background, Sent } from '../../../../properties/atomic/roles.ts';
 import { isEmptyPoll, ownerOf } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
@@ -37,8 +37,11 @@ export class TrialRun {
   readonly #background: Background;
   readonly #from: number;
   readonly #made: Made[] = [];
+  readonly #parties: number;
 
-  constructor(lab: Lab, background: Background) {
+  /** @param parties how many the case has. A reference may start only some of them */
+  constructor(lab: Lab, background: Background, parties = 1) {
+    this.#parties = parties;
     this.#lab = lab;
     this.#background = background;
     this.#from = lab.steps.answered.length;
@@ -59,9 +62,14 @@ export class TrialRun {
       side: 0,
       request: null,
       get call() {
-        return lab.lastCall!;
+        return lab.lastCall;
       },
     });
+  }
+
+  /** Whether the party that was started last has ended. */
+  get hasLatestEnded(): boolean {
+    return this.#made.at(-1)?.call.end != null;
   }
 
   *waitForResponses(): Script {
@@ -96,10 +104,14 @@ export class TrialRun {
     return ownerOf(step, sent, this.#background);
   }
 
-  /** @returns a test for each step of the trial, which is true for one of them */
-  finder({ name, nth }: StepName): (step: Step) => boolean {
+  /** A stateful matcher: call it once for each step. It is true at the nth step with that name. */
+  matcherOf({ name, nth }: StepName): (step: Step) => boolean {
     let seen = 0;
-    return (step) => step.name === name && this.ownerOf(step) !== 'stray' && (seen += 1) === nth;
+    return (step) => {
+      if (step.name !== name || this.ownerOf(step) === 'stray') return false;
+      seen += 1;
+      return seen === nth;
+    };
   }
 
   /** Starts a fault at a step. @returns the function that ends it */
@@ -136,13 +148,15 @@ export class TrialRun {
     comparesBody: (request: Request) => boolean = () => false,
   ): Outcome {
     const { steps } = this;
-    const made = SIDES.map((side) => this.#made.find((one) => one.side === side));
-    const responses = made.map((one) => (one?.request == null ? null : responseOf(one.request, one.call)));
-    const bodies = SIDES.flatMap((side): DataChange[] => {
-      const response = responses[side];
-      if (response?.result !== 'succeeded' || !comparesBody(made[side]!.request!)) return [];
-      return [bodyChange(side, response.body)];
-    });
+    const responses = Array.from({ length: this.#parties }, (): Response | null => null);
+    const bodies: DataChange[] = [];
+    for (const { side, request, call } of this.#made.toSorted((a, b) => a.side - b.side)) {
+      if (request === null) continue;
+      const response = responseOf(request, call);
+      responses[side] = response;
+      if (response.result === 'succeeded' && comparesBody(request))
+        bodies.push(bodyChange(side, response.body));
+    }
     const hit = steps.find(({ request }) => request === this.hit?.request) ?? null;
     return { responses, changes: [...bodies, ...changes], steps, hit, hitUntilUs: this.#hitUntilUs };
   }
@@ -169,8 +183,21 @@ export function* sendAlone(
   return run;
 }
 
-export function bodyChange(side: Side, body: string): DataChange {
-  return { kind: 'response', area: `client/body ${side}`, name: `body for ${'AB'[side]}`, after: body };
+/** The outcome of two parties, as if each had had the side of the other. */
+export function withSidesSwapped(outcome: Outcome): Outcome {
+  const changes = outcome.changes.map((change) => {
+    const side = [0, 1].find((one) => change.area === bodyChange(one, '').area);
+    return side === undefined ? change : bodyChange(1 - side, change.after as string);
+  });
+  const steps = outcome.steps.map((step) =>
+    typeof step.owner === 'number' ? { ...step, owner: 1 - step.owner } : step,
+  );
+  return { ...outcome, responses: outcome.responses.toReversed(), changes, steps };
+}
+
+function bodyChange(side: Side, body: string): DataChange {
+  const letter = String.fromCharCode('A'.charCodeAt(0) + side);
+  return { kind: 'response', area: `client/body ${side}`, name: `body for ${letter}`, after: body };
 }
 
 function opOf(request: Request, hosts: Hosts): unknown {

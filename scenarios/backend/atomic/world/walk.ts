@@ -2,15 +2,18 @@
  * The walk makes calls of the workload one after another. It depends on nothing that a run has learnt, so
  * every world of a scenario reaches the same states with the same ids.
  */
+import { shuffler } from 'd3-array';
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { streamOf } from '../../../../sim/random.ts';
+import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { longerLoad } from '../../production/longer-load.ts';
 import type { HttpResponse } from '../../services/http-calls.ts';
 import type { Lab, Script } from './lab.ts';
-import type { HttpRequest, PlannedCall, Position } from '../trial.ts';
+import { isBefore, type HttpRequest, type PlannedCall, type Position } from '../trial.ts';
 import { withValues } from './references.ts';
 
 /** A request of the walk, or a call that has sent none. */
@@ -37,7 +40,10 @@ export interface Visitor {
   after?(walked: Walked): void;
 }
 
-const [ROUNDS_LEAST, CALLS_LEAST] = [5, 40];
+const ROUNDS_LEAST = 5;
+const CALLS_LEAST = 40;
+/** A later pass skips up to so many calls of each function, so that even `unique()` gives other values. */
+const SKIPPED_MAX = 7;
 const REQUESTS_PER_CALL_MAX = 200;
 const START_US_MAX = 180_000_000;
 const START_QUIET_US = 2_000_000;
@@ -45,35 +51,43 @@ const RESTART_US_MAX = 60_000_000;
 const CALL_US_MAX = 30_000_000;
 const RESPONSE_US_MAX = 10_000_000;
 /** A client's request waits at the gate meanwhile, so this must stay below its time limit. */
-const [QUIET_US, SETTLE_US_MAX] = [100_000, 1_500_000];
+const QUIET_US = 100_000;
+const SETTLE_US_MAX = 1_500_000;
 
 /**
  * In each round, one client calls each function. The first round calls each twice, so that there are two of
- * each thing. Every other round goes backwards, so that each function also comes early.
+ * each thing. Every other round goes backwards, so that each function also comes early. A later pass
+ * through the list has another order of the functions, and so other states.
  */
-export function planWalk(workload: Workload, plan: ScenarioPlan): readonly PlannedCall[] {
+export function planWalk(workload: Workload, plan: ScenarioPlan, pass: number): readonly PlannedCall[] {
   const byFunction = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
     groupBy(operations, ({ op }) => functionOf(op));
   const drawn = plan.clients.flatMap(({ operations }) => [...byFunction(operations).keys()]);
-  const names = workload.functions ?? [...new Set(drawn)];
+  const listed = workload.functions ?? [...new Set(drawn)];
+  const random = streamOf(plan.world.seed, 'plan/walk');
+  const shuffle = shuffler(() => random.below(1_000_000) / 1_000_000);
+  const skipped = pass % (SKIPPED_MAX + 1);
   // A long call makes its own things. Each fresh world repeats the walk, so that must be short.
   const [rounds, callsAtFirst] =
     workload.hasLongCalls === true
       ? [2, 1]
-      : [Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, names.length))), 2];
-  const each = Math.ceil(rounds / plan.clients.length) + 1;
+      : [Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, listed.length))), 2];
+  const each = Math.ceil(rounds / plan.clients.length) + 1 + skipped;
   const loads = plan.clients.map((_, client) =>
     byFunction(
       longerLoad(workload, plan, client, (operations) => {
         const found = byFunction(operations);
-        return names.every((name) => (found.get(name)?.length ?? 0) >= each);
+        return listed.every((name) => (found.get(name)?.length ?? 0) >= each);
       }),
     ),
   );
   return Array.from({ length: rounds }, (_, round) => {
     const client = round % loads.length;
-    return (round % 2 === 0 ? names : names.toReversed()).flatMap((name) => {
-      const next = loads[client]!.get(name)?.splice(0, round === 0 ? callsAtFirst : 1) ?? [];
+    // The first round keeps the author's order, in which a function may need the ones before it.
+    const names =
+      pass > 0 && round > 0 ? shuffle([...listed]) : round % 2 === 0 ? listed : listed.toReversed();
+    return names.flatMap((name) => {
+      const next = loads[client]?.get(name)?.splice(skipped, round === 0 ? callsAtFirst : 1) ?? [];
       return next.map(({ op }) => ({ client, op }));
     });
   }).flat();
@@ -82,11 +96,20 @@ export function planWalk(workload: Workload, plan: ScenarioPlan): readonly Plann
 export function* walk(lab: Lab, calls: readonly PlannedCall[], visitor: Visitor): Script {
   yield* waitForStart(lab);
   const responses: Json[] = [];
-  for (const [call, { client, op }] of calls.entries()) {
+  for (const [i, { client, op, index: call = i }] of calls.entries()) {
     if (!(yield* visitor.before({ call, request: 0 }, null))) return;
+    showProgress(`call ${i + 1} of ${calls.length}`);
     if (!(yield* makeCall(lab, call, { client, op: withValues(op, responses) }, visitor))) return;
-    responses.push((lab.lastCall!.end?.value as Partial<HttpResponse> | null | undefined)?.data ?? null);
+    responses[call] = (lab.lastCall.end?.value as Partial<HttpResponse> | null | undefined)?.data ?? null;
   }
+}
+
+export function* walkTo(lab: Lab, calls: readonly PlannedCall[], end: Position): Script {
+  yield* walk(lab, calls, {
+    *before(position) {
+      return isBefore(position, end);
+    },
+  });
 }
 
 /** A program may migrate its database before it listens, or fail and start again. */
@@ -120,7 +143,7 @@ export function* waitForPrograms(lab: Lab, programs: Set<number>): Script {
 function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visitor): Script<boolean> {
   const { gate, steps } = lab;
   const host = lab.hosts.ofClient(planned.client);
-  gate.close(host);
+  gate.close(host, index);
   const call = lab.call(planned.client, planned.op);
   let from = steps.answered.length;
   const isAtGate = (): Script<boolean> =>
@@ -141,11 +164,14 @@ function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visit
   yield* isAtGate();
   if (gate.waiting.length === 0)
     yield* finish(0, { http: null, status: call.end?.isOk === true ? 200 : 0, fromUs: call.fromUs });
-  for (let request = 0; request < REQUESTS_PER_CALL_MAX && gate.waiting.length > 0; request += 1) {
-    if (request > 0 && !(yield* visitor.before({ call: index, request }, gate.waiting[0]!.requests[0]!)))
-      return false;
-    const waiting = gate.waiting.shift()!;
-    const [fromUs, seen] = [lab.nowUs, steps.answered.length];
+  for (let request = 0; request < REQUESTS_PER_CALL_MAX; request += 1) {
+    const [waiting] = gate.waiting;
+    const http = waiting?.requests[0];
+    if (waiting === undefined || http === undefined) break;
+    if (request > 0 && !(yield* visitor.before({ call: index, request }, http))) return false;
+    gate.waiting.shift();
+    const fromUs = lab.nowUs;
+    const seen = steps.answered.length;
     const response = (): Step | undefined =>
       steps.answered
         .slice(seen)
@@ -153,7 +179,7 @@ function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visit
     gate.pass(waiting);
     yield* lab.until(() => response() !== undefined || call.end !== null, RESPONSE_US_MAX);
     const status = waiting.requests.length === 1 ? (response()?.status ?? 0) : 0;
-    yield* finish(request, { http: { ...waiting.requests[0]!, ...gate.forwarded }, status, fromUs });
+    yield* finish(request, { http: { ...http, ...gate.forwarded }, status, fromUs });
     yield* isAtGate();
   }
   gate.open();

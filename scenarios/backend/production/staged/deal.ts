@@ -1,11 +1,13 @@
 /** Deals the pairs and the recoveries of a large system to runs whose load has stages. */
-import { group } from 'd3-array';
+import { group, sum } from 'd3-array';
 import type { BaselineCalls } from '../baseline-calls.ts';
 import type { BaselineStep } from '../baseline-steps.ts';
 import { inRuns, kindOf, START_US } from '../in-runs.ts';
 import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
 import { baselineCallsUpTo, leadTo } from './needed-calls.ts';
+import type { BaselineFacts } from '../baseline-facts.ts';
+import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 
 /** What one run tries, in the order of these fields. */
 export interface StagedRun {
@@ -22,6 +24,10 @@ export interface StagedRun {
 
 /** A finding is replayed from the start of its run, so a run must not be too long. */
 const FAULT_TIME_MAX_US = 60_000_000;
+/** A stage and its check make about so many calls. */
+const CALLS_PER_PAIR = 10;
+/** With fewer pairs, the start and the later calls would take most of a run. */
+const PAIRS_LEAST = 20;
 /** The most pairs of a run at steps that come once. A fault at the start mostly costs another start. */
 const ONCE_MAX = 12;
 /** The most pairs of a run that are repeated. */
@@ -33,8 +39,11 @@ const empty: StagedRun = { atStart: [], rare: [], usual: [], repeated: [], recov
 export function dealtToStages(
   pairs: readonly Pair[],
   recoveries: readonly Recovery[],
-  baseline: BaselineCalls,
+  { calls: baseline, eventsPerCall }: Pick<BaselineFacts, 'calls' | 'eventsPerCall'>,
 ): readonly StagedRun[] {
+  const pairsMax = Math.max(PAIRS_LEAST, SEED_EVENTS / (CALLS_PER_PAIR * eventsPerCall));
+  const fits = (timesUs: readonly number[]): boolean =>
+    timesUs.length <= pairsMax && sum(timesUs) <= FAULT_TIME_MAX_US;
   const byTime = group(pairs, ({ step }) => whenOf(step, baseline));
   const [atStart = [], rare = [], usual = []] = (['start', 'rare', 'usual'] as const).map((one) =>
     byTime.get(one),
@@ -75,10 +84,6 @@ function mayLeak(pairs: readonly Pair[]): readonly Pair[] {
     .filter(({ how, step }) => (how === 'lose' || how === 'leave') && step.fullCalls.length > 0)
     .sort((a, b) => b.step.fullCalls.length - a.step.fullCalls.length)
     .slice(0, REPEATED_MAX);
-}
-
-function fits(timesUs: readonly number[]): boolean {
-  return timesUs.reduce((sum, us) => sum + us) <= FAULT_TIME_MAX_US;
 }
 
 /** Pairs with the same key go to different runs. */

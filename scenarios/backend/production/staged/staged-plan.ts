@@ -1,10 +1,11 @@
 /** Turns stages into a plan. The workload gives each call its arguments. */
+import assert from 'node:assert';
 import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { LOOK_US } from '../../../engine/run/load-stages.ts';
-import { longerLoad } from '../longer-load.ts';
+import { furtherCalls, longerLoad } from '../longer-load.ts';
 import { MEAN_PAUSE_US, type Wanted } from './needed-calls.ts';
 import type { StageDraft } from './stages.ts';
 
@@ -22,7 +23,11 @@ export interface Staged {
  */
 const SLACK = { idle: 5, busy: 2 };
 
-export function stagedPlan(plan: ScenarioPlan, workload: Workload, staged: Staged): ScenarioPlan {
+/** The baseline run has made fewer calls of each function, so the stages begin with all of its arguments. */
+const FROM_LOAD_MAX = 16;
+
+export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, staged: Staged): ScenarioPlan {
+  assert(workload !== undefined, 'only a scenario with a workload gets stages');
   const { episodes: own, phases } = plan.world;
   const slowerUs = slowerUsOf(plan);
   const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + LOOK_US + 2 * slowerUs);
@@ -78,18 +83,20 @@ function pick(
     ({ name }) => name,
   );
   const afterHealing = callsAfterHealing(plan, client);
-  let unused = new Map<string, number[]>();
+  const further = furtherCalls(workload, plan, client, 'y');
+  const fromLoad = (count: number): number =>
+    further === undefined ? count : Math.min(count, FROM_LOAD_MAX);
+  let unused = new Map<string, [number, PlannedOperation][]>();
   const load = longerLoad(workload, plan, client, (operations) => {
-    const positions = [...operations.keys()].slice(0, operations.length - afterHealing);
-    unused = group(positions, (position) => functionOf(operations[position]!.op));
-    return [...counts].every(([name, count]) => (unused.get(name)?.length ?? 0) >= count);
+    const usable = [...operations.entries()].slice(0, operations.length - afterHealing);
+    unused = group(usable, ([, { op }]) => functionOf(op));
+    return [...counts].every(([name, count]) => (unused.get(name)?.length ?? 0) >= fromLoad(count));
   });
   let next = 0;
   const operations = wanted.flatMap(({ name, waitUs, stage }) => {
-    const position = unused.get(name)?.shift();
-    if (position === undefined) return [];
+    const [position = -1, call = further?.(name)] = unused.get(name)?.shift() ?? [];
     next = Math.max(next, position + 1);
-    return { op: load[position]!.op, waitUs, stage };
+    return call === undefined ? [] : { op: call.op, waitUs, stage };
   });
   const used = next + afterHealing;
   return { operations: [...operations, ...load.slice(next, used)], used };
@@ -99,5 +106,5 @@ function pick(
 function callsAfterHealing({ world, clients }: ScenarioPlan, client: number): number {
   const { weatherUs, quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
   const healedUs = quorumUs + settlesAfterUs;
-  return Math.ceil((clients[client]!.operations.length * healedUs) / (weatherUs + healedUs));
+  return Math.ceil(((clients[client]?.operations.length ?? 0) * healedUs) / (weatherUs + healedUs));
 }

@@ -1,6 +1,5 @@
 /** The sweep of a system with many steps makes only the calls that each pair needs. */
 import { beforeAll, expect, test } from 'vitest';
-import { exportBaseline, importBaseline } from '../../../engine/author/baseline-runs.ts';
 import { shrinkRepro } from '../../../engine/shrink/shrink-repro.ts';
 import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../../index.ts';
 import { programsIn } from '../programs.test-support.ts';
@@ -123,7 +122,7 @@ test('a fault whose step does not come in its stage never comes', async () => {
 
 test('a scenario that gets the baseline of another thread draws the same plans without a run', () => {
   const copy = shopWith({});
-  importBaseline(copy, exportBaseline(shop));
+  for (const [name, lesson] of shop.learnt!) copy.learnt!.set(name, structuredClone(lesson));
   // A run would throw here, because this is not a macrotask of its own.
   for (const seed of [1, 2, 3]) expect(copy.plan(seed)).toEqual(shop.plan(seed));
 });

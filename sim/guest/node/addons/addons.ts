@@ -1,4 +1,5 @@
 /** `process.dlopen`: loads an allowed addon in the helper process, and gives the program its mirror. */
+import { closeSync, existsSync, openSync } from 'node:fs';
 import { Buffer } from 'node:buffer';
 import { toNamespacedPath } from 'node:path';
 import { dirname } from 'node:path/posix';
@@ -92,6 +93,8 @@ class Addons {
 
   load(name: string, file: string): unknown {
     this.#names.add(name);
+    // The helper reads the file, but caches know only what this thread has opened.
+    if (existsSync(file)) closeSync(openSync(file, 'r'));
     const answer = this.#ask({ kind: 'load', file: toNamespacedPath(file) });
     const value = this.#wire.decode(answer.value);
     if (!answer.isError) return value;

@@ -251,6 +251,7 @@ export class Kernel {
 
   #resume(cluster: Cluster, process: Process): void {
     this.#switchTo(cluster, process);
+    process.runs += 1;
     this.#ringIfDue();
     for (const signal of process.signals.splice(0)) this.#module.original('kill')(PROCESS, signal);
     const { done, value } = process.life.next();

@@ -50,6 +50,8 @@ export class Process {
   isTrusted = false;
   readonly output: Uint8Array[] = [];
   readonly signals: number[] = [];
+  /** How often it has been resumed. */
+  runs = 0;
   alarmAtMs = Infinity;
   pause: Pause | null = null;
   /** How often its statement has written or locked a row. */

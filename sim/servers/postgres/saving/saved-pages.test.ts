@@ -222,3 +222,11 @@ test('saving and listing keep the hash of a run', async () => {
     });
   expect(await hashOf(true)).toBe(await hashOf(false));
 });
+
+test('it lists its unique indexes', () =>
+  withPostgres(({ sql, store }) => {
+    sql('CREATE UNIQUE INDEX ON users (n, t)');
+    sql('CREATE INDEX ON users (t)');
+    const keys = store.uniqueKeys!().filter(({ place }) => place === 'users');
+    expect(keys.map(({ fields }) => fields.join()).sort()).toEqual(['id', 'n,t']);
+  }));

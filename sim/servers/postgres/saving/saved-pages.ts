@@ -2,7 +2,7 @@
  * Saves the data of a server as pages: a copy of the buffers, and the history of its files. Transaction ids
  * and the log go on. They fit each saved page, because all transactions on it had ended.
  */
-import type { Change, SavedState, Store } from '../../../store.ts';
+import type { Change, SavedState, Store, UniqueKey } from '../../../store.ts';
 import type { Row } from '../../changes.ts';
 import { changesBetween } from '../../changes.ts';
 import type { Names } from '../names.ts';
@@ -12,7 +12,7 @@ import type { Surroundings } from '../processes/clock.ts';
 import type { Cluster, Kernel, Machine } from '../processes/kernel.ts';
 import { DEFAULT_NAME, DEFAULT_OID } from '../processes/login.ts';
 import type { Saved } from '../processes/memory.ts';
-import type { Module } from '../processes/process.ts';
+import type { Process } from '../processes/process.ts';
 import { dropCachedSequenceValues, isInTransaction, temporarySchemaOf } from './backend-state.ts';
 import { FileHistory, MAIN_FILE, namesIn } from './file-history.ts';
 import { differingTuples } from './heap-pages.ts';
@@ -27,6 +27,7 @@ import {
   otherDatabasesIn,
   rowsIn,
   tablesIn,
+  uniqueKeysIn,
 } from './tables.ts';
 
 /** The files of relations, and the maps and caches that describe them. */
@@ -55,12 +56,22 @@ interface State extends Pages {
   readonly rows: Map<string, readonly Row[]>;
 }
 
+interface BackendState {
+  /** As in `Process`, when this was read. */
+  readonly runs: number;
+  readonly isOpen: boolean;
+  readonly temporarySchema: number;
+}
+
 export class SavedPages implements Store {
   readonly #kernel: Kernel;
   readonly #cluster: Cluster;
   readonly #here: () => Surroundings;
   readonly #names: Names;
   readonly #states = new Set<State>();
+  readonly #backendStates = new WeakMap<Process, BackendState>();
+  /** `Process.runs` when a backend last dropped its values of sequences. */
+  readonly #droppedAt = new WeakMap<Process, number>();
   #sharedState: SharedState | undefined;
 
   constructor(kernel: Kernel, cluster: Cluster, here: () => Surroundings, names: Names) {
@@ -74,16 +85,13 @@ export class SavedPages implements Store {
     const processes = [...this.#cluster.processes.values()];
     if (processes.some(({ wait, input }) => wait?.kind !== 'client' || input.length > 0))
       return 'a statement is running';
-    const backends = this.#inBackends((module) => ({
-      isOpen: isInTransaction(module),
-      mayHaveTables: temporarySchemaOf(module) !== 0,
-    }));
+    const backends = [...this.#backends().values()];
     if (backends.some(({ isOpen }) => isOpen)) return 'a transaction is open';
     if (this.#shared.hasPreparedTransactions) return 'a prepared transaction is open';
     if (this.#namesIn('pg_tblspc').length > 0) return 'it has a tablespace';
     // The pages of a temporary table are in the private memory of a backend.
     const hasTemporaryTables =
-      backends.some(({ mayHaveTables }) => mayHaveTables) &&
+      backends.some(({ temporarySchema }) => temporarySchema !== 0) &&
       this.#databases().some((oid) => this.#namesIn(`base/${oid}`).some((name) => TEMPORARY_FILE.test(name)));
     return hasTemporaryTables ? 'a session has a temporary table' : null;
   }
@@ -112,7 +120,12 @@ export class SavedPages implements Store {
     const move = (run: Query): void => void (moved += moveSequences(run, first + moved * apart, apart));
     const others = this.#inSession(DEFAULT_NAME, (run) => (move(run), otherDatabasesIn(run)));
     for (const database of others) this.#inSession(database, move);
-    this.#inBackends(dropCachedSequenceValues);
+    this.#dropSequenceValues();
+  }
+
+  uniqueKeys(): readonly UniqueKey[] {
+    const databases = [DEFAULT_NAME, ...this.#apart(DEFAULT_NAME, otherDatabasesIn)];
+    return databases.flatMap((database) => this.#apart(database, uniqueKeysIn));
   }
 
   /** Call it when the program of the server has ended. */
@@ -149,9 +162,29 @@ export class SavedPages implements Store {
     return (this.#sharedState ??= new SharedState(module, memory.sharedStart));
   }
 
-  #inBackends<T>(look: (module: Module) => T): T[] {
-    const cluster = this.#cluster;
-    return [...cluster.processes.values()].map((process) => look(this.#kernel.open(cluster, process).module));
+  /** By their ids. To look into a backend copies its memory, so one that has not run since is left alone. */
+  #backends(): ReadonlyMap<number, BackendState> {
+    const stateOf = (process: Process): BackendState => {
+      const known = this.#backendStates.get(process);
+      if (known?.runs === process.runs) return known;
+      const { module } = this.#kernel.open(this.#cluster, process);
+      const state = {
+        runs: process.runs,
+        isOpen: isInTransaction(module),
+        temporarySchema: temporarySchemaOf(module),
+      };
+      this.#backendStates.set(process, state);
+      return state;
+    };
+    return new Map([...this.#cluster.processes].map(([pid, process]) => [pid, stateOf(process)]));
+  }
+
+  #dropSequenceValues(): void {
+    for (const process of this.#cluster.processes.values()) {
+      if (this.#droppedAt.get(process) === process.runs) continue;
+      dropCachedSequenceValues(this.#kernel.open(this.#cluster, process).module);
+      this.#droppedAt.set(process, process.runs);
+    }
   }
 
   #namesIn(folder: string): string[] {
@@ -167,8 +200,7 @@ export class SavedPages implements Store {
   }
 
   #temporarySchemas(): Map<number, number> {
-    const schemas = this.#inBackends(temporarySchemaOf);
-    return new Map([...this.#cluster.processes.keys()].map((pid, i) => [pid, schemas[i]!]));
+    return new Map([...this.#backends()].map(([pid, { temporarySchema }]) => [pid, temporarySchema]));
   }
 
   /** A backend would go on using such a schema after its row is gone. */
@@ -186,7 +218,7 @@ export class SavedPages implements Store {
     this.#putBack(state);
     this.#cluster.wasPutBack = true;
     if (!keepsCaches) this.#shared.resetCaches(this.#cluster.processes.keys());
-    this.#inBackends(dropCachedSequenceValues);
+    this.#dropSequenceValues();
     if (state.nameCount === this.#names.count) return;
     // The sessions of later logins stay, so their names become a part of the state.
     this.#names.addAgainAfter(state.nameCount);

@@ -1,5 +1,6 @@
 /** Reads the tables of a database, and some of their rows. */
 import { CannotRun } from '../../../cannot-run.ts';
+import type { UniqueKey } from '../../../store.ts';
 import type { Row } from '../../changes.ts';
 import type { Query } from '../own-session.ts';
 import { DEFAULT_NAME } from '../processes/login.ts';
@@ -62,6 +63,18 @@ export function nameOfDatabase(run: Query, oid: string): string {
 export function otherDatabasesIn(run: Query): string[] {
   const others = 'datallowconn AND NOT datistemplate AND datname <> current_database()';
   return ask(run, `SELECT datname FROM pg_database WHERE ${others} ORDER BY oid`).map(([name]) => name!);
+}
+
+/** An index on an expression is left out. */
+export function uniqueKeysIn(run: Query): UniqueKey[] {
+  const keys = `SELECT indrelid::regclass, json_agg(attname ORDER BY attnum)
+    FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = ANY (indkey)
+    WHERE indisunique AND indexprs IS NULL AND indrelid >= ${FIRST_OWN_OID}
+    GROUP BY indexrelid, indrelid ORDER BY indexrelid`;
+  return ask(run, keys).map(([place, fields]) => ({
+    place: place!,
+    fields: JSON.parse(fields!) as string[],
+  }));
 }
 
 /** See `Store.moveSequences`. @returns how many sequences the database has */

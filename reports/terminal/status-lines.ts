@@ -1,0 +1,38 @@
+/** What a campaign of programs says before its first result. */
+import { counted, exact } from '../words/figures.ts';
+import { oneLine } from '../words/visible-text.ts';
+
+const LINE_MAX = 100;
+const FAILING_MAX = 10;
+
+/** `learn: the baseline run, 3 of 20 simulated seconds` */
+export function formatActivity({
+  phase,
+  what,
+  progress,
+}: {
+  readonly phase: string;
+  readonly what: string;
+  readonly progress?: string;
+}): string {
+  const end = progress === undefined ? '' : `, ${progress}`;
+  return `${phase}: ${oneLine(what, LINE_MAX - 30 - end.length)}${end}`;
+}
+
+/** @param failing a sentence for each cause */
+export function formatOperations(
+  {
+    working,
+    all,
+    failing,
+  }: { readonly working: number; readonly all: number; readonly failing: readonly string[] },
+  whose: string,
+): string[] {
+  const more = failing.length - FAILING_MAX;
+  const verb = working === 1 || all === 1 ? 'works' : 'work';
+  return [
+    `  ${whose}${exact(working)} of ${counted(all, 'operation')} ${verb}${failing.length === 0 ? '.' : '. The others:'}`,
+    ...failing.slice(0, FAILING_MAX).map((text) => `    · ${oneLine(text, 2 * LINE_MAX)}`),
+    ...(more > 0 ? [`    · and ${exact(more)} more`] : []),
+  ];
+}

@@ -1,0 +1,414 @@
+/** Two requests at once must do what they do one after the other, in some order. */
+import { describeRace, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import { Runs } from '../../../../properties/atomic/noise.ts';
+import { causedSteps, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
+import type { Order, Race, RaceFacts } from '../../../../properties/atomic/race.ts';
+import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, judgeRace } from '../../../../properties/atomic/race.ts';
+import { heartbeat } from '../../../../sim/heartbeat.ts';
+import { conflictOf, type Conflict } from '../list/conflicts.ts';
+import type { Settings } from '../options.ts';
+import * as cases from '../requests/cases.ts';
+import { asksAgain, fieldsOf, putsSameTarget, textOf } from '../requests/fields.ts';
+import { callOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';
+import { distanceOf, partnersOfOtherOperation, partnersOfSameOperation } from '../requests/partners.ts';
+import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
+import { keyOfTrial, type Case, type Request, type Subject, type Trial } from '../trial.ts';
+import type { Hosts } from '../world/hosts.ts';
+import type { Hold, Move } from '../world/moves.ts';
+import { withSidesSwapped } from '../world/trial-run.ts';
+import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
+
+type PairCase = Case<Request>;
+
+type Schedule =
+  /** The references. */
+  | { readonly type: 'order'; readonly order: Order }
+  /** One request is held while the other runs. Without a hold, both are sent at the same moment. */
+  | { readonly type: 'overlap'; readonly first: Side; readonly hold: Hold | null };
+
+type PairTrial = Trial<PairCase, Schedule>;
+
+interface Candidate {
+  readonly given: PairCase;
+  /** Its place among the partners of its sample. */
+  readonly rank: number;
+  readonly distance: number;
+  readonly isOfFirstSample: boolean;
+}
+
+/** Where a trial holds a request, and whether both requests go to one replica. */
+interface Overlap {
+  readonly hold: Hold | null;
+  readonly isOnOne: boolean;
+}
+
+/** The state of the search of one pair. */
+interface Search {
+  readonly subject: Subject<PairCase>;
+  readonly judge: Judge;
+  readonly progress: Progress<PairTrial>;
+  /** The patterns of the earlier cases, and the holds that they have tried on one replica. */
+  readonly seen: Set<string>;
+}
+
+/**
+ * Repeats tell random values from others. One may draw the same values again, and in fresh worlds it is dear.
+ */
+const REPEATS = { restoring: 3, fresh: 1 };
+/** The first pass looks at so many cases, and holds a request of a likely pair at so many steps. */
+const FIRST_CASES_MAX = 4;
+const FIRST_HOLDS_MAX = 2;
+/** A case has two orders, and a few holds on one replica and on two. */
+const TRIALS_PER_CASE = 5;
+const VARIANTS_MAX = 100;
+
+export const race: TrialKind<PairTrial> = {
+  id: 'race',
+  counter: 'atomic-pairs',
+
+  list(survey, settings) {
+    const operations = survey.operations.filter(
+      (one) => !settings.exceptsRoute(one.name, callOf(one)) && (one.samples.length > 0 || mayWrite(one)),
+    );
+    return operations.flatMap((one, i) =>
+      operations.slice(i).flatMap((other) => {
+        const hasSample = one.samples.length + other.samples.length > 0;
+        const conflict = hasSample ? conflictOf(one, other, survey) : null;
+        if (conflict === null || settings.exceptsPair(one.name, other.name)) return [];
+        return listed(one, other, conflict, survey);
+      }),
+    );
+  },
+
+  /** A pair ends at its first harmful suspect. That case is left, in case a fresh run clears the suspect. */
+  *search(subject, judge, progress) {
+    const search: Search = { subject, judge, progress, seen: new Set() };
+    const isWhole = subject.depth === 'all';
+    for (const given of subject.cases) {
+      const isAsExpected = yield* searchCase(given, search);
+      if (progress.suspects.some((one) => one.isHarmful) || (!isWhole && progress.hasVerdict)) break;
+      if (isAsExpected) progress.left.delete(given);
+    }
+    if (!isWhole) progress.left.clear();
+  },
+
+  moves(trial, hosts) {
+    const { schedule } = trial;
+    const send = (side: Side): Move => ({ type: 'send', side, request: placed(trial, side, hosts) });
+    const overlap = (first: Side, at: Hold | 'job'): readonly Move[] => [
+      { type: 'hold', at },
+      send(first),
+      { type: 'await-hold' },
+      send(1 - first),
+      { type: 'await-overtaking' },
+      { type: 'release' },
+    ];
+    if (schedule.type === 'overlap') {
+      const { first, hold } = schedule;
+      return hold === null ? [send(first), send(1 - first)] : overlap(first, hold);
+    }
+    const [first, second] = schedule.order.sides;
+    if (first === undefined) return [];
+    if (schedule.order.isJobLate === true) return overlap(first, 'job');
+    return second === undefined ? [send(first)] : [send(first), { type: 'settle' }, send(second)];
+  },
+
+  *verdict(trial, outcome, judge) {
+    const given = trial.case;
+    const found = yield* compare(trial, outcome, judge, false);
+    if (found === 'unsure')
+      return {
+        state: 'undecided',
+        why: 'repeats of one run leave different rows, so runs cannot be compared',
+      };
+    if (found === null) return cases.passedIfWorking(given, yield inOrder(trial, A_THEN_B, judge));
+    const requests = [
+      cases.shown(cases.requestOf(given, 0)),
+      cases.shown(cases.requestOf(given, 1)),
+    ] as const;
+    const onTwo = !trial.isOnOne && hasTwoReplicas(given, judge.hosts);
+    const facts = { onTwo, queues: judge.roles.queues, isDriver: cases.isDriver };
+    return {
+      state: 'found',
+      described: describeRace(requests, found, outcome, facts),
+      isHarmful: isHarmful(found),
+    };
+  },
+
+  variantOf({ schedule, repeat }) {
+    if (schedule.type === 'overlap') return 3 * repeat;
+    const { sides, isJobLate } = schedule.order;
+    // Orders that begin alike must still draw other ids, or those would seem to mean something.
+    const form = isJobLate === true ? 2 : Number(sides.length === 1);
+    return 1 + (sides[0] ?? 0) + 3 * repeat + VARIANTS_MAX * form;
+  },
+
+  namesOf: (trial) => cases.namesOfRequests(trial.case),
+  aimOf: ({ schedule }) => (schedule.type === 'overlap' ? schedule.hold : null),
+
+  isAccepted: ({ case: given }, settings) =>
+    given.parties.some(({ route, call }) => settings.exceptsRoute(route, call)) ||
+    settings.exceptsPair(cases.requestOf(given, 0).route, cases.requestOf(given, 1).route),
+};
+
+/* The cases. */
+
+function listed(one: Operation, other: Operation, conflict: Conflict, survey: Survey): Listed<PairCase> {
+  const { operations } = survey;
+  const casesOf = (own: Operation, partner: Operation): readonly Candidate[] =>
+    own.samples.flatMap((sample, nth) => {
+      const partners =
+        own === partner
+          ? partnersOfSameOperation(sample, own, operations)
+          : partnersOfOtherOperation(sample, own, partner, operations);
+      return partners.map((request, rank) => ({
+        given: cases.caseOf(sample, [request], [own, partner], survey),
+        rank,
+        isOfFirstSample: nth === 0,
+        distance: own === partner ? 0 : distanceOf(sample.request, request, partner),
+      }));
+    });
+  const [first, second] = conflict.checker === other ? [other, one] : [one, other];
+  const all = one === other ? [...casesOf(one, one)] : [...casesOf(first, second), ...casesOf(second, first)];
+  all.sort((a, b) => a.distance - b.distance || a.rank - b.rank);
+  // The first samples come early in the walk, so a world that needs only them can skip the rest of it.
+  const early = all.filter(({ isOfFirstSample }) => isOfFirstSample).slice(0, FIRST_CASES_MAX);
+  heartbeat();
+  return {
+    name: nameOfPair(one.name, other.name),
+    cases: all.map(({ given }) => given),
+    firstCases: early.map(({ given }) => given),
+    usesMemory: one.usesMemory || other.usesMemory,
+    rank: conflict.rank,
+    depth: conflict.isLikely ? 'case' : 'best',
+    events: one.events + other.events + cases.TRIAL_EVENTS,
+    trialsPerCase: TRIALS_PER_CASE,
+    ...(one !== other && { statements: conflict.statements }),
+  };
+}
+
+/* The schedules. */
+
+/** @returns false if the state is not the expected one */
+function* searchCase(given: PairCase, search: Search): Asking<PairTrial, boolean> {
+  const { subject, judge, seen } = search;
+  const trial = {
+    kind: race.id,
+    case: given,
+    isOnOne: subject.usesMemory,
+    repeat: 0,
+    isQuick: judge.isRestoring,
+  };
+  const forwards = yield inOrder(trial, A_THEN_B, judge);
+  if (!cases.isAsExpected(given, forwards)) return false;
+  if (subject.depth === 'best' && acts(forwards, 1)) {
+    for (const overlap of overlapsOf(given, 0, [forwards], search))
+      yield* tryOverlap(given, 0, overlap, [forwards], search);
+    return true;
+  }
+  const backwards = yield inOrder(trial, B_THEN_A, judge);
+  const orders = [forwards, backwards];
+  if (!orders.some((order) => acts(order, 1)) || !isNew(patternOf(given, orders, judge.settings), seen))
+    return true;
+  const isCopy = JSON.stringify(given.parties[0]) === JSON.stringify(given.parties[1]);
+  const holdsOnlyA = isCopy || !acts(backwards, 1) || subject.depth === 'best';
+  for (const first of holdsOnlyA ? [0] : [0, 1])
+    for (const overlap of overlapsOf(given, first, orders, search))
+      if (yield* tryOverlap(given, first, overlap, orders, search)) return true;
+  return true;
+}
+
+/** @param orders A then B, and perhaps B then A. The most promising overlap comes first */
+function overlapsOf(
+  given: PairCase,
+  first: Side,
+  orders: readonly Outcome[],
+  search: Search,
+): readonly Overlap[] {
+  const { roles, hosts, settings } = search.judge;
+  const { usesMemory, depth } = search.subject;
+  const second = 1 - first;
+  const held = cases.requestOf(given, first);
+  const own = orders.flatMap((order, side) => (side === first ? stepsOfFirst(order, first) : []));
+  const others = orders.flatMap((order, side) =>
+    side === second
+      ? stepsOfFirst(order, second)
+      : causedSteps(order).filter(({ owner }) => owner === second),
+  );
+  const isAnywhere = usesMemory || settings.comparesBody(held) || (first === 0 && !given.expected.writes);
+  const holds = holdsOf(own, others, roles, isAnywhere);
+  const hasTwo = hasTwoReplicas(given, hosts);
+  const mayShareMemory = isAnywhere || (first === 0 && held.route === cases.requestOf(given, 1).route);
+  const onData = holds.flatMap(({ hold, meetsData }) => (meetsData ? [{ hold, isOnOne: !hasTwo }] : []));
+  const onMemory = holds.flatMap(({ hold, meetsData }) => {
+    if (meetsData && !hasTwo) return [];
+    // A race in the memory of one replica hardly depends on the arguments, unless the data does, too.
+    const isNeeded =
+      usesMemory || ((meetsData || mayShareMemory) && isNew(JSON.stringify([held.route, hold]), search.seen));
+    return isNeeded ? [{ hold, isOnOne: true }] : [];
+  });
+  const atOnce = { hold: null, isOnOne: true };
+  if (depth === 'all')
+    return [...onData, ...onMemory, ...(first === 0 && (usesMemory || holds.length === 0) ? [atOnce] : [])];
+  if (depth === 'case' && (onData.length > 0 || first > 0)) return onData.slice(0, FIRST_HOLDS_MAX);
+  return [onData[0] ?? onMemory[0] ?? atOnce];
+}
+
+/** @returns whether it has found a harmful suspect */
+function* tryOverlap(
+  given: PairCase,
+  first: Side,
+  { hold, isOnOne }: Overlap,
+  orders: readonly Outcome[],
+  { subject, judge, progress }: Search,
+): Asking<PairTrial, boolean> {
+  const [forwards, backwards] = orders;
+  const isSwapped = first === 1 && backwards !== undefined;
+  // A finding calls the held request A.
+  const trial: PairTrial = {
+    kind: race.id,
+    case: isSwapped ? swapped(given, backwards) : given,
+    schedule: { type: 'overlap', first: 0, hold },
+    isOnOne,
+    repeat: 0,
+  };
+  if (subject.cleared?.includes(keyOfTrial(trial)) === true) return false;
+  const wantsWarning = subject.depth === 'all' && progress.suspects.length === 0;
+  function* tryOnce(isQuick: boolean): Asking<PairTrial, Race | 'unsure' | null> {
+    const own = { ...trial, isQuick };
+    const outcome = yield own;
+    // Most pairs commute, so the other order is seldom needed.
+    const fits =
+      backwards === undefined &&
+      forwards !== undefined &&
+      fitsOrder(outcome, forwards, factsOf(own, judge, true));
+    const found = fits ? null : yield* compare(own, outcome, judge, !wantsWarning);
+    // A trial says nothing if its requests have not overlapped, or if both were turned away.
+    const hasOverlapped = outcome.hit !== null || hold === null;
+    return (
+      found ?? (hasOverlapped && outcome.responses.some((one) => one?.result !== 'refused') ? null : 'unsure')
+    );
+  }
+  const attempt = (isQuick: boolean): ReturnType<typeof tryOnce> =>
+    isSwapped ? asUnswapped(tryOnce(isQuick), given) : tryOnce(isQuick);
+  let found = yield* attempt(judge.isRestoring);
+  const mayBeChance = found !== null && found !== 'unsure' && found.differs === 'unread';
+  if (mayBeChance && judge.isRestoring) found = yield* attempt(false);
+  if (found === 'unsure') return false;
+  progress.hasVerdict = true;
+  if (found === null || (!isHarmful(found) && !wantsWarning)) return false;
+  progress.suspects.push({ trial, isHarmful: isHarmful(found), unread: found.unread?.join() });
+  return isHarmful(found);
+}
+
+function acts(outcome: Outcome, side: Side): boolean {
+  return (
+    cases.responseIn(outcome, side).result === 'succeeded' ||
+    outcome.steps.some(({ owner, commits }) => owner === side && commits.length > 0)
+  );
+}
+
+function isNew(key: string, seen: Set<string>): boolean {
+  const { size } = seen;
+  return seen.add(key).size > size;
+}
+
+/** Two cases race alike if the same arguments meet, and their orders take the same steps to the same end. */
+function patternOf(given: PairCase, orders: readonly Outcome[], { exceptsData }: Settings): string {
+  const ofB = [...fieldsOf(cases.requestOf(given, 1))];
+  const meeting = [...fieldsOf(cases.requestOf(given, 0))].map(([name, value]) => [
+    name,
+    ofB.filter(([, other]) => String(other) === String(value)).map(([other]) => other),
+  ]);
+  const runs = new Runs([], exceptsData);
+  const [first, second] = orders
+    .map((outcome) => runs.add(outcome))
+    .map((run) => runs.viewOf(run).canonical(run.items));
+  const steps = orders.map((outcome) => [
+    outcome.responses.map((response) => response?.status),
+    causedSteps(outcome).map(({ name, hasResult }) => [name, hasResult]),
+    outcome.changes.map(({ area }) => area),
+  ]);
+  return JSON.stringify([cases.requestOf(given, 0).route, meeting, steps, first === second]);
+}
+
+/** @param backwards the outcome of B, then A */
+function swapped(given: PairCase, backwards: Outcome): PairCase {
+  const writes = stepsOfFirst(backwards, 1).some(({ commits }) => commits.length > 0);
+  const { status } = cases.responseIn(backwards, 1);
+  return { ...given, parties: given.parties.toReversed(), expected: { status, writes } };
+}
+
+/** Asks for the trials of a swapped case as trials of the given one, so that the two share their orders. */
+function* asUnswapped<Result>(asking: Asking<PairTrial, Result>, given: PairCase): Asking<PairTrial, Result> {
+  const unswapped = (schedule: Schedule): Schedule =>
+    schedule.type === 'order'
+      ? { ...schedule, order: { ...schedule.order, sides: schedule.order.sides.map((side) => 1 - side) } }
+      : { ...schedule, first: 1 - schedule.first };
+  let next = asking.next();
+  while (next.done !== true) {
+    const outcome = yield { ...next.value, case: given, schedule: unswapped(next.value.schedule) };
+    next = asking.next(withSidesSwapped(outcome));
+  }
+  return next.value;
+}
+
+function hasTwoReplicas({ parties: [a, b] }: PairCase, hosts: Hosts): boolean {
+  if (a?.http === undefined || b?.http === undefined) return false;
+  const replicas = hosts.replicasOf(a.http.host);
+  return replicas.length > 1 && replicas.includes(b.http.host);
+}
+
+/** The request of one side, for the client and the replica that the trial wants. */
+function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: Hosts): Request {
+  const a = cases.requestOf(given, 0);
+  const b = cases.requestOf(given, 1);
+  if (side === 0) return a;
+  // A client's module may rely on making one call at a time.
+  if (b.http === undefined)
+    return b.client === a.client ? { ...b, client: (b.client + 1) % hosts.clients } : b;
+  if (a.http === undefined || !hasTwoReplicas(given, hosts)) return b;
+  const { host } = a.http;
+  const other = isOnOne ? undefined : hosts.replicasOf(host).find((one) => one !== host);
+  return { ...b, http: { ...b.http, host: other ?? host } };
+}
+
+/* The references. */
+
+/** A search on restored data uses one run of each order for both placements. */
+function inOrder(trial: Omit<PairTrial, 'schedule'>, order: Order, { hosts }: Judge): PairTrial {
+  const isOnOne = trial.isQuick === true ? false : trial.isOnOne && hasTwoReplicas(trial.case, hosts);
+  return { ...trial, isOnOne, schedule: { type: 'order', order } };
+}
+
+function* compare(
+  trial: PairTrial,
+  outcome: Outcome,
+  judge: Judge,
+  ignoresUnread: boolean,
+): Asking<PairTrial, Race | 'unsure' | null> {
+  const judging = judgeRace(outcome, factsOf(trial, judge, ignoresUnread));
+  let next = judging.next();
+  while (next.done !== true) {
+    const { order, repeat } = next.value;
+    next = judging.next(
+      yield order === null ? { ...trial, repeat } : inOrder({ ...trial, repeat }, order, judge),
+    );
+  }
+  return next.value;
+}
+
+function factsOf({ case: given }: PairTrial, judge: Judge, ignoresUnread: boolean): RaceFacts {
+  const a = cases.requestOf(given, 0);
+  const b = cases.requestOf(given, 1);
+  return {
+    roles: judge.roles,
+    isExcepted: judge.settings.exceptsData,
+    requests: [a, b].flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]),
+    isIdempotent: asksAgain(a, b),
+    isOverwrite: putsSameTarget(a, b),
+    hasJobs: given.hasJobs,
+    repeats: judge.isRestoring ? REPEATS.restoring : REPEATS.fresh,
+    ignoresUnread,
+  };
+}

@@ -1,0 +1,89 @@
+/**
+ * Ranks the subjects of all kinds, and cuts their list into batches for the seeds. The list goes wide first:
+ * each subject gets its most promising trial. Then each gets all its cases.
+ */
+import { sum } from 'd3-array';
+import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
+import { trialKinds } from '../kinds/index.ts';
+import type { Listed } from '../kinds/kind.ts';
+import type { Settings } from '../options.ts';
+import type { Survey } from '../requests/operations.ts';
+import type { Depth } from '../trial.ts';
+
+export interface Ranked extends Listed {
+  readonly kind: string;
+}
+
+/** One subject in one pass through the list. */
+export interface Entry {
+  readonly name: string;
+  readonly depth: Depth;
+  /** False in the first pass, which does not wait for the search for limits. */
+  readonly needsLimits: boolean;
+  readonly events: number;
+}
+
+/** To start the programs costs as much as so many events. */
+const START_EVENTS = 3_000;
+/** A seed makes the walk once, and should spend little of its events on that. */
+const WALKS_PER_SEED = 6;
+/** Later than every rank that a kind gives to its subjects of the same sort. */
+const LATE = { repeated: 100, usesMemory: 200 };
+/** An order and an overlap; now and then a case in which the second request is refused. */
+const TRIALS_OF_BEST = 3;
+
+export function rankedSubjects(survey: Survey, settings: Settings): readonly Ranked[] {
+  const byRank = (a: Ranked, b: Ranked): number =>
+    a.rank - b.rank || Number(a.usesMemory) - Number(b.usesMemory);
+  const all = trialKinds.flatMap((kind) =>
+    kind.list(survey, settings).map((one) => ({ ...one, kind: kind.id })),
+  );
+  const seen = new Set<string>();
+  return all
+    .sort(byRank)
+    .map((one) => {
+      if (one.statements === undefined) return one;
+      const delay =
+        Number(seen.has(one.statements)) * LATE.repeated + Number(one.usesMemory) * LATE.usesMemory;
+      seen.add(one.statements);
+      return { ...one, rank: one.rank + delay };
+    })
+    .sort(byRank);
+}
+
+export function batchesOf(
+  subjects: readonly Ranked[],
+  { walkEvents }: Survey,
+): readonly (readonly Entry[])[] {
+  const entryOf = (subject: Ranked, depth: Depth, needsLimits: boolean): Entry => {
+    const { name, cases, trialsPerCase, events, usesMemory } = subject;
+    const trials = { best: TRIALS_OF_BEST, case: trialsPerCase, all: cases.length * trialsPerCase }[depth];
+    return {
+      name,
+      depth,
+      needsLimits,
+      events: trials * (events + (usesMemory ? START_EVENTS + walkEvents : 0)),
+    };
+  };
+  const wide = subjects.map((one) => entryOf(one, one.depth, false));
+  const deep = subjects.filter(({ depth }) => depth !== 'all').map((one) => entryOf(one, 'all', true));
+  const eventsMax = Math.max(SEED_EVENTS, WALKS_PER_SEED * walkEvents);
+  const first = cut(wide, eventsMax);
+  const second = cut(deep, eventsMax);
+  // The trials of the first pass are among those of the second. So a small system needs one seed for both.
+  return first.length === 1 && second.length <= 1 ? [[...wide, ...deep]] : [...first, ...second];
+}
+
+export function eventsOf(batch: readonly Entry[]): number {
+  return sum(batch, ({ events }) => events);
+}
+
+function cut(entries: readonly Entry[], eventsMax: number): readonly (readonly Entry[])[] {
+  const batches: Entry[][] = [];
+  for (const entry of entries) {
+    const last = batches.at(-1);
+    if (last !== undefined && eventsOf(last) + entry.events <= eventsMax) last.push(entry);
+    else batches.push([entry]);
+  }
+  return batches;
+}

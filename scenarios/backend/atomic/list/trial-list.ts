@@ -1,0 +1,138 @@
+/** The trials of a scenario as an experiment for the seeds. */
+import type { Counters } from '../../../../reports/result/counters.ts';
+import type { Experiment, PlanContext } from '../../../engine/author/experiments.ts';
+import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
+import { ScenarioError } from '../../../engine/input/scenario-error.ts';
+import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
+import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
+import { trialKinds } from '../kinds/index.ts';
+import type { AtomicCallsOptions, Settings } from '../options.ts';
+import { mayWrite, type Survey } from '../requests/operations.ts';
+import { Surveyor } from '../survey/learn-survey.ts';
+import { withTask } from '../task.ts';
+import type { Subject } from '../trial.ts';
+import { ID } from '../trials/found.ts';
+import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './batches.ts';
+
+/** The first world of a long first batch has only these, and so needs only the start of the walk. */
+const HEAD_SUBJECTS = 5;
+
+export function trialExperiment(
+  bodies: AtomicCallsOptions['bodies'],
+  settingsFor: (scenario: Scenario) => Settings,
+): Experiment {
+  // The list of the first pass, and that of the latest other one.
+  const lists = [new WeakMap<Scenario, TrialList>(), new WeakMap<Scenario, TrialList>()] as const;
+  const listOf = (context: PlanContext, pass: number): TrialList => {
+    const { scenario } = context;
+    const kept = lists[pass === 0 ? 0 : 1];
+    const known = kept.get(scenario);
+    const list = known?.pass === pass ? known : new TrialList(context, pass, bodies, settingsFor(scenario));
+    kept.set(scenario, list);
+    return list;
+  };
+  return {
+    kind: 'trials',
+    batches: (context) => listOf(context, 0).length,
+    plan: (_, { index, pass }, context) => listOf(context, pass).planOf(index, listOf(context, 0).length),
+    listed: (context) => listOf(context, 0).counters,
+  };
+}
+
+class TrialList {
+  readonly pass: number;
+  readonly #surveyor: Surveyor;
+  readonly #settings: Settings;
+  readonly #survey: Survey;
+  readonly #subjects: readonly Ranked[];
+  readonly #batches: readonly (readonly Entry[])[];
+  #withLimits: readonly Ranked[] | undefined;
+
+  constructor(context: PlanContext, pass: number, bodies: AtomicCallsOptions['bodies'], settings: Settings) {
+    this.pass = pass;
+    this.#settings = settings;
+    this.#surveyor = new Surveyor(context, workloadOf(context), pass, bodies);
+    const survey = this.#surveyor.survey();
+    this.#survey = survey;
+    const { working, failing } = survey;
+    if (pass === 0 && working + failing.size > 0)
+      showOperations({
+        working,
+        all: working + failing.size,
+        failing: [...failing].map(([name, why]) => `${name}: ${why}`),
+      });
+    this.#subjects = inPhase('list', 'the trials', () => rankedSubjects(survey, settings));
+    this.#batches = batchesOf(this.#subjects, survey);
+  }
+
+  /** If the survey has ended early, one seed makes the same walk and reports why. */
+  get length(): number {
+    return this.#survey.whyNone === undefined ? this.#batches.length : 1;
+  }
+
+  /** @param length the number of seeds that the list gets. A later pass may have more batches, or fewer */
+  planOf(index: number, length: number): ScenarioPlan {
+    const { walk, roles, whyNone } = this.#survey;
+    const all = this.#batches;
+    const batch =
+      index === length - 1 && all.length > length ? all.slice(index).flat() : (all[index % all.length] ?? []);
+    const subjects = batch.flatMap((entry) => this.#subjectOf(entry) ?? []);
+    const isLongFirst = this.pass === 0 && index === 0 && 2 * eventsOf(batch) > SEED_EVENTS;
+    const hurry = isLongFirst && { stopsAtSuspect: true, head: HEAD_SUBJECTS };
+    return withTask(this.#surveyor.quiet, { type: 'subjects', walk, roles, subjects, whyNone, ...hurry });
+  }
+
+  get counters(): Counters {
+    const { operations, failing, untried } = this.#survey;
+    const zeros = (names: readonly string[]): Counters[string] =>
+      Object.fromEntries(names.map((name) => [name, 0]));
+    const namesOf = (id: string): readonly string[] =>
+      this.#subjects.flatMap(({ kind, name }) => (kind === id ? [name] : []));
+    const isOnlyRead = (name: string): boolean =>
+      operations.some((one) => one.name === name && !mayWrite(one));
+    const refused = [...failing].flatMap(([name, why]) =>
+      isOnlyRead(name) ? [] : [`${name} never succeeded in the survey (${why})`],
+    );
+    return {
+      ...Object.fromEntries(trialKinds.map(({ id, counter }) => [counter, zeros(namesOf(id))])),
+      'atomic-untried': zeros([...refused, ...untried]),
+      judged: zeros([`${ID} trials`]),
+    };
+  }
+
+  #subjectOf({ name: wanted, depth, needsLimits }: Entry): Subject | undefined {
+    const found = (needsLimits ? this.#subjectsWithLimits() : this.#subjects).find(
+      ({ name }) => name === wanted,
+    );
+    if (found === undefined) return undefined;
+    const { kind, name, cases, firstCases, usesMemory } = found;
+    return {
+      kind,
+      name,
+      cases: depth === 'all' ? cases : firstCases,
+      depth,
+      usesMemory,
+    };
+  }
+
+  #subjectsWithLimits(): readonly Ranked[] {
+    this.#withLimits ??= rankedSubjects(this.#surveyor.withLimits(this.#survey), this.#settings);
+    return this.#withLimits;
+  }
+}
+
+/** @throws ScenarioError */
+function workloadOf({ scenario, drawn }: PlanContext): NonNullable<Scenario['workload']> {
+  const { name, system, workload } = scenario;
+  if (system.services === undefined)
+    throw new ScenarioError(
+      `scenario "${name}": atomicCalls() judges the requests of programs, and this system runs none.`,
+      'Write process: services({ … }), or leave out this property.',
+    );
+  if (workload === undefined || drawn(1).clients.length === 0)
+    throw new ScenarioError(
+      `scenario "${name}": atomicCalls() needs clients with a workload.`,
+      'Write workload: calls({ … }), or workload: openApi(…).',
+    );
+  return workload;
+}

@@ -1,0 +1,104 @@
+/** What the survey has learnt about the operations of a scenario. */
+import assert from 'node:assert';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { SeenId } from '../world/gate.ts';
+import type { Fields } from './fields.ts';
+import type { Case, PlannedCall, Position, Request, Start } from '../trial.ts';
+
+/** One request of the walk. */
+export interface Instance {
+  readonly request: Request;
+  readonly position: Position;
+  readonly fields: Fields;
+  readonly hasSucceeded: boolean;
+}
+
+/** A request in a state in which it succeeds. */
+export interface Sample extends Pick<Case, 'expected'> {
+  readonly start: Start;
+  readonly request: Request;
+  /** The state is at a limit: this request is refused after the other one. */
+  readonly refused?: Request;
+}
+
+/** The requests of one route. */
+export interface Operation {
+  /** Its route. Two functions that share a route have their names after it. */
+  readonly name: string;
+  readonly instances: readonly Instance[];
+  /** The fields that have a new value in each request, such as an idempotency key. */
+  readonly unique: readonly string[];
+  readonly samples: readonly Sample[];
+  /** The areas that it and its jobs look up, depend on, and change. */
+  readonly lookups: readonly string[];
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** The areas that each success has changed. */
+  readonly usual: readonly string[];
+  /** The most steps that one request has made, and how many of them write or send a mail. */
+  readonly steps: number;
+  readonly writingSteps: number;
+  /** Each distinct step. */
+  readonly statements: readonly Pick<Step, 'name' | 'reads' | 'writes'>[];
+  /** The areas that it reads without a lock, and then writes. */
+  readonly hazards: readonly string[];
+  /** Whether it checks that a value of a unique field is free, and no index backs that. */
+  readonly checksUnique: boolean;
+  /** The events of one request, as a measure of its cost. */
+  readonly events: number;
+  /** As in `Case`. */
+  readonly quietUs: number;
+  readonly quickUs: number;
+  /** Whether its jobs change more than a log. */
+  readonly hasJobs: boolean;
+  /** It behaves differently after its data was put back. */
+  readonly usesMemory: boolean;
+}
+
+export interface Survey {
+  readonly walk: readonly PlannedCall[];
+  readonly roles: Roles;
+  readonly operations: readonly Operation[];
+  readonly ids: readonly SeenId[];
+  /** The events of the start and of the walk. */
+  readonly walkEvents: number;
+  /** How many operations have succeeded, and what the last request of each other one got. */
+  readonly working: number;
+  readonly failing: ReadonlyMap<string, string>;
+  /** Sentences about functions and routes that no trial can use. */
+  readonly untried: readonly string[];
+  /** Set if the survey has ended early, so that there are no trials. */
+  readonly whyNone?: string | undefined;
+}
+
+const GRAPHQL_QUERY = /"query"\s*:\s*"(\s|\\n)*(query\b[^"]*)?\{(\s|\\n)*[a-z_]/i;
+
+/** Whether the request should only read. */
+export function isSafe({ http, route }: Request): boolean {
+  if (http === undefined) return false;
+  const isQuery = GRAPHQL_QUERY.test(http.body) && !/(\b|\\n)mutation\b/.test(http.body);
+  // The route of a recorded POST has the method that it names in `_method`.
+  return isQuery || ['GET', 'HEAD', 'OPTIONS'].includes(http.method) || route.startsWith('GET ');
+}
+
+/** A request that shows the route and the function of an operation. */
+export function exampleOf({ instances: [first] }: Pick<Operation, 'instances'>): Request {
+  assert(first !== undefined, 'an operation is made from its requests');
+  return first.request;
+}
+
+/** The name of the client's function. */
+export function callOf(operation: Operation): string {
+  return exampleOf(operation).call;
+}
+
+export function mayWrite(operation: Operation): boolean {
+  return !isSafe(exampleOf(operation));
+}
+
+export function withoutTrials(walk: readonly PlannedCall[], whyNone?: string): Survey {
+  const roles = { idle: [], routine: [], jobs: [], read: [], caches: [], queues: [], incidental: [] };
+  const nothing = { operations: [], ids: [], walkEvents: 0, working: 0, failing: new Map(), untried: [] };
+  return { walk, roles, ...nothing, whyNone };
+}

@@ -1,0 +1,159 @@
+/**
+ * Learns what `atomicCalls()` must know of a scenario. Each pass through the list has a walk of its own, with
+ * a fixed seed. So each worker and each shard gets the same list.
+ */
+import { inUtc } from '../../../../sim/guest/index.ts';
+import { heartbeat } from '../../../../sim/heartbeat.ts';
+import { streamOf } from '../../../../sim/random.ts';
+import type { PlanContext } from '../../../engine/author/experiments.ts';
+import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import { learn } from '../../../engine/run/learning.ts';
+import { runSteered } from '../../../engine/run/run-seed.ts';
+import type { AtomicCallsOptions } from '../options.ts';
+import { withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
+import type { Explored } from '../routes/attempts.ts';
+import { quietPlan, withTask, type Task } from '../task.ts';
+import type { Lab } from '../world/lab.ts';
+import { planWalk } from '../world/walk.ts';
+import { sampleAtLimit, type Climb } from './ladders.ts';
+import { limitsToFind, type Limit, type Wanted } from './limits.ts';
+
+const KEY_DRAFTS = 20;
+
+export class Surveyor {
+  /** The plan of all worlds of this pass, without a task. */
+  readonly quiet: ScenarioPlan;
+  readonly #context: PlanContext;
+  readonly #workload: Workload;
+  readonly #drawn: ScenarioPlan;
+  readonly #pass: number;
+  readonly #bodies: AtomicCallsOptions['bodies'];
+
+  /** @param bodies as in the options */
+  constructor(context: PlanContext, workload: Workload, pass: number, bodies: AtomicCallsOptions['bodies']) {
+    this.#context = context;
+    this.#workload = workload;
+    this.#pass = pass;
+    this.#bodies = bodies;
+    this.#drawn = context.drawn(1 + pass);
+    this.quiet = quietPlan(this.#drawn);
+  }
+
+  /** All that the first trials need. */
+  survey(): Survey {
+    const explored = this.#workload.drawRoute && this.#routes();
+    // Without any success, the drawn calls at least show what has failed.
+    const { walk, refused } =
+      explored != null && explored.walk.length > 0
+        ? explored
+        : { walk: planWalk(this.#workload, this.#drawn, this.#pass), refused: new Map<string, string>() };
+    const survey = this.#learn(
+      'what each operation reads and writes',
+      () => [walk, this.#bodies],
+      () => {
+        const surveyed = this.#run<Survey>({ type: 'survey', walk });
+        // The seed makes the same walk, and reports what has ended it.
+        const why = 'no trial was made, because a program failed in the survey';
+        return surveyed ?? withoutTrials(walk, why);
+      },
+    );
+    if (survey.whyNone !== undefined) return survey;
+    const skipped = limitsToFind(survey)
+      .filter((wanted) => this.#skips(wanted))
+      .map(({ name }) => `${name} was not repeated until it is refused`);
+    const failing = new Map([...refused, ...survey.failing]);
+    return { ...survey, failing, untried: [...survey.untried, ...skipped] };
+  }
+
+  /**
+   * The survey with a sample at each limit, such as the last seat. It takes longer than the survey itself.
+   */
+  withLimits(survey: Survey): Survey {
+    const { walk, roles } = survey;
+    const wanted = limitsToFind(survey).filter((one) => !this.#skips(one));
+    if (wanted.length === 0) return survey;
+    const limits = this.#learn(
+      'the limits of operations',
+      () => [walk, roles, wanted],
+      () => this.#limits(survey, wanted),
+    );
+    const operations = survey.operations.map((one) =>
+      withLimit(
+        one,
+        limits.find(({ name }) => name === one.name),
+      ),
+    );
+    return { ...survey, operations };
+  }
+
+  #limits(survey: Survey, wanted: readonly Wanted[]): readonly Limit[] {
+    const { walk, roles } = survey;
+    const restoring = wanted.filter(({ usesMemory }) => !usesMemory);
+    const found =
+      restoring.length === 0 ? [] : this.#run<Limit[]>({ type: 'limits', walk, roles, wanted: restoring });
+    return wanted.flatMap((one) => {
+      const limit = found?.find(({ name }) => name === one.name);
+      return one.usesMemory || limit?.usesMemory === true ? this.#limitInMemory(survey, one) : (limit ?? []);
+    });
+  }
+
+  /** Each ladder in memory takes a fresh world, which would have to repeat the long calls before it. */
+  #skips({ usesMemory }: Wanted): boolean {
+    return usesMemory && this.#workload.hasLongCalls === true;
+  }
+
+  #limitInMemory({ walk }: Survey, { name, sample, ladders }: Wanted): Limit {
+    for (const ladder of this.#workload.hasLongCalls === true ? [] : ladders) {
+      const task: Task = {
+        type: 'ladder',
+        walk,
+        start: sample.start,
+        ladder: { ...ladder, usesMemory: true },
+      };
+      const climb = this.#run<Climb | null>(task);
+      if (climb != null) return { name, sample: sampleAtLimit(sample, climb), usesMemory: true };
+    }
+    return { name, sample: null, usesMemory: true };
+  }
+
+  #routes(): Explored | null {
+    const task: Task = { type: 'routes', walk: [], pass: this.#pass };
+    const { functions = [], drawRoute } = this.#workload;
+    // Drawn requests stand for the document in the key.
+    const context = { random: streamOf(1, 'plan/key'), unique: () => '' };
+    const drafts = (): unknown =>
+      functions.map((route) =>
+        Array.from({ length: KEY_DRAFTS }, () => inUtc(() => drawRoute?.(route, context))),
+      );
+    return this.#learn('requests that succeed', drafts, () => this.#run<Explored>(task) ?? null);
+  }
+
+  #learn<T>(what: string, inputs: () => unknown, run: () => T): T {
+    return learn(this.#context.scenario, {
+      what,
+      pass: this.#pass,
+      inputs: () => [this.quiet, inputs()],
+      run,
+    });
+  }
+
+  /** @returns undefined if a program has failed */
+  #run<Result>(task: Task): Result | undefined {
+    const plan = withTask(this.quiet, task);
+    const { steered } = runSteered(this.#context.scenario, plan.world.seed, plan, { onProgress: heartbeat });
+    return (steered as Lab<Result>).result;
+  }
+}
+
+function withLimit(operation: Operation, limit: Limit | undefined): Operation {
+  if (limit === undefined) return operation;
+  const { samples } = operation;
+  const atLimit = limit.sample === null ? [] : [limit.sample];
+  // Each trial in memory takes a fresh world, so such an operation keeps two samples.
+  const later = limit.usesMemory ? samples.slice(1, 2 - atLimit.length) : samples.slice(1);
+  return {
+    ...operation,
+    samples: [...samples.slice(0, 1), ...atLimit, ...later],
+    usesMemory: limit.usesMemory,
+  };
+}

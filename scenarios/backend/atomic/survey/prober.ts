@@ -1,0 +1,131 @@
+/** Sends requests of the walk again, each from the state before it. */
+import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
+import type { Background } from '../../../../properties/atomic/roles.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { responseIn } from '../requests/cases.ts';
+import type { Sample } from '../requests/operations.ts';
+import type { Request } from '../trial.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { restore } from '../world/starts.ts';
+import { TrialRun } from '../world/trial-run.ts';
+import { jobsOf, QUIET_US } from './pace.ts';
+import type { Logged } from './walk-log.ts';
+
+export interface Probed {
+  readonly sample: Sample;
+  readonly saved: SavedData;
+  readonly outcome: Outcome;
+  readonly events: number;
+  readonly isAsInWalk: boolean;
+}
+
+export interface Probes {
+  readonly probed: readonly Probed[];
+  /** Two runs of the first request, and the background steps that have followed both. */
+  readonly outcomes: readonly Outcome[];
+  readonly jobs: readonly Step[];
+}
+
+/** Work that follows a request by a short timer. */
+const JOB_QUIET_US = 1_500_000;
+const SETTLE_US_MAX = 30_000_000;
+const SAMPLES_MAX = 3;
+const RESCUES_MAX = 3;
+
+export function ownStepsIn({ steps }: Outcome): readonly OwnedStep[] {
+  return steps.filter(({ owner, to }) => owner === 0 && to !== 'service');
+}
+
+export class Prober {
+  readonly #lab: Lab;
+  readonly #background: Background;
+  readonly #periodUs: number;
+
+  constructor(lab: Lab, background: Background, periodUs: number) {
+    this.#lab = lab;
+    this.#background = background;
+    this.#periodUs = periodUs;
+  }
+
+  /**
+   * @param logged the requests of one operation
+   * @param first the state before the walk. Null: the operation needs no sample unless it writes
+   */
+  *probe(logged: readonly Logged[], first: SavedData | null): Script<Probes> {
+    const kept = logged.flatMap(({ saved, ...one }) => (saved === null ? [] : [{ ...one, saved }]));
+    const writing = kept.filter(({ hasWritten }) => hasWritten);
+    const chosen =
+      writing.length > SAMPLES_MAX ? [...writing.slice(0, SAMPLES_MAX - 1), ...writing.slice(-1)] : writing;
+    const probed: Probed[] = [];
+    for (const one of chosen) probed.push(yield* this.#probe(one, one.saved, probed.length === 0));
+    if (probed.length === 0 && first !== null) probed.push(...(yield* this.#rescue(logged, first)));
+    const [reading] = kept;
+    if (probed.length === 0 && first !== null && reading !== undefined)
+      probed.push(yield* this.#probe(reading, reading.saved, true));
+    const [one] = probed;
+    if (one === undefined) return { probed, outcomes: [], jobs: [] };
+    const { routine } = this.#background;
+    const mayHaveJobs = one.outcome.steps.some(({ owner, name }) => owner !== 0 && !routine.includes(name));
+    const outcomes = [
+      one.outcome,
+      mayHaveJobs ? yield* this.#run(one.sample.request, one.saved, true) : one.outcome,
+    ];
+    return { probed, outcomes, jobs: jobsOf(outcomes, this.#background) };
+  }
+
+  /** Earlier calls may have used up what a request needs. So it is sent before all of them. */
+  *#rescue(logged: readonly Logged[], first: SavedData): Script<readonly Probed[]> {
+    for (const one of logged.slice(0, RESCUES_MAX)) {
+      const probed = yield* this.#probe({ ...one, position: { call: 0, request: 0 } }, first, false);
+      if (probed.sample.expected.writes && responseIn(probed.outcome, 0).result === 'succeeded')
+        return [{ ...probed, isAsInWalk: true }];
+    }
+    return [];
+  }
+
+  *#probe(logged: Logged, saved: SavedData, waitsForJobs: boolean): Script<Probed> {
+    const { request, position, walked } = logged;
+    const { events } = this.#lab;
+    const outcome = yield* this.#run(request, saved, waitsForJobs);
+    const { status, result } = responseIn(outcome, 0);
+    const writes = ownStepsIn(outcome).some(({ commits }) => commits.length > 0);
+    const wroteInWalk = walked.steps.some(
+      ({ root, commits }) => root.kind === 'call' && root.id === walked.call && commits.length > 0,
+    );
+    // The walk knows only the status of HTTP, which is 200 for gRPC and GraphQL.
+    const isSameStatus = /^\d+( with an error result)?$/.test(status)
+      ? Number.parseInt(status) === walked.status
+      : result === 'succeeded' || !wroteInWalk;
+    const isAsInWalk = isSameStatus && (writes || !wroteInWalk);
+    const expected = isAsInWalk ? { status, writes } : { status: '', writes: wroteInWalk };
+    const sample = { start: { ...position, then: [] }, request, expected };
+    return { sample, saved, outcome, events: this.#lab.events - events, isAsInWalk };
+  }
+
+  *#run(request: Request, saved: SavedData, waitsForJobs: boolean): Script<Outcome> {
+    const lab = this.#lab;
+    const { routine } = this.#background;
+    const quietUs = waitsForJobs ? Math.max(JOB_QUIET_US, this.#periodUs) : QUIET_US;
+    const settle = (run: TrialRun, us: number): Script =>
+      lab.settle({
+        quietUs: us,
+        maxUs: SETTLE_US_MAX,
+        isWork: (step) => run.isWork(step) || (run.counts(step) && !routine.includes(step.name)),
+      });
+    yield* restore(lab, saved);
+    // The state may have jobs of earlier requests.
+    yield* settle(
+      new TrialRun(lab, this.#background),
+      waitsForJobs ? Math.max(QUIET_US, this.#periodUs) : QUIET_US,
+    );
+    const before = waitsForJobs && lab.hosts.hasMail && lab.data.obstacle() === null ? lab.data.save() : null;
+    const run = new TrialRun(lab, this.#background);
+    run.send(0, request);
+    yield* run.waitForResponses();
+    yield* settle(run, quietUs);
+    const changes = before?.changes(run.answeredMs) ?? [];
+    before?.release();
+    return run.outcome(changes);
+  }
+}

@@ -1,0 +1,230 @@
+/**
+ * The script of the survey. It makes the walk, watches the idle system, and then sends chosen requests again
+ * from their states. So it learns what each operation reads and writes, which jobs it causes, and whether
+ * restored data is enough to repeat it.
+ */
+import { isAmong, isLog } from '../../../../properties/atomic/areas.ts';
+import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
+import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
+import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { showProgress } from '../../../engine/schedule/phases.ts';
+import { responseIn } from '../requests/cases.ts';
+import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
+import type { PlannedCall, Request } from '../trial.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import { walk } from '../world/walk.ts';
+import { hazardsIn, type UniqueKeys } from './hazards.ts';
+import { pollPeriodUs, quickUsOf, quietUsOf } from './pace.ts';
+import { ownStepsIn, Prober, type Probed, type Probes } from './prober.ts';
+import { uniqueFields, WalkLog, type Logged } from './walk-log.ts';
+
+/** Longer than the period of most timers that programs have. */
+const IDLE_US = 65_000_000;
+/** The jobs of the walk end first. */
+const AFTER_WALK = { quietUs: 10_000_000, maxUs: 30_000_000 };
+
+/** A request, its response, and a sync of the disk now and then. */
+const EVENTS_PER_STEP = 3;
+
+/** An operation with its requests in the walk, and those that were sent again. */
+interface Draft extends Probes {
+  readonly name: string;
+  readonly logged: readonly Logged[];
+  readonly seen: readonly Seen[];
+}
+
+/** What the whole survey has shown. */
+interface System {
+  readonly roles: Roles;
+  readonly uniqueKeys: UniqueKeys;
+  readonly periodUs: number;
+  readonly hasMail: boolean;
+  readonly comparesBody: (request: Request) => boolean;
+}
+
+/** @param comparesBody whether a request counts even if it only reads. @throws Obstacle */
+export function* survey(
+  lab: Lab,
+  calls: readonly PlannedCall[],
+  comparesBody: System['comparesBody'],
+): Script<Survey> {
+  const log = new WalkLog(lab);
+  yield* walk(lab, calls, log);
+  const walkEvents = lab.events;
+  const uniqueKeys = lab.data.obstacle() === null ? lab.data.uniqueKeys() : new Map();
+  yield* lab.settle({ ...AFTER_WALK, isWork: ({ commits }) => commits.length > 0 });
+  const idle = (yield* lab.stepsDuring(IDLE_US)).filter(({ to }) => to !== 'service');
+  const learnt = learnBackground(idle);
+  const periodUs = pollPeriodUs(
+    idle,
+    areasIn(
+      log.all.flatMap((one) => ownSteps(one, learnt)),
+      'commits',
+    ),
+  );
+  const prober = new Prober(lab, learnt, periodUs);
+  const drafts: Draft[] = [];
+  const untried: string[] = [];
+  const byOperation = [...log.byOperation()];
+  for (const [i, [name, logged]] of byOperation.entries()) {
+    showProgress(`operation ${i + 1} of ${byOperation.length}`);
+    const request = exampleOf({ instances: logged });
+    const asksDatabase = logged.some((one) =>
+      ownSteps(one, learnt).some(({ sender }) => lab.hosts.isClient(sender)),
+    );
+    if (request.http !== undefined || asksDatabase) {
+      const probes = yield* prober.probe(
+        logged,
+        isSafe(request) && !comparesBody(request) ? null : log.first,
+      );
+      drafts.push({ name, logged, ...probes, seen: seenOf(name, logged, probes.probed, learnt) });
+    } else if (!log.all.some((one) => one.request.call === request.call && one.request.http !== undefined))
+      untried.push(`${name} sends no request of HTTP or gRPC, and none to a database`);
+  }
+  const jobs = drafts.map((draft) => draft.jobs);
+  const background = {
+    ...learnt,
+    jobs: withAll(
+      [],
+      jobs.flat().map(({ name }) => name),
+    ),
+  };
+  const roles = learnRoles(
+    drafts.flatMap(({ seen }) => seen),
+    idle,
+    jobs,
+    background,
+  );
+  const system = { roles, uniqueKeys, periodUs, hasMail: lab.hosts.hasMail, comparesBody };
+  const operations = drafts.map((draft) => operationOf(draft, system));
+  const obstacle = operations.some(({ samples }) => samples.length > 0) ? null : log.obstacle;
+  if (obstacle !== null) untried.push(`the data of ${obstacle.replace(': ', ' could not be saved: ')}`);
+  const failing = new Map(byOperation.flatMap(([name, logged]) => failureOf(name, logged, operations)));
+  const working = byOperation.length - failing.size;
+  if (obstacle === null)
+    for (const one of operations)
+      if (one.samples.length === 0 && !isSafe(exampleOf(one)) && !failing.has(one.name))
+        untried.push(`${one.name} never succeeded when the survey sent it again`);
+  return { walk: calls, roles, operations, ids: lab.gate.ids, walkEvents, working, failing, untried };
+}
+
+function ownSteps({ walked }: Logged, background: Background): readonly Step[] {
+  const sent = [{ side: 0, call: walked.call, fromUs: walked.fromUs, toUs: walked.toUs }];
+  return walked.steps.filter((step) => step.to !== 'service' && ownerOf(step, sent, background) === 0);
+}
+
+function seenOf(
+  kind: string,
+  logged: readonly Logged[],
+  probed: readonly Probed[],
+  background: Background,
+): readonly Seen[] {
+  return [
+    ...logged.map((one) => ({
+      kind,
+      steps: ownSteps(one, background),
+      status: one.walked.status,
+      isSafe: isSafe(one.request),
+    })),
+    ...probed.map(({ outcome, sample }) => ({
+      kind,
+      steps: ownStepsIn(outcome),
+      status: 200,
+      isSafe: isSafe(sample.request),
+    })),
+  ];
+}
+
+/** @returns what its last request got, if none has succeeded */
+function failureOf(
+  name: string,
+  logged: readonly Logged[],
+  operations: readonly Operation[],
+): [string, string][] {
+  const hasSample = operations.some((one) => one.name === name && one.samples.length > 0);
+  if (hasSample || logged.some(({ hasSucceeded }) => hasSucceeded)) return [];
+  const status = logged.at(-1)?.walked.status ?? 0;
+  return [[name, status === 0 ? 'no response' : `status ${status}`]];
+}
+
+function operationOf(draft: Draft, system: System): Operation {
+  const { name, logged, seen, probed, outcomes, jobs } = draft;
+  const { roles } = system;
+  const steps = [...seen.flatMap((one) => one.steps), ...jobs];
+  const writes = areasIn(steps, 'commits');
+  const isOwn = (area: string): boolean => !roles.incidental.includes(area);
+  const successes = seen.filter((one) => one.status < 400 && areasIn(one.steps, 'commits').some(isOwn));
+  const always = writes.filter((area) =>
+    successes.every((one) => areasIn(one.steps, 'commits').includes(area)),
+  );
+  const request = exampleOf({ instances: logged });
+  const counts = !isSafe(request) || system.comparesBody(request) || writes.some(isOwn);
+  const mails = Number(probed.some(({ outcome }) => outcome.changes.some(({ kind }) => kind === 'mail')));
+  const most = (isWanted: (step: Step) => boolean): number =>
+    Math.max(0, ...seen.map((one) => one.steps.filter(isWanted).length)) + jobs.filter(isWanted).length;
+  const isUsable = ({ isAsInWalk, outcome, sample }: Probed): boolean =>
+    !isAsInWalk || responseIn(outcome, 0).result === 'succeeded' || sample.expected.writes;
+  const hasJobs = jobs.some(({ to, commits }) =>
+    commits.some((area) => to === 'outside' || !isLog(area) || isAmong(area, roles.read)),
+  );
+  const quietUs = quietUsOf(outcomes, jobs, system.periodUs);
+  const unique = uniqueFields(logged);
+  return {
+    name,
+    instances: logged.map(({ request: own, position, fields, hasSucceeded }) => ({
+      request: { ...own, route: name },
+      position,
+      fields,
+      hasSucceeded,
+    })),
+    unique,
+    samples: (counts ? probed.filter(isUsable) : []).map(({ sample }) => ({
+      ...sample,
+      request: { ...sample.request, route: name },
+    })),
+    lookups: areasIn(
+      steps.filter(({ isLookup, canStop }) => isLookup || canStop),
+      'reads',
+    ),
+    reads: areasIn(steps, 'reads'),
+    writes,
+    usual: withAll(always, areasIn(jobs, 'commits')),
+    steps: most(() => true),
+    writingSteps: most((step) => step.writes.length > 0) + mails,
+    statements: firstOfEach(steps, (step) => step.name).map((step) => ({
+      name: step.name,
+      reads: step.reads,
+      writes: step.writes,
+    })),
+    ...hazardsOf(draft, unique, system),
+    events: Math.max(
+      0,
+      ...(hasJobs ? probed.map(({ events }) => events) : []),
+      EVENTS_PER_STEP * most(() => true),
+    ),
+    quietUs,
+    quickUs: hasJobs ? quietUs : quickUsOf(outcomes, system.hasMail),
+    hasJobs,
+    usesMemory: probed.some(({ isAsInWalk }) => !isAsInWalk),
+  };
+}
+
+function hazardsOf(
+  { logged, seen }: Draft,
+  unique: readonly string[],
+  { roles, uniqueKeys }: System,
+): Pick<Operation, 'hazards' | 'checksUnique'> {
+  const ignored = [...roles.incidental, ...roles.queues, ...roles.caches];
+  const hazards = seen
+    .flatMap(({ steps }) => hazardsIn(steps, uniqueKeys))
+    .filter(({ area }) => !ignored.includes(area));
+  const checked = new Set(hazards.flatMap((one) => one.checked));
+  return {
+    hazards: withAll(
+      [],
+      hazards.map(({ area }) => area),
+    ),
+    checksUnique: logged.some(({ fields }) => unique.some((name) => checked.has(String(fields.get(name))))),
+  };
+}

@@ -1,0 +1,166 @@
+/** Keeps the requests of the survey's walk, and the states before those that may become samples. */
+import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { stepNameOf } from '../../recorded/operations.ts';
+import { isJourney } from '../../services/journeys/journey.ts';
+import { fieldsOf, routeOf, USER } from '../requests/fields.ts';
+import { wordsOf } from '../../services/needed-calls.ts';
+import type { Instance } from '../requests/operations.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { SavedData } from '../world/server-data.ts';
+import type { Position, Request } from '../trial.ts';
+import type { Visitor, Walked } from '../world/walk.ts';
+
+export interface Logged extends Instance {
+  readonly walked: Walked;
+  readonly hasWritten: boolean;
+  /** Its fields with a word that no response and no earlier request had. */
+  readonly novel: readonly string[];
+  /** The state before it. Null: it is no sample. */
+  saved: SavedData | null;
+}
+
+/** A saved state of a database takes megabytes. Each route may still keep its first one. */
+const STATES_MAX = 64;
+const PATHS_MAX = 2;
+
+export class WalkLog implements Visitor {
+  readonly all: Logged[] = [];
+  /** The state before the first call. */
+  first: SavedData | null = null;
+  /** Why a state could not be saved; null: all could. */
+  obstacle: string | null = null;
+  readonly #lab: Lab;
+  #saved: SavedData | null = null;
+  #known = new Set<string>();
+  /** By route: the success that is kept only because it is the latest. */
+  readonly #latest = new Map<string, Logged>();
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+  }
+
+  *before({ call }: Position): Script<boolean> {
+    const { data, gate } = this.#lab;
+    const obstacle = data.obstacle();
+    this.obstacle ??= obstacle;
+    this.#saved = obstacle === null ? data.save() : null;
+    if (call === 0 && obstacle === null) this.first ??= data.save();
+    this.#known = new Set(gate.words);
+    return true;
+  }
+
+  after(walked: Walked): void {
+    const request = requestOf(walked, this.#lab.gate.names);
+    const fields = fieldsOf(request);
+    const logged: Logged = {
+      request,
+      position: walked.position,
+      fields,
+      hasSucceeded: walked.status > 0 && walked.status < 400,
+      walked,
+      hasWritten: walked.steps.some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer'),
+      novel: [...fields].flatMap(([name, value]) =>
+        wordsOf(String(value)).some((word) => !this.#known.has(word)) ? [name] : [],
+      ),
+      saved: this.#saved,
+    };
+    this.#choose(logged);
+    this.all.push(logged);
+  }
+
+  /**
+   * The requests by operation. Functions with one request each are operations of their own, even if they
+   * share a route.
+   */
+  byOperation(): ReadonlyMap<string, readonly Logged[]> {
+    const longer = new Set(
+      this.all.filter(({ position }) => position.request > 0).map(({ request }) => request.call),
+    );
+    const routes = groupBy(this.all, ({ request }) => request.route);
+    const isShared = (route: string): boolean =>
+      new Set(
+        (routes.get(route) ?? []).map(({ request }) => request.call).filter((call) => !longer.has(call)),
+      ).size > 1;
+    return groupBy(this.all, ({ request: { route, call } }) =>
+      isShared(route) && !longer.has(call) ? `${route} (${call})` : route,
+    );
+  }
+
+  #choose(logged: Logged): void {
+    const key = keyOf(logged);
+    const saved = this.all.filter((one) => one.saved !== null);
+    const kept = saved.filter((one) => keyOf(one) === key);
+    const latest = this.#latest.get(key);
+    // The last success before a refusal stays.
+    if (logged.walked.status >= 400 && kept.length <= PATHS_MAX) this.#latest.delete(key);
+    const choice = choiceOf(logged, kept, latest, saved.length >= STATES_MAX);
+    if (choice === 'drop') drop(logged);
+    if (choice !== 'replace') return;
+    if (latest !== undefined) drop(latest);
+    this.#latest.set(key, logged);
+  }
+}
+
+/**
+ * Keeps the first success on each path through the code, and the last of all.
+ * @param kept the earlier samples of its route @param latest the one of them that a later success replaces
+ */
+function choiceOf(
+  logged: Logged,
+  kept: readonly Logged[],
+  latest: Logged | undefined,
+  isFull: boolean,
+): 'keep' | 'drop' | 'replace' {
+  if (!logged.hasSucceeded || logged.saved === null) return 'drop';
+  if (!logged.hasWritten) return kept.length === 0 ? 'keep' : 'drop';
+  const writers = kept.filter(({ hasWritten }) => hasWritten).length;
+  const isNewPath = !kept.some((one) => one !== latest && pathOf(one) === pathOf(logged));
+  if (writers === 0 || (isNewPath && writers < PATHS_MAX && !isFull)) return 'keep';
+  return latest === undefined && isFull ? 'drop' : 'replace';
+}
+
+function drop(logged: Logged): void {
+  logged.saved?.release();
+  logged.saved = null;
+}
+
+function keyOf({ request: { route, call } }: Logged): string {
+  return `${route} ${call}`;
+}
+
+function pathOf({ walked: { steps } }: Logged): string {
+  return steps
+    .flatMap(({ name, root, commits }) => (root.kind === 'call' && commits.length > 0 ? [name] : []))
+    .join();
+}
+
+function requestOf({ planned: { client, op }, http }: Walked, names: ReadonlySet<string>): Request {
+  // Each step of a journey counts as a function of its own.
+  const call =
+    http !== null && isJourney(op) ? stepNameOf({ method: http.method, request: http }, op) : functionOf(op);
+  if (http === null) return { client, route: shownCall(call), call, op };
+  return { client, route: isRoute(call) ? call : routeOf(http, op, names), call, http };
+}
+
+/** The text fields in which each request has a value that the client has made up. */
+export function uniqueFields(requests: readonly Logged[]): readonly string[] {
+  const names = new Set(requests.flatMap(({ novel }) => novel));
+  return [...names].filter((name) => {
+    const having = requests.filter(({ fields }) => fields.has(name));
+    const isText = having.every(
+      ({ fields }) =>
+        typeof fields.get(name) === 'string' &&
+        !/^(-?[\d.]+|\d{4}-\d\d-\d\d.*)$/.test(String(fields.get(name))),
+    );
+    const isNovel = having.every(({ novel }) => novel.includes(name));
+    return (
+      name !== USER &&
+      isText &&
+      isNovel &&
+      new Set(having.map(({ fields }) => fields.get(name))).size === having.length &&
+      having.length > 1
+    );
+  });
+}

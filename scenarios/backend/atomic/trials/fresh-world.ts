@@ -1,0 +1,164 @@
+/**
+ * The script of a fresh world: the walk up to one state, and one trial. The memory of the programs is as new
+ * there, so only such a trial makes a finding. Its references may follow in the same world.
+ */
+import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { FirstRun, Judge, Verdict } from '../kinds/kind.ts';
+import type { TaskOf } from '../task.ts';
+import { keyOfTrial, type Trial } from '../trial.ts';
+import type { Script } from '../world/lab.ts';
+import type { Bench, Performed } from '../world/moves.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { prepare, restore, withOwnIds } from '../world/starts.ts';
+import { waitForPrograms, walkTo } from '../world/walk.ts';
+import { awaitNextSecond, performTrial, undo } from './restored-trial.ts';
+
+/** The result of the lab. It is set as soon as the trial has its outcome. */
+export interface FreshResult {
+  readonly outcome: Outcome;
+  /** Absent: the references need fresh worlds. */
+  readonly verdict?: Verdict;
+  /** Those on restored data. */
+  readonly references?: number;
+}
+
+/** Times in whole seconds differ between two runs, and from those of the walk. */
+const VARIANTS_APART_US = 1_100_000;
+const CLOCKS_MAX = 100;
+/** A request may leave work to a timer or a delayed job. */
+const LATE_WORK_US = 65_000_000;
+
+/** @throws Obstacle */
+export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, judge: Judge): Script {
+  const { lab } = bench;
+  const { trial, walk } = task;
+  const late = new LateWork(bench);
+  const first = yield* kindOf(trial).duringWalk?.(trial, bench, walk) ?? afterWalk(bench, task, late);
+  if (first === null) return;
+  const { outcome } = first;
+  lab.result = { outcome } satisfies FreshResult;
+  if (task.hasReferences !== true) return;
+  const own = { ...trial, case: withOwnIds(trial.case, lab) };
+  const references = new References(bench, first.saved, late);
+  const asking = kindOf(trial).verdict(own, outcome, judge);
+  let next = asking.next();
+  while (next.done !== true) next = asking.next(yield* references.outcomeOf(next.value));
+  // The references have met the memory that the trial has left. If that matters, the trial now differs, too.
+  if (haveSameEffects(outcome, yield* references.outcomeOf(own)))
+    lab.result = { outcome, verdict: next.value, references: references.count } satisfies FreshResult;
+}
+
+function* afterWalk(bench: Bench, { walk, trial }: TaskOf<'trial'>, late: LateWork): Script<FirstRun> {
+  const { lab, roles, comparesBody } = bench;
+  yield* walkTo(lab, walk, trial.case.start);
+  const own = { ...trial, case: withOwnIds(trial.case, lab) };
+  const variant = kindOf(trial).variantOf(trial);
+  yield* lab.sleep(((variant % CLOCKS_MAX) + 1) * VARIANTS_APART_US);
+  const saved = yield* prepare(lab, roles, own.case, trial.repeat > 0);
+  lab.steering.reseed(variant);
+  lab.wantsStacks = lab.isTold;
+  const performed = yield* performTrial(bench, own, saved);
+  const { run, looked } = performed;
+  const early = looked ?? run.outcome(saved.changes(run.answeredMs), comparesBody);
+  lab.wantsStacks = false;
+  // Without late work the earlier look counts, at which keys with a short life were still there.
+  const hasLateWork = yield* late.waitFor(performed, own);
+  return { outcome: hasLateWork ? run.outcome(saved.changes(run.answeredMs), comparesBody) : early, saved };
+}
+
+/** Waits for work that a run leaves for later. A run needs no wait if its writes are known to leave none. */
+class LateWork {
+  readonly #bench: Bench;
+  /** The names of those writes. */
+  readonly #harmless = new Set<string>();
+
+  constructor(bench: Bench) {
+    this.#bench = bench;
+  }
+
+  mayFollow({ run, looked }: Performed): boolean {
+    return (
+      looked === null &&
+      (this.#harmless.size === 0 || writesOf(run.steps).some((name) => !this.#harmless.has(name)))
+    );
+  }
+
+  /** @returns whether there was any */
+  *waitFor(performed: Performed, trial: Trial): Script<boolean> {
+    const { lab, roles } = this.#bench;
+    const { run } = performed;
+    if (!this.mayFollow(performed)) return false;
+    const steps = yield* lab.stepsDuring(LATE_WORK_US);
+    const hasCome = steps.some((step) => run.isWork(step) && partsOf(step, roles).length > 0);
+    if (hasCome) yield* run.settle(trial.case.quietUs);
+    else for (const name of writesOf(run.steps)) this.#harmless.add(name);
+    return hasCome;
+  }
+}
+
+class References {
+  readonly #bench: Bench;
+  readonly #saved: SavedData;
+  readonly #late: LateWork;
+  readonly #known = new Map<string, Outcome>();
+  readonly #programs = new Set<number>();
+
+  constructor(bench: Bench, saved: SavedData, late: LateWork) {
+    this.#bench = bench;
+    this.#saved = saved;
+    this.#late = late;
+  }
+
+  get count(): number {
+    return this.#known.size;
+  }
+
+  /** @throws Obstacle */
+  *outcomeOf(trial: Trial): Script<Outcome> {
+    const key = keyOfTrial(trial);
+    const outcome = this.#known.get(key) ?? (yield* this.#run(trial));
+    this.#known.set(key, outcome);
+    return outcome;
+  }
+
+  *#run(trial: Trial): Script<Outcome> {
+    const { lab, comparesBody } = this.#bench;
+    const saved = this.#saved;
+    yield* waitForPrograms(lab, this.#programs);
+    yield* awaitNextSecond(lab);
+    yield* restore(lab, saved);
+    if (trial.repeat > 0) lab.data.moveSequences(true);
+    lab.wantsStacks = trial.needsStacks === true;
+    const performed = yield* performTrial(this.#bench, trial, saved);
+    lab.wantsStacks = false;
+    if (!this.#late.mayFollow(performed)) return yield* undo(this.#bench, performed, saved);
+    const early = performed.run.outcome(saved.changes(performed.run.answeredMs), comparesBody);
+    return (yield* this.#late.waitFor(performed, trial)) ? yield* undo(this.#bench, performed, saved) : early;
+  }
+}
+
+/**
+ * Values may be random, so this compares statuses, the writes of the parties, and how many things changed.
+ */
+function haveSameEffects(first: Outcome, again: Outcome): boolean {
+  const effectsOf = ({ steps, changes }: Outcome): string =>
+    JSON.stringify([
+      steps
+        .flatMap(({ owner, name, commits }) =>
+          typeof owner === 'number' && commits.length > 0 ? [`${owner} ${name}`] : [],
+        )
+        .sort(),
+      changes.flatMap(({ kind }) => (kind === 'mail' ? [kind] : [])),
+    ]);
+  // A trial in which the client's own call makes the request has no response.
+  const hasSameStatuses = first.responses.every(
+    (one, side) => one === null || one.status === again.responses[side]?.status,
+  );
+  return hasSameStatuses && effectsOf(first) === effectsOf(again);
+}
+
+function writesOf(steps: Outcome['steps']): readonly string[] {
+  return steps.flatMap(({ owner, name, commits }) => (owner !== 'stray' && commits.length > 0 ? [name] : []));
+}

@@ -1,0 +1,29 @@
+/** One trial on restored data. The programs keep running, and so keep their memory. */
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { Trial } from '../trial.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import { perform, type Bench, type Performed } from '../world/moves.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { waitOrThrow } from '../world/starts.ts';
+
+const SECOND_US = 1_000_000;
+
+/** Times in whole seconds must differ between trials, or they would seem to mean something. */
+export function* awaitNextSecond(lab: Lab): Script {
+  yield* lab.sleep(SECOND_US - (Math.floor(lab.wallMs * 1_000) % SECOND_US));
+}
+
+/** @param saved the data that is in place */
+export function performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {
+  const { parties, quietUs, quickUs = quietUs } = trial.case;
+  const moves = kindOf(trial).moves(trial, bench.lab.hosts);
+  return perform(bench, moves, { parties, quietUs: trial.isQuick === true ? quickUs : quietUs }, saved);
+}
+
+/** Lists the changes of a trial, and puts the data back. @throws Obstacle */
+export function* undo(bench: Bench, { run, looked }: Performed, saved: SavedData): Script<Outcome> {
+  yield* waitOrThrow(bench.lab, () => saved.obstacle());
+  const changes = saved.undo(run.answeredMs);
+  return looked ?? run.outcome(changes, bench.comparesBody);
+}

@@ -1,0 +1,132 @@
+/** The script of a seed: it makes the walk once, and then puts only the data back for each trial. */
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { showProgress } from '../../../engine/schedule/phases.ts';
+import type { TracedCall } from '../../services/needed-calls.ts';
+import { kindOf } from '../kinds/index.ts';
+import { progressOf, type Judge, type Progress, type Suspect } from '../kinds/kind.ts';
+import type { TaskOf } from '../task.ts';
+import {
+  keyOfPosition,
+  keyOfTrial,
+  type Case,
+  type PlannedCall,
+  type Subject,
+  type Trial,
+} from '../trial.ts';
+import type { Script } from '../world/lab.ts';
+import type { Bench } from '../world/moves.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { Obstacle, prepare, restore, statesAt } from '../world/starts.ts';
+import { waitForPrograms, type Walked } from '../world/walk.ts';
+import { awaitNextSecond, performTrial, undo } from './restored-trial.ts';
+import { shortWalk, tracedCalls } from './short-walk.ts';
+
+/** What a world has done so far. It is the result of its lab from the start, because it may end any time. */
+export interface Searched {
+  readonly progress: ReadonlyMap<Subject, Progress>;
+  /** For each suspect, the calls of the walk that it seems to need. */
+  readonly walks: Map<Suspect, readonly PlannedCall[]>;
+  trials: number;
+  /** The subject at which the world has ended by itself. */
+  current?: Subject | undefined;
+}
+
+/** Each prepared state of a database takes megabytes. */
+const PREPARED_MAX = 8;
+
+/** @throws Obstacle */
+export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge): Script {
+  const { lab } = bench;
+  const subjects = task.subjects.filter(({ usesMemory }) => !usesMemory).slice(0, task.head);
+  const searched: Searched = {
+    progress: new Map(subjects.map((one) => [one, progressOf(one)])),
+    walks: new Map(),
+    trials: 0,
+  };
+  lab.result = searched;
+  if (task.walk.length === 0) return;
+  const starts = subjects.flatMap(({ cases }) => cases.map(({ start }) => start));
+  const walked: Walked[] = [];
+  const trials = new RestoredTrials(bench, yield* statesAt(lab, task.walk, starts, walked), searched);
+  let calls: readonly TracedCall[] | undefined;
+  for (const [i, [subject, progress]] of [...searched.progress].entries()) {
+    showProgress(`${i + 1} of ${subjects.length}`);
+    searched.current = subject;
+    const asking = kindOf(subject).search(subject, judge, progress);
+    for (let next = asking.next(); next.done !== true;)
+      next = asking.next(yield* trials.outcomeOf(next.value));
+    searched.current = undefined;
+    for (const suspect of progress.suspects) {
+      calls ??= tracedCalls(task.walk, walked, lab.gate);
+      searched.walks.set(
+        suspect,
+        shortWalk(task.walk, calls, suspect.trial.case, trials.outcomesFrom(suspect.trial.case)),
+      );
+    }
+    if (task.stopsAtSuspect === true && progress.suspects.some(({ isHarmful }) => isHarmful)) return;
+    if (!subjects.slice(i + 1).some(({ name }) => name === subject.name)) trials.forget(subject);
+  }
+}
+
+class RestoredTrials {
+  readonly #bench: Bench;
+  /** By their positions. */
+  readonly #walked: ReadonlyMap<string, SavedData>;
+  readonly #searched: Searched;
+  /** By their starts, the least recently used first. */
+  readonly #prepared = new Map<string, SavedData>();
+  readonly #known = new Map<string, { readonly trial: Trial; readonly outcome: Outcome }>();
+  /** The hosts that have listened so far. */
+  readonly #programs = new Set<number>();
+
+  constructor(bench: Bench, walked: ReadonlyMap<string, SavedData>, searched: Searched) {
+    this.#bench = bench;
+    this.#walked = walked;
+    this.#searched = searched;
+  }
+
+  /** @throws Obstacle */
+  *outcomeOf(trial: Trial): Script<Outcome> {
+    const { lab } = this.#bench;
+    const key = keyOfTrial(trial);
+    const known = this.#known.get(key);
+    if (known !== undefined) return known.outcome;
+    yield* waitForPrograms(lab, this.#programs);
+    yield* awaitNextSecond(lab);
+    const saved = yield* this.#enter(trial.case);
+    if (trial.repeat > 0) lab.data.moveSequences(true);
+    const outcome = yield* undo(this.#bench, yield* performTrial(this.#bench, trial, saved), saved);
+    this.#known.set(key, { trial, outcome });
+    this.#searched.trials += 1;
+    return outcome;
+  }
+
+  /** Of all trials with the start and the parties of this case, in any order of those. */
+  outcomesFrom({ start, parties }: Case): readonly Outcome[] {
+    return [...this.#known.values()].flatMap(({ trial: { case: given }, outcome }) =>
+      given.start === start && given.parties.every((party) => parties.includes(party)) ? [outcome] : [],
+    );
+  }
+
+  forget({ cases }: Subject): void {
+    for (const [key, { trial }] of this.#known) if (cases.includes(trial.case)) this.#known.delete(key);
+  }
+
+  /** Puts the data of a case's start in place. */
+  *#enter(given: Case): Script<SavedData> {
+    const { lab, roles } = this.#bench;
+    const key = JSON.stringify(given.start);
+    const known = this.#prepared.get(key);
+    const from = known ?? this.#walked.get(keyOfPosition(given.start));
+    if (from === undefined) throw new Obstacle('the walk has not reached this state');
+    yield* restore(lab, from);
+    const saved = known ?? (yield* prepare(lab, roles, given, false));
+    this.#prepared.delete(key);
+    this.#prepared.set(key, saved);
+    for (const [oldest, state] of [...this.#prepared].slice(0, -PREPARED_MAX)) {
+      state.release();
+      this.#prepared.delete(oldest);
+    }
+    return saved;
+  }
+}

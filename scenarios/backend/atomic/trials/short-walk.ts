@@ -1,0 +1,43 @@
+/** Leaves out the calls of the walk that a trial does not depend on. */
+import { causedSteps, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
+import { neededCalls, type TracedCall } from '../../services/needed-calls.ts';
+import type { Case, PlannedCall } from '../trial.ts';
+import type { Gate } from '../world/gate.ts';
+import type { Walked } from '../world/walk.ts';
+
+export function tracedCalls(
+  walk: readonly PlannedCall[],
+  walked: readonly Walked[],
+  gate: Gate,
+): readonly TracedCall[] {
+  const byCall = groupBy(walked, ({ position }) => position.call);
+  return walk.map(({ op }, call) => {
+    const requests = byCall.get(call) ?? [];
+    const sent = JSON.stringify(requests.map(({ http }) => http ?? op));
+    const references = [...JSON.stringify(op).matchAll(/"\$from":(\d+)/g)].map(([, from]) => Number(from));
+    const gave = gate.ids.filter((id) => id.call === call && id.isOfResponse).map(({ word }) => word);
+    return { sent, gave, references, steps: requests.flatMap(({ steps }) => steps) };
+  });
+}
+
+/** @param outcomes of trials of this case */
+export function shortWalk(
+  walk: readonly PlannedCall[],
+  calls: readonly TracedCall[],
+  { start, parties }: Case,
+  outcomes: readonly Outcome[],
+): readonly PlannedCall[] {
+  const own = calls[start.call];
+  // The call at the start may have made requests before it, and a trial may let it make the next one.
+  const trial: TracedCall = {
+    sent: JSON.stringify([parties, start.then, start.request > 0 ? own?.sent : '']).replaceAll('\\', ''),
+    gave: [],
+    references: own?.references ?? [],
+    steps: [...outcomes.flatMap(causedSteps), ...(start.request > 0 ? (own?.steps ?? []) : [])],
+  };
+  const needed = neededCalls(calls.slice(0, start.call), trial);
+  return walk.flatMap((call, index) =>
+    needed.has(index) || index === start.call ? [{ ...call, index }] : [],
+  );
+}

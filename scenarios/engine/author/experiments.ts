@@ -1,0 +1,124 @@
+/** Faults and properties offer experiments. This makes the plan of the one that a seed is dealt. */
+import assert from 'node:assert';
+import { addCounters, type Counters } from '../../../reports/result/counters.ts';
+import { deal, lastSeedOf, type Dealt, type Offer, type SeedKind, type Turn } from '../schedule/deal.ts';
+import type { Scenario, ScenarioPlan } from './scenario.ts';
+
+export interface PlanContext {
+  readonly scenario: Scenario;
+  /** The plan of a seed with the scenario's own faults and load, before any experiment has changed it. */
+  readonly drawn: (seed: number) => ScenarioPlan;
+}
+
+/** One way to test a system. What it must know of the system first, it gets from `learn()`. */
+export interface Experiment {
+  /** `leaks` gets no seeds of its own. It changes the plans of some others. */
+  readonly kind: SeedKind | 'leaks';
+  /** Only for a kind with a list: the number of seeds that it takes. */
+  batches?(context: PlanContext): number;
+  /** The result may depend only on the arguments, and must be plain data. */
+  plan(plan: ScenarioPlan, turn: Turn, context: PlanContext): ScenarioPlan;
+  /** All that there is to try, each with the count 0. So the summary knows what is left. */
+  listed?(context: PlanContext): Counters;
+}
+
+/** A fault or a property that takes part in the plans. */
+export interface Planner {
+  readonly experiments?: readonly Experiment[];
+  /** Adds what it needs to the plan of each seed that has a load. */
+  amendPlan?(plan: ScenarioPlan, context: PlanContext): ScenarioPlan;
+  /** The functions that use the same data as this one, the closest first. */
+  relatedFunctions?(name: string, context: PlanContext): readonly string[];
+  /** The plan of every seed with a load, if the system is too broken for any other. */
+  onlyPlan?(context: PlanContext): ScenarioPlan | null;
+}
+
+/** The load and the faults that the scenario draws itself. */
+const asDrawn: Experiment = { kind: 'faults', plan: (plan) => plan };
+
+export class Experiments {
+  readonly #planners: readonly Planner[];
+  readonly #offered: readonly Experiment[];
+  readonly #context: PlanContext;
+
+  /** @param planners the faults of the scenario, then its properties. They change a plan in this order */
+  constructor(planners: readonly object[], context: PlanContext) {
+    this.#planners = planners;
+    this.#offered = this.#planners.flatMap(({ experiments = [] }) => experiments);
+    this.#context = context;
+  }
+
+  planOf(seed: number): ScenarioPlan {
+    const offer = this.#offer();
+    if (this.#offered.length === 0) return this.#amended(this.#context.drawn(seed));
+    const dealt = deal(seed, offer);
+    const plan = this.#planFor(seed, dealt);
+    if (offer.kinds.length === 1 && !offer.kinds.includes('trials')) return plan;
+    const counters = addCounters(plan.counters, this.#counters(dealt, offer));
+    return { ...plan, ...(counters && { counters }), lastSeed: dealt.lastSeed };
+  }
+
+  /** A plan with a load, for runs that are written by hand. It needs nothing that only the lists need. */
+  usualPlan(): ScenarioPlan {
+    return this.#planFor(1, { kind: 'delays', index: 0, pass: 0, isRepeat: false, leakRounds: 0 });
+  }
+
+  /** Seeds 1 to this one try each kind of experiment, and each batch. 0: the scenario has no list. */
+  lastSeed(): number {
+    return this.#offered.some((one) => one.batches !== undefined) ? lastSeedOf(this.#offer()) : 0;
+  }
+
+  relatedFunctions(name: string): readonly string[] {
+    return this.#planners.flatMap((one) => one.relatedFunctions?.(name, this.#context) ?? []);
+  }
+
+  #offer(): Offer {
+    const { faults, properties } = this.#context.scenario;
+    const kinds = new Set(this.#offered.flatMap(({ kind }) => (kind === 'leaks' ? [] : [kind])));
+    // Each scenario has the property `process-alive`.
+    const hasOnlyTrials = kinds.has('trials') && faults.length === 0 && properties.length === 2;
+    if (!hasOnlyTrials) kinds.add('faults');
+    return {
+      kinds: [...kinds],
+      batches: (kind) =>
+        Math.max(
+          Number(hasOnlyTrials),
+          ...this.#ofKind(kind).map((one) => one.batches?.(this.#context) ?? 0),
+        ),
+    };
+  }
+
+  #ofKind(kind: Experiment['kind']): readonly Experiment[] {
+    const all = this.#offered.filter((one) => one.kind === kind);
+    return all.length > 0 ? all : [asDrawn];
+  }
+
+  #planFor(seed: number, dealt: Dealt): ScenarioPlan {
+    const context = this.#context;
+    const planned = (kind: Experiment['kind'], turn: Turn, from: ScenarioPlan): ScenarioPlan =>
+      this.#ofKind(kind).reduce((plan, experiment) => experiment.plan(plan, turn, context), from);
+    if (dealt.kind === 'trials') return planned('trials', dealt, context.drawn(seed));
+    const [only] = this.#planners.flatMap((one) => one.onlyPlan?.(context) ?? []);
+    if (only !== undefined) return only;
+    const plan = this.#amended(planned(dealt.kind, dealt, context.drawn(seed)));
+    return dealt.leakRounds === undefined
+      ? plan
+      : planned('leaks', { ...dealt, index: dealt.leakRounds }, plan);
+  }
+
+  #amended(plan: ScenarioPlan): ScenarioPlan {
+    assert(plan.trials === undefined, 'a plan of trials has no load to amend');
+    return this.#planners.reduce((own, one) => one.amendPlan?.(own, this.#context) ?? own, plan);
+  }
+
+  /** A seed lists only what it has waited for. */
+  #counters({ kind: own, lastSeed }: Dealt, offer: Offer): Counters | undefined {
+    const isKnown = (kind: Experiment['kind']): boolean => lastSeed !== undefined || kind === own;
+    const isEmpty = (kind: SeedKind): boolean =>
+      (kind === 'trials' || kind === 'sweep') && isKnown(kind) && offer.batches(kind) === 0;
+    const kinds = offer.kinds.filter((kind) => !isEmpty(kind));
+    const experiments = Object.fromEntries(kinds.map((kind) => [kind, Number(kind === own)]));
+    const listed = this.#offered.map((one) => (isKnown(one.kind) ? one.listed?.(this.#context) : undefined));
+    return listed.reduce(addCounters, { experiments });
+  }
+}

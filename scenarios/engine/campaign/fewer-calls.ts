@@ -1,0 +1,37 @@
+/**
+ * An error that needs no fault seldom needs all functions of a workload. A run with only the functions that
+ * matter has a small repro, and its timeline does not replay hundreds of calls with stack traces.
+ */
+import type { Scenario } from '../author/scenario.ts';
+import { withSeeks } from '../run/going-on.ts';
+import type { OwnRun, RunOptions, SeedResult } from '../run/run-contract.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { inPhase } from '../schedule/phases.ts';
+
+/** Gives each such finding of a seed the run with the fewest functions that shows it. */
+export function withFewerCalls(scenario: Scenario, result: SeedResult, options: RunOptions): SeedResult {
+  if (result.runs === undefined) return result;
+  const runs = result.runs.map((run) => smallerRun(scenario, run, options) ?? run);
+  const findings = result.findings.map((finding, i) =>
+    runs[i] === result.runs?.[i] ? finding : (runs[i]?.result.findings[0] ?? finding),
+  );
+  return { ...result, findings, runs };
+}
+
+function smallerRun(scenario: Scenario, { plan, result }: OwnRun, options: RunOptions): OwnRun | undefined {
+  const [finding] = result.findings;
+  const { seeks } = plan;
+  if (finding?.property !== 'no-errors' || finding.topic === undefined || seeks === undefined)
+    return undefined;
+  const all = scenario.workload?.functions ?? [];
+  const related = scenario.relatedFunctions?.(finding.topic) ?? [];
+  const choices = [[finding.topic], ...(related.length > 0 ? [[finding.topic, ...related]] : [])];
+  for (const functions of choices.filter(({ length }) => 2 * length <= all.length)) {
+    const smaller = withSeeks(plan, { ...seeks, functions });
+    const own = inPhase('confirm', `the error of ${finding.topic}`, () =>
+      runSeed(scenario, result.seed, { ...options, plan: smaller }),
+    );
+    if (own.findings[0]?.id === finding.id) return { plan: smaller, result: own };
+  }
+  return undefined;
+}

@@ -1,0 +1,208 @@
+/**
+ * Deals experiments to seeds. The number of a seed alone decides, so workers and shards change nothing.
+ *
+ * The first seeds go through the lists of the trials and of the sweep once. Later seeds go through them again
+ * and again, with more random faults in between. Each round has a prime number of seeds, so that each of two,
+ * three or four shards gets every kind.
+ */
+import assert from 'node:assert';
+
+/** These kinds have a list, which is cut into batches. A seed tries one batch. */
+const LISTED = ['trials', 'sweep'] as const;
+type ListedKind = (typeof LISTED)[number];
+
+/** `delays`: only short delays. `faults`: random faults. */
+export type SeedKind = ListedKind | 'delays' | 'faults';
+
+/**
+ * A batch has about so many events, which take half a minute in a large application. So an interruption loses
+ * little. A limit in time would give each machine other seeds.
+ */
+export const SEED_EVENTS = 30_000;
+
+/** What a scenario has to try. */
+export interface Offer {
+  readonly kinds: readonly SeedKind[];
+  /**
+   * The number of batches of a list; 0: it is empty. Runs may have to learn it, so seed 1 asks for little.
+   */
+  batches(kind: ListedKind): number;
+}
+
+/** Which experiments of its kind a seed makes. */
+export interface Turn {
+  /** From 0: the batch of a list. Without a list, the number of lower seeds of this kind. */
+  readonly index: number;
+  /** From 0: how often the list has ended before. */
+  readonly pass: number;
+  /** The seed repeats one of the most promising batches, out of turn. */
+  readonly isRepeat: boolean;
+}
+
+export interface Dealt extends Turn {
+  readonly kind: SeedKind;
+  /** Set if the run ends with rounds that show leaks: the number of lower seeds that do. */
+  readonly leakRounds?: number;
+  /** Seeds 1 to this one try each kind and each batch. Undefined: this seed has not waited to learn that. */
+  readonly lastSeed?: number;
+}
+
+type Slot = SeedKind | 'delays and leaks' | 'faults and leaks';
+type Counted = SeedKind | 'leaks';
+
+/** The kinds of one round of seeds, while a list has not ended, and afterwards. */
+const ROUNDS = {
+  withTrials: {
+    first: slots(
+      'trials, sweep, trials, delays and leaks, trials, trials, faults, trials, sweep, trials, sweep',
+    ),
+    later: slots('faults and leaks, trials, delays, sweep, faults, trials, faults'),
+  },
+  withoutTrials: {
+    first: slots(
+      'delays and leaks, sweep, faults, sweep, faults and leaks, sweep, sweep, sweep, sweep, faults, sweep',
+    ),
+    later: slots('faults and leaks, delays, sweep, faults, faults'),
+  },
+};
+
+/**
+ * The code changes every day, and a nightly job tries 200 new seeds. So each block of seeds after the first
+ * begins with the most promising batches again. Any 200 seeds in a row hold a whole block.
+ */
+const BLOCK = 100;
+const PROMISING = 4;
+
+/** @param seed from 1 */
+export function deal(seed: number, offer: Offer): Dealt {
+  const opensWithTrials = seed === 1 && offer.kinds.includes('trials') && offer.batches('trials') > 0;
+  if (opensWithTrials && offer.kinds.includes('sweep'))
+    return { kind: 'trials', index: 0, pass: 0, isRepeat: false };
+  const order = new SeedOrder(offer);
+  const slot = order.slotOf(seed);
+  const kind = kindOf(slot);
+  return {
+    kind,
+    ...order.turnOf(kind, seed),
+    ...(has(slot, 'leaks') && { leakRounds: order.countBefore(seed, 'leaks') }),
+    lastSeed: order.opening.length,
+  };
+}
+
+export function lastSeedOf(offer: Offer): number {
+  return new SeedOrder(offer).opening.length;
+}
+
+class SeedOrder {
+  /** The slots up to the end of both lists. `#round` repeats after them. */
+  readonly opening: Slot[] = [];
+  /** For each kind: how many seeds of the opening have it, up to each place. */
+  readonly #counts = new Map<Counted, number[]>();
+  readonly #round: readonly Slot[];
+  readonly #batches: ReadonlyMap<SeedKind, number>;
+
+  constructor(offer: Offer) {
+    // The sweep goes first: another worker is likely to be learning the trials.
+    const listed = LISTED.toReversed().filter((kind) => offer.kinds.includes(kind));
+    this.#batches = new Map(listed.map((kind) => [kind, offer.batches(kind)]));
+    const kinds = offer.kinds.filter((kind) => this.#batches.get(kind) !== 0);
+    const { first, later } = kinds.includes('trials') ? ROUNDS.withTrials : ROUNDS.withoutTrials;
+    for (const kind of [...kinds, 'leaks'] as const) this.#counts.set(kind, [0]);
+    this.#round = later.map((slot) => slotAmong(kinds, slot));
+    this.#open(
+      first.map((slot) => slotAmong(kinds, slot)),
+      kinds,
+    );
+  }
+
+  /**
+   * A list that has ended gives its seeds to the other list. From the second round on it keeps one seed of
+   * each round, because the other list may be very long.
+   */
+  #open(round: readonly Slot[], kinds: readonly SeedKind[]): void {
+    const isLeft = (kind: SeedKind): boolean =>
+      this.#listTurns(kind, this.opening.length + 1) < (this.#batches.get(kind) ?? 1);
+    for (let place = 0; kinds.some(isLeft); place += 1) {
+      const slot = round[place % round.length];
+      assert(slot !== undefined);
+      const keepsSeed = place >= round.length && round.indexOf(slot) === place % round.length;
+      const hasEnded = this.#batches.has(kindOf(slot)) && !isLeft(kindOf(slot));
+      const taker = hasEnded && !keepsSeed ? LISTED.find((one) => kinds.includes(one) && isLeft(one)) : slot;
+      if (taker !== undefined) this.#add(taker);
+    }
+  }
+
+  #add(slot: Slot): void {
+    this.opening.push(slot);
+    for (const [kind, counts] of this.#counts) counts.push((counts.at(-1) ?? 0) + Number(has(slot, kind)));
+  }
+
+  slotOf(seed: number): Slot {
+    const { length } = this.opening;
+    const slot = this.opening[seed - 1] ?? this.#round[(seed - 1 - length) % this.#round.length];
+    assert(slot !== undefined, 'seeds count from 1');
+    return slot;
+  }
+
+  countBefore(seed: number, kind: Counted): number {
+    const opened = Math.min(seed - 1, this.opening.length);
+    const later = seed - 1 - opened;
+    const inRound = (end: number): number =>
+      this.#round.slice(0, end).filter((slot) => has(slot, kind)).length;
+    const { length } = this.#round;
+    return (
+      (this.#counts.get(kind)?.[opened] ?? 0) +
+      Math.floor(later / length) * inRound(length) +
+      inRound(later % length)
+    );
+  }
+
+  turnOf(kind: SeedKind, seed: number): Turn {
+    const turns = this.#listTurns(kind, seed);
+    const batches = this.#batches.get(kind);
+    if (batches === undefined) return { index: turns, pass: 0, isRepeat: false };
+    const inBlock = this.#turnsInBlock(kind, seed);
+    const isRepeat = seed > BLOCK && inBlock < this.#repeatsOf(kind);
+    return { index: isRepeat ? inBlock : turns % batches, pass: Math.floor(turns / batches), isRepeat };
+  }
+
+  /** The lower seeds of a kind, without the repeats. */
+  #listTurns(kind: SeedKind, seed: number): number {
+    const turns = this.countBefore(seed, kind);
+    if (seed <= BLOCK) return turns;
+    const repeats = this.#repeatsOf(kind);
+    const wholeBlocks = Math.floor((seed - 1) / BLOCK) - 1;
+    return turns - wholeBlocks * repeats - Math.min(repeats, this.#turnsInBlock(kind, seed));
+  }
+
+  #turnsInBlock(kind: SeedKind, seed: number): number {
+    return this.countBefore(seed, kind) - this.countBefore(seed - ((seed - 1) % BLOCK), kind);
+  }
+
+  /** A short list comes round often enough by itself. */
+  #repeatsOf(kind: SeedKind): number {
+    return (this.#batches.get(kind) ?? 0) > PROMISING ? PROMISING : 0;
+  }
+}
+
+/**
+ * Random faults take the place of a kind that the scenario lacks. Without those, the trials get all seeds.
+ */
+function slotAmong(kinds: readonly SeedKind[], slot: Slot): Slot {
+  if (kinds.includes(kindOf(slot))) return slot;
+  if (!kinds.includes('faults')) return 'trials';
+  return has(slot, 'leaks') ? 'faults and leaks' : 'faults';
+}
+
+function slots(names: string): readonly Slot[] {
+  return names.split(', ') as Slot[];
+}
+
+function kindOf(slot: Slot): SeedKind {
+  if (slot === 'delays and leaks') return 'delays';
+  return slot === 'faults and leaks' ? 'faults' : slot;
+}
+
+function has(slot: Slot, kind: Counted): boolean {
+  return kind === 'leaks' ? slot !== kindOf(slot) : kindOf(slot) === kind;
+}
