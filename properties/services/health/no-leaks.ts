@@ -45,7 +45,7 @@ export function noLeaks(options: Exceptions): Property {
       const judged = judgedBy(
         context,
         id,
-        'rounds of calls and rest with clients that disconnect; only some seeds have rounds, such as seed 5',
+        'rounds of calls and rest with clients that disconnect; only some seeds have rounds, and --until-covered runs one',
       );
       const calls = Calls.of(context);
       const rests: Rest[] = [];

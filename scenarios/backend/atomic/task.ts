@@ -65,8 +65,8 @@ export function quietPlan({ world, clients }: ScenarioPlan): ScenarioPlan {
   };
 }
 
-export function withTask({ world, configuration, clients }: ScenarioPlan, task: Task): ScenarioPlan {
-  return { world, configuration, clients, trials: task };
+export function withTask({ world, configuration, clients, probes }: ScenarioPlan, task: Task): ScenarioPlan {
+  return { world, configuration, clients, ...(probes && { probes }), trials: task };
 }
 
 export function taskOf(plan: ScenarioPlan): Task {

@@ -1,4 +1,5 @@
 /** All that `production()` and `healthy()` learn from the record of the baseline run, as plain data. */
+import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { group, max } from 'd3-array';
 import { idOfCall } from '../../../core/text/causes.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
@@ -58,7 +59,7 @@ export function factsOf(system: System, record: RunRecord): BaselineFacts {
   const ids = callIdsIn(notes);
   const steps = baselineStepsOf(system, record);
   const calls = baselineCallsOf(record);
-  const { working, failing } = workingIn(notes);
+  const { working, failing } = workingIn(notes, record);
   const withSteps = new Set(steps.flatMap((step) => step.calls));
   const fileUsers = requestsOf(record).flatMap(({ facts, asker }) => (facts.kind === 'file' ? [asker] : []));
   const senders = notes.flatMap(({ note, host }) =>
@@ -87,8 +88,11 @@ export function factsOf(system: System, record: RunRecord): BaselineFacts {
 }
 
 /** `failing` says of each other function how its last call has ended. */
-function workingIn(notes: readonly PlacedNote[]): { readonly working: string[]; readonly failing: string[] } {
-  const calls = new Calls(String);
+function workingIn(
+  notes: readonly PlacedNote[],
+  hosts: RunHosts,
+): { readonly working: string[]; readonly failing: string[] } {
+  const calls = new Calls((host) => hostName(host, hosts));
   const endings = new Map<string, string>();
   replayNotes(notes, {
     ...calls.on,

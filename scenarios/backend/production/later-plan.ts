@@ -13,8 +13,6 @@ import { baselineOf } from './baseline-run.ts';
 import { markedIfIdle } from './idle-baseline.ts';
 import { furtherCalls, longerLoad } from './longer-load.ts';
 
-/** Rounds that cost as much as the rest of their seed take only the second of each five turns. */
-const COSTLY_ROUNDS = { every: 5, first: 1 };
 /** The first two rounds are always made. */
 const ROUND_CALLS_LEAST = sum(ROUNDS.slice(0, 2));
 const ROUND_CALLS = sum(ROUNDS);
@@ -40,13 +38,12 @@ export function laterCalls(options: LaterOptions): Planner {
 /** The first client goes on with rounds of calls and rest. */
 const leakRounds: Experiment = {
   kind: 'leaks',
-  plan(plan, { index }, context) {
+  plan(plan, { isOptional = false }, context) {
     const [first, ...others] = plan.clients;
     if (first?.afterwards === undefined) return plan;
     const { working, eventsPerCall } = baselineOf(context);
     const isCostly = ROUND_CALLS_LEAST * working.length * eventsPerCall > SEED_EVENTS / 2;
-    const isSkipped = isCostly && index % COSTLY_ROUNDS.every !== COSTLY_ROUNDS.first;
-    if (isSkipped) return plan;
+    if (isCostly && isOptional) return plan;
     const functions = functionsOf(plan, context, 0, TRIES_MAX + ROUND_CALLS);
     const afterwards = { ...first.afterwards, functions, hasRounds: true };
     return { ...plan, clients: [{ ...first, afterwards }, ...others] };

@@ -4,7 +4,7 @@ import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { ScenarioSpec } from '../../index.ts';
-import { calls, crashes, redis, scenario, services } from '../../index.ts';
+import { atomicCalls, calls, crashes, redis, scenario, services } from '../../index.ts';
 
 const ofNode = "try { require('vm').measureMemory(); } catch {}";
 const ofServer = "require('net').connect(6379, 'redis').on('error', () => {}).resume().end('COMMAND\\r\\n');";
@@ -76,4 +76,24 @@ test('a race stands after a probe, if a single client does well', async () => {
 test('a refusal that a job of the set-up has caught counts in the runs', async () => {
   const broken = "require('http').createServer((_, response) => response.end('0')).listen(80);";
   expect(await outcomeOf(broken, {}, ofServer)).toMatch(/^UNSUPPORTED redis answered: ERR COMMAND/);
+});
+
+/** Two requests at once may both get the seat. */
+const seats = (atStart: string, atRequest = ''): string => `${atStart}
+  const ask = (line) => new Promise((resolve) => {
+    const socket = require('net').connect(6379, 'redis', () => socket.write(line + '\\r\\n'));
+    socket.once('data', (data) => (socket.end(), resolve(String(data))));
+  });
+  let last = 0;
+  require('http').createServer(async (_, response) => {
+    ${atRequest}
+    const taken = Number((await ask('GET seats')).split('\\n')[1]);
+    await ask('SET seats ' + (taken + 1));
+    response.end(String(++last));
+  }).listen(80);`;
+
+test('the survey of atomicCalls() tells a probe from a feature that requests need', async () => {
+  const trials = { faults: [], properties: [atomicCalls()] };
+  expect(await outcomeOf(seats(ofNode), trials)).toMatch(/^Two requests GET \/ at once/);
+  expect(await outcomeOf(seats('', ofNode), trials)).toMatch(/^UNSUPPORTED /);
 });

@@ -60,7 +60,7 @@ export class Experiments {
 
   /** A plan with a load, for runs that are written by hand. It needs nothing that only the lists need. */
   usualPlan(): ScenarioPlan {
-    return this.#planFor(1, { kind: 'delays', index: 0, pass: 0, isRepeat: false, leakRounds: 0 });
+    return this.#planFor(1, { kind: 'delays', index: 0, pass: 0, isRepeat: false, leakRounds: 'if cheap' });
   }
 
   /** Seeds 1 to this one try each kind of experiment, and each batch. 0: the scenario has no list. */
@@ -80,6 +80,7 @@ export class Experiments {
     if (!hasOnlyTrials) kinds.add('faults');
     return {
       kinds: [...kinds],
+      hasLeakRounds: this.#offered.some(({ kind }) => kind === 'leaks'),
       batches: (kind) =>
         Math.max(
           Number(hasOnlyTrials),
@@ -103,7 +104,7 @@ export class Experiments {
     const plan = this.#amended(planned(dealt.kind, dealt, context.drawn(seed)));
     return dealt.leakRounds === undefined
       ? plan
-      : planned('leaks', { ...dealt, index: dealt.leakRounds }, plan);
+      : planned('leaks', { ...dealt, isOptional: dealt.leakRounds === 'if cheap' }, plan);
   }
 
   #amended(plan: ScenarioPlan): ScenarioPlan {

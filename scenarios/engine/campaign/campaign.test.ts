@@ -388,6 +388,26 @@ describe('a campaign', () => {
     expect(tally).toMatchObject({ complete: false, interrupted: cause === 'Ctrl-C' });
   });
 
+  test.each([
+    ['hangs', () => Promise.reject(new WorkerLost('silent', '', 0)), ['monotonic', 'process-alive'], 0],
+    ['fails', async () => ({ type: 'failed', message: 'our fault', trace: '' }), ['monotonic'], 1],
+  ])('keeps the finding of a seed that then %s', async (_, end, properties, failures) => {
+    const worker = (): RunWorker => ({
+      async ask(request, _ms, onPart) {
+        if (request.type === 'plan') return { type: 'planned', plan: plan as never, seedEpoch: 1 };
+        if (request.type !== 'run') return ledTo(5);
+        const { result, plan: own } = ran(request, true);
+        onPart!({ type: 'found', soFar: { ...result, runs: [{ plan: own!, result }] }, seedEpoch: 1 });
+        return (await end()) as Reply;
+      },
+      async stop() {},
+      release() {},
+    });
+    const tally = await runCampaign({ ...options, scenarios: [described('one')], seeds: 1 }, worker);
+    expect(tally.scenarios[0]?.kinds.map(({ property }) => property).sort()).toEqual(properties);
+    expect(tally.failures).toHaveLength(failures);
+  });
+
   test('keeps its results when it is interrupted', async () => {
     const stop = new AbortController();
     const tally = await runCampaign(

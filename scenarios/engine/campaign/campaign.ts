@@ -213,7 +213,7 @@ class Campaign {
   readonly #bySeed: boolean;
   readonly #workers = new Set<RunWorker>();
   readonly #arrived = new Map<number, Arrival>();
-  /** What the seeds of trials that are still running have found so far. */
+  /** What the seeds that are still running have sent so far. */
   readonly #unfinished = new Map<number, Arrival>();
   readonly #withoutStory: PendingStory[] = [];
   /**
@@ -499,7 +499,27 @@ class Campaign {
     }
   }
 
-  #arrive(task: number, arrival: Arrival): void {
+  /** A seed that hangs or fails later keeps the findings that it has sent. */
+  #withUnfinished(task: number, arrival: Arrival): Arrival {
+    const soFar = this.#unfinished.get(task);
+    if (soFar?.type !== 'ran' || arrival.type === 'skipped') return arrival;
+    if (arrival.type === 'failed') {
+      this.#fail(this.#tallyOf(this.#scenario(task)), this.#seed(task), arrival);
+      return soFar;
+    }
+    const { plan, result: endless } = arrival.reply;
+    if (arrival.ended || plan === null) return arrival;
+    const { findings, runs = [], ...rest } = soFar.reply.result;
+    const result = {
+      ...rest,
+      findings: [...findings, ...endless.findings],
+      runs: [...runs, { plan, result: endless, isEndless: true } as const],
+    };
+    return { ...soFar, reply: { ...soFar.reply, result } };
+  }
+
+  #arrive(task: number, given: Arrival): void {
+    const arrival = this.#withUnfinished(task, given);
     const findings = arrival.type === 'ran' ? this.#findingsOf(task, arrival.reply.result) : [];
     const violated = findings.some(({ id = '' }) => this.#options.known?.has(id) !== true);
     this.#unfinished.delete(task);

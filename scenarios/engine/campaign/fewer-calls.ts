@@ -2,6 +2,7 @@
  * An error that needs no fault seldom needs all functions of a workload. A run with only the functions that
  * matter has a small repro, and its timeline does not replay hundreds of calls with stack traces.
  */
+import type { Finding } from '../../../properties/finding.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { withSeeks } from '../run/going-on.ts';
 import type { OwnRun, RunOptions, SeedResult } from '../run/run-contract.ts';
@@ -31,7 +32,16 @@ function smallerRun(scenario: Scenario, { plan, result }: OwnRun, options: RunOp
     const own = inPhase('confirm', `the error of ${finding.topic}`, () =>
       runSeed(scenario, result.seed, { ...options, plan: smaller }),
     );
-    if (own.findings[0]?.id === finding.id) return { plan: smaller, result: own };
+    const [again] = own.findings;
+    if (again !== undefined && errorOf(again) === errorOf(finding)) return { plan: smaller, result: own };
   }
   return undefined;
+}
+
+/**
+ * A call may fail in another way for want of the other functions. Hosts and ids may differ, but no status.
+ */
+function errorOf({ id, message, details = [] }: Finding): string {
+  const text = [message, ...details].join('\n');
+  return `${id} ${text.replace(/[\w-]+/g, (word) => (/\d/.test(word) && !/^[45]\d\d$/.test(word) ? '#' : word))}`;
 }

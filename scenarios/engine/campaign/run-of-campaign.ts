@@ -30,7 +30,9 @@ export function runOfCampaign(
   });
   const onFinding = (soFar: SeedResult): void => options.onFinding?.(completed(soFar));
   const run = (): SeedResult => runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn, onFinding });
-  return completed(withFewerCalls(scenario, inPhase('try', `seed ${seed}${kindIn(plan)}`, run), options));
+  const result = inPhase('try', `seed ${seed}${kindIn(plan)}`, run);
+  if (isGoingOn && result.findings.length > 0) onFinding(result);
+  return completed(withFewerCalls(scenario, result, options));
 }
 
 function kindIn({ counters }: ScenarioPlan): string {

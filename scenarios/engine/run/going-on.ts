@@ -1,9 +1,10 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
+import { sum } from 'd3-array';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
+import type { PlannedOperation, Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { OwnRun, SeedResult } from './run-contract.ts';
@@ -56,7 +57,7 @@ export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): Scenari
   if (functions === undefined) return { ...plan, seeks };
   const clients = plan.clients.map(({ afterwards, ...client }) => ({
     ...client,
-    operations: client.operations.filter(({ op }) => functions.includes(functionOf(op))),
+    operations: callsOf(functions, client.operations),
     ...(afterwards && {
       afterwards: {
         ...afterwards,
@@ -65,6 +66,16 @@ export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): Scenari
     }),
   }));
   return { ...plan, clients, seeks };
+}
+
+/** The first call keeps its time, because errors do not count while the programs start. */
+function callsOf(
+  functions: readonly string[],
+  all: readonly PlannedOperation[],
+): readonly PlannedOperation[] {
+  const [first, ...later] = all.filter(({ op }) => functions.includes(functionOf(op)));
+  if (first === undefined) return [];
+  return [{ ...first, waitUs: sum(all.slice(0, all.indexOf(first) + 1), ({ waitUs }) => waitUs) }, ...later];
 }
 
 /** Keeps the first finding of each kind, and what a run that ended there would have come to. */

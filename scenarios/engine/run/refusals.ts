@@ -31,6 +31,7 @@ export function leavingRefusals<T>(work: () => T): T {
 
 /**
  * @param isWhole the run was not cut short
+ * @param knownProbes as in the plan
  * @param run makes a run of the scenario
  * @throws CannotRun if the run has failed, and that may follow from a refusal
  */
@@ -38,13 +39,15 @@ export function checkRefusals(
   scenario: Scenario,
   result: SeedResult,
   isWhole: boolean,
+  knownProbes: readonly string[],
   run: (plan: ScenarioPlan) => SeedResult,
 ): void {
   const refusals = refusalsOf(scenario, result);
   const hasFailed = result.findings.length > 0 || (isWhole && whyNoCall(result) !== null);
-  if (!isChecking || refusals.length === 0 || !hasFailed) return;
-  const probes = leavingRefusals(() => probesOf(scenario, run));
-  const needed = refusals.filter(({ text, met }) => met === 'printed' || !probes.includes(text));
+  const without = (probes: readonly string[]): readonly Refusal[] =>
+    refusals.filter(({ text, met }) => met === 'printed' || !probes.includes(text));
+  if (!isChecking || !hasFailed || without(knownProbes).length === 0) return;
+  const needed = without([...knownProbes, ...leavingRefusals(() => probesOf(scenario, run))]);
   if (needed.length > 0) throw noVerdict(needed, result);
 }
 
@@ -59,6 +62,11 @@ export function noVerdict(refusals: readonly Refusal[], result: SeedResult): Can
   const others = facts.filter((line) => !line.includes(chief.next));
   const message = `${chief.message} The run went on and ${what}, which may follow from that.`;
   return new CannotRun(chief.code, [message, ...others].join('\n  '), chief.next);
+}
+
+/** @param result of a run without faults in which all went well */
+export function probesIn(scenario: Scenario, result: SeedResult): readonly string[] {
+  return refusalsOf(scenario, result).flatMap(({ text, met }) => (met === 'start' ? [text] : []));
 }
 
 function refusalsOf({ system }: Scenario, { refusals = [] }: SeedResult): readonly Refusal[] {
@@ -85,8 +93,7 @@ function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): 
   const probes = (): readonly string[] => {
     for (const plan of plans()) {
       const result = run(plan);
-      if (wentWell(result))
-        return refusalsOf(scenario, result).flatMap(({ text, met }) => (met === 'start' ? [text] : []));
+      if (wentWell(result)) return probesIn(scenario, result);
     }
     return [];
   };

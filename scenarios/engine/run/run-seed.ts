@@ -59,14 +59,19 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
     plan.trials === undefined
       ? aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options))
       : runTrials(scenario, seed, plan, options);
-  checkRefusalsOf(scenario, result, options);
+  checkRefusalsOf(scenario, plan, result, options);
   return result;
 }
 
-function checkRefusalsOf(scenario: Scenario, result: SeedResult, options: RunOptions): void {
+function checkRefusalsOf(
+  scenario: Scenario,
+  { probes = [] }: ScenarioPlan,
+  result: SeedResult,
+  options: RunOptions,
+): void {
   const isWhole = options.until === undefined && options.untilUs === undefined;
   const own = { ...signsOfLife(options), tellStory: false };
-  checkRefusals(scenario, result, isWhole, (plan) =>
+  checkRefusals(scenario, result, isWhole, probes, (plan) =>
     aroundPlan(scenario, plan, () => runAndJudge(scenario, plan.world.seed, plan, own)),
   );
 }
@@ -112,7 +117,7 @@ function runTrials(scenario: Scenario, seed: number, plan: ScenarioPlan, options
       onFinding(judged) {
         const soFar = completed(judged);
         // A finding that may follow from a refusal must not be shown, not even for a moment.
-        checkRefusalsOf(scenario, soFar, options);
+        checkRefusalsOf(scenario, plan, soFar, options);
         options.onFinding?.(soFar);
       },
     }),

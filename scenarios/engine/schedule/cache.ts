@@ -61,7 +61,8 @@ export function cached<T>(entry: Entry, make: () => Made<T>): T {
     return value;
   };
   const findOrMake = (): { readonly value: T } => find() ?? { value: makeAndKeep() };
-  return (find() ?? withLock(file, findOrMake, PATIENCE_MS)).value;
+  // Workers that need other keys, as in two passes through the list, must not wait for each other.
+  return (find() ?? withLock(`${file}-${key}`, findOrMake, PATIENCE_MS)).value;
 }
 
 function open<T>(key: string, read: () => Uint8Array | undefined): Kept<T> | null {
@@ -94,7 +95,8 @@ function keep(file: string, kept: Kept<unknown>, mayStore: boolean): void {
 }
 
 export function writableCache(): string {
-  const spare = join(tmpdir(), 'stormglass');
+  // Reads of a folder with this name are not recorded. Each user has one, because others cannot write there.
+  const spare = join(tmpdir(), `stormglass-${process.getuid?.() ?? 0}`, '.cache', 'stormglass');
   const folder = cacheFolder(realFolder()) ?? spare;
   try {
     // A recorded look at the missing folder would make each entry stale at once.

@@ -6,6 +6,7 @@ const ALL: readonly SeedKind[] = ['trials', 'sweep', 'delays', 'faults'];
 
 const offerOf = (trials: number, sweep: number, kinds = ALL): Offer => ({
   kinds,
+  hasLeakRounds: false,
   batches: (kind) => (kind === 'trials' ? trials : sweep),
 });
 const dealt = (offer: Offer, first: number, seeds: number) =>
@@ -14,7 +15,12 @@ const dealt = (offer: Offer, first: number, seeds: number) =>
 test('seed 1 makes the first trials, and does not wait for the sweep', () => {
   const batches: Offer['batches'] = (kind) =>
     kind === 'trials' ? 9 : expect.fail('it has asked for the sweep');
-  expect(deal(1, { kinds: ALL, batches })).toEqual({ kind: 'trials', index: 0, pass: 0, isRepeat: false });
+  expect(deal(1, { kinds: ALL, hasLeakRounds: true, batches })).toEqual({
+    kind: 'trials',
+    index: 0,
+    pass: 0,
+    isRepeat: false,
+  });
 });
 
 test.each([
@@ -30,6 +36,17 @@ test.each([
 ])('the first seeds of a scenario with %s', (_, offer, kinds) => {
   const expected = kinds.split(' ');
   expect(dealt(offer, 1, expected.length).map(({ kind }) => kind)).toEqual(expected);
+});
+
+test.each([
+  offerOf(1, 0, ['trials', 'faults']),
+  offerOf(1, 1),
+  offerOf(6, 2),
+  offerOf(40, 20),
+  offerOf(0, 9),
+])('the seeds up to the last one have rounds for leaks, whatever those cost (%#)', (without) => {
+  const offer = { ...without, hasLeakRounds: true };
+  expect(dealt(offer, 1, lastSeedOf(offer)).map(({ leakRounds }) => leakRounds)).toContain('always');
 });
 
 describe.each([

@@ -23,6 +23,8 @@ export const SEED_EVENTS = 30_000;
 /** What a scenario has to try. */
 export interface Offer {
   readonly kinds: readonly SeedKind[];
+  /** Whether runs can end with rounds that show leaks. */
+  readonly hasLeakRounds: boolean;
   /**
    * The number of batches of a list; 0: it is empty. Runs may have to learn it, so seed 1 asks for little.
    */
@@ -37,12 +39,14 @@ export interface Turn {
   readonly pass: number;
   /** The seed repeats one of the most promising batches, out of turn. */
   readonly isRepeat: boolean;
+  /** Rounds for leaks may skip this turn if they cost much. */
+  readonly isOptional?: boolean;
 }
 
 export interface Dealt extends Turn {
   readonly kind: SeedKind;
-  /** Set if the run ends with rounds that show leaks: the number of lower seeds that do. */
-  readonly leakRounds?: number;
+  /** Whether the run ends with rounds that show leaks. */
+  readonly leakRounds?: 'always' | 'if cheap';
   /** Seeds 1 to this one try each kind and each batch. Undefined: this seed has not waited to learn that. */
   readonly lastSeed?: number;
 }
@@ -62,7 +66,7 @@ const ROUNDS = {
     first: slots(
       'delays and leaks, sweep, faults, sweep, faults and leaks, sweep, sweep, sweep, sweep, faults, sweep',
     ),
-    later: slots('faults and leaks, delays, sweep, faults, faults'),
+    later: slots('faults, delays, sweep, faults and leaks, faults'),
   },
 };
 
@@ -72,6 +76,9 @@ const ROUNDS = {
  */
 const BLOCK = 100;
 const PROMISING = 4;
+
+/** Costly rounds for leaks take only the second of each five turns, so that they delay no first trial. */
+const COSTLY_ROUNDS = { every: 5, first: 1 };
 
 /** @param seed from 1 */
 export function deal(seed: number, offer: Offer): Dealt {
@@ -84,7 +91,7 @@ export function deal(seed: number, offer: Offer): Dealt {
   return {
     kind,
     ...order.turnOf(kind, seed),
-    ...(has(slot, 'leaks') && { leakRounds: order.countBefore(seed, 'leaks') }),
+    ...(has(slot, 'leaks') && { leakRounds: order.leakRoundsOf(seed) }),
     lastSeed: order.opening.length,
   };
 }
@@ -112,6 +119,7 @@ class SeedOrder {
     this.#open(
       first.map((slot) => slotAmong(kinds, slot)),
       kinds,
+      offer.hasLeakRounds,
     );
   }
 
@@ -119,10 +127,12 @@ class SeedOrder {
    * A list that has ended gives its seeds to the other list. From the second round on it keeps one seed of
    * each round, because the other list may be very long.
    */
-  #open(round: readonly Slot[], kinds: readonly SeedKind[]): void {
+  #open(round: readonly Slot[], kinds: readonly SeedKind[], hasLeakRounds: boolean): void {
+    const lacksLeaks = (): boolean =>
+      hasLeakRounds && this.countBefore(this.opening.length + 1, 'leaks') === 0;
     const isLeft = (kind: SeedKind): boolean =>
       this.#listTurns(kind, this.opening.length + 1) < (this.#batches.get(kind) ?? 1);
-    for (let place = 0; kinds.some(isLeft); place += 1) {
+    for (let place = 0; kinds.some(isLeft) || lacksLeaks(); place += 1) {
       const slot = round[place % round.length];
       assert(slot !== undefined);
       const keepsSeed = place >= round.length && round.indexOf(slot) === place % round.length;
@@ -139,8 +149,8 @@ class SeedOrder {
 
   slotOf(seed: number): Slot {
     const { length } = this.opening;
-    const slot = this.opening[seed - 1] ?? this.#round[(seed - 1 - length) % this.#round.length];
-    assert(slot !== undefined, 'seeds count from 1');
+    const slot = this.opening[seed - 1] ?? this.#round.at((seed - 1 - length) % this.#round.length);
+    assert(slot !== undefined);
     return slot;
   }
 
@@ -155,6 +165,12 @@ class SeedOrder {
       Math.floor(later / length) * inRound(length) +
       inRound(later % length)
     );
+  }
+
+  leakRoundsOf(seed: number): NonNullable<Dealt['leakRounds']> {
+    const turn = this.countBefore(seed, 'leaks');
+    const isOnlyOfOpening = turn === 0 && this.countBefore(this.opening.length + 1, 'leaks') <= 1;
+    return isOnlyOfOpening || turn % COSTLY_ROUNDS.every === COSTLY_ROUNDS.first ? 'always' : 'if cheap';
   }
 
   turnOf(kind: SeedKind, seed: number): Turn {

@@ -16,6 +16,8 @@ import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './
 
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
 const HEAD_SUBJECTS = 5;
+/** The last seed of a later pass takes what that pass has more than the first, up to so many batches. */
+const BATCHES_MAX = 3;
 
 export function trialExperiment(
   bodies: AtomicCallsOptions['bodies'],
@@ -72,14 +74,20 @@ class TrialList {
 
   /** @param length the number of seeds that the list gets. A later pass may have more batches, or fewer */
   planOf(index: number, length: number): ScenarioPlan {
-    const { walk, roles, whyNone } = this.#survey;
+    const { walk, roles, whyNone, probes = [] } = this.#survey;
     const all = this.#batches;
+    const isLast = index === length - 1;
     const batch =
-      index === length - 1 && all.length > length ? all.slice(index).flat() : (all[index % all.length] ?? []);
-    const subjects = batch.flatMap((entry) => this.#subjectOf(entry) ?? []);
+      isLast && all.length > length
+        ? all.slice(index, index + BATCHES_MAX).flat()
+        : (all[index % all.length] ?? []);
+    const entries =
+      isLast && batch.some(({ needsLimits }) => needsLimits) ? [...batch, ...this.#onlyWithLimits()] : batch;
+    const subjects = entries.flatMap((entry) => this.#subjectOf(entry) ?? []);
     const isLongFirst = this.pass === 0 && index === 0 && 2 * eventsOf(batch) > SEED_EVENTS;
     const hurry = isLongFirst && { stopsAtSuspect: true, head: HEAD_SUBJECTS };
-    return withTask(this.#surveyor.quiet, { type: 'subjects', walk, roles, subjects, whyNone, ...hurry });
+    const quiet = { ...this.#surveyor.quiet, ...(probes.length > 0 && { probes }) };
+    return withTask(quiet, { type: 'subjects', walk, roles, subjects, whyNone, ...hurry });
   }
 
   get counters(): Counters {
@@ -113,6 +121,14 @@ class TrialList {
       depth,
       usesMemory,
     };
+  }
+
+  /** The search for limits may show that operations use memory, and so meet each other. */
+  #onlyWithLimits(): readonly Entry[] {
+    const listed = new Set(this.#subjects.map(({ name }) => name));
+    return this.#subjectsWithLimits().flatMap(({ name, events }) =>
+      listed.has(name) ? [] : { name, depth: 'all', needsLimits: true, events },
+    );
   }
 
   #subjectsWithLimits(): readonly Ranked[] {

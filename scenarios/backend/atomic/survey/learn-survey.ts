@@ -8,6 +8,8 @@ import { streamOf } from '../../../../sim/random.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { learn } from '../../../engine/run/learning.ts';
+import { probesIn } from '../../../engine/run/refusals.ts';
+import type { SteeredRun } from '../../../engine/run/steerer.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
 import type { AtomicCallsOptions } from '../options.ts';
 import { withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
@@ -51,10 +53,12 @@ export class Surveyor {
       'what each operation reads and writes',
       () => [walk, this.#bodies],
       () => {
-        const surveyed = this.#run<Survey>({ type: 'survey', walk });
+        const { result, steered } = this.#runWhole({ type: 'survey', walk });
+        const surveyed = (steered as Lab<Survey>).result;
+        const probes = result.findings.length === 0 ? probesIn(this.#context.scenario, result) : [];
         // The seed makes the same walk, and reports what has ended it.
         const why = 'no trial was made, because a program failed in the survey';
-        return surveyed ?? withoutTrials(walk, why);
+        return surveyed === undefined ? withoutTrials(walk, why) : { ...surveyed, probes };
       },
     );
     if (survey.whyNone !== undefined) return survey;
@@ -62,7 +66,8 @@ export class Surveyor {
       .filter((wanted) => this.#skips(wanted))
       .map(({ name }) => `${name} was not repeated until it is refused`);
     const failing = new Map([...refused, ...survey.failing]);
-    return { ...survey, failing, untried: [...survey.untried, ...skipped] };
+    const probes = failing.size === 0 ? survey.probes : [];
+    return { ...survey, failing, probes, untried: [...survey.untried, ...skipped] };
   }
 
   /**
@@ -139,9 +144,12 @@ export class Surveyor {
 
   /** @returns undefined if a program has failed */
   #run<Result>(task: Task): Result | undefined {
+    return (this.#runWhole(task).steered as Lab<Result>).result;
+  }
+
+  #runWhole(task: Task): SteeredRun {
     const plan = withTask(this.quiet, task);
-    const { steered } = runSteered(this.#context.scenario, plan.world.seed, plan, { onProgress: heartbeat });
-    return (steered as Lab<Result>).result;
+    return runSteered(this.#context.scenario, plan.world.seed, plan, { onProgress: heartbeat });
   }
 }
 

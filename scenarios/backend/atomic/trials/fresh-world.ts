@@ -140,7 +140,7 @@ class References {
 }
 
 /**
- * Values may be random, so this compares statuses, the writes of the parties, and how many things changed.
+ * Values may be random, so this compares statuses, the writes of the parties, and the number of mails.
  */
 function haveSameEffects(first: Outcome, again: Outcome): boolean {
   const effectsOf = ({ steps, changes }: Outcome): string =>
