@@ -1,5 +1,4 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
-import { sum } from 'd3-array';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { harmOf } from '../../../reports/result/harm.ts';
@@ -68,14 +67,20 @@ export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): Scenari
   return { ...plan, clients, seeks };
 }
 
-/** The first call keeps its time, because errors do not count while the programs start. */
+/** The calls keep about their times, because errors do not count while the programs start. */
 function callsOf(
   functions: readonly string[],
   all: readonly PlannedOperation[],
 ): readonly PlannedOperation[] {
-  const [first, ...later] = all.filter(({ op }) => functions.includes(functionOf(op)));
-  if (first === undefined) return [];
-  return [{ ...first, waitUs: sum(all.slice(0, all.indexOf(first) + 1), ({ waitUs }) => waitUs) }, ...later];
+  const kept: PlannedOperation[] = [];
+  let waitUs = 0;
+  for (const call of all) {
+    waitUs += call.waitUs;
+    if (!functions.includes(functionOf(call.op))) continue;
+    kept.push({ ...call, waitUs });
+    waitUs = 0;
+  }
+  return kept;
 }
 
 /** Keeps the first finding of each kind, and what a run that ended there would have come to. */

@@ -27,8 +27,7 @@ function run(folder: string, ...words: string[]): Report & { code: number | null
     'run',
     ...words,
     ...scenario,
-    '--seeds',
-    '3',
+    '--until-covered',
     '--json',
   ]);
   return { code, ...(JSON.parse(out) as { scenarios: Report[] }).scenarios[0]! };
