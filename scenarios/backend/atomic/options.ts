@@ -56,11 +56,11 @@ export function settingsOf(
   const isPair = (text: string): boolean => text.includes(' + ');
   const isSingle = (text: string): boolean => text.endsWith(nameOfSingle(''));
   const excepts = matcherOf(except.filter((text) => !isPair(text) && !isSingle(text)));
-  const [exceptsPair, exceptsSingle] = [
-    findingMatcherOf(except.filter(isPair)),
-    findingMatcherOf(except.filter(isSingle)),
-  ];
-  const [isExempt, hasBody, isRule] = [matcherOf(halfDone), matcherOf(bodies), matcherOf(rule)];
+  const exceptsPair = findingMatcherOf(except.filter(isPair));
+  const exceptsSingle = findingMatcherOf(except.filter(isSingle));
+  const isExempt = matcherOf(halfDone);
+  const hasBody = matcherOf(bodies);
+  const isRule = matcherOf(rule);
   return {
     exceptsRoute: (route, call) => excepts(route) || excepts(call),
     exceptsPair: (one, other) => exceptsPair(nameOfPair(one, other)) || exceptsPair(nameOfPair(other, one)),

@@ -57,7 +57,8 @@ export function delayRun(turn: number, choices: Choices): Drawn {
  */
 export function faultRun(turn: number, choices: Choices): readonly Draft[] {
   const { random } = choices.context;
-  const [first, later] = [usable(firstThemes, choices), usable(themes, choices)];
+  const first = usable(firstThemes, choices);
+  const later = usable(themes, choices);
   if (later.length === 0) return [];
   const firstTheme = first[turn];
   if (firstTheme !== undefined) return firstTheme.flatMap((name) => draw(name, false, choices));

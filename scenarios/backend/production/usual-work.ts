@@ -36,7 +36,8 @@ interface BaselineRun {
 export function usualWorkOf(record: RunRecord, services: Services): Required<Baseline> {
   const notes = notesOf(record);
   const lastCallUs = notes.findLast(({ note }) => note.kind === 'completed')?.atUs ?? 0;
-  const [requests, endsUs] = [requestsOf(record), responseEnds(notes)];
+  const requests = requestsOf(record);
+  const endsUs = responseEnds(notes);
   const run = { record, services, notes, requests, endsUs, restsFromUs: lastCallUs + LINGERS_US };
   const listeners = notes.flatMap(({ note, host }) => (note.kind === 'listened' ? nameOf(run, host) : []));
   return {
@@ -70,7 +71,8 @@ function lastingRoutes(run: BaselineRun): readonly string[] {
   const { record, requests, endsUs } = run;
   const lasting = requests.filter(({ id, facts, taken }) => {
     if (facts.kind !== 'http') return false;
-    const [fromUs, toUs] = [eventOf(record, taken).at, endsUs.get(id)];
+    const fromUs = eventOf(record, taken).at;
+    const toUs = endsUs.get(id);
     // A slow request that writes, or that meets the start of its server, is no long poll.
     const mayPoll = toUs === undefined || (facts.effect === 'reads' && fromUs >= STARTS_US);
     return mayPoll && (toUs ?? record.untilUs) - fromUs >= LASTING_US;
@@ -114,7 +116,8 @@ function isBackground({ root }: Request): boolean {
 
 function workOf(run: BaselineRun, kind: 'poll' | 'subscription', request: Request): BackgroundWork {
   const { asker, server, facts, place } = request;
-  const [service, peer] = [nameOf(run, asker), nameOf(run, server)];
+  const service = nameOf(run, asker);
+  const peer = nameOf(run, server);
   return { kind, service, peer, request: requestName(facts, kind), place, periodUs: 0, count: 0 };
 }
 

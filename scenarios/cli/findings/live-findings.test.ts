@@ -75,14 +75,14 @@ test('a log has the header, the phases, the operations that work and each findin
   expect(lines.filter((line) => RACE.test(line))).toHaveLength(1);
 });
 
-test('the repro of an error has only the calls of its function', async () => {
+test('the repro of an error has the first calls, and then only those of its function', async () => {
   const { scenarios } = JSON.parse((await run('--seed 4 --json')).out);
   const { repro } = scenarios[0].violations.find(
     ({ property }: { property: string }) => property === 'no-errors',
   );
-  const calls = readFileSync(join(folder, repro), 'utf8');
-  expect(calls).toContain('"stats"');
-  expect(calls).not.toMatch(/"team"/);
+  const { plan } = JSON.parse(readFileSync(join(folder, repro), 'utf8'));
+  const later = plan.clients.flatMap(({ operations }: { operations: unknown[] }) => operations.slice(2));
+  expect(new Set(JSON.stringify(later).match(/join|list|ping|stats|closed/g))).toEqual(new Set(['stats']));
 });
 
 test('two workers with the cache, and two shards, have the hash of one worker without it', async () => {

@@ -16,6 +16,8 @@ export interface Experiment {
   readonly kind: SeedKind | 'leaks';
   /** Only for a kind with a list: the number of seeds that it takes. */
   batches?(context: PlanContext): number;
+  /** As in `Offer`. */
+  wideBatches?(context: PlanContext): number;
   /** The result may depend only on the arguments, and must be plain data. */
   plan(plan: ScenarioPlan, turn: Turn, context: PlanContext): ScenarioPlan;
   /** All that there is to try, each with the count 0. So the summary knows what is left. */
@@ -81,6 +83,8 @@ export class Experiments {
     return {
       kinds: [...kinds],
       hasLeakRounds: this.#offered.some(({ kind }) => kind === 'leaks'),
+      wideBatches: () =>
+        Math.max(...this.#ofKind('trials').map((one) => one.wideBatches?.(this.#context) ?? 0)),
       batches: (kind) =>
         Math.max(
           Number(hasOnlyTrials),

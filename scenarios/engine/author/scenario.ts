@@ -177,7 +177,7 @@ export interface Afterwards {
   readonly baseline?: Baseline | undefined;
 }
 
-/** The parts of a scenario that `learn()` needs. @internal */
+/** The parts of a scenario that `learn()` needs. */
 export type Learner = Pick<Scenario, 'name' | 'system' | 'learnt'>;
 
 /** Draws the operations of one client. */
@@ -317,7 +317,7 @@ export interface ScenarioPlan {
   readonly seeks?: {
     readonly property: string;
     readonly past: readonly string[];
-    /** If set, the plan has only calls of these. */ readonly functions?: readonly string[];
+    /** If set, the plan has only calls of these, after the first ones. */ readonly functions?: readonly string[];
   };
   /** The suspicions have learnt these habits from the baseline run. @internal */
   readonly habits?: Habits;

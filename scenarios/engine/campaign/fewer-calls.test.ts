@@ -34,7 +34,13 @@ async function errorOfShop(withoutOrder: number) {
       ...usual,
       draw(context) {
         const load = usual.draw(context);
-        return { ...load, operations: [{ waitUs: 1e6, op: { f: 'create' } }, ...load.operations] };
+        return {
+          ...load,
+          operations: [
+            ...['ping', 'ping', 'create'].map((f) => ({ waitUs: 1e6, op: { f } })),
+            ...load.operations,
+          ],
+        };
       },
     },
   });

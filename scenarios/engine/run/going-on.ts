@@ -17,6 +17,7 @@ export type Ending = Pick<
 
 /** The rules of a final check that gets no response. */
 const NO_RESPONSE = ['could-not-run', 'no-end'];
+const FIRST_CALLS = 2;
 const HANGS = ['calls-end', 'calls-recover'];
 
 /** Whether the runs of this scenario's campaigns go on past their findings. */
@@ -67,16 +68,16 @@ export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): Scenari
   return { ...plan, clients, seeks };
 }
 
-/** The calls keep about their times, because errors do not count while the programs start. */
+/** Errors count only some time after the first success. So the first calls stay, and all keep their times. */
 function callsOf(
   functions: readonly string[],
   all: readonly PlannedOperation[],
 ): readonly PlannedOperation[] {
   const kept: PlannedOperation[] = [];
   let waitUs = 0;
-  for (const call of all) {
+  for (const [i, call] of all.entries()) {
     waitUs += call.waitUs;
-    if (!functions.includes(functionOf(call.op))) continue;
+    if (i >= FIRST_CALLS && !functions.includes(functionOf(call.op))) continue;
     kept.push({ ...call, waitUs });
     waitUs = 0;
   }

@@ -7,6 +7,7 @@ const ALL: readonly SeedKind[] = ['trials', 'sweep', 'delays', 'faults'];
 const offerOf = (trials: number, sweep: number, kinds = ALL): Offer => ({
   kinds,
   hasLeakRounds: false,
+  wideBatches: () => 1,
   batches: (kind) => (kind === 'trials' ? trials : sweep),
 });
 const dealt = (offer: Offer, first: number, seeds: number) =>
@@ -15,7 +16,7 @@ const dealt = (offer: Offer, first: number, seeds: number) =>
 test('seed 1 makes the first trials, and does not wait for the sweep', () => {
   const batches: Offer['batches'] = (kind) =>
     kind === 'trials' ? 9 : expect.fail('it has asked for the sweep');
-  expect(deal(1, { kinds: ALL, hasLeakRounds: true, batches })).toEqual({
+  expect(deal(1, { ...offerOf(9, 9), batches })).toEqual({
     kind: 'trials',
     index: 0,
     pass: 0,
@@ -28,6 +29,11 @@ test.each([
     'long lists',
     offerOf(40, 20),
     'trials sweep trials delays trials trials faults trials sweep trials sweep',
+  ],
+  [
+    'many pairs',
+    { ...offerOf(40, 20), wideBatches: () => 5 },
+    'trials sweep trials trials trials trials delays faults sweep trials sweep trials',
   ],
   ['short lists', offerOf(1, 1), 'trials sweep delays faults'],
   ['no trials', offerOf(0, 2), 'delays sweep faults sweep faults delays sweep faults faults'],

@@ -15,8 +15,8 @@ type ListedKind = (typeof LISTED)[number];
 export type SeedKind = ListedKind | 'delays' | 'faults';
 
 /**
- * A batch has about so many events, which take half a minute in a large application. So an interruption loses
- * little. A limit in time would give each machine other seeds.
+ * A batch has about so many events, which take about a minute in a large application. So an interruption
+ * loses little. A limit in time would give each machine other seeds.
  */
 export const SEED_EVENTS = 30_000;
 
@@ -29,6 +29,8 @@ export interface Offer {
    * The number of batches of a list; 0: it is empty. Runs may have to learn it, so seed 1 asks for little.
    */
   batches(kind: ListedKind): number;
+  /** How many of the batches of trials give pairs their first trial. */
+  wideBatches(): number;
 }
 
 /** Which experiments of its kind a seed makes. */
@@ -116,8 +118,10 @@ class SeedOrder {
     const { first, later } = kinds.includes('trials') ? ROUNDS.withTrials : ROUNDS.withoutTrials;
     for (const kind of [...kinds, 'leaks'] as const) this.#counts.set(kind, [0]);
     this.#round = later.map((slot) => slotAmong(kinds, slot));
+    const round = first.map((slot) => slotAmong(kinds, slot));
     this.#open(
-      first.map((slot) => slotAmong(kinds, slot)),
+      goingWide(round, kinds.includes('trials') ? offer.wideBatches() : 0),
+      round,
       kinds,
       offer.hasLeakRounds,
     );
@@ -127,13 +131,18 @@ class SeedOrder {
    * A list that has ended gives its seeds to the other list. From the second round on it keeps one seed of
    * each round, because the other list may be very long.
    */
-  #open(round: readonly Slot[], kinds: readonly SeedKind[], hasLeakRounds: boolean): void {
+  #open(
+    firstRound: readonly Slot[],
+    round: readonly Slot[],
+    kinds: readonly SeedKind[],
+    hasLeakRounds: boolean,
+  ): void {
     const lacksLeaks = (): boolean =>
       hasLeakRounds && this.countBefore(this.opening.length + 1, 'leaks') === 0;
     const isLeft = (kind: SeedKind): boolean =>
       this.#listTurns(kind, this.opening.length + 1) < (this.#batches.get(kind) ?? 1);
     for (let place = 0; kinds.some(isLeft) || lacksLeaks(); place += 1) {
-      const slot = round[place % round.length];
+      const slot = firstRound[place] ?? round[place % round.length];
       assert(slot !== undefined);
       const keepsSeed = place >= round.length && round.indexOf(slot) === place % round.length;
       const hasEnded = this.#batches.has(kindOf(slot)) && !isLeft(kindOf(slot));
@@ -199,6 +208,13 @@ class SeedOrder {
   #repeatsOf(kind: SeedKind): number {
     return (this.#batches.get(kind) ?? 0) > PROMISING ? PROMISING : 0;
   }
+}
+
+/** The first trials of pairs find the most. So they come before all that follows the first sweep. */
+function goingWide(round: readonly Slot[], wideBatches: number): readonly Slot[] {
+  const wide = round.flatMap((slot, place) => (slot === 'trials' ? [place] : [])).slice(0, wideBatches);
+  const isEarly = (place: number): boolean => place < 2 || wide.includes(place);
+  return [...round.filter((_, place) => isEarly(place)), ...round.filter((_, place) => !isEarly(place))];
 }
 
 /**

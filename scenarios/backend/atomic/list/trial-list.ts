@@ -36,6 +36,7 @@ export function trialExperiment(
   return {
     kind: 'trials',
     batches: (context) => listOf(context, 0).length,
+    wideBatches: (context) => listOf(context, 0).wideBatches,
     plan: (_, { index, pass }, context) => listOf(context, pass).planOf(index, listOf(context, 0).length),
     listed: (context) => listOf(context, 0).counters,
   };
@@ -70,6 +71,10 @@ class TrialList {
   /** If the survey has ended early, one seed makes the same walk and reports why. */
   get length(): number {
     return this.#survey.whyNone === undefined ? this.#batches.length : 1;
+  }
+
+  get wideBatches(): number {
+    return this.#batches.filter((batch) => batch.some(({ depth }) => depth !== 'all')).length;
   }
 
   /** @param length the number of seeds that the list gets. A later pass may have more batches, or fewer */

@@ -31,7 +31,8 @@ const form: BodyFormat = {
 
 /** A message follows a byte that says whether it is compressed, and four with its length. */
 const PREFIX = 5;
-const [VARINT, WITH_LENGTH] = [0, 2];
+const VARINT = 0;
+const WITH_LENGTH = 2;
 
 /** Protocol Buffers send no names, so a field is named by its number. Only numbers and bytes are read. */
 const grpc: BodyFormat = {
@@ -74,8 +75,10 @@ function fieldsOfMessage(bytes: Buffer): Json {
     return value;
   };
   while (at < bytes.length) {
-    const [tag, value] = [varint(), varint()];
-    const [name, type] = [`#${tag >>> 3}`, tag & 7];
+    const tag = varint();
+    const value = varint();
+    const name = `#${tag >>> 3}`;
+    const type = tag & 7;
     if (name in fields || (type !== VARINT && type !== WITH_LENGTH) || !Number.isSafeInteger(value))
       return null;
     fields[name] = type === VARINT ? value : bytes.toString('latin1', at, (at += value));

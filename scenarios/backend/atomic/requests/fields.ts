@@ -45,7 +45,8 @@ export function labelOf(field: string, { route }: Request): string {
  * `segmentIds` do, and `userId` and `userName` do not.
  */
 export function areNamedAlike(field: string, request: Request, otherField: string, other: Request): boolean {
-  const [own, theirs] = [sortOf(field, request), sortOf(otherField, other)];
+  const own = sortOf(field, request);
+  const theirs = sortOf(otherField, other);
   const isSameKey = own.key === theirs.key || own.key === '' || theirs.key === '';
   return own.thing !== '' && own.thing === theirs.thing && isSameKey;
 }
@@ -158,9 +159,11 @@ function segmentsOf(route: string): readonly string[] {
 
 function rewrittenTarget(target: string, route: string, rewrite: Rewrite): string {
   const [path = '', search] = target.split(/\?(.*)/s);
-  const [parts, template] = [path.split('/'), segmentsOf(route)];
+  const parts = path.split('/');
+  const template = segmentsOf(route);
   const rewriteText = (name: string, text: string): string => {
-    const [value, changed] = [decoded(text), rewrite(name, decoded(text))];
+    const value = decoded(text);
+    const changed = rewrite(name, decoded(text));
     return changed === value ? text : encodeURIComponent(changed);
   };
   // The route of an OpenAPI document lacks the base path.

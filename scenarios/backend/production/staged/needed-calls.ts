@@ -32,7 +32,8 @@ export const MEAN_PAUSE_US = (PAUSE_US[0] + PAUSE_US[1]) / 2;
 /** A stage has so many times the calls that its step needed in the baseline run. */
 const PATIENCE = 6;
 /** The least and the most calls of one client in a stage. */
-const [CALLS_LEAST, CALLS_MAX] = [6, 60];
+const CALLS_LEAST = 6;
+const CALLS_MAX = 60;
 /** So many of the closest functions help to reach a step. */
 const RELATED_MAX = 4;
 /** The pauses between the tries of a check. Usual backoffs and circuit breakers need less than their sum. */

@@ -1,4 +1,5 @@
 /** Lists the stages of a run: for each pair the calls that lead to its step, and then a check. */
+import assert from 'node:assert';
 import type { BaselineCall } from '../baseline-calls.ts';
 import { START_US } from '../in-runs.ts';
 import { episodeOf, faultTimeOf, lastsUs, recoversUs, timeOf, type Draft, type Pair } from '../pairs.ts';
@@ -21,17 +22,19 @@ const START_SOONER = 4;
 
 /** @param drawNth which request of its step a usual pair hits */
 export function stagesOf(run: StagedRun, callers: Callers, drawNth: () => number): readonly StageDraft[] {
-  const [first, ...later] = [
+  const stages = [
     ...atStart(run.atStart, callers),
     ...opening(run, callers),
     ...run.usual.flatMap((pair) => usual(pair, drawNth(), callers)),
     ...run.repeated.flatMap((pair) => repeated(pair, callers)),
     ...run.recoveries.flatMap(([position, recovery]) => ofRecovery(position, recovery, callers)),
   ];
-  const calls = first!.calls.map((call, i, all) =>
+  const [first, ...later] = stages;
+  assert(first !== undefined, 'a run has a pair');
+  const calls = first.calls.map((call, i, all) =>
     all[i - 1]?.client === call.client ? call : { ...call, waitUs: call.waitUs + START_US },
   );
-  return [{ ...first!, calls, likelyUs: first!.likelyUs + START_US }, ...later];
+  return [{ ...first, calls, likelyUs: first.likelyUs + START_US }, ...later];
 }
 
 function check(pair: Pair, callers: Callers): StageDraft {
@@ -87,7 +90,8 @@ function opening({ rare, usual: others, recoveries }: StagedRun, callers: Caller
     rare.map((pair) => [baselineCallsUpTo(pair.step, baseline).at(-1), pair]),
   );
   const stages = replayed.map((call, i): StageDraft => {
-    const [before, pair] = [pairAt.get(replayed[i - 1]), pairAt.get(call)];
+    const before = pairAt.get(replayed[i - 1]);
+    const pair = pairAt.get(call);
     const waitUs = before === undefined ? 0 : faultTimeOf(before);
     const { client, name, fromUs, toUs } = call;
     return {

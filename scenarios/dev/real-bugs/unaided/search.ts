@@ -6,7 +6,7 @@ import { prepare, type Versions, withoutOwnChecks } from '../folders.ts';
 import type { UnaidedBug } from './list.ts';
 import { type Search, sighting } from './outcome.ts';
 
-/** `production()` takes turns with five kinds of runs. */
+/** The first five seeds of `production()` have each kind of run. */
 const BATCH_LEAST = 5;
 /** The mended version runs so many seeds more than the bad one needed. */
 const MORE_SEEDS = 20;
