@@ -41,14 +41,17 @@ test('the sweep stops a body that comes in parts, and finds a time limit that en
       faults: production(),
       properties: healthy(),
     });
-  // The third run of the sweep.
-  const { findings } = await inMacrotask(() =>
-    runSeed(download('./head-limit.mjs'), 7, { tellStory: false }),
+  const world = download('./head-limit.mjs');
+  const stopsBody = (one: number) =>
+    world.plan(one).world.episodes.some(({ fault }) => fault === 'stuck-answer');
+  const seed = await inMacrotask(() =>
+    Array.from({ length: world.lastSeed!() }, (_, i) => i + 1).find(stopsBody)!,
   );
+  const { findings } = await inMacrotask(() => runSeed(world, seed, { tellStory: false }));
   expect(findings).toMatchObject([{ property: 'calls-end' }]);
-  const { findings: none, touched } = await inMacrotask(() => runSeed(download('./whole-limit.mjs'), 7));
+  const { findings: none, touched } = await inMacrotask(() => runSeed(download('./whole-limit.mjs'), seed));
   expect([none, touched['stuck-answer']]).toEqual([[], 1]);
   // No change of the server could mend this client.
-  const plain = await inMacrotask(() => runSeed(download('./no-limit.mjs'), 7));
+  const plain = await inMacrotask(() => runSeed(download('./no-limit.mjs'), seed));
   expect([plain.findings, plain.touched['stuck-answer']]).toEqual([[], 0]);
 });

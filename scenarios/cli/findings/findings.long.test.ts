@@ -29,8 +29,8 @@ test('one run lists each mistake once, those that spoil data first', () => {
   installPackage(folder, 'express', 'ioredis', 'pg', '@electric-sql');
   expect(run('--until-covered').fresh).toEqual(
     [
-      /^data .*redis.set/,
       /^data .*INSERT/,
+      /^data .*redis.set/,
       /^crash .*new pg.Pool/,
       /^leak news.on/,
       /^defence club.mjs/,

@@ -35,8 +35,8 @@ test.each([
     { ...offerOf(40, 20), wideBatches: () => 5 },
     'trials sweep trials trials trials trials delays faults sweep trials sweep trials',
   ],
-  ['short lists', offerOf(1, 1), 'trials sweep delays faults'],
-  ['no trials', offerOf(0, 2), 'delays sweep faults sweep faults delays sweep faults faults'],
+  ['short lists', offerOf(1, 1), 'trials sweep faults delays faults faults'],
+  ['no trials', offerOf(0, 2), 'delays sweep faults sweep faults faults faults delays sweep'],
   ['faults of its own', offerOf(1, 0, ['trials', 'faults']), 'trials faults faults trials'],
   ['nothing but trials', offerOf(2, 0, ['trials']), 'trials trials trials'],
 ])('the first seeds of a scenario with %s', (_, offer, kinds) => {
@@ -76,7 +76,10 @@ describe.each([
         ),
       );
     expect(keysOf(last).size).toBe(trials + sweep + 2);
-    expect(keysOf(last - 1).size).toBe(trials + sweep + 1);
+    const faultsUpTo = (seeds: number) =>
+      dealt(offer, 1, seeds).filter(({ kind }) => kind === 'faults').length;
+    expect(faultsUpTo(last)).toBeGreaterThanOrEqual(3);
+    expect(keysOf(last - 1).size < trials + sweep + 2 || faultsUpTo(last - 1) < 3).toBe(true);
   });
 
   test('a list goes on batch by batch, and starts again after its end', () => {

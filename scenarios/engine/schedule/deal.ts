@@ -79,6 +79,9 @@ const ROUNDS = {
 const BLOCK = 100;
 const PROMISING = 4;
 
+/** Beside a sweep, the first seeds have so many runs with random faults. Each has other kinds of them. */
+const FAULT_SEEDS = 3;
+
 /** Costly rounds for leaks take only the second of each five turns, so that they delay no first trial. */
 const COSTLY_ROUNDS = { every: 5, first: 1 };
 
@@ -128,8 +131,8 @@ class SeedOrder {
   }
 
   /**
-   * A list that has ended gives its seeds to the other list. From the second round on it keeps one seed of
-   * each round, because the other list may be very long.
+   * A list that has ended gives its seeds to the other list, and then to random faults. From the second round
+   * on it keeps one seed of each round, because the other list may be very long.
    */
   #open(
     firstRound: readonly Slot[],
@@ -139,15 +142,21 @@ class SeedOrder {
   ): void {
     const lacksLeaks = (): boolean =>
       hasLeakRounds && this.countBefore(this.opening.length + 1, 'leaks') === 0;
+    const least = (kind: SeedKind): number =>
+      kind === 'faults' && kinds.includes('sweep') ? FAULT_SEEDS : 1;
     const isLeft = (kind: SeedKind): boolean =>
-      this.#listTurns(kind, this.opening.length + 1) < (this.#batches.get(kind) ?? 1);
+      this.#listTurns(kind, this.opening.length + 1) < (this.#batches.get(kind) ?? least(kind));
+    const takers = ([...LISTED, 'faults'] as const).filter((kind) => kinds.includes(kind));
     for (let place = 0; kinds.some(isLeft) || lacksLeaks(); place += 1) {
       const slot = firstRound[place] ?? round[place % round.length];
       assert(slot !== undefined);
       const keepsSeed = place >= round.length && round.indexOf(slot) === place % round.length;
       const hasEnded = this.#batches.has(kindOf(slot)) && !isLeft(kindOf(slot));
-      const taker = hasEnded && !keepsSeed ? LISTED.find((one) => kinds.includes(one) && isLeft(one)) : slot;
-      if (taker !== undefined) this.#add(taker);
+      const taker = hasEnded && !keepsSeed ? takers.find(isLeft) : slot;
+      // Some leaks show only after faults.
+      const isSecondFault = taker === 'faults' && this.countBefore(this.opening.length + 1, 'faults') === 1;
+      if (taker !== undefined)
+        this.#add(isSecondFault && kinds.includes('sweep') ? 'faults and leaks' : taker);
     }
   }
 
