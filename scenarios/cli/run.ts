@@ -208,14 +208,23 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
   const known = await readKnown();
-  const selected = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, watchdogMs);
+  const { json, color } = args;
+  // The header needs the scenarios, and those of a large application take seconds to load.
+  const outlet = wordsOutlet({ reporters, json, color });
+  outlet.redraw('stormglass · loading the scenarios');
+  const selected = await selectScenarios(
+    args.names ?? [],
+    args.scenario,
+    config,
+    acquireWorker,
+    watchdogMs,
+  ).finally(() => outlet.redraw(''));
   const scenarios = selected.map((one) => withIgnored(one, args.ignore, config));
   const runsPrograms = scenarios.some(({ ofPrograms }) => ofPrograms === true);
   const workers = givenWorkers ?? config.config.workers ?? usualWorkers(runsPrograms);
   const { index, of } = asked.shard;
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
   const files = asksForFiles(reporters, args.out);
-  const { json, color } = args;
   const plan = { reporters, out, files, json, color, resultName };
   // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
   const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
