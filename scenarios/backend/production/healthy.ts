@@ -118,7 +118,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     name: keyof typeof names,
     make: (exceptions: { except: readonly string[] }) => Property,
   ): Property[] => (options[name] === false ? [] : [make({ except: exceptionsOf(name, options[name]) })]);
-  const [first, ...others] = [
+  const checks = [
     ...check('hangs', (exceptions) => callsEnd(exceptions, withinUs)),
     ...check('recovery', (exceptions) => callsRecover(exceptions, withinUs)),
     ...check('leaks', noLeaks),
@@ -126,6 +126,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     ...check('hangs', (exceptions) => handlersEnd(exceptions, withinUs)),
     ...warning('background', (rules) => backgroundResumes(rules, withinUs)),
   ];
+  const [first, ...others] = checks;
   const later = {
     withinUs,
     findsLeaks: options.leaks !== false,
