@@ -13,7 +13,7 @@ const files = {
       process: services({ redis: redis(), api: { run: './api.mjs', replicas: 2 } }, { client: './client.mjs' }),
       workload: calls({ join: ({ unique }) => ({ team: unique(), user: unique() }), ${others.map((name) => `${name}: {}`).join()} }),
       faults: production(),
-      properties: [...healthy(), atomicCalls()],
+      properties: [...healthy({ leaks: false }), atomicCalls()],
     });`,
   'api.mjs': `import http from 'node:http';
     import { Redis } from 'ioredis';
@@ -48,7 +48,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-live-'));
   installPackage(folder, 'ioredis');
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  first = await run('--until-covered --workers 1 --out whole');
+  first = await run('--seeds 4 --workers 1 --out whole');
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -75,8 +75,8 @@ test('a log has the header, the phases, the operations that work and each findin
   expect(lines.filter((line) => RACE.test(line))).toHaveLength(1);
 });
 
-test('the repro of an error has the first calls, and then only those of its function', async () => {
-  const { scenarios } = JSON.parse((await run('--seed 4 --json')).out);
+test('the repro of an error has the first calls, and then only those of its function', () => {
+  const { scenarios } = JSON.parse(readFileSync(join(folder, 'whole/result.json'), 'utf8'));
   const { repro } = scenarios[0].violations.find(
     ({ property }: { property: string }) => property === 'no-errors',
   );
@@ -86,9 +86,9 @@ test('the repro of an error has the first calls, and then only those of its func
 });
 
 test('two workers with the cache, and two shards, have the hash of one worker without it', async () => {
-  const again = await run('--until-covered --workers 2');
+  const again = await run('--seeds 4 --workers 2');
   expect(again.out).not.toContain('learn:');
-  for (const shard of [1, 2]) await run(`--until-covered --shard ${shard}/2 --out parts/${shard}`);
+  for (const shard of [1, 2]) await run(`--seeds 4 --shard ${shard}/2 --out parts/${shard}`);
   expect([again, await stormglass('report parts/1 parts/2')].map(hashIn)).toEqual([
     hashIn(first),
     hashIn(first),

@@ -64,7 +64,7 @@ function site(): Scenario {
 
 const routeIn = (text: string) => text.split('/')[1];
 
-test('a check without a unique index and a read without a lock come first, and no pair is dropped', async () => {
+test('a check without a unique index and a read without a lock come first, and get short repros', async () => {
   const world = site();
   const { subjects } = taskOf(await inMacrotask(() => world.plan(1))) as TaskOf<'subjects'>;
   const wide = subjects.slice(0, names.length);
@@ -79,10 +79,8 @@ test('a check without a unique index and a read without a lock come first, and n
   expect(deep.map(({ name, depth }) => [routeIn(name), depth]).sort()).toEqual(
     names.map((name) => [name, 'all']),
   );
-});
 
-test('a repro has only the earlier calls that its trial needs, and shows the race again', async () => {
-  const world = site();
+  // A repro has only the earlier calls that its trial needs, and shows the race again.
   const { runs } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
   const found = runs!.map(({ plan, result }) => {
     const { walk } = taskOf(plan) as TaskOf<'trial'>;
