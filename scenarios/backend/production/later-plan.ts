@@ -38,12 +38,12 @@ export function laterCalls(options: LaterOptions): Planner {
 /** The first client goes on with rounds of calls and rest. */
 const leakRounds: Experiment = {
   kind: 'leaks',
-  plan(plan, { isOptional = false }, context) {
+  plan(plan, turn, context) {
     const [first, ...others] = plan.clients;
     if (first?.afterwards === undefined) return plan;
     const { working, eventsPerCall } = baselineOf(context);
     const isCostly = ROUND_CALLS_LEAST * working.length * eventsPerCall > SEED_EVENTS / 2;
-    if (isCostly && isOptional) return plan;
+    if (isCostly && turn.leakRounds === 'if cheap') return plan;
     const functions = functionsOf(plan, context, 0, TRIES_MAX + ROUND_CALLS);
     const afterwards = { ...first.afterwards, functions, hasRounds: true };
     return { ...plan, clients: [{ ...first, afterwards }, ...others] };

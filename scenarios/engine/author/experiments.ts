@@ -1,5 +1,6 @@
 /** Faults and properties offer experiments. This makes the plan of the one that a seed is dealt. */
 import assert from 'node:assert';
+import type { Property } from '../../../properties/property.ts';
 import { addCounters, type Counters } from '../../../reports/result/counters.ts';
 import { deal, lastSeedOf, type Dealt, type Offer, type SeedKind, type Turn } from '../schedule/deal.ts';
 import type { Scenario, ScenarioPlan } from './scenario.ts';
@@ -10,7 +11,7 @@ export interface PlanContext {
   readonly drawn: (seed: number) => ScenarioPlan;
 }
 
-/** One way to test a system. What it must know of the system first, it gets from `learn()`. */
+/** One way to test a system. It gets the facts that it needs from `learn()`. */
 export interface Experiment {
   /** `leaks` gets no seeds of its own. It changes the plans of some others. */
   readonly kind: SeedKind | 'leaks';
@@ -51,8 +52,8 @@ export class Experiments {
   }
 
   planOf(seed: number): ScenarioPlan {
-    const offer = this.#offer();
     if (this.#offered.length === 0) return this.#amended(this.#context.drawn(seed));
+    const offer = this.#offer();
     const dealt = deal(seed, offer);
     const plan = this.#planFor(seed, dealt);
     if (offer.kinds.length === 1 && !offer.kinds.includes('trials')) return plan;
@@ -77,8 +78,10 @@ export class Experiments {
   #offer(): Offer {
     const { faults, properties } = this.#context.scenario;
     const kinds = new Set(this.#offered.flatMap(({ kind }) => (kind === 'leaks' ? [] : [kind])));
-    // Each scenario has the property `process-alive`.
-    const hasOnlyTrials = kinds.has('trials') && faults.length === 0 && properties.length === 2;
+    // Every scenario has `process-alive`, and trials check it, too.
+    const needsNoLoad = (one: Property & Planner): boolean =>
+      one.id === 'process-alive' || one.experiments?.some(({ kind }) => kind === 'trials') === true;
+    const hasOnlyTrials = kinds.has('trials') && faults.length === 0 && properties.every(needsNoLoad);
     if (!hasOnlyTrials) kinds.add('faults');
     return {
       kinds: [...kinds],
@@ -106,9 +109,7 @@ export class Experiments {
     const [only] = this.#planners.flatMap((one) => one.onlyPlan?.(context) ?? []);
     if (only !== undefined) return only;
     const plan = this.#amended(planned(dealt.kind, dealt, context.drawn(seed)));
-    return dealt.leakRounds === undefined
-      ? plan
-      : planned('leaks', { ...dealt, isOptional: dealt.leakRounds === 'if cheap' }, plan);
+    return dealt.leakRounds === undefined ? plan : planned('leaks', dealt, plan);
   }
 
   #amended(plan: ScenarioPlan): ScenarioPlan {

@@ -61,7 +61,7 @@ export interface RunOptions {
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
   /** Gets the script of a steered world. @internal */
   readonly onSteered?: (steered: SteeredWorld) => void;
-  /** Gets the result so far of a seed of trials, each time that it has a new finding. @internal */
+  /** Gets the result so far of a seed that has a new finding, and has not ended. @internal */
   readonly onFinding?: (soFar: SeedResult) => void;
   /** Stop after this event, and do not judge the history. */
   readonly until?: number;

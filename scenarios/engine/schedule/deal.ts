@@ -41,14 +41,12 @@ export interface Turn {
   readonly pass: number;
   /** The seed repeats one of the most promising batches, out of turn. */
   readonly isRepeat: boolean;
-  /** Rounds for leaks may skip this turn if they cost much. */
-  readonly isOptional?: boolean;
+  /** Whether the run ends with rounds that show leaks. */
+  readonly leakRounds?: 'always' | 'if cheap';
 }
 
 export interface Dealt extends Turn {
   readonly kind: SeedKind;
-  /** Whether the run ends with rounds that show leaks. */
-  readonly leakRounds?: 'always' | 'if cheap';
   /** Seeds 1 to this one try each kind and each batch. Undefined: this seed has not waited to learn that. */
   readonly lastSeed?: number;
 }
@@ -79,8 +77,11 @@ const ROUNDS = {
 const BLOCK = 100;
 const PROMISING = 4;
 
-/** Beside a sweep, the first seeds have so many runs with random faults. Each has other kinds of them. */
+/** Beside a sweep, the opening has so many runs with random faults. Each has other kinds of them. */
 const FAULT_SEEDS = 3;
+
+/** The first of these that still needs seeds gets those of a list that has ended. */
+const TAKERS = [...LISTED, 'faults'] as const;
 
 /** Costly rounds for leaks take only the second of each five turns, so that they delay no first trial. */
 const COSTLY_ROUNDS = { every: 5, first: 1 };
@@ -111,7 +112,7 @@ class SeedOrder {
   /** For each kind: how many seeds of the opening have it, up to each place. */
   readonly #counts = new Map<Counted, number[]>();
   readonly #round: readonly Slot[];
-  readonly #batches: ReadonlyMap<SeedKind, number>;
+  readonly #batches: ReadonlyMap<Counted, number>;
 
   constructor(offer: Offer) {
     // The sweep goes first: another worker is likely to be learning the trials.
@@ -119,48 +120,41 @@ class SeedOrder {
     this.#batches = new Map(listed.map((kind) => [kind, offer.batches(kind)]));
     const kinds = offer.kinds.filter((kind) => this.#batches.get(kind) !== 0);
     const { first, later } = kinds.includes('trials') ? ROUNDS.withTrials : ROUNDS.withoutTrials;
-    for (const kind of [...kinds, 'leaks'] as const) this.#counts.set(kind, [0]);
-    this.#round = later.map((slot) => slotAmong(kinds, slot));
-    const round = first.map((slot) => slotAmong(kinds, slot));
-    this.#open(
-      goingWide(round, kinds.includes('trials') ? offer.wideBatches() : 0),
-      round,
-      kinds,
-      offer.hasLeakRounds,
+    const usual = (kind: SeedKind): number =>
+      kind === 'faults' && kinds.includes('sweep') ? FAULT_SEEDS : 1;
+    const needs = new Map<Counted, number>(
+      kinds.map((kind) => [kind, this.#batches.get(kind) ?? usual(kind)]),
     );
+    needs.set('leaks', Number(offer.hasLeakRounds));
+    const round = first.map((slot) => slotAmong(kinds, slot));
+    this.#round = later.map((slot) => slotAmong(kinds, slot));
+    this.#open(goingWide(round, kinds.includes('trials') ? offer.wideBatches() : 0), round, needs);
   }
 
   /**
-   * A list that has ended gives its seeds to the other list, and then to random faults. From the second round
-   * on it keeps one seed of each round, because the other list may be very long.
+   * Adds seeds until each kind has as many as it needs. A list that has ended gives its seeds to the other
+   * list, and then to random faults.
    */
-  #open(
-    firstRound: readonly Slot[],
-    round: readonly Slot[],
-    kinds: readonly SeedKind[],
-    hasLeakRounds: boolean,
-  ): void {
-    const lacksLeaks = (): boolean =>
-      hasLeakRounds && this.countBefore(this.opening.length + 1, 'leaks') === 0;
-    const least = (kind: SeedKind): number =>
-      kind === 'faults' && kinds.includes('sweep') ? FAULT_SEEDS : 1;
-    const isLeft = (kind: SeedKind): boolean =>
-      this.#listTurns(kind, this.opening.length + 1) < (this.#batches.get(kind) ?? least(kind));
-    const takers = ([...LISTED, 'faults'] as const).filter((kind) => kinds.includes(kind));
-    for (let place = 0; kinds.some(isLeft) || lacksLeaks(); place += 1) {
+  #open(firstRound: readonly Slot[], round: readonly Slot[], needs: ReadonlyMap<Counted, number>): void {
+    for (const kind of needs.keys()) this.#counts.set(kind, [0]);
+    const lacks = (kind: Counted): boolean =>
+      this.#listTurns(kind, this.opening.length + 1) < (needs.get(kind) ?? 0);
+    for (let place = 0; [...needs.keys()].some(lacks); place += 1) {
       const slot = firstRound[place] ?? round[place % round.length];
       assert(slot !== undefined);
-      const keepsSeed = place >= round.length && round.indexOf(slot) === place % round.length;
-      const hasEnded = this.#batches.has(kindOf(slot)) && !isLeft(kindOf(slot));
-      const taker = hasEnded && !keepsSeed ? takers.find(isLeft) : slot;
-      // Some leaks show only after faults.
-      const isSecondFault = taker === 'faults' && this.countBefore(this.opening.length + 1, 'faults') === 1;
-      if (taker !== undefined)
-        this.#add(isSecondFault && kinds.includes('sweep') ? 'faults and leaks' : taker);
+      const hasEnded = this.#batches.has(kindOf(slot)) && !lacks(kindOf(slot));
+      // The other list may be so long that a nightly job would never see this one again.
+      const keepsSeed = this.opening.length >= BLOCK && round.indexOf(slot) === place % round.length;
+      const taker = hasEnded && !keepsSeed ? TAKERS.find(lacks) : slot;
+      if (taker !== undefined) this.#add(taker);
     }
   }
 
-  #add(slot: Slot): void {
+  #add(given: Slot): void {
+    const { length } = this.opening;
+    // Some leaks show only after faults.
+    const isSecondFault = given === 'faults' && this.countBefore(length + 1, 'faults') === 1;
+    const slot = isSecondFault && this.#counts.has('sweep') ? 'faults and leaks' : given;
     this.opening.push(slot);
     for (const [kind, counts] of this.#counts) counts.push((counts.at(-1) ?? 0) + Number(has(slot, kind)));
   }
@@ -185,7 +179,7 @@ class SeedOrder {
     );
   }
 
-  leakRoundsOf(seed: number): NonNullable<Dealt['leakRounds']> {
+  leakRoundsOf(seed: number): NonNullable<Turn['leakRounds']> {
     const turn = this.countBefore(seed, 'leaks');
     const isOnlyOfOpening = turn === 0 && this.countBefore(this.opening.length + 1, 'leaks') <= 1;
     return isOnlyOfOpening || turn % COSTLY_ROUNDS.every === COSTLY_ROUNDS.first ? 'always' : 'if cheap';
@@ -201,7 +195,7 @@ class SeedOrder {
   }
 
   /** The lower seeds of a kind, without the repeats. */
-  #listTurns(kind: SeedKind, seed: number): number {
+  #listTurns(kind: Counted, seed: number): number {
     const turns = this.countBefore(seed, kind);
     if (seed <= BLOCK) return turns;
     const repeats = this.#repeatsOf(kind);
@@ -209,12 +203,12 @@ class SeedOrder {
     return turns - wholeBlocks * repeats - Math.min(repeats, this.#turnsInBlock(kind, seed));
   }
 
-  #turnsInBlock(kind: SeedKind, seed: number): number {
+  #turnsInBlock(kind: Counted, seed: number): number {
     return this.countBefore(seed, kind) - this.countBefore(seed - ((seed - 1) % BLOCK), kind);
   }
 
   /** A short list comes round often enough by itself. */
-  #repeatsOf(kind: SeedKind): number {
+  #repeatsOf(kind: Counted): number {
     return (this.#batches.get(kind) ?? 0) > PROMISING ? PROMISING : 0;
   }
 }
