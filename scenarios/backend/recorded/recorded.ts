@@ -123,7 +123,7 @@ function workloadOf({ to, journeys, variables, counters }: Replay, options: Reco
   const requests = sum(journeys, ({ steps }) => steps.length);
   const { thinkMs = THINK_MS * Math.ceil(requests / journeys.length), perSecond } = options;
   const workload = calls(Object.fromEntries(draws), perSecond === undefined ? { thinkMs } : { perSecond });
-  return { ...workload, counters, hasLongCalls: requests > MANY_REQUESTS };
+  return { ...workload, counters, hasLongCalls: requests > MANY_REQUESTS, requestsPerRound: requests };
 }
 
 function entranceOf({ services = [] }: System, place: string): string {

@@ -26,6 +26,9 @@ export function lazyWorkload(
     get hasLongCalls() {
       return made?.hasLongCalls;
     },
+    get requestsPerRound() {
+      return made?.requestsPerRound;
+    },
     ...(hasRoutes && { drawRoute }),
     draw: (context) => workload().draw(context),
   };

@@ -195,6 +195,8 @@ export interface Workload {
    * Known after the first draw. @internal
    */
   readonly hasLongCalls?: boolean | undefined;
+  /** Only for journeys: the requests of one call of each. Known after the first draw. @internal */
+  readonly requestsPerRound?: number | undefined;
   draw(context: {
     readonly client: number;
     readonly clients: number;

@@ -42,6 +42,7 @@ export interface Visitor {
 
 const ROUNDS_LEAST = 5;
 const CALLS_LEAST = 40;
+const JOURNEYS = { requests: 80, roundsLeast: 2 };
 /** A later pass skips up to so many calls of each function, so that even `unique()` gives other values. */
 const SKIPPED_MAX = 7;
 const REQUESTS_PER_CALL_MAX = 200;
@@ -67,11 +68,7 @@ export function planWalk(workload: Workload, plan: ScenarioPlan, pass: number): 
   const random = streamOf(plan.world.seed, 'plan/walk');
   const shuffle = shuffler(() => random.below(1_000_000) / 1_000_000);
   const skipped = pass % (SKIPPED_MAX + 1);
-  // A long call makes its own things. Each fresh world repeats the walk, so that must be short.
-  const [rounds, callsAtFirst] =
-    workload.hasLongCalls === true
-      ? [2, 1]
-      : [Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, listed.length))), 2];
+  const { rounds, callsAtFirst } = lengthOfWalk(listed.length, workload.requestsPerRound);
   const each = Math.ceil(rounds / plan.clients.length) + 1 + skipped;
   const loads = plan.clients.map((_, client) =>
     byFunction(
@@ -91,6 +88,13 @@ export function planWalk(workload: Workload, plan: ScenarioPlan, pass: number): 
       return next.map(({ op }) => ({ client, op }));
     });
   }).flat();
+}
+
+/** A journey makes its own things, so few rounds will do. Each seed repeats the walk, so that must be short. */
+function lengthOfWalk(functions: number, requestsPerRound = 0): { rounds: number; callsAtFirst: number } {
+  const usual = Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, functions)));
+  const enough = Math.max(JOURNEYS.roundsLeast, Math.ceil(JOURNEYS.requests / requestsPerRound));
+  return enough < usual ? { rounds: enough, callsAtFirst: 1 } : { rounds: usual, callsAtFirst: 2 };
 }
 
 export function* walk(lab: Lab, calls: readonly PlannedCall[], visitor: Visitor): Script {
