@@ -47,7 +47,10 @@ export function tuneForPrograms(files: number): void {
   if (getEnvironmentData(IS_TUNED) !== true) return;
   // Each boot makes new shapes. With room for sixteen, V8 optimizes the same code again for as many boots.
   if (files === 1) setFlagsFromString('--max-valid-polymorphic-map-count=4');
-  if (files === MANY_FILES) optimizeLater();
+  if (files !== MANY_FILES) return;
+  optimizeLater();
+  // Each world leaves its programs as garbage. V8 would let the heap grow fourfold before it collects them.
+  setFlagsFromString('--heap-growing-percent=30');
 }
 
 /**

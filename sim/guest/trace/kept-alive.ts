@@ -4,7 +4,7 @@ import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
-import { isBuiltIn, isTraced, note } from './tracing.ts';
+import { isBuiltIn, isTraced, note, probeOf } from './tracing.ts';
 
 /** Node's own fields of a timer. */
 interface Timeout {
@@ -21,7 +21,9 @@ const timers = perBoot(() => new Map<Timeout, Note<'keptAlive'>['timers'][number
 
 /** The program has set a timer. */
 export function rememberTimer(guest: Guest, timer: object, ms: unknown, repeats: boolean): void {
-  const mayLast = repeats || (typeof ms === 'number' && ms >= LONG_MS);
+  const isLong = repeats || (typeof ms === 'number' && ms >= LONG_MS);
+  // A script that steers a world sends no SIGTERM, and a pool sets a long timer for each query.
+  const mayLast = isLong && probeOf(guest) === undefined;
   if (isBuiltIn(guest) || !(timer as Timeout).hasRef()) return;
   if (!mayLast && supervisorOf(guest.ports)?.phase !== 'stopping') return;
   const { frames } = currentStack(guest, rememberTimer);

@@ -2,7 +2,8 @@
 
 /** Sizes are rounded up to this, so that a copy keeps its memory while a heap grows a little. */
 const STEP_BYTES = 1 << 18;
-const SPARE_BYTES_MAX = 1 << 28;
+/** A world that ends frees all its saved states at once. The next one may need few of them. */
+const SPARE_BYTES_MAX = 1 << 26;
 
 export class Copies {
   /** By size. */
