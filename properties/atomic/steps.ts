@@ -16,7 +16,7 @@ export interface Step {
   text: string;
   /** Its parameters, if its text does not have them. */
   readonly values: readonly string[];
-  /** What its server has said of it. */
+  /** The facts that its server has noted. */
   readonly facts: RequestFacts;
   readonly to: Role;
   readonly sender: number;
@@ -67,7 +67,7 @@ export interface HostRole {
 interface StepFields {
   /** Undefined: the request is chatter of a driver, or the use of a file. */
   readonly step: Step | undefined;
-  /** What its statement has changed, which may not be committed yet. */
+  /** The changes of its statement. They may not be committed yet. */
   changedAreas: readonly string[];
 }
 

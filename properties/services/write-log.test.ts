@@ -1,4 +1,4 @@
-/** What the log knows, as its three views show it. The notes are written by hand. */
+/** Tests the three views of the log. The notes are written by hand. */
 import { expect, test } from 'vitest';
 import type { KnownObservation, Observation } from '../../core/observe.ts';
 import { statingFacts } from '../../sim/servers/notes.test-support.ts';

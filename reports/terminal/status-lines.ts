@@ -1,4 +1,4 @@
-/** What a campaign of programs says before its first result. */
+/** The lines that a campaign of programs prints before its first result. */
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 

@@ -97,7 +97,7 @@ export function formatProgress(at: {
   readonly planned: number;
   readonly pace: Pace | null;
   readonly violations: number;
-  /** What a worker with programs is doing. */
+  /** The current activity of a worker with programs. */
   readonly activity?: string | null;
 }): string {
   if (at.activity != null) return clip(`  ▸ ${runsOf(at.done, at.planned)} · ${at.activity}`);

@@ -20,9 +20,9 @@ export class Progress {
   readonly #timer: NodeJS.Timeout;
   readonly #began = performance.now();
   #violations = 0;
-  /** Of the worker that has spoken last. */
+  /** The latest activity of any worker. */
   #activity: string | null = null;
-  /** What has been said once, with the number of its scenario. */
+  /** The keys of the lines that are printed only once. */
   readonly #said = new Set<string>();
 
   constructor(outlet: Outlet, names: readonly string[], perScenario: number, timeLimitMs = Infinity) {

@@ -46,7 +46,7 @@ export type Link = readonly [id: string, call: number, place: string | number];
 export interface Case<Party = unknown> {
   readonly start: Start;
   readonly parties: readonly Party[];
-  /** What the first party does alone. If it does not, the state is another one. */
+  /** The first party does this alone. Another result means that the state is wrong. */
   readonly expected: { readonly status: string; readonly writes: boolean };
   /** The system has settled when it has done nothing for so long. */
   readonly quietUs: number;

@@ -63,7 +63,7 @@ function dataOf(requests: readonly Request[]): Data {
   const itemsOf = ({ facts, used }: Request): readonly string[] => [
     ...(facts.touches ?? []).map(({ name }) => name),
     // The word before the first colon or digit is the kind of a key.
-    ...(facts.kind === 'command' ? used.map(({ key }) => /^[^:\d]*/.exec(key)![0]) : []),
+    ...(facts.kind === 'command' ? used.map(({ key }) => key.replace(/[:\d].*/s, '')) : []),
   ];
   return {
     used: new Set(requests.flatMap(itemsOf)),

@@ -1,4 +1,5 @@
 /** Lists the steps of a baseline run: each distinct route, statement, command and script. */
+import assert from 'node:assert';
 import { group } from 'd3-array';
 import { requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -76,8 +77,9 @@ function seenIn(system: System, record: RunRecord): readonly Seen[] {
     const taken = steps.hear(note, { node, at: atUs });
     const request = requests.get(taken?.request ?? '');
     if (taken === null || request === undefined || isOfBuiltIn(system, taken)) continue;
-    seen.push({ taken, request, atUs, streamsUs: 0 });
-    lastOn.set(taken.connection, seen.at(-1)!);
+    const latest = { taken, request, atUs, streamsUs: 0 };
+    seen.push(latest);
+    lastOn.set(taken.connection, latest);
   }
   return seen;
 }
@@ -90,7 +92,9 @@ function isOfBuiltIn({ services = [] }: System, { sender, call }: StepTaken): bo
 /** Answers are seen in the order in which they are sent, so the client's own one is the last of its call. */
 function firstWaitsIn(seen: readonly Seen[], { servers }: RunRecord): ReadonlySet<Seen> {
   const ofCalls = seen.filter(({ taken, request }) => taken.call !== null && request.isRoutine !== true);
-  const firsts = [...group(ofCalls, ({ taken }) => taken.call!.id).values()].map(([first]) => first!);
+  const firsts = [...group(ofCalls, ({ taken }) => taken.call?.id).values()].flatMap((own) =>
+    own.slice(0, 1),
+  );
   return new Set(firsts.filter(({ taken }) => taken.sender < servers));
 }
 
@@ -132,7 +136,10 @@ function stepOf(
 ): Omit<BaselineStep, 'isFirstWait'> {
   const writes = all.filter(({ taken }) => taken.effect === 'writes');
   const telling = writes.length > 0 ? writes : all;
-  const { taken, request, atUs } = telling[0]!;
+  const [first] = telling;
+  const lastUs = telling.at(-1)?.atUs;
+  assert(first !== undefined && lastUs !== undefined, 'the baseline run has taken the step');
+  const { taken, request, atUs } = first;
   const bySender = [...group(telling, (one) => one.taken.sender).values()];
   const recurs = bySender.some(({ length }) => length > AT_START_MAX);
   const place = request.within ?? request.place;
@@ -143,8 +150,8 @@ function stepOf(
     rows: all.reduce((most, one) => Math.max(most, one.taken.rows), 0),
     sender: taken.sender,
     server: taken.server,
-    gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
-    lastUs: telling.at(-1)!.atUs,
+    gapUs: recurs ? Math.ceil((lastUs - atUs) / (telling.length - 1)) : null,
+    lastUs,
     streamsUs: Math.min(...telling.map((one) => one.streamsUs)),
     calls: all.flatMap((one) => one.taken.call?.id ?? []),
     fullCalls: telling.flatMap((one) => one.taken.call?.id ?? []),

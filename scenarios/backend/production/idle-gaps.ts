@@ -39,15 +39,18 @@ export function idleLimitsOf(record: RunRecord): readonly number[] {
  */
 export function burstsUs(limitUs: number, delayUs: number, random: Random): readonly number[] {
   const bursts = [FIRST_US];
-  while (bursts.length <= RESTS)
-    bursts.push(bursts.at(-1)! + limitUs + random.between(0, SPREAD_IN_DELAYS * delayUs));
+  for (let atUs = FIRST_US; bursts.length <= RESTS;) {
+    atUs += limitUs + random.between(0, SPREAD_IN_DELAYS * delayUs);
+    bursts.push(atUs);
+  }
   return bursts;
 }
 
 /** The first calls of a client come at these times, and the others follow as planned. */
 export function withBursts(client: ClientPlan, bursts: readonly number[]): ClientPlan {
-  const operations = client.operations.map((planned, i) =>
-    i < bursts.length ? { ...planned, waitUs: 0, notBeforeUs: bursts[i]! } : planned,
-  );
+  const operations = client.operations.map((planned, i) => {
+    const notBeforeUs = bursts[i];
+    return notBeforeUs === undefined ? planned : { ...planned, waitUs: 0, notBeforeUs };
+  });
   return { ...client, operations };
 }

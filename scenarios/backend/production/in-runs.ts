@@ -21,8 +21,9 @@ export function inRuns<T>(
     const run = open.get(kind(item));
     if (run !== undefined && hasRoom([...run, item])) run.push(item);
     else {
-      runs.push([item]);
-      open.set(kind(item), runs.at(-1)!);
+      const next = [item];
+      runs.push(next);
+      open.set(kind(item), next);
     }
   }
   return runs;

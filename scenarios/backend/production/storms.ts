@@ -1,4 +1,5 @@
 /** The faults of `production()` that come at random times, and which of them share a run. */
+import assert from 'node:assert';
 import type { Random } from '../../../core/ports.ts';
 import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../../sim/faults.ts';
 import { lateAnswers, lostAnswers } from '../../../sim/nemesis/answers.ts';
@@ -44,7 +45,9 @@ function times(isLong: boolean): { readonly everyMs: Span; readonly lastMs: Span
 function isolations(only: Only, isLong: boolean): Nemesis {
   const target = (context: DrawContext): number => {
     const named = serversNamed(context, only);
-    return named[context.random.below(named.length)]!;
+    const host = named[context.random.below(named.length)];
+    assert(host !== undefined, 'a storm has a host to hit');
+    return host;
   };
   return storm({
     ...times(isLong),

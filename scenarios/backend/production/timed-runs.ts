@@ -22,7 +22,7 @@ const COMPANIONS_MAX = 2;
 export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
   const kind = (pair: Pair): string => (pair.step.gapUs === null ? 'start' : kindOf(pair));
   const hasRoom = (run: readonly Pair[]): boolean =>
-    (kind(run[0]!) === 'answer' || run.length <= RESTARTS_MAX) &&
+    (run.every((pair) => kind(pair) === 'answer') || run.length <= RESTARTS_MAX) &&
     run.reduce((us, each) => us + timeOf(each), START_US + END_US) <= weatherUs;
   return inRuns(pairs, kind, hasRoom);
 }
@@ -52,8 +52,9 @@ function firstPairUs(weatherUs: number): number {
 }
 
 export function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {
-  if (pairs[0]!.step.gapUs === null) return pairs.map((pair) => episodeOf(pair, 0));
-  const rarestFirst = pairs.toSorted((a, b) => b.step.gapUs! - a.step.gapUs!);
+  // The pairs of a run are of one kind, so all their steps recur, or none does.
+  if (pairs.some(({ step }) => step.gapUs === null)) return pairs.map((pair) => episodeOf(pair, 0));
+  const rarestFirst = pairs.toSorted((a, b) => (b.step.gapUs ?? 0) - (a.step.gapUs ?? 0));
   const again = Array.from({ length: REPEATS_MAX - 1 }, () =>
     rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
   );

@@ -31,7 +31,7 @@ export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSeco
   readonly variables?: { readonly [name: string]: string };
 }
 
-/** What the dry run has made of a file. It is plain data, which threads share. */
+/** The result of the dry run of a file. It is plain data, which threads share. */
 interface Replay extends Pick<JourneyCall, 'to'> {
   readonly journeys: readonly (Form & { readonly name: string })[];
   /** By their placeholders. */

@@ -40,7 +40,7 @@ export type SetUpOutcome =
   /** `data`: by the name of a host, serialized and compressed. `refusals`: the jobs went on after these. */
   | { readonly data: ReadonlyMap<string, Uint8Array>; readonly refusals: readonly Refusal[] };
 
-/** What the process of the set-up returns. Release 0.5.0 and older ones wrote it into the cache as it is. */
+/** The result of the set-up's process. Release 0.5.0 and older ones wrote it into the cache as it is. */
 export type SetUpResult = SetUpOutcome & {
   readonly reads: readonly Read[];
   /** The texts of the env files that jobs have read, by path. Older releases did not note them. */

@@ -1,4 +1,4 @@
-/** What a campaign says while it runs, and what its seeds depend on. `npm test` builds first. */
+/** Tests the live output of a campaign, and its hash. `npm test` builds first. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -287,7 +287,7 @@ export interface Scenario {
   relatedFunctions?(name: string): readonly string[];
   /** @deprecated Nothing reads it. Test doubles for release 0.5.0 may have it. @internal */
   readonly baselineRuns?: Map<string, unknown>;
-  /** What `learn()` has returned in this thread, by name. @internal */
+  /** The results of `learn()` in this thread, by name. @internal */
   readonly learnt?: Map<string, { readonly pass: number; readonly value: unknown }>;
   /**
    * Returns the whole plan of a seed: always the same for the same seed. With `production()`, `healthy()` or

@@ -213,7 +213,7 @@ class Campaign {
   readonly #bySeed: boolean;
   readonly #workers = new Set<RunWorker>();
   readonly #arrived = new Map<number, Arrival>();
-  /** What the seeds that are still running have sent so far. */
+  /** The results so far of the seeds that are still running. */
   readonly #unfinished = new Map<number, Arrival>();
   readonly #withoutStory: PendingStory[] = [];
   /**

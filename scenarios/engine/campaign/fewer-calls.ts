@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import type { Scenario } from '../author/scenario.ts';
-import { withSeeks } from '../run/going-on.ts';
+import { withSeeks } from '../run/seeking-plan.ts';
 import type { OwnRun, RunOptions, SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { inPhase } from '../schedule/phases.ts';

@@ -20,7 +20,7 @@ import { explainShrunk } from './explain-violation.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 import { newFindingsOf } from '../../../reports/result/findings.ts';
-import { withSeeks } from '../run/going-on.ts';
+import { withSeeks } from '../run/seeking-plan.ts';
 
 export interface ShrinkKindsOptions {
   /** The scenarios of the campaign by name. */

@@ -36,7 +36,7 @@ import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
 import { inPhase, onStatus } from '../schedule/phases.ts';
-import { withSeeks } from '../run/going-on.ts';
+import { withSeeks } from '../run/seeking-plan.ts';
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;

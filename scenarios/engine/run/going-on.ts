@@ -3,11 +3,11 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
-import type { PlannedOperation, Scenario, ScenarioPlan, System } from '../author/scenario.ts';
+import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { OwnRun, SeedResult } from './run-contract.ts';
-import { functionOf } from '../../../properties/services/health/calls.ts';
+import type { Seeks } from './seeking-plan.ts';
 
 /** The result of a run that ends at a finding differs from that of the whole run in these fields. */
 export type Ending = Pick<
@@ -17,7 +17,6 @@ export type Ending = Pick<
 
 /** The rules of a final check that gets no response. */
 const NO_RESPONSE = ['could-not-run', 'no-end'];
-const FIRST_CALLS = 2;
 const HANGS = ['calls-end', 'calls-recover'];
 
 /** Whether the runs of this scenario's campaigns go on past their findings. */
@@ -46,42 +45,6 @@ export function seeking(
     if (goesPast) onPast(finding);
     return goesPast;
   };
-}
-
-export type Seeks = NonNullable<ScenarioPlan['seeks']>;
-
-/** The plan of a seed, as the run of one of its findings has it. */
-export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): ScenarioPlan {
-  if (seeks === undefined) return plan;
-  const { functions } = seeks;
-  if (functions === undefined) return { ...plan, seeks };
-  const clients = plan.clients.map(({ afterwards, ...client }) => ({
-    ...client,
-    operations: callsOf(functions, client.operations),
-    ...(afterwards && {
-      afterwards: {
-        ...afterwards,
-        functions: afterwards.functions.filter(({ name }) => functions.includes(name)),
-      },
-    }),
-  }));
-  return { ...plan, clients, seeks };
-}
-
-/** Errors count only some time after the first success. So the first calls stay, and all keep their times. */
-function callsOf(
-  functions: readonly string[],
-  all: readonly PlannedOperation[],
-): readonly PlannedOperation[] {
-  const kept: PlannedOperation[] = [];
-  let waitUs = 0;
-  for (const [i, call] of all.entries()) {
-    waitUs += call.waitUs;
-    if (i >= FIRST_CALLS && !functions.includes(functionOf(call.op))) continue;
-    kept.push({ ...call, waitUs });
-    waitUs = 0;
-  }
-  return kept;
 }
 
 /** Keeps the first finding of each kind, and what a run that ended there would have come to. */

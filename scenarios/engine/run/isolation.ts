@@ -38,18 +38,18 @@ function firstRefused(record: RunRecord, begunBy: ReadonlySet<string>, { runUnti
   );
   let refused: Request | null = null;
   const onRefused = (id: string): void => void (refused ??= accepted.get(id) ?? null);
-  runTrial({ serializable: { begunBy, onRefused } }, () => runUntil(() => refused !== null));
+  runWith({ serializable: { begunBy, onRefused } }, () => runUntil(() => refused !== null));
   return refused;
 }
 
 function isGoneOneByOne(begunBy: ReadonlySet<string>, { message }: Finding, { judge }: Again): boolean {
-  const left = runTrial({ oneByOne: begunBy }, judge);
+  const left = runWith({ oneByOne: begunBy }, judge);
   if (left.length === 0 || left.includes(message)) return left.length === 0;
   // Other transactions may have made the same mistake.
-  return runTrial({ oneByOne: 'all' }, judge).length === 0;
+  return runWith({ oneByOne: 'all' }, judge).length === 0;
 }
 
-function runTrial<T>(trial: ServerOverrides, run: () => T): T {
+function runWith<T>(overrides: ServerOverrides, run: () => T): T {
   undoLatePatches();
-  return withOverrides(trial, run);
+  return withOverrides(overrides, run);
 }

@@ -20,7 +20,7 @@ export type SeedKind = ListedKind | 'delays' | 'faults';
  */
 export const SEED_EVENTS = 30_000;
 
-/** What a scenario has to try. */
+/** The experiments of a scenario. */
 export interface Offer {
   readonly kinds: readonly SeedKind[];
   /** Whether runs can end with rounds that show leaks. */

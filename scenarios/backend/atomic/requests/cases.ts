@@ -1,4 +1,4 @@
-/** What the kinds of trials share whose parties are requests. */
+/** Helpers for the kinds of trials whose parties are requests. */
 import assert from 'node:assert';
 import type { Shown } from '../../../../properties/atomic/findings.ts';
 import type { Outcome, Response, Side } from '../../../../properties/atomic/outcome.ts';

@@ -1,4 +1,4 @@
-/** What the survey has learnt about the operations of a scenario. */
+/** The operations of a scenario, as the survey has seen them. */
 import assert from 'node:assert';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';

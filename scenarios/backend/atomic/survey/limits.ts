@@ -12,7 +12,7 @@ import { sendAlone } from '../world/trial-run.ts';
 import { climb, laddersOf, sampleAtLimit, type Ladder } from './ladders.ts';
 
 export interface Wanted {
-  /** Of the operation. */
+  /** The name of the operation. */
   readonly name: string;
   readonly sample: Sample;
   readonly ladders: readonly Ladder[];

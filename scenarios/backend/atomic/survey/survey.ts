@@ -34,7 +34,7 @@ interface Draft extends Probes {
   readonly seen: readonly Seen[];
 }
 
-/** What the whole survey has shown. */
+/** The facts that hold for all operations. */
 interface System {
   readonly roles: Roles;
   readonly uniqueKeys: UniqueKeys;

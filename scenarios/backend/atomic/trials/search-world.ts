@@ -21,7 +21,7 @@ import { waitForPrograms, type Walked } from '../world/walk.ts';
 import { awaitNextSecond, performTrial, undo } from './restored-trial.ts';
 import { shortWalk, tracedCalls } from './short-walk.ts';
 
-/** What a world has done so far. It is the result of its lab from the start, because it may end any time. */
+/** The progress of a world. It is the result of its lab from the start, because it may end at any time. */
 export interface Searched {
   readonly progress: ReadonlyMap<Subject, Progress>;
   /** For each suspect, the calls of the walk that it seems to need. */
@@ -101,7 +101,7 @@ class RestoredTrials {
     return outcome;
   }
 
-  /** Of all trials with the start and the parties of this case, in any order of those. */
+  /** The outcomes of all trials with this start and these parties, in any order. */
   outcomesFrom({ start, parties }: Case): readonly Outcome[] {
     return [...this.#known.values()].flatMap(({ trial: { case: given }, outcome }) =>
       given.start === start && given.parties.every((party) => parties.includes(party)) ? [outcome] : [],

@@ -1,4 +1,5 @@
 /** Decides which calls lead to a step, and which show that the system has recovered. */
+import assert from 'node:assert';
 import { greatest, mean, rollup } from 'd3-array';
 import type { Random } from '../../../../core/ports.ts';
 import { oneOf } from '../../../../sim/distributions.ts';
@@ -48,7 +49,7 @@ export function leadTo({ fullCalls }: BaselineStep, { all }: BaselineCalls): Lea
     ({ name }) => name,
   );
   const [name, share = 0] = greatest(shares, ([, one]) => one) ?? [];
-  return share > 0 ? { name: name!, share } : undefined;
+  return name !== undefined && share > 0 ? { name, share } : undefined;
 }
 
 interface Lead {
@@ -75,7 +76,7 @@ export function callsToReach(step: BaselineStep, callers: Callers, times = 1): N
 
 /** A function that shares no stored data with others may still depend on any, through memory or a service. */
 function helpersOf(name: string, { related }: BaselineCalls): readonly string[] {
-  const closest = related.get(name)!.slice(0, RELATED_MAX);
+  const closest = related.get(name)?.slice(0, RELATED_MAX) ?? [];
   return closest.length > 0 ? closest : [...related.keys()];
 }
 
@@ -107,7 +108,7 @@ export function callsToCheck(step: BaselineStep, afterUs: number, { baseline, cl
   const apartUs = tookUs(name, baseline);
   const calls = callsOfEach(clients, waitsUs.length, (client, i) => ({
     name,
-    waitUs: waitsUs[i]! + client * apartUs,
+    waitUs: (waitsUs[i] ?? 0) + client * apartUs,
   }));
   return { calls, likelyUs: afterUs + clients * apartUs };
 }
@@ -116,7 +117,8 @@ export function callsToCheck(step: BaselineStep, afterUs: number, { baseline, cl
 export function baselineCallsUpTo(step: BaselineStep, baseline: BaselineCalls): readonly BaselineCall[] {
   const { all } = baseline;
   const at = all.findIndex(({ id }) => step.fullCalls.includes(id));
-  const last = all[at]!;
+  const last = all[at];
+  assert(last !== undefined, 'a call of the baseline run has led to the step');
   const names = [last.name, ...helpersOf(last.name, baseline)];
   return all.slice(0, at + 1).filter(({ name }) => names.includes(name));
 }

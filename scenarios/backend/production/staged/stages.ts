@@ -67,11 +67,12 @@ function ofRecovery(position: number, recovery: Recovery, callers: Callers): rea
 }
 
 function atStart(pairs: readonly Pair[], callers: Callers): readonly StageDraft[] {
-  if (pairs.length === 0) return [];
+  const [first] = pairs;
+  if (first === undefined) return [];
   const longestUs = pairs.reduce((us, one) => us + timeOf(one), 0);
   const { calls, likelyUs } = callsFor(Math.ceil(longestUs / START_SOONER), callers);
   const faults = pairs.map((pair) => episodeOf(pair, 0));
-  return [{ calls, likelyUs: START_SOONER * likelyUs, faults, isStart: true }, check(pairs[0]!, callers)];
+  return [{ calls, likelyUs: START_SOONER * likelyUs, faults, isStart: true }, check(first, callers)];
 }
 
 /**
