@@ -69,6 +69,7 @@ export function findTwice(
   beforeUs: number,
 ): readonly Found[] {
   const counted = log.writes.filter((one) => adds(one) && one.isSure && one.commit.at <= beforeUs);
+  const removals = log.writes.filter(({ kind, hasChanged }) => kind === 'removal' && hasChanged);
   return [...groupBy(counted, ({ step }) => step)].flatMap(([step, writes]) => {
     const inCall = perCall.includes(step)
       ? pairsIn(
@@ -77,11 +78,11 @@ export function findTwice(
         )
       : [];
     const ofValues = perValues.includes(step) ? pairsIn(writes, valuesOf) : [];
-    const repeats = inCall.filter((one) => isRepeat(log, one) && !isMixedUp(log, one));
+    const repeats = inCall.filter((one) => isRepeat(one, removals) && !isMixedUp(log, one));
     const unprovoked = repeats.find((one) => isUnprovoked(log, one));
     const pair =
       repeats.find((one) => !isUnprovoked(log, one) && !isRedelivery(log, one)) ??
-      ofValues.find((one) => isRepeat(log, one) && isDisturbed(log, one));
+      ofValues.find((one) => isRepeat(one, removals) && isDisturbed(log, one));
     return [
       ...(unprovoked === undefined ? [] : [foundOf(unprovoked, true)]),
       ...(pair === undefined ? [] : [foundOf(pair, false)]),
@@ -122,19 +123,14 @@ function pairsIn(writes: readonly Write[], keyOf: (write: Write) => string): rea
 }
 
 /** False if the receiver can recognise the repeat, or if a removal may have undone one of the two. */
-function isRepeat(log: CallLog, [first, second]: Pair): boolean {
+function isRepeat([first, second]: Pair, removals: readonly Write[]): boolean {
   if (first.idempotencyKey !== undefined && first.idempotencyKey === second.idempotencyKey) return false;
   const statuses = [first.request.status, second.request.status];
   if (!statuses.includes(null) && statuses[0] !== statuses[1]) return false;
   const isOfOthers = ({ isNamed, calls }: Write): boolean =>
     isNamed && ![...first.calls, ...second.calls].some((call) => calls.includes(call));
-  return !log.writes.some(
-    (one) =>
-      one.kind === 'removal' &&
-      one.hasChanged &&
-      one.target === first.target &&
-      one.commit.at >= first.commit.at &&
-      !isOfOthers(one),
+  return !removals.some(
+    (one) => one.target === first.target && one.commit.at >= first.commit.at && !isOfOthers(one),
   );
 }
 

@@ -178,6 +178,8 @@ export const repro = z.looseObject({
     trials: z
       .looseObject({ type: z.enum(['trial', 'subjects']), walk: z.array(z.looseObject({ client: count })) })
       .optional(),
+    /** Features that the simulator refuses, and that the programs do not need. */
+    harmlessRefusals: z.array(z.string()).optional(),
   }),
   /** The secrets that are masked in the plan and the configuration, by the JSON pointer of each text. */
   masks: z.record(z.string(), z.array(maskedSecret)).optional(),

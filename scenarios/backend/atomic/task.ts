@@ -65,8 +65,9 @@ export function quietPlan({ world, clients }: ScenarioPlan): ScenarioPlan {
   };
 }
 
-export function withTask({ world, configuration, clients, probes }: ScenarioPlan, task: Task): ScenarioPlan {
-  return { world, configuration, clients, ...(probes && { probes }), trials: task };
+export function withTask(plan: ScenarioPlan, task: Task): ScenarioPlan {
+  const { world, configuration, clients, harmlessRefusals } = plan;
+  return { world, configuration, clients, ...(harmlessRefusals && { harmlessRefusals }), trials: task };
 }
 
 export function taskOf(plan: ScenarioPlan): Task {

@@ -1,6 +1,7 @@
 /** A program may try a feature at its start, and do well without it. Its bugs are still found. */
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { makeRepro } from '../../engine/replay/repro-file.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { ScenarioSpec } from '../../index.ts';
@@ -25,11 +26,10 @@ const CLIENT = `import assert from 'node:assert';
     last = number;
   }`;
 
-/** The details of the violation, or the code and the message of the error. */
-function outcomeOf(app: string, spec: Partial<ScenarioSpec> = {}, job?: string): Promise<string> {
+function worldOf(app: string, spec: Partial<ScenarioSpec>, job?: string) {
   const from = folderWith({ 'app.cjs': app, 'client.mjs': CLIENT, 'job.cjs': job ?? '' });
   const setup = job === undefined ? [] : ['./job.cjs'];
-  const world = scenario({
+  return scenario({
     name: 'probes',
     clients: 1,
     durationMs: 4_000,
@@ -39,6 +39,11 @@ function outcomeOf(app: string, spec: Partial<ScenarioSpec> = {}, job?: string):
     properties: [],
     ...spec,
   });
+}
+
+/** The details of the violation, or the code and the message of the error. */
+function outcomeOf(app: string, spec: Partial<ScenarioSpec> = {}, job?: string): Promise<string> {
+  const world = worldOf(app, spec, job);
   return inMacrotask(() => runSeed(world, 1, { tellStory: false })).then(
     ({ findings: [found] }) => `${found?.message} ${found?.details?.join(' ')}`,
     ({ code, message }) => `${code} ${message}`,
@@ -96,4 +101,11 @@ test('the survey of atomicCalls() tells a probe from a feature that requests nee
   const trials = { faults: [], properties: [atomicCalls()] };
   expect(await outcomeOf(seats(ofNode), trials)).toMatch(/^Two requests GET \/ at once/);
   expect(await outcomeOf(seats('', ofNode), trials)).toMatch(/^UNSUPPORTED /);
+});
+
+test('the repro of a trial knows the probes, because a run with the usual load may fail', async () => {
+  const world = worldOf(seats(ofNode), { faults: [], properties: [atomicCalls()] });
+  const { plan, result } = (await inMacrotask(() => runSeed(world, 1))).runs![0]!;
+  const ref = { from: 'catalogue', name: 'probes', file: '', exportName: '' } as const;
+  expect(makeRepro(ref, result, plan, 0, true).plan.harmlessRefusals).toHaveLength(1);
 });

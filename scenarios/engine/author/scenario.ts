@@ -324,7 +324,7 @@ export interface ScenarioPlan {
   /** The suspicions have learnt these habits from the baseline run. @internal */
   readonly habits?: Habits;
   /** The refusals that the survey has met at its start, although all went well. @internal */
-  readonly probes?: readonly string[];
+  readonly harmlessRefusals?: readonly string[];
   /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */
   readonly trials?: object;
   /** Counts that the run begins with. A repro does not keep them. @internal */

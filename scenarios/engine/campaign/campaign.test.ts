@@ -388,16 +388,19 @@ describe('a campaign', () => {
     expect(tally).toMatchObject({ complete: false, interrupted: cause === 'Ctrl-C' });
   });
 
+  const hang = () => Promise.reject(new WorkerLost('silent', '', 0));
   test.each([
-    ['hangs', () => Promise.reject(new WorkerLost('silent', '', 0)), ['monotonic', 'process-alive'], 0],
+    ['hangs in another trial', hang, ['monotonic', 'process-alive'], 0],
+    ['hangs in a smaller run, whose plan no repro has', hang, ['monotonic'], 0],
     ['fails', async () => ({ type: 'failed', message: 'our fault', trace: '' }), ['monotonic'], 1],
-  ])('keeps the finding of a seed that then %s', async (_, end, properties, failures) => {
+  ])('keeps the finding of a seed that then %s', async (how, end, properties, failures) => {
     const worker = (): RunWorker => ({
       async ask(request, _ms, onPart) {
         if (request.type === 'plan') return { type: 'planned', plan: plan as never, seedEpoch: 1 };
         if (request.type !== 'run') return ledTo(5);
-        const { result, plan: own } = ran(request, true);
-        onPart!({ type: 'found', soFar: { ...result, runs: [{ plan: own!, result }] }, seedEpoch: 1 });
+        const { result, plan: drawn } = ran(request, true);
+        const own = { ...drawn!, ...(how.includes('trial') && { trials: { type: 'trial' } }) };
+        onPart!({ type: 'found', soFar: { ...result, runs: [{ plan: own, result }] }, seedEpoch: 1 });
         return (await end()) as Reply;
       },
       async stop() {},

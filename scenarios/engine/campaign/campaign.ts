@@ -161,6 +161,7 @@ type Arrival =
       readonly reply: Reply & { type: 'ran' };
       readonly ended: boolean;
       readonly verified: boolean;
+      readonly laterFailure?: Failure;
     }
   | (Failure & { readonly type: 'failed' });
 
@@ -322,7 +323,7 @@ class Campaign {
         if (!(error instanceof WorkerLost)) throw error;
         this.#workers.delete(worker);
         if (this.#leaving) return;
-        const arrival = await this.#runLostAgain(task, error);
+        const arrival = this.#endedRunOf(task) ?? (await this.#runLostAgain(task, error));
         if (arrival === null) return;
         this.#arrive(task, arrival);
         worker = this.#newWorker();
@@ -455,6 +456,12 @@ class Campaign {
     return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
   }
 
+  /** A seed without trials sends its findings when its run has ended. Only smaller runs follow. */
+  #endedRunOf(task: number): Arrival | undefined {
+    const soFar = this.#unfinished.get(task);
+    return soFar?.type === 'ran' && soFar.reply.plan?.trials === undefined ? soFar : undefined;
+  }
+
   /**
    * Runs the seed of a lost worker again in another worker. If the run ends this time, the machine was only
    * slow. Else `process-alive` is violated, at the last event that the second run reported. Null when the
@@ -503,10 +510,7 @@ class Campaign {
   #withUnfinished(task: number, arrival: Arrival): Arrival {
     const soFar = this.#unfinished.get(task);
     if (soFar?.type !== 'ran' || arrival.type === 'skipped') return arrival;
-    if (arrival.type === 'failed') {
-      this.#fail(this.#tallyOf(this.#scenario(task)), this.#seed(task), arrival);
-      return soFar;
-    }
+    if (arrival.type === 'failed') return { ...soFar, laterFailure: arrival };
     const { plan, result: endless } = arrival.reply;
     if (arrival.ended || plan === null) return arrival;
     const { findings, runs = [], ...rest } = soFar.reply.result;
@@ -582,6 +586,7 @@ class Campaign {
     else {
       const { plan, seedEpoch, difference } = arrival.reply;
       const result = { ...arrival.reply.result, findings: this.#findingsOf(task, arrival.reply.result) };
+      if (arrival.laterFailure !== undefined) this.#fail(tally, seed, arrival.laterFailure);
       if (arrival.verified) tally.verified += 1;
       if (difference !== null) {
         tally.troubled += 1;

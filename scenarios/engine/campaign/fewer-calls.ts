@@ -39,7 +39,8 @@ function smallerRun(scenario: Scenario, { plan, result }: OwnRun, options: RunOp
 }
 
 /**
- * A call may fail in another way for want of the other functions. Hosts and ids may differ, but no status.
+ * A call may fail in another way for want of the other functions. Hosts and ids may differ, but the status
+ * must be the same.
  */
 function errorOf({ id, message, details = [] }: Finding): string {
   const text = [message, ...details].join('\n');

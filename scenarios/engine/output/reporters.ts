@@ -6,9 +6,9 @@
  * | `terminal` | people                                 | standard output                |
  * | `junit`    | Jenkins, GitLab, most CI services      | `junit.xml` in `--out`         |
  * | `markdown` | job summaries, merge requests          | `summary.md` in `--out`        |
- * | `html`     | people: what failed, and why           | `report.html` in `--out`, and a page for each
- * violation in `runs` | | `github`   | annotations in the code                | standard output, as commands
- * | | `sarif`    | code scanning in pull requests         | `findings.sarif` in `--out`    |
+ * | `html`     | people: what failed, and why           | `report.html`, `runs/` in `--out` |
+ * | `github`   | annotations in the code                | standard output, as commands   |
+ * | `sarif`    | code scanning in pull requests         | `findings.sarif` in `--out`    |
  *
  * The result document is written to the same folder: `result.json` (`result-1of4.json` for a shard,
  * `merged.json` for merged shards), also if only `--out` is given.

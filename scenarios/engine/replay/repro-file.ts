@@ -38,10 +38,10 @@ export function makeRepro(
 ): Repro {
   const [violation] = result.findings;
   if (violation === undefined) throw new Error(`seed ${result.seed} of ${ref.name} violated nothing`);
-  const { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, configuration = null } = plan;
+  const { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, harmlessRefusals } = plan;
   const { data, masks } = maskForStoring({
-    configuration,
-    plan: { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials },
+    configuration: plan.configuration ?? null,
+    plan: { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, harmlessRefusals },
   });
   const repro = {
     schema: reproSchemaVersion,

@@ -31,7 +31,7 @@ export function leavingRefusals<T>(work: () => T): T {
 
 /**
  * @param isWhole the run was not cut short
- * @param knownProbes as in the plan
+ * @param knownProbes the texts of refusals that an earlier run has shown to be probes
  * @param run makes a run of the scenario
  * @throws CannotRun if the run has failed, and that may follow from a refusal
  */

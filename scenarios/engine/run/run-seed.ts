@@ -65,13 +65,13 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
 
 function checkRefusalsOf(
   scenario: Scenario,
-  { probes = [] }: ScenarioPlan,
+  { harmlessRefusals = [] }: ScenarioPlan,
   result: SeedResult,
   options: RunOptions,
 ): void {
   const isWhole = options.until === undefined && options.untilUs === undefined;
   const own = { ...signsOfLife(options), tellStory: false };
-  checkRefusals(scenario, result, isWhole, probes, (plan) =>
+  checkRefusals(scenario, result, isWhole, harmlessRefusals, (plan) =>
     aroundPlan(scenario, plan, () => runAndJudge(scenario, plan.world.seed, plan, own)),
   );
 }

@@ -24,7 +24,7 @@ export function withSeeks(plan: ScenarioPlan, seeks: Seeks | undefined): Scenari
   return { ...plan, clients, seeks };
 }
 
-/** Errors count only some time after the first success. So the first calls stay, and all keep their times. */
+/** Errors count only some time after the first success. So the first calls stay, and so do all pauses. */
 function callsOf(
   functions: readonly string[],
   all: readonly PlannedOperation[],

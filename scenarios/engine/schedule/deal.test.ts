@@ -44,6 +44,11 @@ test.each([
   expect(dealt(offer, 1, expected.length).map(({ kind }) => kind)).toEqual(expected);
 });
 
+test('no list starts again before the last of the first seeds', () => {
+  const offer = offerOf(3, 6);
+  expect(dealt(offer, 1, lastSeedOf(offer)).filter(({ pass }) => pass > 0)).toEqual([]);
+});
+
 test.each([
   offerOf(1, 0, ['trials', 'faults']),
   offerOf(1, 1),

@@ -16,7 +16,7 @@ import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './
 
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
 const HEAD_SUBJECTS = 5;
-/** The last seed of a later pass takes what that pass has more than the first, up to so many batches. */
+/** A later pass may have more batches than seeds. Its last seed then takes up to so many, and skips the rest. */
 const BATCHES_MAX = 3;
 
 export function trialExperiment(
@@ -79,19 +79,15 @@ class TrialList {
 
   /** @param length the number of seeds that the list gets. A later pass may have more batches, or fewer */
   planOf(index: number, length: number): ScenarioPlan {
-    const { walk, roles, whyNone, probes = [] } = this.#survey;
+    const { walk, roles, whyNone, harmlessRefusals = [] } = this.#survey;
     const all = this.#batches;
-    const isLast = index === length - 1;
-    const batch =
-      isLast && all.length > length
-        ? all.slice(index, index + BATCHES_MAX).flat()
-        : (all[index % all.length] ?? []);
-    const entries =
-      isLast && batch.some(({ needsLimits }) => needsLimits) ? [...batch, ...this.#onlyWithLimits()] : batch;
+    const takesRest = index === length - 1 && all.length > length;
+    const batches = takesRest ? all.slice(index, index + BATCHES_MAX) : [all[index % all.length] ?? []];
+    const entries = batches.flatMap((batch) => [...batch, ...this.#onlyWithLimits(batch)]);
     const subjects = entries.flatMap((entry) => this.#subjectOf(entry) ?? []);
-    const isLongFirst = this.pass === 0 && index === 0 && 2 * eventsOf(batch) > SEED_EVENTS;
+    const isLongFirst = this.pass === 0 && index === 0 && 2 * eventsOf(batches.flat()) > SEED_EVENTS;
     const hurry = isLongFirst && { stopsAtSuspect: true, head: HEAD_SUBJECTS };
-    const quiet = { ...this.#surveyor.quiet, ...(probes.length > 0 && { probes }) };
+    const quiet = { ...this.#surveyor.quiet, ...(harmlessRefusals.length > 0 && { harmlessRefusals }) };
     return withTask(quiet, { type: 'subjects', walk, roles, subjects, whyNone, ...hurry });
   }
 
@@ -128,12 +124,18 @@ class TrialList {
     };
   }
 
-  /** The search for limits may show that operations use memory, and so meet each other. */
-  #onlyWithLimits(): readonly Entry[] {
+  /**
+   * The search for limits may show that operations use memory, and so meet each other. The batches that wait
+   * for that search share these further pairs.
+   */
+  #onlyWithLimits(batch: readonly Entry[]): readonly Entry[] {
+    const sharing = this.#batches.filter((one) => one.some(({ needsLimits }) => needsLimits));
+    if (!sharing.includes(batch)) return [];
     const listed = new Set(this.#subjects.map(({ name }) => name));
-    return this.#subjectsWithLimits().flatMap(({ name, events }) =>
-      listed.has(name) ? [] : { name, depth: 'all', needsLimits: true, events },
-    );
+    return this.#subjectsWithLimits()
+      .filter(({ name }) => !listed.has(name))
+      .filter((_, i) => sharing[i % sharing.length] === batch)
+      .map(({ name, events }) => ({ name, depth: 'all', needsLimits: true, events }));
   }
 
   #subjectsWithLimits(): readonly Ranked[] {

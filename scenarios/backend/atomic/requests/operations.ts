@@ -63,8 +63,8 @@ export interface Survey {
   readonly ids: readonly SeenId[];
   /** The events of the start and of the walk. */
   readonly walkEvents: number;
-  /** As in a plan. */
-  readonly probes?: readonly string[] | undefined;
+  /** The simulator has refused these features at the start, and yet all went well. */
+  readonly harmlessRefusals?: readonly string[] | undefined;
   /** How many operations have succeeded, and what the last request of each other one got. */
   readonly working: number;
   readonly failing: ReadonlyMap<string, string>;

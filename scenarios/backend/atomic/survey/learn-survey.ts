@@ -55,10 +55,11 @@ export class Surveyor {
       () => {
         const { result, steered } = this.#runWhole({ type: 'survey', walk });
         const surveyed = (steered as Lab<Survey>).result;
-        const probes = result.findings.length === 0 ? probesIn(this.#context.scenario, result) : [];
         // The seed makes the same walk, and reports what has ended it.
-        const why = 'no trial was made, because a program failed in the survey';
-        return surveyed === undefined ? withoutTrials(walk, why) : { ...surveyed, probes };
+        if (surveyed === undefined)
+          return withoutTrials(walk, 'no trial was made, because a program failed in the survey');
+        const harmlessRefusals = result.findings.length === 0 ? probesIn(this.#context.scenario, result) : [];
+        return { ...surveyed, harmlessRefusals };
       },
     );
     if (survey.whyNone !== undefined) return survey;
@@ -66,8 +67,8 @@ export class Surveyor {
       .filter((wanted) => this.#skips(wanted))
       .map(({ name }) => `${name} was not repeated until it is refused`);
     const failing = new Map([...refused, ...survey.failing]);
-    const probes = failing.size === 0 ? survey.probes : [];
-    return { ...survey, failing, probes, untried: [...survey.untried, ...skipped] };
+    const harmlessRefusals = failing.size === 0 ? survey.harmlessRefusals : [];
+    return { ...survey, failing, harmlessRefusals, untried: [...survey.untried, ...skipped] };
   }
 
   /**

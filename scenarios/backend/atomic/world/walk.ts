@@ -56,9 +56,9 @@ const QUIET_US = 100_000;
 const SETTLE_US_MAX = 1_500_000;
 
 /**
- * In each round, one client calls each function. The first round calls each twice, so that there are two of
- * each thing. Every other round goes backwards, so that each function also comes early. A later pass
- * through the list has another order of the functions, and so other states.
+ * In each round, one client calls each function. The first round of a long walk calls each twice, so that
+ * there are two of each thing. Every other round goes backwards, so that each function also comes early. A
+ * later pass through the list has another order of the functions, and so other states.
  */
 export function planWalk(workload: Workload, plan: ScenarioPlan, pass: number): readonly PlannedCall[] {
   const byFunction = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
