@@ -16,7 +16,7 @@ import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './
 
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
 const HEAD_SUBJECTS = 5;
-/** A later pass may have more batches than seeds. Its last seed then takes up to so many, and skips the rest. */
+/** A later pass may have more batches than seeds. Its last seed takes up to so many, and skips the rest. */
 const BATCHES_MAX = 3;
 
 export function trialExperiment(

@@ -90,7 +90,7 @@ export function planWalk(workload: Workload, plan: ScenarioPlan, pass: number): 
   }).flat();
 }
 
-/** A journey makes its own things, so few rounds will do. Each seed repeats the walk, so that must be short. */
+/** A journey makes its own things, so few rounds will do. Each seed of trials repeats the walk. */
 function lengthOfWalk(functions: number, requestsPerRound = 0): { rounds: number; callsAtFirst: number } {
   const usual = Math.max(ROUNDS_LEAST, Math.ceil(CALLS_LEAST / Math.max(1, functions)));
   const enough = Math.max(JOURNEYS.roundsLeast, Math.ceil(JOURNEYS.requests / requestsPerRound));
