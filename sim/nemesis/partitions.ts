@@ -4,6 +4,7 @@
  * again when the last of them ends. Clients are on one side or the other. An isolated leader keeps some of
  * them, and must refuse or forget what it can no longer commit.
  */
+import { oneOf } from '../distributions.ts';
 import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import {
@@ -214,8 +215,7 @@ function drawSide(context: DrawContext, only: Only | undefined): number[] {
 }
 
 function drawOne(context: DrawContext, only: Only | undefined): number {
-  const named = serversNamed(context, only);
-  return named[context.random.below(named.length)]!;
+  return oneOf(serversNamed(context, only), context.random);
 }
 
 export function partitionKind(weight: number, only?: Only): StormKind {

@@ -1,6 +1,7 @@
 /** Lists the steps of a baseline run: each distinct route, statement, command and script. */
 import assert from 'node:assert';
 import { group } from 'd3-array';
+import { firstOfEach } from '../../../properties/map-entries.ts';
 import { requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
@@ -92,9 +93,7 @@ function isOfBuiltIn({ services = [] }: System, { sender, call }: StepTaken): bo
 /** Answers are seen in the order in which they are sent, so the client's own one is the last of its call. */
 function firstWaitsIn(seen: readonly Seen[], { servers }: RunRecord): ReadonlySet<Seen> {
   const ofCalls = seen.filter(({ taken, request }) => taken.call !== null && request.isRoutine !== true);
-  const firsts = [...group(ofCalls, ({ taken }) => taken.call?.id).values()].flatMap((own) =>
-    own.slice(0, 1),
-  );
+  const firsts = firstOfEach(ofCalls, ({ taken }) => taken.call?.id);
   return new Set(firsts.filter(({ taken }) => taken.sender < servers));
 }
 

@@ -1,6 +1,6 @@
 /** The faults of `production()` that come at random times, and which of them share a run. */
-import assert from 'node:assert';
 import type { Random } from '../../../core/ports.ts';
+import { oneOf } from '../../../sim/distributions.ts';
 import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../../sim/faults.ts';
 import { lateAnswers, lostAnswers } from '../../../sim/nemesis/answers.ts';
 import { jumpingWallClocks } from '../../../sim/nemesis/clocks.ts';
@@ -43,12 +43,7 @@ function times(isLong: boolean): { readonly everyMs: Span; readonly lastMs: Span
 }
 
 function isolations(only: Only, isLong: boolean): Nemesis {
-  const target = (context: DrawContext): number => {
-    const named = serversNamed(context, only);
-    const host = named[context.random.below(named.length)];
-    assert(host !== undefined, 'a storm has a host to hit');
-    return host;
-  };
+  const target = (context: DrawContext): number => oneOf(serversNamed(context, only), context.random);
   return storm({
     ...times(isLong),
     kinds: [startsAt(isolated, 1, (context) => ({ target: hosts(target(context)) }))],

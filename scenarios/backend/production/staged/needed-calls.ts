@@ -76,7 +76,8 @@ export function callsToReach(step: BaselineStep, callers: Callers, times = 1): N
 
 /** A function that shares no stored data with others may still depend on any, through memory or a service. */
 function helpersOf(name: string, { related }: BaselineCalls): readonly string[] {
-  const closest = related.get(name)?.slice(0, RELATED_MAX) ?? [];
+  const closest = related.get(name)?.slice(0, RELATED_MAX);
+  assert(closest !== undefined, 'the baseline run has called the function');
   return closest.length > 0 ? closest : [...related.keys()];
 }
 
@@ -106,10 +107,11 @@ export function callsToCheck(step: BaselineStep, afterUs: number, { baseline, cl
   const waitsUs = [afterUs, ...CHECK_PAUSES_US];
   // One after another, so that they do not race.
   const apartUs = tookUs(name, baseline);
-  const calls = callsOfEach(clients, waitsUs.length, (client, i) => ({
-    name,
-    waitUs: (waitsUs[i] ?? 0) + client * apartUs,
-  }));
+  const calls = callsOfEach(clients, waitsUs.length, (client, i) => {
+    const waitUs = waitsUs[i];
+    assert(waitUs !== undefined, 'each call of a client has its pause');
+    return { name, waitUs: waitUs + client * apartUs };
+  });
   return { calls, likelyUs: afterUs + clients * apartUs };
 }
 
