@@ -65,6 +65,8 @@ export type DetailObservation =
   | (Origin & { kind: 'clockRead'; jumpUs: number })
   /** A hiccup: `us` passed before this line's look at the clock, which was not the first of its callback. */
   | (Origin & { kind: 'stoodStill'; us: number })
+  /** A function that begins at this line of the program has begun to work on the request `cause`. */
+  | { kind: 'handlerRan'; cause: string; place: string }
   /** A client's program or one of its packages set a timer for the call `cause`. */
   | { kind: 'timerSet'; cause: string }
   /** A file was opened with `O_TRUNC`. `wasThere`: it existed. */
@@ -96,13 +98,13 @@ export type DetailObservation =
   /**
    * An error passed a `throw` or an `await`, or it reached a `catch` or a handler of a promise, a listener
    * of 'error', or `nobody`. `error` counts the errors of the run. `thrown` is complete when the run has
-   * ended.
+   * ended. Its `caller` is the next line of the program's own files in the stack.
    */
   | (Origin & {
       kind: 'errorSeen';
       error: number;
       by: 'throw' | 'catch' | 'await' | 'listener' | 'nobody';
-      thrown: { text: string; place: string; within: string; isLoading: boolean };
+      thrown: { text: string; place: string; within: string; isLoading: boolean; caller?: string };
     });
 
 /**
@@ -234,7 +236,7 @@ export type ProgramObservation =
       at?: number;
       /** The request only prepares an SQL statement, which another request will run. */
       isPreparation?: boolean;
-      /** Only in the told runs of `atomicCalls()`, as in `requestTraced`. @internal */
+      /** Only in runs that are recorded for people, as in `requestTraced`. @internal */
       stack?: CallStack;
     }
   /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */

@@ -3,6 +3,8 @@
  * them parses a sentence. The property that finds a violation also writes its sentences, next to its rule.
  */
 import type { Envelope, Observation } from '../core/observe.ts';
+import type { Former, Mistake } from './data/mistake.ts';
+import type { TrialReport } from './data/trial-report.ts';
 
 /**
  * Identifies an observation: its kind, and the fields that distinguish it from others of the same host and
@@ -108,6 +110,18 @@ export interface Violation {
    * seed. @internal
    */
   readonly topic?: string;
+  /** Set by a check that has seen stack traces. For the others, the timeline has it. @internal */
+  readonly mistake?: Mistake;
+  /** @internal */
+  readonly former?: Former;
+  /** The ids of the two requests whose stacks name the mistake: a read and a write. @internal */
+  readonly racing?: readonly [string, string];
+  /** The long form of `details`. @internal */
+  readonly trial?: TrialReport;
+  /** It doubles or loses no row, no amount and no request to an outside service. @internal */
+  readonly isMinor?: boolean;
+  /** Tells findings of one topic apart, such as by their route. The same in every seed. @internal */
+  readonly variant?: string;
   /** The table or the kind of key. One line that writes two of them has two findings. @internal */
   readonly data?: string;
 }
@@ -153,6 +167,13 @@ export function textsIn(
   const words = `${property}: ${rule}: ${message}`;
   const earlier = earlierWords.reduce((all, [now, before]) => all.replaceAll(now, before), words);
   return texts.filter((text) => words.includes(text) || earlier.includes(text));
+}
+
+/** The evidence that names a request to a server. */
+export function requestsIn({ evidence: all }: Finding): readonly Evidence[] {
+  return all.filter(
+    ({ observation }) => observation?.['request'] !== undefined && observation.kind !== 'handlerWaits',
+  );
 }
 
 /** Violations with the same text are of one kind. */

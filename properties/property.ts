@@ -48,6 +48,8 @@ export interface ProgramsPlan {
   /** The functions of clients that are known to work without faults. */
   readonly working: readonly string[];
   readonly rotations: readonly Rotation[];
+  /** The wall clock of the first host at the start. The others differ little. */
+  readonly wallOffsetUs?: number | undefined;
   readonly baseline?: Baseline | undefined;
   /** By the id of a fault: the failures that it excuses. A fault that is missing excuses all. */
   readonly excuses?: ReadonlyMap<string, FaultExcuse>;

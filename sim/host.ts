@@ -15,7 +15,7 @@ import { HeldStatements } from './held-statements.ts';
 import { Hiccups } from './hiccups.ts';
 import { stateOf } from './random.ts';
 import type { Stream, Streams } from './random.ts';
-import type { Probe } from './steering.ts';
+import type { Detail, Probe } from './steering.ts';
 import type { Supervisor } from './supervisor.ts';
 import type { HostTimers } from './timers.ts';
 import { HostTouches } from './touches.ts';
@@ -40,6 +40,8 @@ export interface Surroundings {
   readonly note?: ((host: Host, observation: Observation) => void) | undefined;
   readonly isTold: boolean;
   readonly probe?: Probe | undefined;
+  /** @internal */
+  readonly detail?: Detail | undefined;
 }
 
 /** An input for a paused process: the fields of a queue entry. */
@@ -159,6 +161,8 @@ export interface HostPorts extends Ports {
   readonly hiccups?: Hiccups;
   readonly statements?: HeldStatements;
   readonly probe?: Probe | undefined;
+  /** @internal */
+  readonly detail?: Detail | undefined;
 }
 
 /** The ports of one boot. After the boot they do nothing. */
@@ -202,6 +206,7 @@ export function portsOf(host: Host, around: Surroundings): HostPorts {
     hiccups: host.hiccups,
     statements: host.statements,
     probe: around.probe,
+    detail: around.detail,
     // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next
     // full collection.
     disk: host.disk.mount(),

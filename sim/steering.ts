@@ -27,15 +27,19 @@ export interface Traffic {
 }
 
 /** The script's side. The world and its programs call these members. */
-export interface Probe {
+export interface Probe extends Detail {
   /** Called after each event, and at the times of `lookAt`. */
   look(): void;
   traffic(traffic: Traffic): void;
   /** Decides whether a stub refuses this request. In a steered world, stubs have no failures of their own. */
   stubFails(request: string): boolean;
-  /** Whether the notes of a told run should now have whole stacks, which cost time. */
+}
+
+/** How much a told run notes right now. */
+export interface Detail {
+  /** Whether its notes should have whole stacks, which cost time. */
   readonly wantsStacks: boolean;
-  /** Whether a told run should note no lines at all for now, because nobody will read them. */
+  /** Whether it should note no lines at all, because nobody will read them. */
   readonly skipsLines?: boolean;
 }
 

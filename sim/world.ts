@@ -53,7 +53,7 @@ import type { Runtime } from './runtime.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
 import { Steering } from './steering.ts';
-import type { Probe, SteeredEvent } from './steering.ts';
+import type { Detail, Probe, SteeredEvent } from './steering.ts';
 import { withRefusals } from './store.ts';
 import type { Store } from './store.ts';
 import { Fleet } from './supervisor.ts';
@@ -168,6 +168,8 @@ export interface WorldSpec {
   readonly scout?: Scout | undefined;
   /** The script that steers this world. @internal */
   readonly probe?: Probe | undefined;
+  /** @internal */
+  readonly detail?: Detail | undefined;
 }
 
 /** Counts of a run so far. */
@@ -206,6 +208,8 @@ export class World {
   readonly lan: Lan;
   /** @internal */
   readonly probe: Probe | undefined;
+  /** @internal */
+  readonly detail: Detail | undefined;
   /** Null unless a script steers this world. @internal */
   readonly steering: Steering | null;
 
@@ -251,6 +255,7 @@ export class World {
       onNote === undefined ? undefined : (host, observation) => onNote(observation, this.envelopeOf(host, 0));
     this.isTold = spec.isTold ?? false;
     this.probe = spec.probe;
+    this.detail = spec.detail;
     this.bytes = plan.wire === 'bytes';
     if (this.bytes && (codec.encode === undefined || codec.decode === undefined)) {
       throw new Error('the plan sends messages as bytes, but the codec has no encode and decode');

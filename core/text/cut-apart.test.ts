@@ -20,6 +20,12 @@ test('values that differ early, or not at all, keep their beginning', () => {
   ]);
 });
 
+test('three values that part at two places all look different', () => {
+  const same = 'x'.repeat(40);
+  const cells = cutApart([`${same}a${same}a`, `${same}a${same}b`, `${same}b${same}b`], 12);
+  expect(cells).toEqual(['…xxxxxxaxxx…xxxxxxa', '…xxxxxxaxxx…xxxxxxb', '…xxxxxxbxxx…']);
+});
+
 test('a value that only goes on differs at the end of the other', () => {
   const [one, other] = cutApart(['a'.repeat(50), `${'a'.repeat(50)}b`], 10);
   expect([one, other]).toEqual(['…aaaaa', '…aaaaab']);

@@ -1,25 +1,34 @@
 /** Cuts values that a reader has to compare. */
 
 /**
- * Cuts each text to `max` characters. If two different ones would then look the same, all long ones lose
- * their common beginning, up to shortly before the place where those two differ.
+ * Cuts each text to `max` characters. Where two differ only later, both also keep that place, and lose what
+ * comes before it. So a text with several such places is longer.
  */
 export function cutApart(texts: readonly string[], max: number): readonly string[] {
-  const hidden = texts.flatMap((one, i) =>
-    texts.slice(0, i).flatMap((other) => {
-      const same = commonLength(one, other);
-      return one !== other && same >= max - 1 && Math.max(one.length, other.length) > max ? [same] : [];
-    }),
-  );
-  const from = hidden.length === 0 ? 0 : Math.min(...hidden) - Math.floor(max / 2);
-  const beginning = texts.find((one) =>
-    texts.some((other) => other !== one && commonLength(one, other) > from),
-  );
+  const half = Math.floor(max / 2);
   return texts.map((text) => {
-    const shares = from > 0 && commonLength(text, beginning ?? '') > from;
-    const rest = shares ? `…${text.slice(from)}` : text;
-    return rest.length <= max ? rest : `${rest.slice(0, max - 1)}…`;
+    const others = texts.filter((other) => other !== text);
+    const places = others.map((other) => commonLength(text, other)).sort((a, b) => a - b);
+    const isCut = texts.some(({ length }) => length > max);
+    const late = isCut ? places.filter((place) => place >= max - 1) : [];
+    const [first] = late;
+    if (first === undefined) return text.length <= max ? text : `${text.slice(0, max - 1)}…`;
+    // Texts that part at their first character need no sign of it.
+    const early = places.filter((place) => place > 0 && place < first - half);
+    const starts = [...early, ...late].map((place) => Math.max(0, place - half));
+    return excerpt(text, starts, max - 2);
   });
+}
+
+/** @param starts ascending */
+function excerpt(text: string, starts: readonly number[], length: number): string {
+  let shown = '';
+  let end = 0;
+  for (const start of starts) {
+    shown += `${start > end ? '…' : ''}${text.slice(Math.max(start, end), start + length)}`;
+    end = start + length;
+  }
+  return text.length > end + 1 ? `${shown}…` : shown + text.slice(end);
 }
 
 function commonLength(one: string, other: string): number {

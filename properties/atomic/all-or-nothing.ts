@@ -31,6 +31,8 @@ export interface HalfDone {
   readonly missing: Step | null;
   /** Their columns are the run with the fault, no run, and the run without the fault. */
   readonly rows: readonly Row[];
+  /** All steps of the request without the fault. */
+  readonly steps: readonly Step[];
 }
 
 /** The areas of a step's commit that are parts of the work of its request. */
@@ -71,7 +73,9 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
   const [firstMissing] = missing;
   if (firstMissing === undefined) {
     const [sent, due] = [left, wanted].map((items) => items.filter(({ kind }) => kind === 'mail').length);
-    return sent === due ? null : { differs: 'mail', done: writeOf(done, broken), missing: null, rows };
+    return sent === due
+      ? null
+      : { differs: 'mail', done: writeOf(done, broken), missing: null, rows, steps: whole.steps };
   }
   if (isHandled(broken, whole, { remains, missing: missingAreas }, roles)) return null;
   const isRead = (area: string): boolean => isExternalService(area) || isAmong(area, roles.read);
@@ -83,6 +87,7 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
     done: writeOf(done, broken),
     missing: writeOf(first, whole),
     rows,
+    steps: whole.steps,
   };
 }
 

@@ -2,29 +2,22 @@
  * An area is a table, a collection, a group of keys such as `cart:*`, or all that an outside service has got.
  * Its name begins with that of its service: `db/orders`. Steps and changes meet in these names.
  */
+import { nameOfKey, nameOfTable } from '../data/mistake.ts';
 import { isWritingRoute } from '../suspicions/writes.ts';
 
 /** A function of a database may use any table. */
 const ANY_TABLE = '?';
-const ID_LENGTH_LEAST = 16;
 
-/** Statements name a table with or without its schema, so only the last part counts. */
 export function areaOfTable(service: string, name: string): string {
-  const table = name.slice(name.lastIndexOf('.') + 1).replaceAll('"', '');
-  return `${service}/${table.toLowerCase()}`;
+  return `${service}/${nameOfTable(name)}`;
 }
 
 export function areaOfAnyTable(service: string): string {
   return `${service}/${ANY_TABLE}`;
 }
 
-/** A key without a visible id is taken to end with one, as `cart:alice` does. */
 export function areaOfKey(service: string, key: string): string {
-  const isId = (part: string): boolean => /[\d@]/.test(part) || part.length >= ID_LENGTH_LEAST;
-  const parts = key.split(':');
-  if (parts.length === 1) return `${service}/${isId(key) ? `${/^[a-z]+[-_./]/.exec(key)?.[0] ?? ''}*` : key}`;
-  const shape = parts.map((part, i) => (i > 0 && isId(part) ? '*' : part));
-  return `${service}/${(shape.includes('*') ? shape : shape.with(-1, '*')).join(':')}`;
+  return `${service}/${nameOfKey(key)}`;
 }
 
 export function areaOfOutside(service: string): string {

@@ -1,17 +1,19 @@
 /** Puts races and half-done requests into words. */
-import { cutApart } from '../../core/text/cut-apart.ts';
 import { assert } from '../assert.ts';
+import { decidingLines, type Deciding } from '../data/deciding-lines.ts';
+import { keyOfMistake, type Mistake } from '../data/mistake.ts';
+import { Plumbing } from '../data/plumbing.ts';
+import { cut, shortLinesOf, type TrialReport } from '../data/trial-report.ts';
 import type { Evidence, Violation } from '../finding.ts';
+import { wholeText } from '../run/requests.ts';
 import type { HalfDone } from './all-or-nothing.ts';
-import { common } from './areas.ts';
-import type { IsDriver } from './lines.ts';
-import { linesOf } from './lines.ts';
-import type { Outcome } from './outcome.ts';
-import { causedSteps } from './outcome.ts';
+import { shownArea } from './areas.ts';
+import { formerOfHalfDone, formerOfRace, type IsDriver } from './former-lines.ts';
+import { causedSteps, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Race } from './race.ts';
-import type { Step } from './steps.ts';
-import { areasIn, isWrite } from './steps.ts';
-import type { Row } from './table.ts';
+import { racingSteps } from './racing-steps.ts';
+import { isWrite, type Step } from './steps.ts';
+import { isLoss, type Row } from './table.ts';
 
 /** A request, for people. */
 export interface Shown {
@@ -24,17 +26,24 @@ export interface Shown {
 }
 
 export interface Described {
-  readonly violation: Violation & { readonly subject: string };
+  readonly violation: Violation & { readonly subject: string; readonly mistake: Mistake };
   /** The text that names this finding in `except` and in `rule`. */
   readonly name: string;
 }
 
-const ROWS_MAX = 4;
-const STATEMENT_LEAST = 40;
-const LINE_MAX = 104;
-const PATH_MAX = 40;
-const LABEL_MAX = 38;
-const CELL_MAX = 20;
+/** `none`: neither request says who sends it. */
+export type Users = 'one' | 'two' | 'none';
+
+interface RaceWords {
+  /** Whether the requests went to two replicas. */
+  readonly onTwo: boolean;
+  readonly users: Users;
+  readonly queues: readonly string[];
+  readonly isDriver: IsDriver;
+}
+
+const userWords = { one: 'by the same user', two: 'by another user', none: 'no login either' };
+const NOWHERE: Deciding = { first: '', second: '', lines: [], way: [] };
 
 export function nameOfPair(a: string, b: string): string {
   return `${a} + ${b}`;
@@ -44,66 +53,81 @@ export function nameOfSingle(route: string): string {
   return `${route} alone`;
 }
 
-/** @param onTwo whether the requests went to two replicas */
 export function describeRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  {
-    onTwo,
-    queues,
-    isDriver,
-  }: { readonly onTwo: boolean; readonly queues: readonly string[]; readonly isDriver: IsDriver },
+  { onTwo, users, queues, isDriver }: RaceWords,
 ): Described {
-  const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
-  const [statusA, statusB] = together.responses.map((response) => response?.status);
-  assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
-  const got = statusA === statusB ? `both get ${statusA}` : `get ${statusA} and ${statusB}`;
-  const message = {
-    responses: `${both} ${got}. Neither order of the two gives these responses.`,
-    repeat: `${both} ${got}. Neither order gives these responses, but the data is that of one order.`,
-    read: `${both} leave data that neither order of the two leaves.`,
-    unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
-  }[race.differs];
-  const steps = racingSteps(together, queues);
-  const [readAt, writeAt] = steps === null ? ['', ''] : linesOf(...steps, isDriver);
   const name = nameOfPair(a.route, b.route);
-  const actor = steps?.[1].owner === 'job' ? "A's job" : 'A';
-  const stepLines =
-    steps === null
-      ? ['A and B are sent at the same moment.']
-      : [
-          stepLine(
-            `${actor} ${steps[0].isLookup || steps[0] === steps[1] ? 'reads' : 'writes'}`,
-            readAt,
-            steps[0],
-          ),
-          stepLine(
-            `B runs, then ${actor} ${steps[0] === steps[1] || isWrite(steps[1]) ? 'writes' : 'goes on'}`,
-            writeAt,
-            steps[1],
-          ),
-        ];
+  const steps = racingSteps(together, race.afterB, queues);
+  const deciding = steps === null ? NOWHERE : decidingOf(...steps, together.steps);
+  const { first: readAt, second: writeAt, handler = handlerOf(together, deciding) } = deciding;
+  const data =
+    race.differing.length > 0 ? race.differing.map(dataOf) : (steps?.[1].writes ?? []).map(shownArea);
+  const mistake = { ...mistakeOf(deciding, data, name), caller: a.route };
+  const responseOf = (side: number): string =>
+    `${together.responses[side]?.status} ${together.responses[side]?.body}`.trim();
+  const trial: TrialReport = {
+    requests: [
+      { name: 'A', remark: '', text: a.text, response: responseOf(0) },
+      {
+        name: 'B',
+        remark: `${userWords[users]}${onTwo ? ', on another replica' : ''}`,
+        text: b.text,
+        response: responseOf(1),
+      },
+    ],
+    steps: steps === null ? [] : stepsOfRace(...steps, deciding),
+    way: deciding.way,
+    runs: ['together', 'A then B', 'B then A'],
+    rows: race.rows.map(({ label, cells }) => ({ label, cells })),
+    notes: [...(steps === null ? ['A and B are sent at the same moment.'] : []), ...race.links],
+  };
+  const [place, earlierPlace] = new Set([handler, writeAt, readAt].filter((line) => line !== ''));
   return {
     name,
     violation: {
       rule: 'race',
-      // If two steps have the same line, it is in a helper. Other races share it, so it names none.
-      subject:
-        writeAt === '' || (readAt === writeAt && steps?.[0] !== steps?.[1]) ? name : `${readAt} ${writeAt}`,
-      ...(writeAt !== '' && { place: writeAt }),
-      ...(readAt !== '' && readAt !== writeAt && { earlierPlace: readAt }),
+      subject: `${name} ${keyOfMistake(mistake)}`,
+      mistake,
+      former: formerOfRace(name, together, queues, isDriver),
+      ...(place !== undefined && { place }),
+      ...(earlierPlace !== undefined && { earlierPlace }),
+      ...(!race.differing.some(isLoss) && { isMinor: true }),
       cause: `Fails when ${overlapOf(readAt, writeAt)}. Passes when B runs before or after A.`,
-      message,
+      message: messageOfRace(a, b, race, together),
       evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
-      details: [
-        cut(`A: ${a.text}`, LINE_MAX),
-        cut(`B${onTwo ? ', on another replica' : ''}: ${b.text}`, LINE_MAX),
-        ...stepLines,
-        ...tableOf(['together', 'A then B', 'B then A'], race.rows),
-      ],
+      trial,
+      details: shortLinesOf(trial),
     },
   };
+}
+
+function messageOfRace(a: Shown, b: Shown, { differs }: Race, together: Outcome): string {
+  const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
+  const [statusA, statusB] = together.responses.map((response) => response?.status);
+  assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
+  const got = statusA === statusB ? `both get ${statusA}` : `get ${statusA} and ${statusB}`;
+  return {
+    responses: `${both} ${got}. Neither order of the two gives these responses.`,
+    repeat: `${both} ${got}. Neither order gives these responses, but the data is that of one order.`,
+    read: `${both} leave data that neither order of the two leaves.`,
+    unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
+  }[differs];
+}
+
+function stepsOfRace(first: OwnedStep, second: OwnedStep, deciding: Deciding): TrialReport['steps'] {
+  const actor = second.owner === 'job' ? "A's job" : 'A';
+  const isOne = first === second;
+  return [
+    stepOf(`${actor} ${first.isLookup || isOne ? 'reads' : 'writes'}`, deciding.first, first),
+    stepOf(
+      `B runs, then ${actor} ${isOne || isWrite(second) ? 'writes' : 'goes on'}`,
+      deciding.second,
+      second,
+    ),
+  ];
 }
 
 function overlapOf(readAt: string, writeAt: string): string {
@@ -113,119 +137,94 @@ function overlapOf(readAt: string, writeAt: string): string {
     : `B runs while A is between ${readAt} and ${writeAt}`;
 }
 
-/** The step of A whose result B has made stale, and the write of A that followed. */
-function racingSteps(
-  together: Outcome,
-  queues: readonly string[],
-): readonly [Outcome['steps'][number], Outcome['steps'][number]] | null {
-  const { hit, hitUntilUs } = together;
-  if (hit === null) return null;
-  if (hit.answeredUs >= hitUntilUs) return [hit, hit];
-  const own = together.steps.filter(
-    ({ owner, sender }) => owner === hit.owner && (owner !== 'job' || sender === hit.sender),
-  );
-  const others = causedSteps(together).filter((step) => !own.includes(step));
-  // A request may have sent other steps beside the one that was held.
-  const overtakenUs = others.find(({ takenUs }) => takenUs > hit.answeredUs)?.takenUs ?? hit.answeredUs;
-  const before = own.filter(({ answeredUs }) => answeredUs <= overtakenUs);
-  const after = own.filter((step) => !before.includes(step));
-  const dataIn = (use: 'reads' | 'commits'): readonly string[] =>
-    areasIn(others, use).filter((area) => !queues.includes(area));
-  const read = dataIn('reads');
-  const written = dataIn('commits');
-  const first =
-    before.findLast(({ reads, isLookup }) => isLookup && common(reads, written).length > 0) ??
-    before.findLast(({ reads, writes }) => common([...reads, ...writes], [...read, ...written]).length > 0);
-  const meets = ({ writes }: Step): boolean => common(writes, [...read, ...written]).length > 0;
-  return [first ?? hit, after.find(meets) ?? after.find(isWrite) ?? after[0] ?? hit];
+/** A race in the memory of a program may have no step. */
+function handlerOf({ handlers = [] }: Outcome, { second }: Deciding): string {
+  return second === '' ? (handlers[0] ?? '') : '';
 }
 
 /** @param fault the rest of a sentence that begins with "If": `shop-1 crashes` */
 export function describeHalfDone(
   request: Shown,
-  { differs, done, missing, rows }: HalfDone,
+  halfDone: HalfDone,
   fault: string,
-  isDriver: IsDriver,
+  { isDriver, isRepeatable }: { readonly isDriver: IsDriver; readonly isRepeatable: boolean },
 ): Described {
-  const [doneAt, missingAt] = missing === null ? [done.place, ''] : linesOf(done, missing, isDriver);
+  const { differs, done, missing, rows, steps } = halfDone;
+  const deciding = decidingOf(done, missing ?? done, steps);
+  const doneAt = deciding.first;
+  const missingAt = missing === null || deciding.second === doneAt ? '' : deciding.second;
   const name = nameOfSingle(request.route);
+  const data = [done, missing].flatMap((step) => step?.writes.map(shownArea) ?? []);
+  const mistake = { ...mistakeOf(deciding, data, name), caller: request.route };
   const what =
     differs === 'mail'
       ? 'sends too few or too many mails'
       : 'stays half done. Nothing finishes, undoes or marks it';
+  const excuse = isRepeatable
+    ? ' But its caller sees a failure, and a repeat finishes it.'
+    : differs === 'unread'
+      ? ' No request reads the missing data.'
+      : '';
+  const trial: TrialReport = {
+    requests: [{ name: '', remark: '', text: request.text }],
+    steps: [
+      stepOf('It writes', doneAt, done),
+      ...(missing === null ? [] : [stepOf('It never writes', deciding.second, missing)]),
+    ],
+    way: deciding.way,
+    runs: ['with the fault', 'nothing', 'all'],
+    rows: rows.map(({ label, cells }) => ({ label, cells })),
+    notes: [],
+  };
   return {
     name,
     violation: {
       rule: 'half-done',
-      subject: doneAt === '' || doneAt === missingAt ? name : `${doneAt} without ${missingAt || 'its mail'}`,
-      ...(doneAt !== '' && { place: doneAt }),
-      cause: `Fails when ${fault}${doneAt === '' ? '' : ` after ${doneAt}`}${missingAt === '' || missingAt === doneAt ? '' : `, so that ${missingAt} never writes`}. Passes without that fault.`,
+      subject: `${name} ${keyOfMistake(mistake)}`,
+      mistake,
+      former: formerOfHalfDone(name, halfDone, isDriver),
+      ...(doneAt !== '' && { place: deciding.handler ?? doneAt }),
+      ...(!rows.some(isLoss) && { isMinor: true }),
+      cause: `Fails when ${fault}${doneAt === '' ? '' : ` after ${doneAt}`}${missingAt === '' ? '' : `, so that ${missingAt} never writes`}. Passes without that fault.`,
       about: { function: request.call },
-      message: `If ${fault}, ${request.route} ${what}.${differs === 'unread' ? ' No request reads the missing data.' : ''}`,
+      message: `If ${fault}, ${request.route} ${what}.${excuse}`,
       evidence: [evidenceOf(done)],
-      details: [
-        cut(request.text, LINE_MAX),
-        stepLine('It writes', doneAt, done),
-        ...(missing === null ? [] : [stepLine('It never writes', missingAt, missing)]),
-        ...tableOf(['with the fault', 'nothing', 'all'], rows),
-      ],
+      trial,
+      details: shortLinesOf(trial),
     },
   };
 }
 
-function stepLine(what: string, line: string, { text, stack }: Step): string {
-  const isOfPackage = stack.some((frame) => frame.line === line && frame.owner !== '');
-  const start = `${what}${line === '' ? '' : ` at ${isOfPackage ? shortLine(line) : line}`}: `;
-  return start + cut(text, Math.max(LINE_MAX - start.length, STATEMENT_LEAST));
+/** @param all the evidence of what is plumbing */
+function decidingOf(first: Step, second: Step, all: readonly Step[]): Deciding {
+  const deciding = decidingLines(first, second, new Plumbing(all), second.handler);
+  return { ...deciding, first: deciding.first || first.place, second: deciding.second || second.place };
 }
 
-/** The statement must still fit beside the long path of a package. */
-function shortLine(line: string): string {
-  return line.length <= PATH_MAX ? line : line.replace(/^(@[^/]+\/)?([^/]+)\/.+\//, '$1$2/…/');
+/** Without both lines, other requests may have the same steps. So only its own routes share the mistake. */
+function mistakeOf({ first, second, lines, way }: Deciding, data: readonly string[], name: string): Mistake {
+  const isKnown = first !== '' && second !== '';
+  return {
+    lines: isKnown ? lines : [name],
+    data: [...new Set(data)].sort(),
+    way,
+  };
+}
+
+function dataOf({ area, column }: Row): string {
+  return column === '' ? shownArea(area) : `${shownArea(area)} ${column}`;
+}
+
+function stepOf(what: string, place: string, step: Step): TrialReport['steps'][number] {
+  const isInPackage = step.stack.some(({ line, owner }) => line === place && owner !== '');
+  return { what, place, isInPackage, text: wholeText(step) };
 }
 
 function evidenceOf({ takenUs, server, text, request }: Step): Evidence {
   return {
     at: takenUs,
     node: server,
-    text: `got ${cut(text, LINE_MAX)}`,
+    text: `got ${cut(text)}`,
     observation: { kind: 'requestTaken', request },
   };
-}
-
-function tableOf(heads: readonly string[], rows: readonly Row[]): string[] {
-  if (rows.length === 0) return ['The same rows are there, but they refer to each other in another way.'];
-  const more = rows.length > ROWS_MAX ? `(${rows.length - ROWS_MAX} more differ)` : '';
-  const lines = [
-    [more, ...heads],
-    ...rows.slice(0, ROWS_MAX).map(({ label, cells }) => [cutLabel(label), ...cutCells(cells)]),
-  ];
-  const widthOf = (column: number): number => Math.max(...lines.map((cells) => cells[column]?.length ?? 0));
-  return lines.map((cells) =>
-    cells
-      .map((cell, column) => cell.padEnd(widthOf(column)))
-      .join('  ')
-      .trimEnd(),
-  );
-}
-
-/** A long id gives way first, and the name of the field last. */
-function cutLabel(label: string): string {
-  const short =
-    label.length <= LABEL_MAX ? label : label.replace(/\b([\da-f]{4})[\da-f-]{12,}([\da-f]{4})\b/g, '$1…$2');
-  return short.length <= LABEL_MAX
-    ? short
-    : `${short.slice(0, LABEL_MAX / 2)}…${short.slice(1 - LABEL_MAX / 2)}`;
-}
-
-function cutCells(cells: readonly string[]): readonly string[] {
-  return cutApart(
-    cells.map((cell) => cell.replaceAll(/\s+/g, ' ')),
-    CELL_MAX,
-  );
-}
-
-function cut(text: string, max: number): string {
-  const line = text.replaceAll(/\s+/g, ' ');
-  return line.length <= max ? line : `${line.slice(0, max - 1)}…`;
 }

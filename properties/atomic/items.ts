@@ -106,6 +106,13 @@ export function isObject(value: Json | undefined): value is { readonly [name: st
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Its texts and numbers, without the names of its fields. */
+export function valuesIn(value: Json): string[] {
+  const parsed = opened(value);
+  if (parsed === null || typeof parsed === 'boolean') return [];
+  return typeof parsed === 'object' ? Object.values(parsed).flatMap(valuesIn) : [String(parsed)];
+}
+
 /** All names and values in it, as texts. */
 export function textsIn(value: Json | undefined): string[] {
   const parsed = value === undefined ? undefined : opened(value);

@@ -39,6 +39,8 @@ export interface Outcome {
   readonly hit: OwnedStep | null;
   /** When that ended. */
   readonly hitUntilUs: number;
+  /** The first lines of the handlers of the requests, if the run records stack traces. */
+  readonly handlers?: readonly string[];
 }
 
 /** Names a step across trials: the nth one with this name, from 1. */

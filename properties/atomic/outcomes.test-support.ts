@@ -66,6 +66,8 @@ export function step(
     commits,
     hasResult: true,
     keys: [],
+    rows: [],
+    handler: '',
     place: '',
     stack: [],
     ...more,

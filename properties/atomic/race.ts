@@ -14,10 +14,11 @@ import type { Run } from './noise.ts';
 import { Runs, shapeOf } from './noise.ts';
 import type { Outcome, Response, Side } from './outcome.ts';
 import { causedSteps, hasSucceeded } from './outcome.ts';
+import { givesNewValue } from './repeats.ts';
 import type { Roles } from './roles.ts';
 import { areasIn, withAll } from './steps.ts';
 import type { Row } from './table.ts';
-import { rowsOf } from './table.ts';
+import { differingIn, linksIn, rowsOf } from './table.ts';
 
 /** Requests one after the other. */
 export interface Order {
@@ -41,6 +42,8 @@ export interface RaceFacts {
   readonly requests: readonly string[];
   /** B only asks again for the state that A asks for, as a repeated PUT or DELETE does. */
   readonly isIdempotent: boolean;
+  /** One user sends the same request twice. */
+  readonly isRepeat?: boolean;
   /** Both replace the same thing. That is a repeat, too, unless an order refuses one of them. */
   readonly isOverwrite?: boolean;
   readonly hasJobs: boolean;
@@ -59,6 +62,12 @@ export interface Race {
   readonly differs: 'responses' | 'read' | 'unread' | 'repeat';
   /** Their columns are the run together, A then B, and B then A. */
   readonly rows: readonly Row[];
+  /** Those in which the nearest order differs. */
+  readonly differing: readonly Row[];
+  /** Without rows: a sentence about the rows that refer to each other. */
+  readonly links: readonly string[];
+  /** The run in which A follows B. */
+  readonly afterB: Outcome;
   /** If only such data differs: the areas that some run has changed, and that no request reads. */
   readonly unread?: readonly string[];
 }
@@ -139,8 +148,11 @@ export function* judgeRace(
     if (isExplained()) return null;
   }
   const isNeverRefused = serial.every((order) => SIDES.every((side) => hasSucceeded(order, side)));
+  const isHarmlessRepeat =
+    facts.isRepeat === true && made.length === SIDES.length && !givesNewValue(outcome, facts.requests);
   const isRepeatable =
-    (facts.isIdempotent || (facts.isOverwrite === true && isNeverRefused)) && fitting().length === 0;
+    (facts.isIdempotent || isHarmlessRepeat || (facts.isOverwrite === true && isNeverRefused)) &&
+    fitting().length === 0;
   const candidates = (isRepeatable ? orders : fitting()).filter((one) => mayDifferInNoise(comparison, one));
   const [first] = candidates;
   for (let repeat = 1; repeat <= facts.repeats && first !== undefined; repeat += 1) {
@@ -153,19 +165,30 @@ export function* judgeRace(
     }
     if (isExplained()) return null;
   }
-  const rows = rowsOf(comparison);
+  const shown = { ...tableOf(comparison), afterB: serial[1] };
   if (differences(fitting()).includes('unread')) {
     const areas = withAll(
       [],
       [together, ...comparison.orders].flatMap(({ items }) => items.map(({ area }) => area)),
     );
-    return { differs: 'unread', rows, unread: areas.filter((area) => !isAmong(area, facts.roles.read)) };
+    return { differs: 'unread', ...shown, unread: areas.filter((area) => !isAmong(area, facts.roles.read)) };
   }
-  if (fitting().length > 0) return { differs: 'read', rows };
+  if (fitting().length > 0) return { differs: 'read', ...shown };
   return {
     differs: isRepeatable && differences(orders).some((one) => one !== 'read') ? 'repeat' : 'responses',
-    rows,
+    ...shown,
   };
+}
+
+function tableOf(comparison: Comparison): Pick<Race, 'rows' | 'differing' | 'links'> {
+  const rows = rowsOf(comparison);
+  const links =
+    rows.length > 0
+      ? []
+      : [
+          `Each order has the same rows, but not these references between them: ${linksIn(comparison).join(', ')}`,
+        ];
+  return { rows, differing: differingIn(rows, comparison.roles), links };
 }
 
 /** A success counts as a refusal if it wrote nothing, and in both orders it writes and has another body. */

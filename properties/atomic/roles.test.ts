@@ -15,6 +15,7 @@ function command(name: 'GET' | 'SET' | 'BLPOP', names: readonly string[], wasThe
     area: areaOfKey('cache', key),
     wasThere,
     isThere: isChanged || wasThere,
+    before: null,
     isChanged,
     isTemporary: false,
   }));

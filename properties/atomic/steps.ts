@@ -41,9 +41,13 @@ export interface Step {
   /** False: it has neither found nor changed anything. */
   hasResult: boolean;
   readonly keys: KeyUse[];
+  /** The first rows of its result, as text. */
+  rows: ObservationOf<'statementRan'>['rows'];
   /** Set only if the run records stack traces. */
   place: string;
   stack: CallStack;
+  /** The first line of the program's own function that handles its request. Empty: unknown. */
+  readonly handler: string;
 }
 
 /** `service`: a program, or a proxy before it. */
@@ -52,6 +56,8 @@ export type Role = 'service' | 'database' | 'outside';
 export interface KeyUse {
   readonly key: string;
   readonly area: string;
+  /** Null: it did not exist. */
+  readonly before: string | null;
   readonly wasThere: boolean;
   readonly isThere: boolean;
   readonly isChanged: boolean;
@@ -77,6 +83,8 @@ export class StepLog {
   /** In the order of their responses. */
   readonly answered: Step[] = [];
   readonly open = new Map<string, Step>();
+  /** By request. The last one that has begun counts, because middleware comes first. */
+  readonly #handlers = new Map<string, string>();
   readonly #roleOf: (host: number) => HostRole;
   readonly #log = new WriteLog<StepFields>((request) => ({ step: this.#stepOf(request), changedAreas: [] }));
 
@@ -86,6 +94,7 @@ export class StepLog {
 
   /** Takes every note of the run. @returns the step that the note is about */
   hear(note: KnownObservation, envelope: Pick<Envelope, 'node' | 'at'>): Step | undefined {
+    if (note.kind === 'handlerRan') this.#handlers.set(note.cause, note.place);
     const request = this.#log.hear(note, envelope);
     if (request?.step === undefined) return undefined;
     const { step } = request;
@@ -94,9 +103,14 @@ export class StepLog {
       step.place = note.place || step.place;
       step.stack = note.stack ?? step.stack;
     } else if (note.kind === 'dataUsed') this.#useKey(step, note);
-    else if (note.kind === 'statementRan') this.#ran(step, request);
+    else if (note.kind === 'statementRan') this.#ran(step, request, note);
     else if (note.kind === 'requestAnswered') return this.#answer(step, request, note, envelope.at);
     return step;
+  }
+
+  /** The first line of the program's own function that has handled a request. Empty: unknown. */
+  handlerOf(request: string): string {
+    return this.#handlers.get(request) ?? '';
   }
 
   #stepOf(request: LoggedRequest): Step | undefined {
@@ -126,8 +140,10 @@ export class StepLog {
       commits: [],
       hasResult: facts.kind === 'http',
       keys: [],
+      rows: [],
       place: taken.place,
       stack: taken.stack ?? [],
+      handler: this.handlerOf(taken.cause),
     };
   }
 
@@ -140,7 +156,7 @@ export class StepLog {
     if (facts.kind !== 'command') return;
     const area = areaOfKey(this.#roleOf(step.server).service, key);
     const isChanged = before !== after;
-    const use = { key, area, wasThere: before !== null, isThere: after !== null, isChanged };
+    const use = { key, area, before, wasThere: before !== null, isThere: after !== null, isChanged };
     step.keys.push({ ...use, isTemporary: this.#log.temporaryKeys.has(key) });
     const isBlind = how === 'replaced' || facts.action === 'appends' || facts.isBlind === true;
     if (!isBlind) step.reads = withAll(step.reads, [area]);
@@ -153,7 +169,7 @@ export class StepLog {
     step.name = this.#stepName(step.sender, step.server, `${command} ${step.keys[0]?.area ?? area}`);
   }
 
-  #ran(step: Step, request: Request): void {
+  #ran(step: Step, request: Request, { rows }: ObservationOf<'statementRan'>): void {
     const { facts, result } = request;
     assert(result !== null, 'a statement that has run has a result');
     const { service } = this.#roleOf(step.server);
@@ -167,6 +183,7 @@ export class StepLog {
     const changed = areasOf(result.writes.flatMap(({ hasChanged, target }) => (hasChanged ? [target] : [])));
     step.reads = withAll(step.canStop ? named : named.filter((area) => !added.includes(area)), hidden);
     step.writes = withAll(areasOf(result.writes.map(({ target }) => target)), hidden);
+    step.rows = rows;
     step.hasResult = !result.isEmpty && facts.isControl !== true;
     request.changedAreas = [...changed, ...hidden];
     step.commits = [...new Set(request.committed.flatMap((one) => one.changedAreas))];

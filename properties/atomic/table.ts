@@ -1,16 +1,23 @@
 /** Lists what differs between runs, as the rows of a table with one column for each run. */
 import { groupBy } from '../map-entries.ts';
+import { isAmong, isExternalService } from './areas.ts';
 import type { Comparison } from './compare.ts';
 import { countsIn, readAmong } from './compare.ts';
 import type { Item } from './items.ts';
-import { leavesOf } from './items.ts';
+import { leavesOf, valuesIn } from './items.ts';
 import type { Run } from './noise.ts';
+import type { Roles } from './roles.ts';
 import type { View } from './view.ts';
 
 export interface Row {
   /** `products 7: stock` */
   readonly label: string;
   readonly cells: readonly string[];
+  /** Empty: the row has statuses. */
+  readonly area: string;
+  /** Empty: it counts rows, or it has a whole value, as a key does. */
+  readonly column: string;
+  readonly counts: boolean;
 }
 
 export interface Column {
@@ -43,8 +50,40 @@ export function rowsOf(comparison: Comparison): readonly Row[] {
   const statuses = ['A', 'B'].map((name, side) => ({
     label: `response to ${name}`,
     cells: all.map(({ outcome }) => outcome.responses[side]?.status ?? NOT_THERE),
+    area: '',
+    column: '',
+    counts: false,
   }));
   return [...statuses.filter(differs), ...rowsIn(true), ...rowsIn(false)];
+}
+
+/** The data in which the run together differs from the order that is nearest to it. */
+export function differingIn(rows: readonly Row[], { read }: Roles): readonly Row[] {
+  const matters = ({ area }: Row): boolean => isAmong(area, read) || isExternalService(area);
+  const data = rows.filter(({ area }) => area !== '');
+  const [forwards = [], backwards = []] = [1, 2].map((order) => {
+    const own = data.filter(({ cells }) => cells[0] !== cells[order]);
+    return own.some(matters) ? own.filter(matters) : own;
+  });
+  return backwards.length < forwards.length ? backwards : forwards;
+}
+
+/** Whether it tells of rows, amounts or requests that are doubled or lost. A list counts as rows. */
+export function isLoss({ counts, cells, area }: Row): boolean {
+  return area !== '' && (counts || cells.every((cell) => /^(-?[\d.]+|\[.*\])$/s.test(cell)));
+}
+
+/** For runs whose rows are alike: those of the run together that refer to each other, with their real keys. */
+export function linksIn({ runs, together }: Comparison): readonly string[] {
+  const view = runs.viewOf(together);
+  const nameOf = ({ name, key }: Item): string => [name, ...valuesIn(key ?? null)].join(' ');
+  const links = together.items.flatMap((item) => {
+    const ids = view.idsIn({ ...item, key: undefined });
+    const isTarget = (other: Item): boolean =>
+      other !== item && [...view.idsIn({ ...other, fields: [] })].some((id) => ids.has(id));
+    return together.items.filter(isTarget).map((other) => `${nameOf(item)} → ${nameOf(other)}`);
+  });
+  return links.length > 0 ? links : together.items.filter((item) => view.idsIn(item).size > 0).map(nameOf);
 }
 
 /** The rows in which the first column equals no other one come first. */
@@ -83,13 +122,23 @@ export function dataRows(columns: readonly Column[]): readonly Row[] {
 /** @param columns their items have one title. There are several if their keys are generated */
 function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] {
   const [sample] = columns.flatMap(({ items }) => items) as [Item];
+  const { area } = sample;
   const isOne = columns.every(({ items }) => items.length <= 1) && !title.includes('<id>');
   if (isOne && sample.kind === 'key' && columns.some(({ items }) => items[0]?.action !== 'changed'))
-    return [{ label: title, cells: columns.map((column) => wholeValue(column, sample)) }];
+    return [
+      {
+        label: title,
+        cells: columns.map((column) => wholeValue(column, sample)),
+        area,
+        column: '',
+        counts: false,
+      },
+    ];
   const actions = columns.map(({ items }) => actionsOf(items, isOne && sample.key !== undefined));
   const label = title.replace(/ <id>$/, '');
   const isUpdate = columns.every(({ items }) => items.every(({ action }) => action === 'changed'));
-  const counts = !isUpdate && new Set(actions).size > 1 ? [{ label, cells: actions }] : [];
+  const counts =
+    !isUpdate && new Set(actions).size > 1 ? [{ label, cells: actions, area, column: '', counts: true }] : [];
   if (
     new Set(columns.flatMap(({ items }, i) => (items.length === 0 ? [] : [actions[i]]))).size > 1 &&
     !isUpdate
@@ -103,11 +152,14 @@ function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] 
   const rows = [...paths].map((path) => ({
     label: path === '' ? label : `${label}: ${path}`,
     cells: columns.map((column) => valuesAt(column, path, sample)),
+    area,
+    column: sample.kind === 'record' ? path.replace(/\..*/s, '') : '',
+    counts: false,
   }));
   // If a run lacks the item, a field is shown only if it differs among the runs that have it.
-  const whereItIs = ({ cells }: Row): Row => ({
-    label,
-    cells: cells.filter((_, i) => columns[i]?.items.length !== 0),
+  const whereItIs = (row: Row): Row => ({
+    ...row,
+    cells: row.cells.filter((_, i) => columns[i]?.items.length !== 0),
   });
   return counts.length === 0 ? rows : [...rows.filter((row) => differs(whereItIs(row))), ...counts];
 }

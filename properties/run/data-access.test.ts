@@ -9,6 +9,7 @@ const ask = (text: string, order: number): Request => ({
   observed: 0,
   asker: 1,
   place: '',
+  stack: [],
   sent: 0,
   taken: 0,
   answered: 0,

@@ -24,6 +24,7 @@ export function fileRequest(note: FileUse, used: DataUse, host: number, order: n
     asker: host,
     server: host,
     place: '',
+    stack: [],
     facts,
     text: from === undefined ? `${name} ${key}` : `rename ${from} to ${key}`,
     values: [],

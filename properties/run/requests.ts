@@ -3,10 +3,17 @@
  * was, and which data was read and changed. Together they are trees: a client's call is the root, and all
  * that its services did for it hangs below.
  */
-import type { AnswerFacts, Cause, RequestFacts, ResultFacts } from '../../core/observe-requests.ts';
+import type {
+  AnswerFacts,
+  CallStack,
+  Cause,
+  RequestFacts,
+  ResultFacts,
+} from '../../core/observe-requests.ts';
 import type { KnownObservation, ObservationOf, Origin } from '../../core/observe.ts';
 import { causeWithId } from '../../core/text/causes.ts';
 import { factsOfRequest, factsOfResult } from '../data/facts.ts';
+import { Plumbing } from '../data/plumbing.ts';
 import type { Connection, Noted } from './connections.ts';
 import { connectionsOf, firstAt, statusIn, textOfMessage } from './connections.ts';
 import { Exchange } from './exchange.ts';
@@ -37,6 +44,8 @@ export interface Request {
   readonly server: number;
   /** The line of the asker's program that sent it: `shop.ts:14`; empty: unknown. */
   readonly place: string;
+  /** All frames that led to it. Empty: unknown. @internal */
+  readonly stack: CallStack;
   readonly facts: RequestFacts;
   /** The facts of its result, if it is a statement that has run, and of its answer. */
   readonly result?: ResultFacts;
@@ -111,6 +120,14 @@ export function requestsOf(record: RunRecord): readonly Request[] {
   return known.get(record)!;
 }
 
+const plumbings = new WeakMap<RunRecord, Plumbing>();
+
+export function plumbingOf(record: RunRecord): Plumbing {
+  const plumbing = plumbings.get(record) ?? new Plumbing(requestsOf(record));
+  plumbings.set(record, plumbing);
+  return plumbing;
+}
+
 function findRequests(record: RunRecord): readonly Request[] {
   const reader = new Reader(record);
   record.observations.forEach(({ step, observation }, observed) =>
@@ -180,7 +197,10 @@ class Reader {
     const request = 'request' in o ? this.#found.get(o.request) : undefined;
     if (request === undefined) return;
     if (o.kind === 'requestAnswered') this.#answer(request, o);
-    if (o.kind === 'requestTraced') setOrigin(request, o);
+    if (o.kind === 'requestTraced') {
+      setOrigin(request, o);
+      request.stack = o.stack ?? request.stack;
+    }
     if (o.kind === 'statementRan') this.#ran(request, o);
     if (o.kind === 'statementPaused' || o.kind === 'statementWaited')
       request.stopped ??= {
@@ -206,6 +226,7 @@ class Reader {
       asker: from,
       server,
       place,
+      stack: o.stack ?? [],
       facts,
       text,
       values,

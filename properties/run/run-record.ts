@@ -109,6 +109,8 @@ export interface RunRecord extends RunHosts {
   readonly lostTexts: ReadonlyMap<number, string>;
   /** By index, for messages that a sender may repeat: the index of the first one. */
   readonly firstCopies: ReadonlyMap<number, number>;
+  /** By the lines of compiled files that its notes name: those of their sources. @internal */
+  readonly sourceLines?: ReadonlyMap<string, string> | undefined;
 }
 
 /**

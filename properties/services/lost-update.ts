@@ -1,6 +1,7 @@
 /** A lost update, and how it is told: both tasks side by side. */
 import type { Envelope, Observation } from '../../core/observe.ts';
 import { cutApart } from '../../core/text/cut-apart.ts';
+import { nameOfKey, nameOfTable } from '../data/mistake.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import { seconds } from '../words.ts';
@@ -49,7 +50,8 @@ const reserved = /^(group|term|entry|key|lock|token|barrier|generation|session|r
 const COLUMN_MAX = 30;
 const VALUE_MAX = 60;
 
-export function reported(lost: LostUpdate): Violation {
+/** @param isOfKey a command has written a key, which has no columns */
+export function reported(lost: LostUpdate, isOfKey: boolean): Violation {
   const { row, read, change, commit, otherRead, write } = lost;
   const name = nameOf(lost);
   const [was, changed, written] = cutApart(lost.values.map(whole), VALUE_MAX) as [string, string, string];
@@ -68,6 +70,9 @@ export function reported(lost: LostUpdate): Violation {
   return {
     rule: 'lost-update',
     data,
+    variant: isOfKey ? nameOfKey(lost.data) : `${nameOfTable(data)} ${lost.part.replace(/\..*/s, '')}`.trim(),
+    racing: [requestOf(read), requestOf(write)],
+    ...(!lost.values.every((value = '') => /^(-?[\d.]+|\[.*\])?$/s.test(value)) && { isMinor: true }),
     topic: [data, write.task.functionName].filter(Boolean).join(' in '),
     message: `For ${one}, ${where} was read as ${was}, and later overwritten with ${written}. In between, it had become ${changed} for ${other}: that change is lost.`,
     about: {
@@ -79,6 +84,10 @@ export function reported(lost: LostUpdate): Violation {
     evidence: steps.map(([{ evidence: shown }]) => shown),
     details: sideBySide(read.task, change.task, steps),
   };
+}
+
+function requestOf({ evidence: { observation } }: Step): string {
+  return String(observation?.['request']);
 }
 
 /** `members.points`. */

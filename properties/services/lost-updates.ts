@@ -3,11 +3,13 @@
  * changed it, so their change is lost.
  */
 import { idOfCall } from '../../core/text/causes.ts';
+import type { Violation } from '../finding.ts';
 import { badProperty } from '../property.ts';
-import type { Property } from '../property.ts';
+import type { Property, WatchContext } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
 import { nameOf, reported } from './lost-update.ts';
 import type { LostUpdate } from './lost-update.ts';
+import { differInClocks } from './parts.ts';
 import { patternOf } from '../patterns.ts';
 import { RowUpdates } from './row-updates.ts';
 import { Tasks } from './tasks.ts';
@@ -19,6 +21,8 @@ export interface LostUpdatesOptions {
    * fields (`cart:*.note`) and files. `*` stands for any text.
    */
   readonly except?: readonly string[];
+  /** If both lost values are the time of their write, that is a warning. For these data, it is a violation. */
+  readonly rule?: readonly string[];
 }
 
 /**
@@ -33,14 +37,17 @@ export interface LostUpdatesOptions {
 export function lostUpdates(options: LostUpdatesOptions = {}): Property {
   const id = 'lost-updates';
   for (const name of Object.keys(options))
-    if (name !== 'except')
-      throw badProperty(id, `there is no option "${name}"`, 'Its only option is except.');
-  const { except = [] } = options;
-  if (!Array.isArray(except) || except.some((one) => typeof one !== 'string'))
-    throw badProperty(id, 'except is no list of texts', "Write except: ['last-seen:*'].");
-  const patterns = except.map(patternOf);
-  const mayBeLost = (lost: LostUpdate): boolean =>
-    patterns.some((pattern) => pattern.test(lost.data) || pattern.test(nameOf(lost)));
+    if (name !== 'except' && name !== 'rule')
+      throw badProperty(id, `there is no option "${name}"`, 'Its options are except and rule.');
+  const matcherOf = (option: keyof LostUpdatesOptions): ((lost: LostUpdate) => boolean) => {
+    const { [option]: given = [] } = options;
+    if (!Array.isArray(given) || given.some((one) => typeof one !== 'string'))
+      throw badProperty(id, `${option} is no list of texts`, `Write ${option}: ['last-seen:*'].`);
+    const patterns = given.map(patternOf);
+    return (lost) => patterns.some((pattern) => pattern.test(lost.data) || pattern.test(nameOf(lost)));
+  };
+  const mayBeLost = matcherOf('except');
+  const isRule = matcherOf('rule');
   return {
     id,
     sentence: 'No request overwrites a change that it does not know.',
@@ -52,9 +59,13 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
       const tasks = new Tasks(context);
       const keys = new KeyUpdates();
       const rows = new RowUpdates();
-      const judge = (lost: readonly LostUpdate[]): void => {
-        const first = lost.find((one) => !mayBeLost(one));
-        if (first !== undefined) context.fail(reported(first));
+      const judge = (all: readonly LostUpdate[], isOfKey: boolean): void => {
+        const lost = all.filter((one) => !mayBeLost(one));
+        const first = lost.find(
+          (one) => isRule(one) || !isOfClocks(one, context.programs?.wallOffsetUs ?? 0),
+        );
+        if (first !== undefined) return context.fail(reported(first, isOfKey));
+        for (const one of lost) warn(context, one, reported(one, isOfKey));
       };
       return {
         on: {
@@ -65,11 +76,32 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
             rows.forget(idOfCall(call));
           },
           requestTaken: (o) => tasks.taken(o),
-          dataUsed: (o, e) => judge(keys.used(o, e, tasks.request(o.request, e))),
+          dataUsed(o, e) {
+            const request = tasks.request(o.request, e);
+            judge(keys.used(o, e, request), request.facts?.kind === 'command');
+          },
           statementPaused: (o, e) => rows.paused(o, e),
-          statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e))),
+          statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e)), false),
         },
       };
     },
   };
+}
+
+function isOfClocks(
+  { values: [, changed = '', written = ''], change, write }: LostUpdate,
+  wallOffsetUs: number,
+): boolean {
+  return differInClocks(
+    [changed, written],
+    [(wallOffsetUs + change.at) / 1_000, (wallOffsetUs + write.at) / 1_000],
+  );
+}
+
+function warn(context: WatchContext, lost: LostUpdate, violation: Violation): void {
+  const subject = /\d/.test(lost.data) ? `${violation.data}:*` : nameOf(lost);
+  const line = (option: string): string =>
+    `lostUpdates({ ${option}: ['${subject.replaceAll(/['\\]/g, '\\$&')}'] })`;
+  const message = `${violation.message} Both values are the time of their write.`;
+  context.suspect({ ...violation, message }, { subject, toRule: line('rule'), toSilence: line('except') });
 }

@@ -71,3 +71,28 @@ function inOrder(value: unknown): unknown {
 export function isTime(text: string | undefined): boolean {
   return text !== undefined && TIME.test(text);
 }
+
+/** A program takes the time a little before it writes. */
+const CLOCK_APART_MS = 5_000;
+/** Dates with a time of day, and seconds or milliseconds since 1970. */
+const ANY_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|\+00(?::00)?)?|\b[12]\d{9}(?:\d{3})?\b/g;
+
+/**
+ * Whether two written values differ only in times, and each of those is the clock's time at its write.
+ * @param atMs the wall clocks at the two writes
+ */
+export function differInClocks(values: readonly [string, string], atMs: readonly [number, number]): boolean {
+  const [one = [], other = []] = values.map((value) => value.match(ANY_TIME) ?? []);
+  const isNow = (time: string, nowMs: number): boolean =>
+    Math.abs(millisecondsOf(time) - nowMs) <= CLOCK_APART_MS;
+  return (
+    isSame(values[0].replaceAll(ANY_TIME, '0'), values[1].replaceAll(ANY_TIME, '0')) &&
+    one.length === other.length &&
+    one.every((time, i) => time === other[i] || (isNow(time, atMs[0]) && isNow(other[i] ?? '', atMs[1])))
+  );
+}
+
+function millisecondsOf(time: string): number {
+  if (/^\d+$/.test(time)) return Number(time.padEnd(13, '0'));
+  return Date.parse(`${time.replace(' ', 'T').replace(/(Z|\+.*)$/, '')}Z`);
+}

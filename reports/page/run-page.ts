@@ -6,6 +6,7 @@
  * Times are virtual microseconds. `event` is a place in `timeline.events`, not the number of an event of the
  * world. Big parts are columns: all columns of one table have one length.
  */
+import type { TrialReport } from '../../properties/data/trial-report.ts';
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';
@@ -137,6 +138,20 @@ export interface PageVerdict {
   readonly details: readonly string[];
   /** The details are the finding itself, so the page opens with them. */
   readonly showsDetails?: boolean;
+  /** Takes the place of the details. @internal */
+  readonly trial?: PageTrial;
+}
+
+export interface PageTrial extends TrialReport {
+  readonly cause: string;
+  readonly code: readonly CodeExcerpt[];
+  /** The line that tells how to accept it. */
+  readonly toAccept: string | null;
+}
+
+export interface CodeExcerpt {
+  readonly file: string;
+  readonly lines: readonly { readonly number: number; readonly text: string; readonly isMarked: boolean }[];
 }
 
 export interface ConflictPair {

@@ -3,7 +3,7 @@ import { ascending } from 'd3-array';
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { replayCommand, replayCommands } from '../words/commands.ts';
 import { harmOf, harms, type Harm } from './harm.ts';
-import type { CodePlace } from './places.ts';
+import { mistakeOf, type CodePlace } from './places.ts';
 import { ignoredFor, type SuspicionKind } from './suspicions.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type ViolationKind } from './tally.ts';
 
@@ -71,6 +71,11 @@ export function fingerprintsOf({ kinds }: Pick<ListedFailure, 'kinds'>): readonl
   return [...new Set(kinds.flatMap(({ identity }) => identity?.fingerprints ?? []))];
 }
 
+/** The routes or functions that reach its mistake. */
+export function callersOf({ kinds }: Pick<ListedFailure, 'kinds'>): readonly string[] {
+  return [...new Set(kinds.flatMap(({ told }) => mistakeOf(told)?.caller ?? []))];
+}
+
 /** Whether one of these fingerprints names the finding. */
 export function isAmong({ kinds }: Pick<ListedFailure, 'kinds'>, fingerprints: readonly string[]): boolean {
   return kinds.some(({ identity }) => identity?.matches.some((one) => fingerprints.includes(one)));
@@ -87,11 +92,14 @@ function failures(
       return { status, harm: harmOf(finding), scenario, finding, seed, places, kind, kinds: [kind] };
     }),
   );
-  const joined: typeof single = [];
+  // A finding may match two that do not match each other. All three are then one, or a known one would cover more than itself.
+  let joined: typeof single = [];
   for (const one of single.sort(worstFirst)) {
-    const same = joined.find((earlier) => isAmong(one, fingerprintsOf(earlier)));
-    if (same === undefined) joined.push(one);
-    else same.kinds.push(one.kind);
+    const [same, ...others] = joined.filter(
+      (earlier) => isAmong(one, fingerprintsOf(earlier)) || isAmong(earlier, fingerprintsOf(one)),
+    );
+    same?.kinds.push(one.kind, ...others.flatMap(({ kinds }) => kinds));
+    joined = same === undefined ? [...joined, one] : joined.filter((earlier) => !others.includes(earlier));
   }
   return joined;
 }
@@ -99,6 +107,7 @@ function failures(
 function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
   return (
     harms.indexOf(a.harm) - harms.indexOf(b.harm) ||
+    Number(a.finding.isMinor ?? false) - Number(b.finding.isMinor ?? false) ||
     Number(tellsLess(a.finding)) - Number(tellsLess(b.finding)) ||
     a.seed - b.seed ||
     a.finding.seq - b.finding.seq ||

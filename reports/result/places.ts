@@ -1,4 +1,5 @@
 /** Decides which lines of the user's code a finding points at. */
+import type { Mistake } from '../../properties/data/mistake.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { StoryStep } from '../story/step.ts';
 
@@ -10,7 +11,7 @@ export interface CodePlace {
   readonly line: number | null;
 }
 
-interface Told {
+export interface Told {
   readonly finding: Finding;
   /** Hosts from this one on are clients. */
   readonly servers: number;
@@ -35,17 +36,28 @@ export function thrownAt({ details = [] }: Finding): readonly string[] {
 
 /** The places of a finding, the main one first. They may be in packages. */
 export function placesOf(run: Told): readonly string[] {
+  const places = run.story?.at(-1)?.mistake?.places ?? placesWithoutMistake(run);
+  return places.length > 0 ? places : placesInTimeline(inPackages(run));
+}
+
+export function mistakeOf({ finding, story }: Pick<Told, 'finding' | 'story'>): Mistake | undefined {
+  return finding.mistake ?? story?.at(-1)?.mistake;
+}
+
+/** An application that is a package has no lines of the user, so those of packages count. */
+function inPackages(run: Told): Told {
+  return {
+    ...run,
+    story: run.story?.map((step) => ({ ...step, ...(step.within !== undefined && { place: step.within }) })),
+  };
+}
+
+/** The places that the finding itself names, or else the steps of its timeline. */
+export function placesWithoutMistake(run: Told): readonly string[] {
   const { place = '', earlierPlace = '' } = run.finding;
   const lines = [place, earlierPlace, thrownAt(run.finding)[0] ?? ''].filter((one) => /:\d+$/.test(one));
   if (lines.length > 0) return [...new Set(lines)];
   return place === '' ? [...new Set(placesInTimeline(run))] : [place];
-}
-
-/** Whether the check has seen that other findings may have the same line. */
-export function isInSharedHelper({ property, subject, place }: Finding): boolean {
-  return (
-    property === 'atomic-calls' && subject !== undefined && place !== undefined && !subject.includes(place)
-  );
 }
 
 /** Whether the step has a line of a service, and not of a client. */

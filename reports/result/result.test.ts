@@ -27,6 +27,7 @@ test('so does a story, with advice and all that its steps can have', () => {
     differs: true,
     isMinor: true,
     strand: 'A',
+    mistake: { places: ['a.ts:2'], lines: ['a.ts:1', 'a.ts:2'], data: ['orders'], way: [], caller: 'pay' },
     skipped: 2,
     message: { from: 0, label: 'request', seq: 8 },
   };

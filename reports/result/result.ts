@@ -174,6 +174,8 @@ const scenario = z.strictObject({
   lastSeed: count.optional(),
   /** Set if no call has succeeded in the baseline run. */
   isBaselineIdle: z.literal(true).optional(),
+  /** The folders from which its findings name their places. */
+  folders: z.array(z.string()).optional(),
   /** Seeds that were run twice more in lockstep. */
   verified: count,
   /** Seeds of which the result is not to be trusted. */

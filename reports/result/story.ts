@@ -7,6 +7,8 @@ const count = z.int().nonnegative();
 /** Virtual time in microseconds. */
 const us = z.number().nonnegative();
 
+const texts = z.array(z.string()).readonly();
+
 /** See `story/step.ts`. */
 const step = z.strictObject({
   number: z.int().positive(),
@@ -23,6 +25,9 @@ const step = z.strictObject({
   isMinor: z.literal(true).exactOptional(),
   differs: z.literal(true).exactOptional(),
   skipped: count.exactOptional(),
+  mistake: z
+    .strictObject({ places: texts, lines: texts, data: texts, way: texts, caller: z.string().optional() })
+    .exactOptional(),
   message: z.strictObject({ from: count, label: z.string(), seq: count }).exactOptional(),
 });
 

@@ -119,7 +119,7 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
 export interface Identity {
   /** The main one first. */
   readonly places: readonly CodePlace[];
-  /** They stay the same in other seeds, and when lines move. The first needs no timeline. */
+  /** They stay the same in other seeds, and when lines move. */
   readonly fingerprints: readonly string[];
   /** A finding that has one of these fingerprints is the same finding. */
   readonly matches: readonly string[];
@@ -241,6 +241,8 @@ export interface ScenarioTally {
   lastSeed?: number | undefined;
   /** No call has succeeded in the baseline run. */
   isBaselineIdle?: true | undefined;
+  /** The folders from which its findings name their places. Absent without findings. @internal */
+  folders?: readonly string[] | undefined;
   /** Seeds that were run twice more, in lockstep. */
   verified: number;
   /** Seeds of which the result is not to be trusted: they differed when run again, or could not be run. */
@@ -438,6 +440,7 @@ export function addTally(
   into.measures = addMeasures(into.measures, from.measures);
   into.counters = addCounters(into.counters, from.counters);
   if (from.lastSeed !== undefined) into.lastSeed = from.lastSeed;
+  if (from.folders !== undefined) into.folders = from.folders;
   if (from.isBaselineIdle) into.isBaselineIdle = true;
   into.suspicions = addSuspicions(into.suspicions, from.suspicions);
   into.unserved = lowest(into.unserved, from.unserved);

@@ -1,4 +1,5 @@
 /** The story of a violation as plain data. */
+import type { Mistake } from '../../properties/data/mistake.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 
 /** The number of steps of a story. It has fewer if the causal past has fewer. */
@@ -53,8 +54,15 @@ export interface StoryStep {
   readonly differs?: true;
   /** The number of steps right before this one that the timeline leaves out. */
   readonly skipped?: number;
+  /** Only the last step may have it: what the whole run says about the lines to change. @internal */
+  readonly mistake?: PlacedMistake;
   /** The message that it received in this step: its sender, its label, and the event that sent it. */
   readonly message?: { readonly from: number; readonly label: string; readonly seq: number };
+}
+
+export interface PlacedMistake extends Mistake {
+  /** The main one first. */
+  readonly places: readonly string[];
 }
 
 /** At most twelve steps that led to a violation; of a small run of programs, at most 25. */

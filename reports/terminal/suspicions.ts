@@ -12,7 +12,13 @@ export function formatSuspicions(tally: ScenarioTally, style: Style): string[] {
   return (tally.suspicions ?? []).flatMap((kind) => [...formatSuspicionKind(kind, tally, style), '']);
 }
 
-export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, style: Style): string[] {
+/** @param code as in `formatBody` */
+export function formatSuspicionKind(
+  kind: SuspicionKind,
+  tally: ScenarioTally,
+  style: Style,
+  code: readonly string[] = [],
+): string[] {
   const { name: scenario, file, test } = tally.about;
   const run = {
     ...kind,
@@ -25,11 +31,17 @@ export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, s
     lastEvents: [],
   };
   // A warning of `atomicCalls()` comes from a run of its own. As a rule, it gets a repro.
-  if (kind.finding.subject !== undefined) return formatSuspicion(kind, run, style);
-  return formatSuspicion(kind, run, style, [
-    `${label('seen in')}${exact(kind.seeds)} of ${counted(tally.seeds, 'seed')}`,
-    `${label('Timeline:')}${replayCommand(run)}`,
-  ]);
+  if (kind.finding.subject !== undefined) return formatSuspicion(kind, run, style, [], code);
+  return formatSuspicion(
+    kind,
+    run,
+    style,
+    [
+      `${label('seen in')}${exact(kind.seeds)} of ${counted(tally.seeds, 'seed')}`,
+      `${label('Timeline:')}${replayCommand(run)}`,
+    ],
+    code,
+  );
 }
 
 /** @param run the run that shows it, with its story if there is one */
@@ -38,8 +50,9 @@ export function formatSuspicion(
   run: ExplainedViolation,
   style: Style,
   more: readonly string[] = [],
+  code: readonly string[] = [],
 ): string[] {
   const head = `${style.warn('?')} ${style.strong(`warning: ${finding.property}`)} — ${run.scenario}, seed ${exact(run.seed)}`;
   const next = [...more, `${label('As a rule:')}${toRule}`, `${label('Silence:')}${toSilence}`];
-  return [head, ...formatBody(run, [], next)];
+  return [head, ...formatBody(run, [], next, code)];
 }

@@ -2,6 +2,8 @@
  * A violation told: the sentence, the observations that conflict, the faults in force, the story of what led
  * to it, and the command that runs it again.
  */
+import { wholeLinesOf } from '../../properties/data/trial-report.ts';
+import type { Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
 import { shownRun } from '../result/tally.ts';
@@ -34,6 +36,7 @@ export function formatKind(
   runs: number,
   style: Style,
   next: NextSteps = replayHere,
+  code: readonly string[] = [],
 ): string[] {
   // Each trial belongs to one seed, so their number says nothing.
   return format(
@@ -41,6 +44,7 @@ export function formatKind(
     style,
     kind.told.finding.subject === undefined ? [seenIn(kind.seeds, runs)] : [],
     next,
+    code,
   );
 }
 
@@ -57,29 +61,38 @@ function format(
   style: Style,
   more: readonly string[],
   next: NextSteps,
+  code: readonly string[] = [],
 ): string[] {
   const { finding, shrunkFrom: from } = violation;
   const where =
     (finding.subject === undefined ? undefined : finding.place) ??
     `${instant(finding.at)} (event ${exact(finding.seq)})`;
   const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${where}`;
-  return [head, ...formatBody(violation, more, next(violation))];
+  return [head, ...formatBody(violation, more, next(violation), code)];
 }
 
-/** All below the heading. @param more lines after the story @param next the last lines */
+/**
+ * All below the heading.
+ * @param more lines after the story
+ * @param next the last lines
+ * @param code the lines of the program, if the caller can read its files
+ */
 export function formatBody(
   violation: ExplainedViolation,
   more: readonly string[],
   next: readonly string[],
+  code: readonly string[] = [],
 ): string[] {
   const { finding, explanation, shrunkFrom: from } = violation;
   const sections = [
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
+    finding.cause === undefined ? [] : hanging('  Cause: ', finding.cause),
+    code,
     // Details say what the evidence does, and more.
     finding.details === undefined || finding.details.length === 0
       ? finding.evidence.flatMap((e) => hanging(`    ${moment(e.at, e.node, violation)}  `, e.text))
-      : finding.details.map((line) => `    ${line}`),
+      : wholeDetailsOf(finding).map((line) => `    ${line}`),
     sidesOf(finding, violation).flatMap(([name, text]) => hanging(label(name), text)),
     ...(explanation === undefined
       ? [[...faults(violation), ...whatLed(violation), ...advice(violation), ...more]]
@@ -87,6 +100,13 @@ export function formatBody(
     next,
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
+}
+
+/** The details of a trial begin with its short form. */
+function wholeDetailsOf({ trial, details = [] }: Finding): readonly string[] {
+  return trial === undefined
+    ? details
+    : [...wholeLinesOf(trial), ...details.filter((line) => line.startsWith('To accept it'))];
 }
 
 function replayHere(violation: ExplainedViolation): string[] {

@@ -189,6 +189,7 @@ const programs = {
   fileEmptied: (o) =>
     `opened ${oneLine(o.path)} for writing, which ${o.wasThere ? 'truncated it' : 'created it empty'}`,
   fileSynced: (o) => `finished an fsync of ${oneLine(o.path)}`,
+  handlerRan: (o) => `ran the handler at ${oneLine(o.place)}`,
   timerSet: () => 'set a timer',
   timerCancelled: (o) => `cancelled the timer that it had set in ${oneLine(o.timer.within || o.timer.place)}`,
   statementWaited: (o) => `let the statement of request ${o.request} wait for a lock`,
@@ -272,6 +273,8 @@ export function formatObservation(observation: Observation, run: RunHosts): stri
 export function formatOperation(op: unknown): string {
   if (typeof op !== 'object' || op === null || typeof (op as { f?: unknown }).f !== 'string')
     return shortValue(op);
+  // A trial sends a recorded request again. Its route says enough.
+  if ('$resend' in op && 'f' in op) return shortValue(op.f);
   const { f, key, value, lock, barrier, token, generation, guard, target, ...rest } = op as Record<
     string,
     unknown

@@ -98,7 +98,11 @@ export const commands = {
   accept: {
     words: '[numbers..]',
     about: 'accept the findings of the last run as known, so that run fails only for new ones',
-    options: { numbers: several('their numbers in the list (all)'), out: lastOut },
+    options: {
+      numbers: several('their numbers in the list (all)'),
+      upgrade: flag('accept nothing, and only upgrade the entries of Stormglass 0.5'),
+      out: lastOut,
+    },
   },
   replay: {
     words: '<what>',

@@ -41,7 +41,9 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   const targets = exportTargets(args.export ?? []);
   const pages = args.report === undefined ? null : await import('./page-file.ts');
   const page = pages?.pageTarget(args.report!, args.until) ?? null;
-  const known = args['allow-known'] ? await KnownInReplay.read(outlet) : null;
+  const known = args['allow-known']
+    ? await KnownInReplay.read(outlet, eventLimitOf(args['event-limit'], eventLimitMs))
+    : null;
   const perform = async (
     what: ReplayOptions,
     command: string,

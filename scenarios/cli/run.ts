@@ -47,7 +47,7 @@ import { selectScenarios, withIgnored } from './select.ts';
 import type { KnownFinding } from '../engine/findings/known-file.ts';
 import { keepLastRun } from '../engine/findings/last-run.ts';
 import { locate } from '../engine/findings/locate.ts';
-import { applyKnown, isCutAtKnown, readKnown } from './findings/known.ts';
+import { applyKnown, coversOfKnown, isCutAtKnown, readKnown } from './findings/known.ts';
 import { LiveFindings } from './findings/live-findings.ts';
 import { Printer } from './findings/printer.ts';
 import { checkUntilCovered } from './until-covered.ts';
@@ -68,14 +68,14 @@ export async function run(
   tuneEngine();
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
-  const { options, plan, known } = await prepare(args);
-  const coverage = args.coverage
-    ? (await import('../engine/coverage/coverage.ts')).coverageOf(options)
-    : null;
+  const { options: given, plan, entries } = await prepare(args);
+  const coverage = args.coverage ? (await import('../engine/coverage/coverage.ts')).coverageOf(given) : null;
   const outlet = wordsOutlet(plan);
-  const printer = new Printer(outlet, args, options.scenarios, known.length === 0);
-  outlet.say([...introduce(options), formatHeader(emptyCampaign(options), args['until-covered']), '']);
+  const printer = new Printer(outlet, args, given.scenarios, entries.length === 0);
+  outlet.say([...introduce(given), formatHeader(emptyCampaign(given), args['until-covered']), '']);
   const stop = stopOnSignal();
+  const known = await coversOfKnown(entries, given, outlet, stop);
+  const options = { ...given, known: new Set(known.flatMap(({ covers }) => covers)) };
   const hasDeadline = options.graceMs !== undefined && Number.isFinite(options.timeLimitMs);
   const deadline = hasDeadline ? AbortSignal.timeout(options.timeLimitMs + GRACE_MS.all) : undefined;
   const live = new LiveFindings(outlet, options.scenarios, options.known);
@@ -183,7 +183,7 @@ async function makePages(
 interface Prepared {
   readonly options: CampaignOptions;
   readonly plan: ReportPlan;
-  readonly known: readonly KnownFinding[];
+  readonly entries: readonly KnownFinding[];
 }
 
 /** Checks all input before anything runs. */
@@ -207,7 +207,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const watchdogMs = eventLimitOf(args['event-limit'], config.config.eventLimitMs);
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
-  const known = await readKnown();
+  const entries = await readKnown();
   const { json, color } = args;
   // The header needs the scenarios, and those of a large application take seconds to load.
   const outlet = wordsOutlet({ reporters, json, color });
@@ -232,11 +232,10 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
     : { seeds };
   const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
-  const accepted = new Set(known.flatMap(({ fingerprints }) => fingerprints));
   return {
-    options: { ...asked, ...range, graceMs, workers, watchdogMs, scenarios, known: accepted },
+    options: { ...asked, ...range, graceMs, workers, watchdogMs, scenarios },
     plan,
-    known,
+    entries,
   };
 }
 

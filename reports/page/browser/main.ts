@@ -4,6 +4,7 @@
  */
 import './base.css';
 import './top.css';
+import './trial.css';
 import './services.css';
 import './story.css';
 import './explanation.css';

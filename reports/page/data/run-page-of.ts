@@ -11,7 +11,15 @@ import type { Explanation } from '../../story/explanation.ts';
 import type { Story } from '../../story/step.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { assertionOf } from '../../words/heading.ts';
-import type { PageVerdict, PlacedHistory, RunAbout, RunPage, Timeline, WhatIf } from '../run-page.ts';
+import type {
+  CodeExcerpt,
+  PageVerdict,
+  PlacedHistory,
+  RunAbout,
+  RunPage,
+  Timeline,
+  WhatIf,
+} from '../run-page.ts';
 import { runPageSchemaVersion } from '../run-page.ts';
 import { barrierLanes } from './barrier-lanes.ts';
 import { causalSlice } from './causal-slice.ts';
@@ -36,6 +44,8 @@ export interface RunPageInput {
   /** How many properties the scenario has, and which of them its plan switched off; absent: not known. */
   readonly judged?: { readonly properties: number; readonly switchedOff: readonly string[] };
   readonly story: Story;
+  /** The code at the places of the finding. */
+  readonly code?: readonly CodeExcerpt[];
   readonly explanation?: Explanation | undefined;
   readonly goOn?: string | null | undefined;
   readonly isolation?: string | undefined;
@@ -78,7 +88,10 @@ function lastStep({ record }: PageSources): number {
   return record.steps.seq.length - 1;
 }
 
-function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: PairSources): PageVerdict {
+function verdictOf(
+  { finding, undecided, rule, judged, code = [] }: RunPageInput,
+  known: PairSources,
+): PageVerdict {
   if (finding !== null) {
     const { property } = finding;
     // A finding that was made after the run is about what happened in it.
@@ -91,6 +104,9 @@ function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: Pa
     const { sentence, rest } = verdictSentence(known, { ...finding, message: assertion ?? finding.message });
     const details = [...rest, ...(finding.details ?? [])];
     const verdict = { state: 'violated', property, rule, sentence, atUs: at, seq, details } as const;
+    const toAccept = details.find((line) => line.startsWith('To accept it')) ?? null;
+    if (finding.trial !== undefined)
+      return { ...verdict, trial: { ...finding.trial, cause: finding.cause ?? '', code, toAccept } };
     if (finding.subject !== undefined) return { ...verdict, showsDetails: true };
     return assertion === null ? verdict : { ...verdict, rule: null, isAssertion: true };
   }

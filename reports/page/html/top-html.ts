@@ -11,6 +11,7 @@ import { copyMark, heldMark, ring, undecidedMark, violationMark } from './marks-
 import { barHtml, pairsHtml } from './parts-html.ts';
 import { linkOf } from './story-html.ts';
 import { rich, tokenColours, type TokenColours } from './rich-text.ts';
+import { trialHtml } from './trial-html.ts';
 import type { ConflictSide, RunPage } from '../run-page.ts';
 
 /** A first sentence that is longer is cut in the heading; the whole stands in the details. */
@@ -54,7 +55,7 @@ function verdictHtml({ verdict, about }: RunPage, colours: TokenColours): Html {
     <p class="kind">${kindHtml(verdict)} ${seeds}</p>
     <h1 class="${heading.length > longSentence ? 'long' : ''}">${rich(heading, colours)}</h1>
     ${rule === null ? null : html`<p class="rule">The property: ${rule}</p>`} ${shrunkHtml(about)}
-    ${detailsHtml(verdict)}
+    ${verdict.trial === undefined ? detailsHtml(verdict) : trialHtml(verdict.trial)}
   </div>`;
 }
 

@@ -14,6 +14,7 @@ import { joinAnswers, joinCalls, joinToFaults, withoutEchoes } from './join.ts';
 import { inOrderOfRun, timeless, type Line } from './log/line.ts';
 import { silencesMet } from './log/network-faults.ts';
 import { withNewLines } from './log/package-lines.ts';
+import { mistakeIn } from './mistake.ts';
 import type { IsPinned, Row } from './rows.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
 
@@ -72,6 +73,7 @@ export function programStory(
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
+  const mistake = mistakeIn(record, finding);
   const story = shown.map((row, i) => {
     const skipped = leftOut.filter(
       (line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)),
@@ -80,6 +82,7 @@ export function programStory(
       ...stepOf(withNewLines(row, shown.slice(0, i)), i + 1, letters),
       ...(row.id === findings?.decides && { decides: true as const }),
       ...(!key.has(row) && { isMinor: true as const }),
+      ...(mistake !== undefined && i === shown.length - 1 && { mistake }),
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };
   });

@@ -8,6 +8,8 @@ import { width } from './width.ts';
 export interface Sources {
   /** Null unless it is in a file of the user. @param place `src/shop.ts:14` */
   find(place: string): { readonly file: string; readonly line: number | null } | null;
+  /** The same, also in a package. */
+  findAnywhere(place: string): { readonly file: string; readonly line: number | null } | null;
   textAt(place: string): string | null;
 }
 
@@ -18,7 +20,9 @@ export function formatCodeFrame(
   linesMax: number,
   style: Style,
 ): string[] {
-  const found = places.flatMap((place) => sources.find(place) ?? []).filter(({ line }) => line !== null);
+  const found = places
+    .flatMap((place) => sources.findAnywhere(place) ?? [])
+    .filter(({ line }) => line !== null);
   const byFile = [...group(found, ({ file }) => file)];
   const share = Math.floor(linesMax / byFile.length) - 1;
   return byFile.flatMap(([file, own]) => {

@@ -1,11 +1,14 @@
 /** The findings of a campaign, one line each. */
-import { findingsOf, type ListedFinding } from '../../result/findings.ts';
+import { callersOf, findingsOf, type ListedFinding } from '../../result/findings.ts';
 import { harmOf } from '../../result/harm.ts';
-import { formatPlace } from '../../result/places.ts';
+import { formatPlace, placesOf, type Told } from '../../result/places.ts';
 import type { CampaignTally, UnseenFinding } from '../../result/tally.ts';
 import { counted, exact } from '../../words/figures.ts';
+import { routeShortener } from '../../words/short-routes.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
+
+type Placed = Pick<ListedFinding, 'finding' | 'places'> & Partial<Told>;
 
 const lineMax = 120;
 const placeMax = 44;
@@ -20,13 +23,22 @@ const unseenWords: { readonly [S in UnseenFinding['state']]: string } = {
 export function formatFindingList(campaign: CampaignTally, style: Style): string[] {
   const all = findingsOf(campaign);
   if (all.length === 0) return [];
-  const places = all.map(placeOf);
+  const places = all.map((one) => placeOf({ ...one, ...(one.status !== 'warning' && one.kind.told) }));
+  const messages = all.map(({ finding }) => oneLine(finding.message, 10 * lineMax));
+  const shortened = routeShortener(messages);
   const widths = [String(all.length).length, Math.max(...places.map(({ length }) => length))] as const;
-  const lines = all.map((one, i) => {
+  const lines = all.flatMap((one, i) => {
     const head = `${String(one.number).padStart(widths[0])}  ${wordOf(one).padEnd(7)}  ${places[i]!.padEnd(widths[1])}  `;
-    const line = head + oneLine(one.finding.message, lineMax - head.length - 2);
-    if (one.status === 'known') return style.faint(`· ${line}`);
-    return `${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`;
+    const line = head + shortened(messages[i]!, lineMax - head.length - 2);
+    const callers = one.status === 'warning' ? [] : callersOf(one);
+    const more =
+      callers.length < 2
+        ? []
+        : [
+            `${' '.repeat(widths[0] + 13)}${oneLine(`reached by ${callers.join(', ')}`, lineMax - widths[0] - 13)}`,
+          ];
+    if (one.status === 'known') return [style.faint(`· ${line}`)];
+    return [`${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`, ...more];
   });
   return [
     `${style.strong(countsOf(all))}${all.length === 1 ? '' : ', the worst first'}. One in full: npx stormglass show N`,
@@ -36,7 +48,7 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
 }
 
 /** The line of a finding while the campaign goes on. It has no number yet. */
-export function formatNewFinding(found: Pick<ListedFinding, 'finding' | 'places'>, style: Style): string {
+export function formatNewFinding(found: Placed, style: Style): string {
   const head = `${harmOf(found.finding).padEnd(7)}  ${placeOf(found)}  `;
   // Routes with long paths differ only at their ends, so the message keeps its length.
   return `${style.bad('✗')} ${head}${oneLine(found.finding.message, 2 * lineMax)}`;
@@ -69,9 +81,12 @@ function wordOf({ status, harm }: ListedFinding): string {
 }
 
 /** An application that is a package has no line of the user. A long path keeps its end. */
-function placeOf({ places: [first], finding }: Pick<ListedFinding, 'finding' | 'places'>): string {
+function placeOf(found: Placed): string {
+  const [first] = found.places;
   const place = oneLine(
-    first === undefined ? (finding.place ?? finding.property) : formatPlace(first),
+    first === undefined
+      ? (placesOf({ servers: 0, ...found })[0] ?? found.finding.property)
+      : formatPlace(first),
     1_000,
   );
   return place.length <= placeMax ? place : `…${place.slice(1 - placeMax)}`;

@@ -38,7 +38,7 @@ function shortOf(text: string, steps: number): string[] {
       isComplete: true,
     },
   };
-  return formatShortFailure(run, sources, style(false));
+  return formatShortFailure(run, { ...sources, findAnywhere: sources.find }, style(false));
 }
 
 test('the cause comes first, then the lines that it names, the steps, and one command', () =>

@@ -1,5 +1,6 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
-import { isOfService, placesOf } from '../../result/places.ts';
+import { wayLines } from '../../../properties/data/trial-report.ts';
+import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { fileAndLine, keyStepsMax, storySentence, type StoryStep } from '../../story/step.ts';
@@ -28,12 +29,21 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     ...paragraph('  ', finding.message, messageLinesMax),
     ...causeLines(run),
   ];
-  const frame = formatCodeFrame(markedPlaces(run, sources), sources, frameLinesMax, style);
+  const frame = formatCode(run, sources, frameLinesMax, style);
   const before = [...top, ...apart(frame), ''];
   const after = ['', `  Replay: ${replayCommands(run)[0]![1]}`];
   const pending = pendingLines(run, sources);
   const middle = [...whatHappened(run, linesMax - before.length - pending.length - after.length), ...pending];
   return [...before, ...middle, ...after.slice(middle.length === 0 ? 1 : 0)];
+}
+
+/** The lines to change, and the way to them if the details do not have it. */
+export function formatCode(run: ExplainedViolation, sources: Sources, most: number, style: Style): string[] {
+  const way = run.finding.trial === undefined ? wayLines(mistakeOf(run)?.way ?? []) : [];
+  return [
+    ...formatCodeFrame(markedPlaces(run, sources), sources, most, style),
+    ...way.flatMap((line) => paragraph('  ', line, 2)),
+  ];
 }
 
 function apart(lines: readonly string[]): readonly string[] {
@@ -59,7 +69,14 @@ function markedPlaces(run: ExplainedViolation, sources: Sources): readonly strin
   );
   const isAssertion = finding.rule === 'assertion-failed';
   const all = isAssertion ? [...measured, ...placesOf(run)] : [...placesOf(run), ...measured];
-  const found = all.map((place) => sources.find(place)).filter((one) => one?.line != null);
+  const hasLine = (one: CodePlace | null): boolean => one?.line != null;
+  const own = all.map((place) => sources.find(place)).filter(hasLine);
+  const found =
+    own.length > 0
+      ? own
+      : placesOf(run)
+          .map((place) => sources.findAnywhere(place))
+          .filter(hasLine);
   return [...new Set(found.map((one) => `${one!.file}:${one!.line!}`))].slice(0, markedMax);
 }
 

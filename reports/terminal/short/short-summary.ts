@@ -19,8 +19,6 @@ import {
 } from '../terminal.ts';
 import { paragraph, width } from './width.ts';
 
-const notesMax = 5;
-
 /** @param listsUntried also list each pair that could not be tried */
 export function formatShortEnd(
   campaign: CampaignTally,
@@ -56,17 +54,16 @@ function formatNotes(campaign: CampaignTally): string[] {
   const hidden = verdictOf(campaign) === 'violated' ? { judged: {} } : {};
   // If no call works, the line `untried` has the cause, and warnings would only repeat its effects.
   const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);
-  const notes = withWarnings.flatMap((tally) =>
+  const isMentioned = /See the (\d+ )?warning/.test(shortVerdict(campaign));
+  const notes = (isMentioned ? scenarios : withWarnings).flatMap((tally) =>
     warningsOf({ ...tally, counters: { ...tally.counters, ...hidden } })
       // Such a heading has a list, and the summary counts what it lists.
-      .filter((text) => !text.endsWith(':'))
+      .flatMap((text) =>
+        !text.endsWith(':') ? [text] : isMentioned ? [`${text.slice(0, -1)}. --verbose lists them.`] : [],
+      )
       .map((text) => (scenarios.length === 1 ? text : `${tally.about.name}: ${text}`)),
   );
-  const more = notes.length - notesMax;
-  return [
-    ...notes.slice(0, notesMax).flatMap((text) => paragraph('  warning  ', text, 3)),
-    ...(more > 0 ? [`  warning  and ${exact(more)} more, which --verbose prints`] : []),
-  ];
+  return notes.flatMap((text) => paragraph('  warning  ', text, 3));
 }
 
 function formatShortSummary(campaign: CampaignTally, style: Style): string[] {

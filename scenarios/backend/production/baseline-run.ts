@@ -53,6 +53,7 @@ export function baselineOf(context: PlanContext): BaselineFacts {
     run() {
       const plan = baselinePlanOf(context);
       const recorder = recorderOf(scenario, plan);
+      recorder.wantsStacks = false;
       runUnjudged(scenario, plan, { recorder });
       return factsOf(scenario.system, recorder.record(scenario.name, BASELINE_SEED, plan.world));
     },

@@ -1,54 +1,89 @@
 /** `stormglass accept`: adds findings of the last run to the known ones, and removes those that are gone. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import {
   fingerprintsOf,
   isAmong,
   newFindingsOf,
   type ListedFailure,
 } from '../../../reports/result/findings.ts';
-import { formatPlace } from '../../../reports/result/places.ts';
+import { formatPlace, placesOf } from '../../../reports/result/places.ts';
 import { shownRun, type CampaignTally } from '../../../reports/result/tally.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
-import { KnownFile, type KnownFinding } from '../../engine/findings/known-file.ts';
-import { knownFile, knownFolder, knownReproName } from '../../engine/findings/known-names.ts';
+import type { Known } from '../../engine/findings/former-entries.ts';
+import { FINGERPRINT_FORMAT, KnownFile, type KnownFinding } from '../../engine/findings/known-file.ts';
+import { knownFile, knownFolder, knownReproName, knownReproPath } from '../../engine/findings/known-names.ts';
 import { openLastRun } from '../../engine/findings/last-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { remove, writeWhole } from '../../engine/input/whole-file.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
+import { MESSAGE_MAX } from '../../engine/sources/former-identity.ts';
 import type { ArgumentsOf } from '../commands.ts';
+import { eventLimitOf } from '../event-limit.ts';
+import { coversOfKnown } from './known.ts';
 import { findingNumbered } from './numbers.ts';
-
-const messageMax = 300;
 
 export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
   const { config } = await loadConfig(process.cwd());
-  const file = new KnownFile();
-  const campaign = await openLastRun(args.out ?? config.out ?? standardOut);
-  const accepted = file.findings.flatMap(({ fingerprints }) => fingerprints);
-  const findings = chosen(campaign, args.numbers ?? []).filter((one) => !isAmong(one, accepted));
-  const gone = file.findings.filter(({ fingerprints }) =>
-    campaign.unseen?.some(({ fingerprint, state }) => state === 'gone' && fingerprint === fingerprints[0]),
-  );
   const outlet = new Outlet(args.color, false);
-  if (findings.length + gone.length === 0) {
-    outlet.say(['The last run has no new finding, so nothing was written.']);
+  const file = new KnownFile();
+  if (args.upgrade && args.numbers !== undefined && args.numbers.length > 0)
+    throw new InputError('BAD_OPTION', '--upgrade accepts no finding, so it takes no numbers.', [
+      'try: npx stormglass accept --upgrade',
+    ]);
+  const campaign = args.upgrade ? null : await openLastRun(args.out ?? config.out ?? standardOut);
+  const wanted = campaign === null ? [] : chosen(campaign, args.numbers ?? []);
+  const known = await coversOfKnown(
+    file.findings,
+    { watchdogMs: eventLimitOf(undefined, config.eventLimitMs) },
+    outlet,
+  );
+  const accepted = known.flatMap(({ covers }) => covers);
+  const findings = wanted.filter((one) => !isAmong(one, accepted));
+  const isGone = ({ entry, repro }: Known): boolean =>
+    repro === undefined
+      ? campaign?.unseen?.some(
+          ({ fingerprint, state }) => state === 'gone' && fingerprint === entry.fingerprints[0],
+        ) === true
+      : repro.state === 'gone';
+  const gone = known.filter(isGone).map(({ entry }) => entry);
+  const upgraded = new Map(
+    known.flatMap(({ entry, covers, repro }) => (repro?.state === 'fails' ? [[entry, covers] as const] : [])),
+  );
+  if (findings.length + gone.length + upgraded.size === 0) {
+    outlet.say([
+      `${campaign === null ? 'No entry can be upgraded' : 'The last run has no new finding'}, so nothing was written.`,
+    ]);
     return 0;
   }
   const withoutRepro = findings.filter((one) => !keepRepro(one));
-  file.write(findings.map(entryOf), gone);
-  for (const one of gone) remove(join(knownFolder, knownReproName(one)));
+  const copied = [...upgraded].map(([entry, fingerprints]) => copyRepro(entry, fingerprints));
+  file.write(findings.map(entryOf), gone, upgraded);
+  for (const path of [...gone, ...upgraded.keys()].map(knownReproPath))
+    if (!copied.includes(path)) remove(path);
   outlet.say([
     ...(findings.length > 0 ? [`Added ${counted(findings.length, 'finding')} to ${knownFile}.`] : []),
     ...(gone.length > 0 ? [`Removed ${counted(gone.length, 'mended finding')} from ${knownFile}.`] : []),
+    ...(upgraded.size > 0
+      ? [`Upgraded ${counted(upgraded.size, 'finding')} of Stormglass 0.5 in ${knownFile}.`]
+      : []),
     ...withoutRepro.map(
       ({ number }) => `The repro of finding ${number} is missing, so no run can call it gone.`,
     ),
     `Commit that file and the repros in ${knownFolder}/. From now on, run fails only for new findings.`,
   ]);
   return 0;
+}
+
+/** A repro has the name of its entry's first fingerprint. @returns the path of the copy */
+function copyRepro(entry: KnownFinding, [first = entry.fingerprints[0]]: readonly string[]): string {
+  writeWhole(
+    knownFolder,
+    knownReproName({ fingerprints: [first] }),
+    readFileSync(knownReproPath(entry), 'utf8'),
+  );
+  return knownReproPath({ fingerprints: [first] });
 }
 
 /** @throws InputError UNKNOWN_FINDING */
@@ -62,10 +97,12 @@ function chosen(campaign: CampaignTally, numbers: readonly string[]): readonly L
       throw new InputError('UNKNOWN_FINDING', `finding ${one.number} is a warning, which fails no run.`, [
         `try: npx stormglass show ${one.number}, which says how to silence it`,
       ]);
-    if (fingerprintsOf(one).length > 0) return one;
-    throw new InputError('BAD_RESULT', 'the last result comes from a version that has no known findings.', [
-      'try: npx stormglass run',
-    ]);
+    if (fingerprintsOf(one).length > 0 && !/^0\.[0-5]\./.test(campaign.version)) return one;
+    throw new InputError(
+      'BAD_RESULT',
+      'the last result comes from an earlier version, which names findings in another way.',
+      ['try: npx stormglass run'],
+    );
   });
 }
 
@@ -73,10 +110,11 @@ function entryOf(listed: ListedFailure): KnownFinding {
   const { finding, places, scenario } = listed;
   return {
     check: finding.property,
-    place: places[0] === undefined ? (finding.place ?? '') : formatPlace(places[0]),
-    message: oneLine(finding.message, messageMax),
+    place: places[0] === undefined ? (placesOf(listed.kind.told)[0] ?? '') : formatPlace(places[0]),
+    message: oneLine(finding.message, MESSAGE_MAX),
     scenario: scenario.about.name,
     fingerprints: fingerprintsOf(listed) as KnownFinding['fingerprints'],
+    fingerprintFormat: FINGERPRINT_FORMAT,
   };
 }
 

@@ -6,10 +6,10 @@ import { columns, wrap } from '../../../reports/words/figures.ts';
 import { describeSources } from '../../engine/campaign/campaign.ts';
 import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import { identityIn } from '../../engine/findings/former-entries.ts';
 import { knownFile } from '../../engine/findings/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { sourceOf, type ScenarioDescription } from '../../engine/project/scenario-ref.ts';
-import { violationOf } from '../../engine/replay/shrunk-repro.ts';
 import { reproWithSeed } from '../../engine/replay/with-seed.ts';
 import {
   isSameViolation,
@@ -17,21 +17,20 @@ import {
   soughtOf,
   type FoundViolation,
 } from '../../engine/run/same-violation.ts';
-import { identityOf, idOf } from '../../engine/sources/identity.ts';
-import { SourceFiles } from '../../engine/sources/source-files.ts';
-import { readKnown } from './known.ts';
+import { coversOfKnown, readKnown } from './known.ts';
 
 type Subject = Pick<ReplayOptions, 'ref' | 'watchdogMs'>;
 
 interface Judged {
   readonly finding: Finding;
+  readonly fingerprints: readonly string[];
   readonly isKnown: boolean;
 }
 
 export class KnownInReplay {
   readonly #accepted: ReadonlySet<string>;
   readonly #outlet: Outlet;
-  #allowed: readonly Finding[] = [];
+  #allowed: readonly Judged[] = [];
   #described: Promise<readonly ScenarioDescription[]> | undefined;
 
   private constructor(accepted: ReadonlySet<string>, outlet: Outlet) {
@@ -40,9 +39,9 @@ export class KnownInReplay {
   }
 
   /** Without a file, nothing is known. @throws InputError BAD_KNOWN_FINDINGS */
-  static async read(outlet: Outlet): Promise<KnownInReplay> {
-    const known = await readKnown();
-    return new KnownInReplay(new Set(known.flatMap(({ fingerprints }) => fingerprints)), outlet);
+  static async read(outlet: Outlet, watchdogMs: number): Promise<KnownInReplay> {
+    const known = await coversOfKnown(await readKnown(), { watchdogMs }, outlet);
+    return new KnownInReplay(new Set(known.flatMap(({ covers }) => covers)), outlet);
   }
 
   /** Says whether the findings of a replay are known. Takes and returns its exit code. */
@@ -57,7 +56,7 @@ export class KnownInReplay {
       );
       return code;
     }
-    this.#allowed = judged.map(({ finding }) => finding);
+    this.#allowed = judged;
     const mayHaveMore = what.repro === null || replayed.result.wentPast !== undefined;
     const more = mayHaveMore ? ' The seed may have other findings, which only run lists.' : '';
     this.#say(`Known: this replay fails only with what is in ${knownFile}.${more}`);
@@ -66,8 +65,12 @@ export class KnownInReplay {
 
   /** Whether the replay has shown this violation as a known one. If not, another may have hidden it. */
   hasAllowed(violation: FoundViolation): boolean {
-    const sought = { ...recordedSought(violation), id: violation.id };
-    return this.#allowed.some((finding) => isSameViolation(soughtOf(finding), sought));
+    const { id } = violation;
+    return this.#allowed.some(
+      ({ finding, fingerprints }) =>
+        isSameViolation(soughtOf(finding), recordedSought(violation)) &&
+        (id === undefined || fingerprints.includes(id)),
+    );
   }
 
   /**
@@ -94,14 +97,9 @@ export class KnownInReplay {
   async #judged(replayed: Replayed, { ref, watchdogMs }: Subject): Promise<readonly Judged[]> {
     this.#described ??= describeSources([sourceOf(ref)], acquireWorker, watchdogMs);
     const scenario = (await this.#described).find(({ name }) => name === ref.name);
-    const sources = new SourceFiles(scenario?.folders);
-    return replayed.result.findings.map((found) => {
-      // In a campaign, each finding of programs has an id. Only then is it also known by its line.
-      const finding = scenario?.ofPrograms
-        ? { ...found, id: found.id ?? idOf(ref.name, found, sources) }
-        : found;
-      const run = { ...violationOf(replayed.result, replayed, found), finding, repro: null, file: null };
-      return { finding, isKnown: identityOf(run, sources).matches.some((one) => this.#accepted.has(one)) };
+    return replayed.result.findings.map((finding) => {
+      const { matches, fingerprints } = identityIn(replayed, finding, scenario ?? ref);
+      return { finding, fingerprints, isKnown: matches.some((one) => this.#accepted.has(one)) };
     });
   }
 

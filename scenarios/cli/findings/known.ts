@@ -2,17 +2,42 @@
 import { existsSync } from 'node:fs';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
 import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
+import { hanging, label } from '../../../reports/words/figures.ts';
 import type { CampaignOptions } from '../../engine/campaign/campaign.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import type { Known } from '../../engine/findings/former-entries.ts';
 import type { KnownFinding } from '../../engine/findings/known-file.ts';
 import { knownFile } from '../../engine/findings/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
+
+const replayedStates = { fails: 'still-fails', gone: 'gone', lost: 'not-seen' } as const;
 
 /** @throws InputError BAD_KNOWN_FINDINGS */
 export async function readKnown(): Promise<readonly KnownFinding[]> {
   if (!existsSync(knownFile)) return [];
   const { KnownFile } = await import('../../engine/findings/known-file.ts');
   return new KnownFile().findings;
+}
+
+/** Replays the repros of the entries of release 0.5.0, and warns of those that cannot be replayed. */
+export async function coversOfKnown(
+  entries: readonly KnownFinding[],
+  {
+    scenarios = [],
+    watchdogMs,
+  }: Partial<Pick<CampaignOptions, 'scenarios'>> & Pick<CampaignOptions, 'watchdogMs'>,
+  outlet: Outlet,
+  stop: AbortSignal = new AbortController().signal,
+): Promise<readonly Known[]> {
+  if (entries.length === 0) return [];
+  const { coversOf, warningsAbout } = await import('../../engine/findings/former-entries.ts');
+  const onReplay = (number: number, of: number): void =>
+    outlet.redraw(`  ▸ repro of known finding ${number} of ${of} from Stormglass 0.5`);
+  const known = await coversOf(entries, { scenarios, watchdogMs, acquire: acquireWorker, stop, onReplay });
+  outlet.redraw('');
+  if (!stop.aborted)
+    outlet.say(warningsAbout(known).flatMap((text) => [...hanging(label('warning'), text), '']));
+  return known;
 }
 
 /** Whether `--fail-fast` has stopped at a finding that only its timeline has shown to be a known one. */
@@ -29,7 +54,7 @@ export function isCutAtKnown(
 /** Sets the known findings aside, and runs the repros of those that no run has shown. */
 export async function applyKnown(
   campaign: CampaignTally,
-  known: readonly KnownFinding[],
+  known: readonly Known[],
   { scenarios, shard, watchdogMs }: CampaignOptions,
   outlet: Outlet,
   stop: AbortSignal,
@@ -38,15 +63,25 @@ export async function applyKnown(
   const { setKnownAside, stateOfRepro, unseenOf } = await import('../../engine/findings/apply-known.ts');
   const left = setKnownAside(campaign, known);
   const unseen: UnseenFinding[] = [];
-  for (const one of left) {
+  for (const { entry: one, repro } of left) {
     const ref = scenarios.find(({ name }) => name === one.scenario)?.ref;
     // Each shard would come to the same.
     const isTried = ref !== undefined && shard.index === 1 && !stop.aborted;
     outlet.redraw(`  ▸ repro of known finding ${unseen.length + 1} of ${left.length}`);
+    const replayed = repro && replayedStates[repro.state];
     unseen.push(
-      unseenOf(one, isTried ? await stateOfRepro(one, ref, watchdogMs, acquireWorker) : 'not-seen'),
+      unseenOf(
+        one,
+        replayed ?? (isTried ? await stateOfRepro(one, ref, watchdogMs, acquireWorker) : 'not-seen'),
+      ),
     );
   }
   outlet.redraw('');
   campaign.unseen = unseen;
+  if (known.some(({ repro }) => repro?.state === 'fails'))
+    outlet.say([
+      `${knownFile} has entries of Stormglass 0.5, so each run first replays their repros.`,
+      'To upgrade them: npx stormglass accept --upgrade',
+      '',
+    ]);
 }

@@ -24,13 +24,15 @@ export class LiveFindings {
     this.#seen = new Set(known);
   }
 
-  /** @param hasTimeline false: only the timeline may show that it is a known one */
+  /** @param hasTimeline false: only the timeline may show that it is a known one, or has the lines of one that is printed */
   add(scenario: number, run: FoundViolation, hasTimeline: boolean): void {
     const description = this.#scenarios[scenario];
-    if (description?.ofPrograms !== true || (this.#hasKnown && !hasTimeline)) return;
+    const needsTimeline =
+      this.#hasKnown || run.finding.racing !== undefined || run.finding.rule === 'server-error';
+    if (description?.ofPrograms !== true || (needsTimeline && !hasTimeline)) return;
     const { places, fingerprints, matches } = identityOf(run, new SourceFiles(description.folders));
     const isSeen = matches.some((one) => this.#seen.has(one));
     for (const one of fingerprints) this.#seen.add(one);
-    if (!isSeen) this.#outlet.say([formatNewFinding({ finding: run.finding, places }, this.#outlet.style)]);
+    if (!isSeen) this.#outlet.say([formatNewFinding({ ...run, places }, this.#outlet.style)]);
   }
 }

@@ -1,9 +1,13 @@
 /** `stormglass show`: prints a finding of the last run in full, or opens its page. */
 import { spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
+import { wayLines } from '../../../properties/data/trial-report.ts';
 import { causeOf, type ListedFailure, type ListedFinding } from '../../../reports/result/findings.ts';
+import { mistakeOf, placesOf } from '../../../reports/result/places.ts';
 import { shownRun } from '../../../reports/result/tally.ts';
+import { formatCodeFrame } from '../../../reports/terminal/short/code-frame.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
+import { formatCode } from '../../../reports/terminal/short/short-failure.ts';
 import { formatSuspicionKind } from '../../../reports/terminal/suspicions.ts';
 import { formatKind } from '../../../reports/terminal/why.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
@@ -13,9 +17,11 @@ import { openLastRun } from '../../engine/findings/last-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
+import { SourceFiles } from '../../engine/sources/source-files.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { findingNumbered } from './numbers.ts';
 
+const codeLinesMax = 12;
 const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };
 
 export async function show(args: ArgumentsOf<'show'>): Promise<number> {
@@ -29,21 +35,29 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   }
   const listed = findingNumbered(campaign, args.number ?? '1');
   if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
-  outlet.say(
-    listed.status === 'warning'
-      ? formatSuspicionKind(listed.suspicion, listed.scenario, outlet.style)
-      : formatInFull(listed, outlet.style),
-  );
+  const { style } = outlet;
+  const sources = new SourceFiles(listed.scenario.folders?.map((folder) => resolve(folder)));
+  if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
+  else {
+    const code = formatCodeFrame(placesOf(listed.suspicion), sources, codeLinesMax, style);
+    outlet.say(formatSuspicionKind(listed.suspicion, listed.scenario, style, code));
+  }
   return 0;
 }
 
-function formatInFull(listed: ListedFailure, style: Style): string[] {
+function formatInFull(listed: ListedFailure, sources: SourceFiles, style: Style): string[] {
   const { kind, kinds, scenario } = listed;
   const { repro, finding } = shownRun(kind);
   const mayShrink =
     causeOf(listed) === null && kind.smallest?.explanation === undefined && finding.subject === undefined;
   return [
-    ...formatKind(kind, scenario.seeds, style),
+    ...formatKind(
+      kind,
+      scenario.seeds,
+      style,
+      undefined,
+      formatCode(shownRun(kind), sources, codeLinesMax, style),
+    ),
     ...(mayShrink && repro !== null
       ? [`${label('Find cause:')}npx stormglass shrink ${shellWord(repro)}`]
       : []),
@@ -51,7 +65,8 @@ function formatInFull(listed: ListedFailure, style: Style): string[] {
       .slice(1)
       .flatMap(({ property, told }) => [
         '',
-        ...hanging(label('same place'), `${property}: ${told.finding.message}`),
+        ...hanging(label('same bug'), `${property}: ${told.finding.message}`),
+        ...wayLines(mistakeOf(told)?.way ?? []).flatMap((line) => hanging(label(''), line)),
       ]),
   ];
 }

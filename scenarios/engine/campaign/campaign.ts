@@ -31,6 +31,7 @@ import type { OwnRun, SeedResult } from '../run/run-contract.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { Status } from '../schedule/phases.ts';
+import { addPlaces, unplacedWarnings } from './warning-places.ts';
 import type { Part, Reply } from './worker-messages.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
 
@@ -217,6 +218,8 @@ class Campaign {
   /** The results so far of the seeds that are still running. */
   readonly #unfinished = new Map<number, Arrival>();
   readonly #withoutStory: PendingStory[] = [];
+  /** Seeds with warnings that have no line yet. */
+  readonly #unplaced: { readonly scenario: number; readonly seed: number }[] = [];
   /**
    * The first violation, while it waits for its story. Undefined: there is none yet. Null: it has its story.
    */
@@ -303,8 +306,10 @@ class Campaign {
   async #work(): Promise<void> {
     let worker = this.#newWorker();
     for (;;) {
-      while (this.#withoutStory.length > 0 && !this.#leaving) {
-        if (await this.#addStory(worker, this.#withoutStory.shift()!)) continue;
+      while (this.#withoutStory.length + this.#unplaced.length > 0 && !this.#leaving) {
+        const pending = this.#withoutStory.shift();
+        if (await (pending === undefined ? this.#placeWarnings(worker) : this.#addStory(worker, pending)))
+          continue;
         this.#workers.delete(worker);
         if (this.#leaving) return;
         worker = this.#newWorker();
@@ -394,6 +399,27 @@ class Campaign {
     if (reply.type === 'seed-told') addLedTo(tally, kind, reply.ledTo);
     else this.#fail(tally, seed, failureIn(reply));
     this.#watch.onFinding?.(scenario, kind.told, true);
+    return true;
+  }
+
+  /** Returns false if the worker was lost. The warnings then stay without a line. */
+  async #placeWarnings(worker: RunWorker): Promise<boolean> {
+    const { scenario, seed } = this.#unplaced.shift()!;
+    const tally = this.#tallyOf(scenario);
+    const kinds = unplacedWarnings(tally, seed);
+    const { ref } = this.#options.scenarios[scenario]!;
+    const request = {
+      type: 'place-warnings',
+      ref,
+      seed,
+      warnings: kinds.map(({ finding }) => finding),
+    } as const;
+    const reply = await orLost(
+      worker.ask(request, this.#options.watchdogMs, (part) => this.#hear(scenario, part)),
+    );
+    if (reply instanceof WorkerLost) return false;
+    if (reply.type === 'warnings-placed') addPlaces(tally, kinds, reply.places);
+    else this.#fail(tally, seed, failureIn(reply));
     return true;
   }
 
@@ -607,6 +633,8 @@ class Campaign {
       // Seeds are added up in order, so no later one takes the place of this one.
       for (const kind of tally.kinds.filter(({ told }) => told.seed === seed && arrival.ended))
         this.#awaitStory({ scenario: this.#scenario(task), tally, ref, kind }, result);
+      if (arrival.ended && unplacedWarnings(tally, seed).length > 0)
+        this.#unplaced.push({ scenario: this.#scenario(task), seed });
     }
     if (this.#isOpenEnded || this.#ordinal(task) !== this.#seeds.count - 1) {
       if (!hasNoWorkingCall(tally)) return;

@@ -70,6 +70,13 @@ export type Request =
   /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
   | { readonly type: 'take-coverage'; readonly isLast: boolean }
   | { readonly type: 'last-seed'; readonly ref: ScenarioRef }
+  /** Run a seed again, and find the lines of its warnings. */
+  | {
+      readonly type: 'place-warnings';
+      readonly ref: ScenarioRef;
+      readonly seed: number;
+      readonly warnings: readonly Finding[];
+    }
   /** Run a seed again, and tell what led to a finding. */
   | {
       readonly type: 'tell-seed';
@@ -175,6 +182,7 @@ export type Reply =
       readonly uncalled?: readonly string[] | undefined;
     }
   | { readonly type: 'last-seed'; readonly seed: number }
+  | { readonly type: 'warnings-placed'; readonly places: readonly string[] }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
   | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }

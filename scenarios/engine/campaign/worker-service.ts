@@ -29,6 +29,7 @@ import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed, shownPlan } from '../run/run-seed.ts';
 import { usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
+import { placeWarnings } from '../run/place-warnings.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
@@ -134,6 +135,15 @@ export class WorkerService {
             explainSeed(scenario, seed, finding, { plan, findIsolation, onProgress }),
           );
           return { type: 'seed-told', ledTo };
+        };
+      case 'place-warnings':
+        return () => {
+          Atomics.store(this.#life, heartbeats.reporting, 1);
+          const { seed, warnings } = request;
+          const places = inPhase('explain', `the warnings of seed ${seed}`, () =>
+            placeWarnings(scenario, seed, warnings),
+          );
+          return { type: 'warnings-placed', places };
         };
       case 'replay': {
         const makePage =

@@ -1,7 +1,7 @@
 /** Finds the `catch` blocks of a file, and whether a run entered them. */
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Functions } from './counts.ts';
-import type { SourceMap } from './source-map.ts';
+import type { SourceMap } from '../../../sim/platform/source-map.ts';
 import { Tokens, type Token } from './tokens.ts';
 
 export interface CatchBlock {

@@ -7,7 +7,7 @@ import { catchBlocksOf, type CatchBlock } from './catch-blocks.ts';
 import { sumOf, type Counts, type ScriptCounts } from './counts.ts';
 import { inSource } from './in-source.ts';
 import { notLoaded } from './not-loaded.ts';
-import { mapUrlIn, sourceMapAt, textOf, type SourceMap } from './source-map.ts';
+import { mapUrlIn, sourceMapAt, textOf, type SourceMap } from '../../../sim/platform/source-map.ts';
 import { Tokens } from './tokens.ts';
 
 /** All paths are absolute. */

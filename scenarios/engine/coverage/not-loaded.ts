@@ -1,7 +1,7 @@
 /** Finds source files beside those of the application that no run loaded. V8 knows nothing of them. */
 import { readdirSync, type Dirent } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { textOf } from './source-map.ts';
+import { textOf } from '../../../sim/platform/source-map.ts';
 import { Tokens } from './tokens.ts';
 
 const isSource = /\.[cm]?[jt]sx?$/;

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { decodedMappings, TraceMap } from '@jridgewell/trace-mapping';
 import { group } from 'd3-array';
 import type * as Diff from 'diff-sequences';
-import { inlineJson, mapUrlIn } from './source-map.ts';
+import { inlineJson, mapUrlIn } from '../../../sim/platform/source-map.ts';
 import { Tokens, type Token } from './tokens.ts';
 
 const { default: diff } = createRequire(import.meta.url)('diff-sequences') as {

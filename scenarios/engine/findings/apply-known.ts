@@ -16,15 +16,14 @@ import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import type { KnownFinding } from './known-file.ts';
-import { knownFolder, knownReproName } from './known-names.ts';
+import { knownReproPath } from './known-names.ts';
 import { remove } from '../input/whole-file.ts';
 
 /** @returns the known findings that no run has shown */
-export function setKnownAside(
-  campaign: CampaignTally,
-  known: readonly KnownFinding[],
-): readonly KnownFinding[] {
-  const accepted = known.flatMap(({ fingerprints }) => fingerprints);
+export function setKnownAside<
+  Covering extends { readonly entry: KnownFinding; readonly covers: readonly string[] },
+>(campaign: CampaignTally, known: readonly Covering[]): readonly Covering[] {
+  const accepted = known.flatMap(({ covers }) => covers);
   const seen = newFindingsOf(campaign).filter((finding) => isAmong(finding, accepted));
   const kinds = new Set(seen.flatMap((finding) => finding.kinds));
   for (const tally of campaign.scenarios) {
@@ -38,20 +37,16 @@ export function setKnownAside(
     tally.violations = tally.violations.filter((one) => !isKnown(one));
   }
   for (const finding of seen) {
-    const path = reproPathOf(known.find(({ fingerprints }) => isAmong(finding, fingerprints))!);
+    const path = knownReproPath(known.find(({ covers }) => isAmong(finding, covers))!.entry);
     for (const kind of finding.kinds) kind.told = { ...kind.told, repro: existsSync(path) ? path : null };
   }
-  return known.filter(({ fingerprints }) => !seen.some((finding) => isAmong(finding, fingerprints)));
+  return known.filter(({ covers }) => !seen.some((finding) => isAmong(finding, covers)));
 }
 
 /** Scripts replay the repros that a run leaves, and would fail for those of known findings. */
 function removeRepros(all: readonly ListedViolation[], isKnown: (one: ListedViolation) => boolean): void {
   const needed = new Set(all.filter((one) => !isKnown(one)).map(({ repro }) => repro));
   for (const { repro } of all) if (repro !== null && !needed.has(repro)) remove(repro);
-}
-
-function reproPathOf(known: KnownFinding): string {
-  return `${knownFolder}/${knownReproName(known)}`;
 }
 
 export function unseenOf(known: KnownFinding, state: UnseenFinding['state']): UnseenFinding {
@@ -67,22 +62,27 @@ export async function stateOfRepro(
   acquire: AcquireWorker,
 ): Promise<UnseenFinding['state']> {
   try {
-    const repro = openRepro(reproPathOf(known));
+    const repro = openRepro(knownReproPath(known));
     // The repro says what it ignores.
     const { result } = await replayRun(
       { ref: { ...ref, ignore: [] }, seed: repro.seed, repro, watchdogMs },
       acquire,
     );
-    const { property } = repro.violation;
-    if (result.findings.some((finding) => finding.property === property)) return 'still-fails';
-    const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);
-    const wasReached = result.wentPast === undefined || hasSucceeded(result, repro.violation);
-    return result.findings.length === 0 && wasJudged && wasReached ? 'gone' : 'not-seen';
+    return stateAfter(result, repro);
   } catch (error) {
     // The repro is missing, or no longer fits its scenario.
     if (error instanceof InputError) return 'not-seen';
     throw error;
   }
+}
+
+/** @param result of its replay */
+export function stateAfter(result: SeedResult, { violation }: Repro): UnseenFinding['state'] {
+  const { property } = violation;
+  if (result.findings.some((finding) => finding.property === property)) return 'still-fails';
+  const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);
+  const wasReached = result.wentPast === undefined || hasSucceeded(result, violation);
+  return result.findings.length === 0 && wasJudged && wasReached ? 'gone' : 'not-seen';
 }
 
 /** Another mistake may end all calls before they reach the known one, or all calls of its function. */

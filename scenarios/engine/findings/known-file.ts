@@ -1,4 +1,5 @@
 /** Reads and changes the file of known findings. People edit it, so their comments and fields stay. */
+import assert from 'node:assert';
 import { existsSync, readFileSync } from 'node:fs';
 import {
   isMap,
@@ -21,6 +22,9 @@ const HEADER = `# Findings of Stormglass that the team knows of. \`stormglass ru
 # Comment them as you like. Delete an entry, and its finding fails the run again.
 `;
 
+/** Entries of release 0.5.0 have no format. */
+export const FINGERPRINT_FORMAT = '2';
+
 const fingerprint = z.string().regex(/^[0-9a-f]{12}$/, 'must be 12 hex digits');
 
 const knownFinding = z.looseObject({
@@ -30,6 +34,7 @@ const knownFinding = z.looseObject({
   message: z.string().default(''),
   scenario: z.string(),
   fingerprints: z.tuple([fingerprint], fingerprint, 'must be a list of fingerprints'),
+  fingerprintFormat: z.literal(FINGERPRINT_FORMAT, `must be ${FINGERPRINT_FORMAT}, or missing`).optional(),
 });
 
 export type KnownFinding = z.infer<typeof knownFinding>;
@@ -77,12 +82,27 @@ export class KnownFile {
   }
 
   /** Writes the file with these changes. @throws InputError OUT_NOT_WRITABLE */
-  write(added: readonly KnownFinding[], removed: readonly KnownFinding[]): void {
+  write(
+    added: readonly KnownFinding[],
+    removed: readonly KnownFinding[],
+    upgraded: ReadonlyMap<KnownFinding, readonly string[]> = new Map(),
+  ): void {
     const document = this.#document;
     if (!isMap(document.contents)) document.contents = document.createNode({});
     const found = document.get('findings');
     const list = isSeq(found) ? found : new YAMLSeq();
     list.flow = false;
+    for (const [i, item] of list.items.entries()) {
+      const fingerprints = upgraded.get(this.findings[i]!);
+      if (fingerprints === undefined || !isMap(item)) continue;
+      const old = item.get('fingerprints');
+      assert(isSeq(old), 'the schema has checked the entry');
+      // Comments belong to the nodes, so these stay and get other values.
+      old.items = fingerprints.map((value, at) =>
+        Object.assign(old.items[at] ?? document.createNode(value), { value }),
+      );
+      item.set('fingerprintFormat', FINGERPRINT_FORMAT);
+    }
     list.items = list.items.filter((_, i) => !removed.includes(this.findings[i]!));
     for (const one of added) {
       const node = document.createNode({

@@ -11,3 +11,7 @@ export function knownReproName({
 }): string {
   return `${fingerprints[0]}.json`;
 }
+
+export function knownReproPath(known: Parameters<typeof knownReproName>[0]): string {
+  return `${knownFolder}/${knownReproName(known)}`;
+}

@@ -1,6 +1,7 @@
 /** Gives the violations and warnings of a campaign their places in the user's code. */
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
+import { shownPath } from '../input/shown-path.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import { identityOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
@@ -9,6 +10,8 @@ import { SourceFiles } from '../sources/source-files.ts';
 export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDescription[]): void {
   for (const [i, tally] of campaign.scenarios.entries()) {
     const sources = new SourceFiles(scenarios[i]!.folders);
+    if (tally.kinds.length + (tally.suspicions?.length ?? 0) > 0)
+      tally.folders = scenarios[i]!.folders?.map((folder) => shownPath(folder) || '.');
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
     tally.suspicions = tally.suspicions?.map((one) => ({
       ...one,

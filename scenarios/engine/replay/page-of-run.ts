@@ -4,6 +4,7 @@ import { hostsOf } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run-page.ts';
+import { placesOf } from '../../../reports/result/places.ts';
 import type { Story } from '../../../reports/story/step.ts';
 import { buildStory } from '../../../reports/story/story.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
@@ -11,6 +12,8 @@ import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { codeExcerpts } from '../sources/code-excerpts.ts';
+import { SourceFiles } from '../sources/source-files.ts';
 import { placedHistory } from './placed-history.ts';
 import type { Pinned } from './repro-fit.ts';
 import { vitestText } from './vitest-text.ts';
@@ -65,6 +68,10 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
     record,
     finding,
     story,
+    code:
+      finding?.trial === undefined
+        ? []
+        : codeExcerpts(placesOf({ finding, servers: 0 }), new SourceFiles(scenario.system.folders)),
     ...(finding === result.findings[0] && { isolation: result.isolation, explanation: result.explanation }),
     goOn: request.goOn,
     rule,

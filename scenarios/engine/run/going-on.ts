@@ -4,6 +4,7 @@ import type { Handlers } from '../../../properties/property.ts';
 import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
+import { formerIdOf } from '../sources/former-identity.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { OwnRun, SeedResult } from './run-contract.ts';
@@ -26,9 +27,14 @@ export function goesOn({ properties }: Scenario): boolean {
 
 const sources = new WeakMap<System, SourceFiles>();
 
+function sourcesOf(system: System): SourceFiles {
+  const known = sources.get(system) ?? new SourceFiles(system.folders);
+  sources.set(system, known);
+  return known;
+}
+
 export function withId({ name, system }: Scenario, finding: Finding): Finding {
-  if (!sources.has(system)) sources.set(system, new SourceFiles(system.folders));
-  return { ...finding, id: finding.id ?? idOf(name, finding, sources.get(system)!) };
+  return { ...finding, id: finding.id ?? idOf(name, finding, sourcesOf(system)) };
 }
 
 /**
@@ -41,7 +47,9 @@ export function seeking(
   onPast: (finding: Finding) => void,
 ): (finding: Finding) => boolean {
   return (finding) => {
-    const goesPast = finding.property !== property || past.includes(withId(scenario, finding).id!);
+    const { name, system } = scenario;
+    const isPast = (named: typeof idOf): boolean => past.includes(named(name, finding, sourcesOf(system)));
+    const goesPast = finding.property !== property || isPast(idOf) || isPast(formerIdOf);
     if (goesPast) onPast(finding);
     return goesPast;
   };

@@ -118,6 +118,7 @@ export function makeWorldAndLoad(
           },
         }),
     probe: steered?.probe,
+    detail: steered?.probe ?? recorder,
     isTold: recorder !== undefined || steered?.isTold === true,
     ...((recorder !== undefined ||
       hearsNotes ||

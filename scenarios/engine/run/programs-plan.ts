@@ -9,7 +9,7 @@ export function programsPlanOf(
   faults: Scenario['faults'] = [],
 ): ProgramsPlan | undefined {
   if (services === undefined) return undefined;
-  const { episodes, network, absent = [] } = plan.world;
+  const { episodes, network, clocks, absent = [] } = plan.world;
   // The baseline run had all services, and a shrunk run may lack some.
   const planned = plan.clients.flatMap(({ afterwards }) => afterwards ?? []);
   const later = absent.length > 0 ? [] : planned;
@@ -19,5 +19,14 @@ export function programsPlanOf(
     functions.filter(({ works }) => works).map(({ name }) => name),
   );
   const excuses = new Map(faults.flatMap(({ id, excuses }) => (excuses ? [[id, excuses] as const] : [])));
-  return { services, episodes, network, working, excuses, baseline, rotations: later[0]?.rotations ?? [] };
+  return {
+    services,
+    episodes,
+    network,
+    working,
+    excuses,
+    baseline,
+    rotations: later[0]?.rotations ?? [],
+    wallOffsetUs: clocks[0]?.wallOffsetUs,
+  };
 }

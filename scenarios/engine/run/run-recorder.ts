@@ -2,7 +2,7 @@
  * Records a run for reports as plain data: steps of hosts, messages with their causes, and observations. It
  * listens to the observations, messages and events of a world.
  */
-import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
 import type { Codec } from '../../../core/ports.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import { LogRecorder } from '../../../properties/run/log-recorder.ts';
@@ -65,6 +65,12 @@ export class RunRecorder {
   readonly #firstCopies = new Map<string, number>();
   readonly #copyOf = new Map<number, number>();
   readonly #arrived = new Set<number>();
+  /** As in `Detail`. @internal */
+  wantsStacks = true;
+  /** @internal */
+  skipsLines = false;
+  /** Follows the source map of a line. @internal */
+  inSource: ((place: string) => string) | undefined;
   readonly #hosts: number;
   readonly #ofPrograms: boolean;
   readonly #steps = {
@@ -208,6 +214,7 @@ export class RunRecorder {
       texts: this.#texts,
       lostTexts: this.#lostTexts,
       firstCopies: this.#copyOf,
+      ...(this.inSource !== undefined && { sourceLines: sourceLinesIn(this.#observations, this.inSource) }),
     };
   }
 
@@ -267,4 +274,21 @@ export class RunRecorder {
     });
     this.#frequent = frequentKept;
   }
+}
+
+function sourceLinesIn(
+  observations: readonly ObservedStep[],
+  inSource: (place: string) => string,
+): ReadonlyMap<string, string> {
+  const places = new Set<unknown>();
+  for (const { observation } of observations) {
+    const note = observation as KnownObservation;
+    if ('place' in note) places.add(note.place);
+    if (note.kind === 'errorSeen') places.add(note.thrown.place).add(note.thrown.caller);
+  }
+  return new Map(
+    [...places].flatMap((place) =>
+      typeof place === 'string' && place !== '' ? [[place, inSource(place)]] : [],
+    ),
+  );
 }

@@ -12,6 +12,7 @@ import { linksCut } from '../../../sim/nemesis/partitions.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { SourceFiles } from '../sources/source-files.ts';
 import { isolationOf } from './isolation.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions, TracedEvent } from './run-contract.ts';
@@ -41,7 +42,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
   const episodes = new Map(world.episodes.map((episode) => [episode.id, episode]));
   const faults = new Map(scenario.faults.map((fault) => [fault.id, fault]));
   const { tracesRequests } = runtimeOf(scenario.system);
-  return new RunRecorder(
+  const recorder = new RunRecorder(
     hosts,
     codec,
     (id, targets) => {
@@ -52,6 +53,9 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
     tracesRequests,
     (id) => (tracesRequests ? episodes.get(id)?.args : undefined),
   );
+  const sources = new SourceFiles(scenario.system.folders);
+  if (tracesRequests) recorder.inSource = (place) => sources.inSource(place);
+  return recorder;
 }
 
 /**

@@ -1,51 +1,93 @@
-/** Names findings so that the names stay the same in other seeds, and when lines move. */
-import { createHash } from 'node:crypto';
+/** Names findings so that the names stay the same in other seeds, when lines move and when routes are added. */
+import type { Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import { isInSharedHelper, placesOf, thrownAt } from '../../../reports/result/places.ts';
+import { mistakeOf, placesOf, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
+import { digestOf, relatedChecksOf } from './fingerprints.ts';
+import { formerMatchesOf } from './former-identity.ts';
 import type { SourceFiles } from './source-files.ts';
+import { stableName, withStableNames } from './stable-name.ts';
 
-/** Checks that see one mistake from two sides. At one line, their findings are one. */
-const relatedChecks: readonly (readonly string[])[] = [
-  ['lost-updates', 'atomic-calls'],
-  ['no-crashes', 'process-alive'],
-  ['calls-end', 'calls-recover', 'handlers-end'],
-];
+type Run = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'story'>;
+type Names = Pick<Identity, 'fingerprints' | 'matches'>;
+
+/** The engine throws these at the line that is wrong. A helper throws others for a mistake of its caller. */
+const ENGINE_ERROR = /\b(Type|Reference|Range|Syntax)Error\b/;
 
 /** Needs only the finding, so a run can tell its findings apart while it goes on. */
 export function idOf(scenario: string, finding: Finding, sources: SourceFiles): string {
-  const { property, rule = '', subject, topic = '' } = finding;
-  const thrown = thrownAt(finding).flatMap((place) => sources.stableName(place) ?? []);
-  const withStableLines = (subject ?? topic).replaceAll(
-    /(\S+):\d+/g,
-    (place, file: string) => sources.stableName(place) ?? file,
-  );
-  return digestOf([scenario, property, rule, thrown[0] ?? withStableLines]);
+  const { property, rule = '', subject, topic = '', variant = '' } = finding;
+  const thrown = thrownLinesOf(finding, sources);
+  return digestOf([
+    scenario,
+    property,
+    rule,
+    ...(thrown.length > 0 ? thrown : [withStableNames(subject ?? topic, sources), variant]),
+  ]);
 }
 
-/** Adds the line, which for many findings only their timeline knows. */
-export function identityOf(
-  run: Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'story'>,
-  sources: SourceFiles,
-): Identity {
-  const { finding } = run;
-  const { property, data = '', id = idOf(run.scenario, finding, sources) } = finding;
-  const places = placesOf(run).filter((place) => sources.find(place) !== null);
-  const inCode = places.map((place) => sources.find(place)!);
-  const line = places.length === 0 || isInSharedHelper(finding) ? null : sources.stableName(places[0]!);
-  // Without an id, one kind has all violations of a property. The line of one must not excuse the others.
-  if (line === null || finding.id === undefined) return { places: inCode, fingerprints: [id], matches: [id] };
-  const own = [id, digestOf([property, line, data])];
-  // Related checks name their data differently, so they find each other by the line alone.
-  const related = relatedChecks.find((checks) => checks.includes(property)) ?? [];
-  const byLine = (check: string): string => digestOf([check, line]);
+/** Adds the lines, which for many findings only their timeline knows. */
+export function identityOf(run: Run, sources: SourceFiles): Identity {
+  const { fingerprints, matches } = namesOf(run, sources);
   return {
-    places: inCode,
-    fingerprints: related.length === 0 ? own : [...own, byLine(property)],
-    matches: [...own, ...related.filter((check) => check !== property).map(byLine)],
+    places: placesOf(run).flatMap((place) => sources.find(place) ?? []),
+    fingerprints: [...new Set(fingerprints)],
+    matches: [...new Set([...matches, ...formerMatchesOf(run, sources)])],
   };
 }
 
-function digestOf(parts: readonly string[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);
+function namesOf(run: Run, sources: SourceFiles): Names {
+  const { finding } = run;
+  const { property, data = '', id = idOf(run.scenario, finding, sources) } = finding;
+  const mistake = mistakeOf(run);
+  // Without an id, one kind has all violations of a property. The line of one must not excuse the others.
+  if (finding.id === undefined && finding.mistake === undefined) return { fingerprints: [id], matches: [id] };
+  if (mistake !== undefined) {
+    const lines = mistake.lines.map((line) => withStableNames(line, sources));
+    const { fingerprints, matches } =
+      mistake.data.length > 0 ? namesOfRace(finding, lines, mistake) : namesAt(property, lines, data);
+    // Two mistakes may have one id. It counts only for a finding whose timeline a time limit has cut off, and
+    // for a hang, whose line depends on the fault.
+    return {
+      fingerprints: [...fingerprints, id],
+      matches: finding.rule === 'never-ends' ? [...matches, id] : matches,
+    };
+  }
+  const thrown = thrownLinesOf(finding, sources);
+  const own = placesOf(run).filter((place) => sources.find(place) !== null);
+  const lines = thrown.length > 1 ? thrown : own.slice(0, 1).map((place) => stableName(place, sources));
+  const { fingerprints = [], matches = [] } = lines.length === 0 ? {} : namesAt(property, lines, data);
+  return { fingerprints: [id, ...fingerprints], matches: [id, ...matches] };
+}
+
+/**
+ * Races are the same if their lines and their tables are, and a column differs in both. Other arguments may
+ * make further columns differ. `lostUpdates()` sees only one table, so the two checks meet by the column.
+ */
+function namesOfRace({ property, rule = '' }: Finding, lines: readonly string[], { data }: Mistake): Names {
+  const tables = [...new Set(data.map((one) => one.replace(/ .*/s, '')))];
+  const own = data.map((column) => digestOf([property, rule, ...lines, ...tables, column]));
+  const seenBy = (check: string): readonly string[] =>
+    rule === 'half-done' ? [] : data.map((column) => digestOf([check, ...lines, column]));
+  return {
+    fingerprints: [...own, ...seenBy(property)],
+    matches: [...own, ...relatedChecksOf(property).flatMap(seenBy)],
+  };
+}
+
+/** Related checks name their data differently, so they find each other by the lines alone. */
+function namesAt(property: string, lines: readonly string[], data: string): Names {
+  const own = digestOf([property, ...lines, data]);
+  const related = relatedChecksOf(property);
+  const byLines = (check: string): string => digestOf([check, ...lines]);
+  return {
+    fingerprints: related.length === 0 ? [own] : [own, byLines(property)],
+    matches: [own, ...related.map(byLines)],
+  };
+}
+
+function thrownLinesOf(finding: Finding, sources: SourceFiles): readonly string[] {
+  const needsCaller = finding.property === 'no-crashes' && !ENGINE_ERROR.test(finding.message);
+  const own = thrownAt(finding).filter((place) => sources.find(place) !== null);
+  return own.slice(0, needsCaller ? 2 : 1).map((place) => stableName(place, sources));
 }

@@ -1,6 +1,6 @@
 /**
- * In told runs, the program's own files report the errors that they throw and catch. No hook of V8 sees
- * that, so calls are added to the text. Lines keep their numbers.
+ * In told runs, the program's own files report the errors that they throw and catch, the requests that they
+ * handle, and where asynchronous functions return. No hook of V8 sees that, so calls are added to the text. Lines keep their numbers.
  */
 import tokens from 'js-tokens';
 
@@ -14,6 +14,8 @@ const places = new RegExp(
   [
     String.raw`(?<clause>\}\s*catch)(?<gap>\s*)(?:\(\s*(?<caught>${name})\s*\))?(?<open>\s*\{)`,
     String.raw`(?<![\w$.#])(?<throws>throw +)(?=[\w$])`,
+    String.raw`(?<![\w$.#])(?<returns>return +)(?!(?:await|new|null|true|false|undefined)\b)(?=[A-Za-z_$(])`,
+    String.raw`(?<handler>\(\s*(?:(?<failed>_?e(?:rr|rror)?)\s*,\s*)?${name}\s*,\s*_?(?:res|response|reply)\s*(?:,\s*${name}\s*)?\)\s*(?:=>\s*)?\{)(?!\s*['"])`,
     String.raw`(?<on>${listens}(?:function\b\s*(?:${name})?\s*)?)` +
       String.raw`(?:\((?<list>[\w$,\s]*)\)(?=\s*(?:=>|\{))|(?<only>${name})(?=\s*=>))`,
   ].join('|'),
@@ -21,24 +23,61 @@ const places = new RegExp(
 );
 
 type Groups = {
-  readonly [name in 'throws' | 'clause' | 'gap' | 'caught' | 'open' | 'on' | 'list' | 'only']?: string;
+  readonly [
+    name in
+      | 'returns'
+      | 'throws'
+      | 'clause'
+      | 'gap'
+      | 'caught'
+      | 'open'
+      | 'handler'
+      | 'failed'
+      | 'on'
+      | 'list'
+      | 'only'
+  ]?: string;
 };
 
 export function withReportedCatches(text: string): string {
   const code = onlyCode(text);
+  const bodies = asyncBodiesIn(code);
   return text.replace(places, (whole: string, ...rest: unknown[]) => {
     const at = rest.at(-3) as number;
     if (!code.startsWith(whole.slice(0, 2), at)) return whole;
-    const { throws, clause, gap, caught, open, on, list, only } = rest.at(-1) as Groups;
+    const { returns, throws, clause, gap, caught, open, handler, failed, on, list, only } = rest.at(
+      -1,
+    ) as Groups;
+    if (returns !== undefined)
+      return bodies.some(([from, to]) => from < at && at < to)
+        ? `${returns}${report('null', 'return')}, `
+        : whole;
     // An assignment needs no bracket after the expression.
     if (throws !== undefined) return `${throws}(typeof ${CAUGHT} === 'function' ? ${CAUGHT} : {}).thrown = `;
     if (caught !== undefined) return `${whole}${report(caught, 'catch')};`;
     if (clause !== undefined) return `${clause}${gap}(${ERROR})${open}${report(ERROR, 'catch')};`;
+    if (handler !== undefined)
+      return `${whole}${failed === undefined ? report('null', 'handler') : report(failed, 'catch')};`;
     if (on === undefined) return whole;
     // A computed key in a rest parameter runs before any kind of body.
     const given = (list ?? only)!.replace(/,(\s*)$/, '$1');
     const parameters = given.trim() === '' ? `${given}${ERROR}` : given;
     return `${on}(${parameters}, ...{[${report(parameters.split(',')[0]!.trim(), 'listener')}]: ${ERROR}s})`;
+  });
+}
+
+/** The places of their braces. Only there can `return` hide the caller of a lazy query. */
+function asyncBodiesIn(code: string): readonly (readonly [number, number])[] {
+  const closing = new Map<number, number>();
+  const open: number[] = [];
+  for (const { 0: bracket, index } of code.matchAll(/[(){}]/g)) {
+    if ('({'.includes(bracket)) open.push(index);
+    else closing.set(open.pop() ?? -1, index);
+  }
+  return [...code.matchAll(/\basync\b[\s\w$#*]*(?=\(|=>)/g)].flatMap(({ 0: head, index }) => {
+    const after = (closing.get(index + head.length) ?? index + head.length - 1) + 1;
+    const from = after + (/^\s*(=>\s*)?/.exec(code.slice(after, after + 200))?.[0].length ?? 0);
+    return code[from] === '{' ? [[from, closing.get(from) ?? from] as const] : [];
   });
 }
 

@@ -1,29 +1,89 @@
-/** Whole stacks of requests. They show the line that a helper such as `query()` hides. */
+/**
+ * Whole stacks of requests. They show the line that a helper such as `query()` hides.
+ *
+ * V8 forgets the callers of a function at its first `await`, and names only those that await it in turn. So
+ * each promise keeps the stack on which it was made, and its handler goes on from there.
+ */
 import type { CallStack } from '../../../core/observe-requests.ts';
 import { currentSites } from '../engine/stack-sites.ts';
 import type { Guest } from '../program/guest.ts';
-import { frameAt, MANY } from './lines.ts';
+import { perBoot } from '../program/per-boot.ts';
+import { isEntry, isProgramFile, sourceFrameAt } from './lines.ts';
 
-const FRAMES_MAX = 3 * MANY;
+type Frame = CallStack[number];
+type Above = (...args: never[]) => unknown;
+
+/** Most callbacks have few frames. A chain of middleware may have very many. */
+const [FEW, MANY] = [16, 200];
+/** A loop of `then` inherits without end. */
+const FRAMES_MAX = 150;
+
+/** By file, and then by position. V8 takes long to find a line. */
+const framesOf = perBoot(() => new Map<string, Map<number, Frame | null>>());
 
 /**
- * The current stack, and then the callers that it has lost. A driver sends a request in a later callback,
- * whose stack has only the driver's own frames.
+ * @param inherited the stack of the promise or the tick whose callback runs
+ * @param above this function and those that it has called are left out
  */
-export function wholeStack(guest: Guest, inherited: CallStack = []): CallStack {
-  const current = currentSites(MANY, wholeStack).flatMap((site) => {
-    const frame = frameAt(guest, site.getFileName() ?? '', site.getLineNumber() ?? 0);
-    const start = `${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
-    return frame === null ? [] : [{ ...frame, start }];
-  });
-  return withCallers(current, inherited);
+export function wholeStack(guest: Guest, inherited: CallStack = [], above: Above = wholeStack): CallStack {
+  const few = currentSites(FEW, above);
+  const isWhole = few.length < FEW || few.some(isBeyondCallback);
+  return withCallers(runningFrames(guest, isWhole ? few : currentSites(MANY, above)), inherited);
 }
 
 export function withCallers(current: CallStack, inherited: CallStack): CallStack {
-  const owners = new Set(current.map(({ owner }) => owner));
-  const firstCaller = inherited.findIndex(({ owner }) => !owners.has(owner));
-  if (owners.has('') || firstCaller < 0) return current;
-  // A chain of middleware repeats its lines, and must not push out the frames of the handler.
-  const byLine = new Map([...current, ...inherited.slice(firstCaller)].map((frame) => [frame.line, frame]));
-  return [...byLine.values()].slice(0, FRAMES_MAX);
+  const outermost = current.at(-1);
+  if (outermost === undefined) return inherited;
+  const callers = isSameFunction(outermost, inherited[0]) ? inherited.slice(1) : inherited;
+  return [...current, ...callers].slice(0, FRAMES_MAX);
+}
+
+/** By the start of an asynchronous function: its latest `return`. No hook of V8 sees that line. */
+const returnsOf = perBoot(() => new Map<string, Frame>());
+
+export function noteReturn(guest: Guest, above: Above): void {
+  const [frame] = runningFrames(guest, currentSites(1, above));
+  if (frame !== undefined) returnsOf(guest).set(frame.start, frame);
+}
+
+/**
+ * An asynchronous function may return a lazy query, which then runs for the function's promise. That promise
+ * was made at the head of the function, so its stack moves on to the `return`.
+ */
+export function atReturn(guest: Guest, stack: CallStack): CallStack {
+  const frame = returnsOf(guest).get(stack[0]?.start ?? '');
+  return frame === undefined ? stack : stack.with(0, frame);
+}
+
+function isBeyondCallback(site: NodeJS.CallSite): boolean {
+  return site.isAsync() || isEntry(site);
+}
+
+function runningFrames(guest: Guest, sites: readonly NodeJS.CallSite[]): CallStack {
+  const frames: Frame[] = [];
+  for (const site of sites) {
+    const file = site.getFileName() ?? '';
+    const isOfProgram = isProgramFile(file);
+    if (isOfProgram ? site.isAsync() : isBeyondCallback(site)) break;
+    const frame = isOfProgram ? frameOf(guest, file, site) : null;
+    if (frame !== null) frames.push(frame);
+  }
+  return frames;
+}
+
+function frameOf(guest: Guest, file: string, site: NodeJS.CallSite): Frame | null {
+  const files = framesOf(guest);
+  const known = files.get(file) ?? new Map<number, Frame | null>();
+  const position = site.getPosition();
+  if (!known.has(position)) {
+    const frame = sourceFrameAt(guest, file, site.getLineNumber() ?? 0);
+    const head = sourceFrameAt(guest, file, site.getEnclosingLineNumber() ?? 0);
+    const start = `${head?.line}:${site.getEnclosingColumnNumber()}`;
+    files.set(file, known.set(position, frame && { ...frame, column: site.getColumnNumber() ?? 0, start }));
+  }
+  return known.get(position) ?? null;
+}
+
+function isSameFunction(frame: Frame, other: Frame | undefined): boolean {
+  return frame.start === other?.start;
 }

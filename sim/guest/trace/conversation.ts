@@ -1,4 +1,5 @@
 /** A conversation holds what both ends of a connection know about it in a recorded run. */
+import type { CallStack } from '../../../core/observe-requests.ts';
 import { Splitter } from '../../wire/splitter.ts';
 import type { Writer } from './origins.ts';
 import { knownProtocols } from './protocols.ts';
@@ -51,6 +52,8 @@ export class Conversation {
   /** Whether a built-in database takes its requests, and whether such a server is its client. */
   isWithDatabase = false;
   isFromBuiltIn = false;
+  /** The stack that has sent its latest HTTP request. */
+  headStack: CallStack | undefined;
   /** Whether answers have settled promises of the client. */
   usesPromises = false;
   /** Whether the notes for checks, and those for people, have told its beginning. */

@@ -5,10 +5,12 @@ import { realStack } from '../errors/stack.ts';
 import { currentGuest } from '../program/current.ts';
 import { Exit } from '../program/exit.ts';
 import type { Guest } from '../program/guest.ts';
+import { noteReturn } from './call-stacks.ts';
+import { noteHandler } from './handler-lines.ts';
 import type { Frame } from './lines.ts';
-import { currentStack, frameAt, placeIn, stackFrom, withinIn } from './lines.ts';
+import { currentStack, frameAt, placeIn, wholeStack, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
-import { hasLines, note, toldCause } from './tracing.ts';
+import { askingStack, hasLines, note, toldCause } from './tracing.ts';
 
 type Seen = Note<'errorSeen'>;
 
@@ -37,11 +39,14 @@ export function noteError(
   note(guest, { kind: 'errorSeen', error: one.number, by, thrown: one.thrown, cause, ...lines });
 }
 
-/** The catch clauses and the listeners in a program's own files call it (`load/catches.ts`). */
-export function caught(error: unknown, by: 'catch' | 'listener' | 'throw'): void {
+/** The catch clauses, listeners, handlers and returns in a program's own files call it (`load/catches.ts`). */
+export function caught(error: unknown, by: 'catch' | 'listener' | 'throw' | 'handler' | 'return'): void {
   const guest = currentGuest();
-  if (guest !== null && error !== undefined)
-    noteError(guest, error, by, currentStack(guest, caught).frames[0]);
+  if (guest === null || error === undefined) return;
+  if (by === 'return') {
+    if (hasLines(guest)) noteReturn(guest, caught);
+  } else if (by === 'handler') noteHandler(guest, askingStack(guest, caught)?.[0]);
+  else noteError(guest, error, by, currentStack(guest, caught).frames[0]);
 }
 
 /** The `throw` statements of programs assign to this property. */
@@ -80,7 +85,8 @@ export function completeErrors(): void {
   for (const [error, { guest, thrown }] of known) {
     if (typeof error !== 'object' || error === null || isProxy(error)) continue;
     const frames = framesOf(guest, error);
-    Object.assign(thrown, { place: placeIn(frames), within: withinIn(frames) });
+    const [place = '', caller = ''] = frames.flatMap(({ owner, line }) => (owner === '' ? line : []));
+    Object.assign(thrown, { place, within: withinIn(frames), caller });
   }
   known.clear();
   count = 0;
@@ -94,7 +100,7 @@ function framesOf(guest: Guest, error: object): readonly Frame[] {
     // The program's getter needs its own world.
     return [];
   }
-  return typeof stack === 'string' ? framesInText(guest, stack) : stackFrom(guest, stack).frames;
+  return typeof stack === 'string' ? framesInText(guest, stack) : wholeStack(guest, stack).frames;
 }
 
 /** The frames of the stacks in a text, as a program sees them. */

@@ -1,6 +1,7 @@
 /** Which line of a program, and which line of a package, do something. */
 import { isAbsolute } from 'node:path';
 import { restIn, slashed } from '../../platform/real-paths.ts';
+import { isAwaitHelper, sourceLineOf } from '../../platform/source-lines.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import { currentSites } from '../engine/stack-sites.ts';
 import { runAs } from '../program/current.ts';
@@ -31,7 +32,6 @@ const [FEW, SOME] = [8, 24];
 let firstLimit = FEW;
 export const MANY = 60;
 const PACKAGES = '/node_modules/';
-/** The functions that call a program's callbacks. The frames after them are the world's. */
 const entries = new Set([runAs.name, 'runMicrotasks', 'processTicksAndRejections']);
 
 /** @param above this function and those that it has called are left out */
@@ -85,7 +85,7 @@ export function wholeStack(
     if (entry !== undefined && !site.isAsync()) continue;
     const known = fileAt(site.getFileName() ?? '');
     if (known !== null) frames.push(frameIn(guest, known, site.getLineNumber() ?? 0));
-    else if (entries.has(site.getFunctionName() ?? '')) entry ??= site.getFunctionName()!;
+    else if (isEntry(site)) entry ??= site.getFunctionName()!;
   }
   return { frames, isResumed: entry !== undefined && entry !== runAs.name };
 }
@@ -104,7 +104,7 @@ interface Callback {
 export function currentCallback(guest: Guest): Callback | null {
   let [start, caller] = ['', ''];
   for (const site of currentSites(MANY, currentCallback)) {
-    if (entries.has(site.getFunctionName() ?? '')) break;
+    if (isEntry(site)) break;
     const line = caller === '' ? site.getEnclosingLineNumber() : site.getLineNumber();
     const frame = frameAt(guest, site.getFileName() ?? '', line ?? 0);
     if (frame === null) continue;
@@ -119,6 +119,23 @@ export function currentCallback(guest: Guest): Callback | null {
 export function frameAt(guest: Guest, file: string, line: number): Frame | null {
   const known = fileAt(file);
   return known === null ? null : frameIn(guest, known, line);
+}
+
+/**
+ * As `frameAt`, but it follows the source map of a file of the program. A package stays as installed. Null
+ * also for what a compiler has put in place of `await`.
+ */
+export function sourceFrameAt(guest: Guest, file: string, line: number): Frame | null {
+  const frame = frameAt(guest, file, line);
+  if (frame === null || isAwaitHelper({ file, line })) return null;
+  if (frame.owner !== '') return frame;
+  const source = sourceLineOf({ file, line });
+  return frameAt(guest, source.file, source.line);
+}
+
+/** Whether the function calls a program's callbacks. The frames after it are the world's. */
+export function isEntry(site: NodeJS.CallSite): boolean {
+  return entries.has(site.getFunctionName() ?? '');
 }
 
 /** Whether it belongs to a program or to one of its packages. @param file a real path */

@@ -12,6 +12,8 @@ export interface Made extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   /** The frame that made it; null: Node did. */
   readonly maker: Frame | null;
   readonly stack: CallStack | undefined;
+  /** It is the result of an asynchronous function. */
+  readonly isOfFunction: boolean;
   /** `new`: by the constructor. `then`: for a handler. `await`: also for an asynchronous function. */
   readonly by: 'new' | 'then' | 'await';
   /** The promise that it waits for, until its handler runs. */

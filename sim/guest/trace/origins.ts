@@ -10,7 +10,7 @@ import type { Made } from './made.ts';
 import { driversOf, openPromises } from './made.ts';
 import type { Origin } from './notes.ts';
 import { currentLines, type PackageLines } from './package-lines.ts';
-import { inheritedPlace, inheritedStack, promisesSoFar } from './promises.ts';
+import { inheritedPlace, promisesSoFar } from './promises.ts';
 import { askingStack, bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
 
 /** These facts are known at a write. */
@@ -39,7 +39,7 @@ export function currentWriter(guest: Guest): Writer {
     cause: toldCause(guest),
     place: placeIn(frames) || inheritedPlace(guest),
     lines,
-    stack: work?.stack ?? askingStack(guest, inheritedStack(guest)),
+    stack: work?.stack ?? askingStack(guest),
     packages,
     sender: work?.place ?? '',
     senderLines: work?.lines,

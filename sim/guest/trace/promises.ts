@@ -3,12 +3,14 @@
  * or a queue, and the handler that got an error.
  */
 import { promiseHooks } from 'node:v8';
-import type { CallStack } from '../../../core/observe-requests.ts';
 import { drainsDone } from '../engine/drain.ts';
 import { reasonOf } from '../engine/stack-sites.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
+import { atReturn } from './call-stacks.ts';
 import { noteError } from './errors.ts';
+import { noteHandler } from './handler-lines.ts';
+import { inheritFrom } from './inherited-stack.ts';
 import { currentStack, placeIn } from './lines.ts';
 import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
@@ -37,6 +39,7 @@ export function watchPromises(): void {
 export function stopWatchingPromises(): void {
   stop?.();
   [stop, running, reason] = [null, undefined, undefined];
+  inheritFrom(undefined);
 }
 
 /** A promise with a greater number was made later. */
@@ -47,11 +50,6 @@ export function promisesSoFar(): number {
 /** The line of the program that a package goes on working for, after an `await` or a `then`. */
 export function inheritedPlace(guest: Guest): string {
   return running?.guest === guest ? running.place : '';
-}
-
-/** As `inheritedPlace`. */
-export function inheritedStack(guest: Guest): CallStack | undefined {
-  return running?.guest === guest ? running.stack : undefined;
 }
 
 /**
@@ -75,13 +73,17 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   const { frames, builtin, isInNode } = currentStack(guest, init);
   const ownLine = placeIn(frames);
   if (ownLine !== '' && parent === undefined) enterQueuedTask(guest);
+  const stack = askingStack(guest, init);
+  const isOfFunction = parent === undefined && builtin === '' && !isInNode;
+  if (isOfFunction && stack !== undefined && stack[1]?.owner !== '') noteHandler(guest, stack[0]);
   const one: Made = {
     guest,
     number: (count += 1),
     cause: toldCause(guest),
     place: ownLine || inheritedPlace(guest),
     maker: isInNode ? null : (frames[0] ?? null),
-    stack: askingStack(guest, inheritedStack(guest)),
+    stack,
+    isOfFunction,
     by: ways[builtin] ?? 'await',
     parent: parent && made.get(parent),
     settled: null,
@@ -105,6 +107,14 @@ function settled(promise: Promise<unknown>): void {
 
 function before(promise: Promise<unknown>): void {
   running = made.get(promise);
+  // The promise of a function has a job only if the function has returned something with a `then`.
+  const isReturned = running?.isOfFunction === true;
+  inheritFrom(
+    running && {
+      guest: running.guest,
+      stack: isReturned ? atReturn(running.guest, running.stack ?? []) : running.stack,
+    },
+  );
   const parent = running?.parent?.settled;
   reason = parent == null ? undefined : reasonOf(parent);
   if (running === undefined) return;
@@ -118,4 +128,5 @@ function after(promise: Promise<unknown>): void {
   if (reason !== undefined && running?.by === 'then' && reasonOf(promise) !== reason)
     noteError(running.guest, reason, 'catch', running.maker, running.cause);
   running = reason = undefined;
+  inheritFrom(undefined);
 }

@@ -25,7 +25,7 @@ export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, 
   const cause = mark?.request ?? idOfCause({ kind: 'boot', host: peer, boot: 0 });
   const causedBy = causeWithId(cause);
   const place = mark?.writer?.place ?? '';
-  const stack = mark?.writer?.stack;
+  const stack = trail.conversation!.headStack ?? mark?.writer?.stack;
   const origin = { cause, causedBy, from: peer, place, via, ...(stack !== undefined && { stack }) };
   note(guest, { kind: 'requestTaken', request, ...origin, ...content });
   return request;

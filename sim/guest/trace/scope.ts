@@ -4,11 +4,11 @@ import { forgetConversations } from './conversation.ts';
 import { completeErrors } from './errors.ts';
 import { stopWatchingHandlers } from './handlers.ts';
 import { stopWatchingPromises, watchPromises } from './promises.ts';
-import { contexts, hasLines } from './tracing.ts';
+import { contexts, mayHaveLines } from './tracing.ts';
 
 /** Call it before the first module of a program runs. */
 export function beginTracing(guest: Guest): void {
-  if (hasLines(guest)) watchPromises();
+  if (mayHaveLines(guest)) watchPromises();
 }
 
 /** Call it only when no world is running. */

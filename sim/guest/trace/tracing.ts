@@ -13,6 +13,7 @@ import type { Probe } from '../../steering.ts';
 import type { Guest } from '../program/guest.ts';
 import { wholeStack } from './call-stacks.ts';
 import { currentStack, placeIn } from './lines.ts';
+import { inheritedStack } from './inherited-stack.ts';
 import type { Made } from './made.ts';
 import type { Origin } from './notes.ts';
 import { currentLines, type PackageLines } from './package-lines.ts';
@@ -47,7 +48,9 @@ export function isTraced({ ports }: Guest): boolean {
 
 /** Whether people will read the run. Only then do lines of code and the data of connections matter. */
 export function isTold({ ports }: Guest): boolean {
-  return ports.isTold === true && ports.note !== undefined && (ports as HostPorts).probe?.skipsLines !== true;
+  return (
+    ports.isTold === true && ports.note !== undefined && (ports as HostPorts).detail?.skipsLines !== true
+  );
 }
 
 /** Undefined unless a script steers the world. */
@@ -57,10 +60,14 @@ export function probeOf({ ports }: Guest): Probe | undefined {
 
 /**
  * The frames through which the program has asked for what it does now. Undefined: nobody wants them.
- * @param inherited from the work that it goes on with
+ * @param above this function and those that it has called are left out
  */
-export function askingStack(guest: Guest, inherited: CallStack | undefined): CallStack | undefined {
-  return probeOf(guest)?.wantsStacks === true ? wholeStack(guest, inherited) : undefined;
+export function askingStack(
+  guest: Guest,
+  above: (...args: never[]) => unknown = askingStack,
+): CallStack | undefined {
+  const isWanted = hasLines(guest) && (guest.ports as HostPorts).detail?.wantsStacks !== false;
+  return isWanted ? wholeStack(guest, inheritedStack(guest), above) : undefined;
 }
 
 export function markAsBuiltIn(guest: Guest): void {
@@ -73,6 +80,11 @@ export function isBuiltIn(guest: Guest): boolean {
 /** Whether the run is told, and the program has lines that its reader knows. */
 export function hasLines(guest: Guest): boolean {
   return isTold(guest) && !isBuiltIn(guest);
+}
+
+/** Whether it has lines at some time of its run. It then needs its hooks from its start on. */
+export function mayHaveLines(guest: Guest): boolean {
+  return guest.ports.isTold === true && isTraced(guest) && !isBuiltIn(guest);
 }
 
 /** The cause of what a program does by itself. */
@@ -113,7 +125,8 @@ export function sends<T>(guest: Guest, work: () => T): T {
   const outer = contexts.getStore();
   const place = placeIn(frames) || (outer?.place ?? '');
   const sent = { place, lines: frames.length > 0 ? lines : (outer?.lines ?? lines) };
-  const stack = askingStack(guest, outer?.stack);
+  const own = askingStack(guest);
+  const stack = own?.length === 0 ? outer?.stack : own;
   return contexts.run({ request, cause: toldCause(guest), ...sent, stack }, work);
 }
 

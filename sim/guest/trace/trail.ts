@@ -252,6 +252,7 @@ export class Trail {
     if (form !== 'head') return origin;
     if (promise !== undefined) openPromises(this.#guest).delete(promise);
     this.exchange = origin.cause;
+    this.conversation!.headStack = promise?.stack ?? writer.stack;
     return origin.within === '' ? { ...origin, ...writer.senderLines } : origin;
   }
 

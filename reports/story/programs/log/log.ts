@@ -5,6 +5,7 @@ import type { Request } from '../../../../properties/run/requests.ts';
 import { requestsOf, wholeText } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { type ConflictStep, conflictOf, stepsOfEvidence } from '../../conflict.ts';
+import { askingLinesOf } from './asking-lines.ts';
 import { connectionEntries } from './connections.ts';
 import { detailEntries } from './details.ts';
 import { errorEntries } from './errors.ts';
@@ -53,6 +54,8 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
       const isStaleWrite = entry.request !== undefined && stale.has(entry.request.id);
       return {
         ...entry,
+        // Ids and shapes keep the innermost line, because what counts as plumbing differs between runs.
+        ...askingLinesOf(record, finding, entry),
         ...(isStaleWrite && { isStaleWrite }),
         strand,
         shape: shapeOf(record, entry),

@@ -66,7 +66,8 @@ function ofCall(observation: Observation, functions: Map<number, string>, before
     const functionName = String(name);
     functions.set(id, functionName);
     // The request of a route is a step of its own, with the values that were sent.
-    const words = isRoute(functionName) ? functionName : `${functionName}(${values.join(', ')})`;
+    const words =
+      isRoute(functionName) || '$resend' in fields ? functionName : `${functionName}(${values.join(', ')})`;
     return { kind: 'call', cause: idOfCall(id), text: `called ${words}`, called: { functionName, words } };
   }
   if (observation.kind !== 'completed') return null;

@@ -3,6 +3,7 @@ import assert from 'node:assert';
 import { judgeHalfDone, partsOf, type HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
 import { describeHalfDone, nameOfSingle } from '../../../../properties/atomic/findings.ts';
 import type { Outcome, StepName } from '../../../../properties/atomic/outcome.ts';
+import { isFinishedByRepeat } from '../../../../properties/atomic/repeats.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { isJourney } from '../../services/journeys/journey.ts';
 import type { Settings } from '../options.ts';
@@ -12,12 +13,12 @@ import { callOf } from '../requests/operations.ts';
 import { faultsOf } from '../trials/holds.ts';
 import { isBefore, type Case, type PlannedCall, type Request, type Trial } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
-import { aimFault, type Bench, type StepFault } from '../world/moves.ts';
+import { aimFault, type Bench, type Move, type StepFault } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
 import { TrialRun } from '../world/trial-run.ts';
 import { walk } from '../world/walk.ts';
-import type { FirstRun, Judge, Listed, TrialKind } from './kind.ts';
+import type { Asking, FirstRun, Judge, Listed, TrialKind } from './kind.ts';
 
 interface SingleCase extends Case<Request> {
   /** The areas that such a request always writes. */
@@ -29,6 +30,8 @@ interface Faulty {
   readonly type: 'fault';
   readonly fault: StepFault | 'halt';
   readonly at: StepName;
+  /** The caller then sends the request again. */
+  readonly isRepeated?: true;
 }
 
 type SingleTrial = Trial<SingleCase, Faulty | typeof WHOLE>;
@@ -54,16 +57,14 @@ export const halfDone: TrialKind<SingleTrial> = {
       const whole = yield { ...trial, schedule: WHOLE };
       if (!cases.isAsExpected(given, whole)) continue;
       for (const { fault, at } of faultsOf(whole, judge.roles)) {
-        const found = compare(
-          yield { ...trial, schedule: { type: 'fault', fault, at } },
-          whole,
-          given,
-          judge,
-        );
+        const faulty: SingleTrial = { ...trial, schedule: { type: 'fault', fault, at } };
+        const broken = yield faulty;
+        const found = compare(broken, whole, given, judge);
         if (found === null) continue;
+        const isRepeatable = found.differs === 'read' && (yield* tryRepeat(faulty, broken, whole, judge));
         progress.suspects.push({
           trial: { ...trial, schedule: { type: 'fault', fault: fault === 'halt' ? 'crash' : fault, at } },
-          isHarmful: found.differs === 'read',
+          isHarmful: found.differs === 'read' && !isRepeatable,
           unread: found.differs === 'unread' ? `without ${found.missing?.writes.join()}` : undefined,
         });
       }
@@ -75,9 +76,24 @@ export const halfDone: TrialKind<SingleTrial> = {
   moves({ case: given, schedule }) {
     const send = { type: 'send', side: 0, request: cases.requestOf(given, 0) } as const;
     if (schedule.type === 'whole') return [send];
-    const { fault, at } = schedule;
-    if (fault !== 'halt') return [{ type: 'inject', fault, at }, send];
-    return [{ type: 'hold', at }, send, { type: 'await-hold' }, { type: 'look' }, { type: 'release' }];
+    const { fault, at, isRepeated = false } = schedule;
+    const repeat = (...moves: readonly Move[]): readonly Move[] => (isRepeated ? moves : []);
+    const again = { ...send, side: 1 };
+    if (fault !== 'halt')
+      return [
+        { type: 'inject', fault, at },
+        send,
+        ...repeat({ type: 'settle' }, { type: 'await-restart' }, again),
+      ];
+    const meanwhile = repeat(again, { type: 'await-overtaking' });
+    return [
+      { type: 'hold', at },
+      send,
+      { type: 'await-hold' },
+      ...meanwhile,
+      { type: 'look' },
+      { type: 'release' },
+    ];
   },
 
   *verdict(trial, outcome, judge) {
@@ -86,14 +102,16 @@ export const halfDone: TrialKind<SingleTrial> = {
     const found = compare(outcome, whole, trial.case, judge);
     if (found === null) return cases.passedIfWorking(trial.case, whole);
     const request = cases.shown(cases.requestOf(trial.case, 0));
+    const isRepeatable = found.differs === 'read' && (yield* tryRepeat(trial, outcome, whole, judge));
+    const facts = { isDriver: cases.isDriver, isRepeatable };
     return {
       state: 'found',
-      described: describeHalfDone(request, found, faultWords(trial, outcome, judge), cases.isDriver),
-      isHarmful: found.differs === 'read',
+      described: describeHalfDone(request, found, faultWords(trial, outcome, judge), facts),
+      isHarmful: found.differs === 'read' && !isRepeatable,
     };
   },
 
-  variantOf: ({ schedule }) => Number(schedule.type === 'whole'),
+  variantOf: ({ schedule }) => (schedule.type === 'whole' ? 1 : 2 * Number(schedule.isRepeated === true)),
   namesOf: (trial) => cases.namesOfRequests(trial.case),
   aimOf: ({ schedule }) => (schedule.type === 'whole' ? null : schedule.at),
 
@@ -103,7 +121,7 @@ export const halfDone: TrialKind<SingleTrial> = {
   },
 
   duringWalk: ({ case: given, schedule }, bench, calls) =>
-    schedule.type === 'whole' || schedule.fault === 'halt'
+    schedule.type === 'whole' || schedule.fault === 'halt' || schedule.isRepeated === true
       ? null
       : breakCall(bench, calls, given, schedule.fault, schedule.at),
 };
@@ -145,6 +163,19 @@ function compare(broken: Outcome, whole: Outcome, { usual }: SingleCase, judge: 
   return judgeHalfDone(broken, whole, { roles: judge.roles, usual, isExcepted: judge.settings.exceptsData });
 }
 
+/** Whether a repeat finishes the request. The caller of a job has had its response, and repeats nothing. */
+function* tryRepeat(
+  trial: SingleTrial,
+  broken: Outcome,
+  whole: Outcome,
+  judge: Judge,
+): Asking<SingleTrial, boolean> {
+  const { schedule } = trial;
+  if (schedule.type === 'whole' || broken.hit?.owner !== 0) return false;
+  const repeated = yield { ...trial, schedule: { ...schedule, isRepeated: true } };
+  return isFinishedByRepeat(repeated, whole, { roles: judge.roles, isExcepted: judge.settings.exceptsData });
+}
+
 function faultWords({ schedule }: SingleTrial, { hit }: Outcome, { hosts }: Judge): string {
   assert(hit !== null && schedule.type === 'fault', 'only a fault leaves a request half done');
   const { service: server } = hosts.roleOf(hit.server);
@@ -178,7 +209,7 @@ function* breakCall(
       const run = new TrialRun(lab, roles);
       run.follow();
       aimFault(lab, run, fault, at);
-      lab.wantsStacks = lab.isTold;
+      lab.isInTrial = lab.isTold;
       begun = { run, saved, sent: cases.requestOf(withOwnIds(given, lab), 0) };
       return true;
     },
@@ -186,7 +217,7 @@ function* breakCall(
   if (begun === undefined) return null;
   const { run, saved } = begun;
   yield* run.settle(quietUs);
-  lab.wantsStacks = false;
+  lab.isInTrial = false;
   yield* waitForRecovery(lab, run, roles);
   return { outcome: run.outcome(saved.changes(run.answeredMs)), saved };
 }

@@ -8,7 +8,7 @@ import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { conflictOf, type Conflict } from '../list/conflicts.ts';
 import type { Settings } from '../options.ts';
 import * as cases from '../requests/cases.ts';
-import { asksAgain, fieldsOf, putsSameTarget, textOf } from '../requests/fields.ts';
+import { asksAgain, fieldsOf, putsSameTarget, textOf, usersOf } from '../requests/fields.ts';
 import { callOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, partnersOfOtherOperation, partnersOfSameOperation } from '../requests/partners.ts';
 import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
@@ -127,7 +127,12 @@ export const race: TrialKind<PairTrial> = {
       cases.shown(cases.requestOf(given, 1)),
     ] as const;
     const onTwo = !trial.isOnOne && hasTwoReplicas(given, judge.hosts);
-    const facts = { onTwo, queues: judge.roles.queues, isDriver: cases.isDriver };
+    const facts = {
+      onTwo,
+      users: usersOf(cases.requestOf(given, 0), cases.requestOf(given, 1)),
+      queues: judge.roles.queues,
+      isDriver: cases.isDriver,
+    };
     return {
       state: 'found',
       described: describeRace(requests, found, outcome, facts),
@@ -406,6 +411,7 @@ function factsOf({ case: given }: PairTrial, judge: Judge, ignoresUnread: boolea
     isExcepted: judge.settings.exceptsData,
     requests: [a, b].flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]),
     isIdempotent: asksAgain(a, b),
+    isRepeat: usersOf(a, b) === 'one' && textOf(a) === textOf(b),
     isOverwrite: putsSameTarget(a, b),
     hasJobs: given.hasJobs,
     repeats: judge.isRestoring ? REPEATS.restoring : REPEATS.fresh,

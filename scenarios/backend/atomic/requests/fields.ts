@@ -2,6 +2,7 @@
 import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
+import type { Users } from '../../../../properties/atomic/findings.ts';
 import { singular } from '../../services/response-values.ts';
 import { bodyFormatOf } from './bodies.ts';
 import type { HttpRequest, Request } from '../trial.ts';
@@ -98,9 +99,15 @@ export function routeOf(
 export function asksAgain(a: Request, b: Request): boolean {
   if (a.route !== b.route) return false;
   if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
-  const isSame = textOf(a) === textOf(b) && fieldsOf(a).get(USER) === fieldsOf(b).get(USER);
+  const isSame = textOf(a) === textOf(b) && usersOf(a, b) !== 'two';
   const hasVerb = /^PUT |log-?out|sign-?out|\bdelete/i.test(a.route);
   return isSame && (hasVerb || (isGraphQl(a) && a.route.includes(' remove')));
+}
+
+export function usersOf(a: Request, b: Request): Users {
+  const [one, other] = [a, b].map((request) => fieldsOf(request).get(USER));
+  if (one !== other) return 'two';
+  return one === undefined ? 'none' : 'one';
 }
 
 /** Whether both are a PUT to one target, whatever their bodies. */

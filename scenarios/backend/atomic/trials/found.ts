@@ -1,5 +1,6 @@
 /** Turns the verdict of a fresh run into a violation or a warning. */
 import type { Described } from '../../../../properties/atomic/findings.ts';
+import { keyOfMistake } from '../../../../properties/data/mistake.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import { kindOf } from '../kinds/index.ts';
@@ -26,7 +27,7 @@ export function withFound(
     };
   const warning: Suspicion = {
     finding,
-    subject: finding.subject,
+    subject: keyOfMistake(described.violation.mistake),
     toRule: line('rule'),
     toSilence: line('except'),
   };

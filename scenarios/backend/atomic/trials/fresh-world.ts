@@ -58,11 +58,11 @@ function* afterWalk(bench: Bench, { walk, trial }: TaskOf<'trial'>, late: LateWo
   yield* lab.sleep(((variant % CLOCKS_MAX) + 1) * VARIANTS_APART_US);
   const saved = yield* prepare(lab, roles, own.case, trial.repeat > 0);
   lab.steering.reseed(variant);
-  lab.wantsStacks = lab.isTold;
+  lab.isInTrial = lab.isTold;
   const performed = yield* performTrial(bench, own, saved);
   const { run, looked } = performed;
   const early = looked ?? run.outcome(saved.changes(run.answeredMs), comparesBody);
-  lab.wantsStacks = false;
+  lab.isInTrial = false;
   // Without late work the earlier look counts, at which keys with a short life were still there.
   const hasLateWork = yield* late.waitFor(performed, own);
   return { outcome: hasLateWork ? run.outcome(saved.changes(run.answeredMs), comparesBody) : early, saved };
@@ -130,9 +130,9 @@ class References {
     yield* awaitNextSecond(lab);
     yield* restore(lab, saved);
     if (trial.repeat > 0) lab.data.moveSequences(true);
-    lab.wantsStacks = trial.needsStacks === true;
+    lab.isInTrial = trial.needsStacks === true;
     const performed = yield* performTrial(this.#bench, trial, saved);
-    lab.wantsStacks = false;
+    lab.isInTrial = false;
     if (!this.#late.mayFollow(performed)) return yield* undo(this.#bench, performed, saved);
     const early = performed.run.outcome(saved.changes(performed.run.answeredMs), comparesBody);
     return (yield* this.#late.waitFor(performed, trial)) ? yield* undo(this.#bench, performed, saved) : early;

@@ -1,4 +1,5 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
+import { keyOfMistake } from '../../../../properties/data/mistake.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
@@ -143,7 +144,7 @@ export class SeedJudge {
     if (verdict.isHarmful) this.#undecided.delete(name);
     const result = withFound(plain, verdict, suspect.trial, judge.settings);
     const [warning] = result.suspicions ?? [];
-    const { subject: lines } = verdict.described.violation;
+    const lines = keyOfMistake(verdict.described.violation.mistake);
     if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
     if (warning !== undefined && suspect.unread !== undefined) this.#unread.add(suspect.unread);
     this.#keep({ plan, result });
@@ -185,7 +186,7 @@ export class SeedJudge {
   /** @param isWhole false: the seed goes on, so no subject is unfinished yet */
   #result(isWhole: boolean): SeedResult {
     const { subjects, whyNone } = this.#task;
-    const { result } = this.#first;
+    const { result, steered } = this.#first;
     const runs = [...this.#violations.values()];
     const isTried = ({ name }: Subject): boolean =>
       this.#finished.has(name) && this.#judged.has(name) && !this.#undecided.has(name);
@@ -197,14 +198,24 @@ export class SeedJudge {
       ),
       'atomic-begun': ones(({ name }) => this.#judged.has(name)),
       'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
+      // The walk may end before the first call of a function does.
+      calls: Object.fromEntries(
+        [...(steered as Lab).succeeded].flatMap((name) =>
+          result.counters?.['calls']?.[`ok ${name}`] === undefined ? [[`ok ${name}`, 1]] : [],
+        ),
+      ),
       judged: { [`${ID} trials`]: this.#trials + this.#fresh.trials },
     };
+    const findings = runs.flatMap((one) => one.result.findings);
+    const violated = findings.flatMap(({ mistake }) =>
+      mistake === undefined ? [] : [keyOfMistake(mistake)],
+    );
     const warnings = [...this.#warnings].flatMap(([lines, warning]) =>
-      this.#violations.has(lines) ? [] : [warning],
+      violated.includes(lines) ? [] : [warning],
     );
     return {
       ...result,
-      findings: runs.flatMap((one) => one.result.findings),
+      findings,
       runs,
       ...(whyNone !== undefined && runs.length === 0 && { undecided: [{ property: ID, message: whyNone }] }),
       ...(warnings.length > 0 && { suspicions: warnings }),

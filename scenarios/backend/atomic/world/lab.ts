@@ -66,8 +66,10 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   /** The value that the script has returned. A script may also set it earlier. */
   result: Result | undefined;
   listener: StepListener = {};
-  wantsStacks = false;
+  isInTrial = false;
   isRecorded = false;
+  /** The functions whose requests have succeeded in a trial. */
+  readonly succeeded = new Set<string>();
   readonly #world: () => World;
   readonly #script: Script<Result>;
   #wait: Wait = { untilUs: 0, isOver: never };
@@ -95,7 +97,11 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
 
   /** Programs get their hooks for lines when they start. After that, only a trial needs them. */
   get skipsLines(): boolean {
-    return this.#lastCall !== null && !this.wantsStacks && !this.isRecorded;
+    return this.#lastCall !== null && !this.wantsStacks;
+  }
+
+  get wantsStacks(): boolean {
+    return this.isInTrial || this.isRecorded;
   }
 
   get nowUs(): number {

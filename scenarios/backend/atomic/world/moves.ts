@@ -10,6 +10,7 @@ import type { Case, Request } from '../trial.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
 import { TrialRun } from './trial-run.ts';
+import { waitForPrograms } from './walk.ts';
 
 /** All that the trials of one world share. */
 export interface Bench {
@@ -37,6 +38,8 @@ export type Move =
   | { readonly type: 'await-hold' }
   /** Waits until the latest party has ended, or is waiting for the held one. */
   | { readonly type: 'await-overtaking' }
+  /** Waits until the programs that a fault has stopped listen again. */
+  | { readonly type: 'await-restart' }
   | { readonly type: 'release' }
   /** The outcome of the trial is that of this moment. */
   | { readonly type: 'look' };
@@ -65,6 +68,8 @@ export function* perform(
   const run = new TrialRun(lab, roles, parties.length);
   let release = (): void => {};
   let looked: Outcome | null = null;
+  const programs = new Set<number>();
+  if (moves.some(({ type }) => type === 'await-restart')) yield* waitForPrograms(lab, programs);
   for (const move of [...moves, { type: 'settle' } as const]) {
     switch (move.type) {
       case 'send':
@@ -85,6 +90,10 @@ export function* perform(
         break;
       case 'await-overtaking':
         yield* awaitOvertaking(lab, run, quietUs);
+        break;
+      case 'await-restart':
+        lab.listener = {};
+        yield* waitForPrograms(lab, programs);
         break;
       case 'release':
         release();

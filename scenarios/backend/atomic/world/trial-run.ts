@@ -154,11 +154,21 @@ export class TrialRun {
       if (request === null) continue;
       const response = responseOf(request, call);
       responses[side] = response;
+      if (response.result === 'succeeded') this.#lab.succeeded.add(request.call);
       if (response.result === 'succeeded' && comparesBody(request))
         bodies.push(bodyChange(side, response.body));
     }
     const hit = steps.find(({ request }) => request === this.hit?.request) ?? null;
-    return { responses, changes: [...bodies, ...changes], steps, hit, hitUntilUs: this.#hitUntilUs };
+    const log = this.#lab.steps;
+    const handlers = log.answered.slice(this.#from).flatMap(({ request }) => log.handlerOf(request) || []);
+    return {
+      responses,
+      changes: [...bodies, ...changes],
+      steps,
+      hit,
+      hitUntilUs: this.#hitUntilUs,
+      handlers,
+    };
   }
 
   /** False for the clients' own requests, and for polls that find nothing. */

@@ -42,6 +42,7 @@ export function repeaterOf(scenario: Scenario, run: Pinned, onProgress: () => vo
 export function lookAt(scenario: Scenario, { plan }: Pinned, finding: Finding, repeat: Repeat): Look | null {
   const watch = new WaitWatch();
   const recorder = recorderOf(scenario, plan);
+  recorder.wantsStacks = false;
   const events: HostMoment[] = [];
   let begun = null as Begun | null;
   watch.during(() =>

@@ -12,6 +12,7 @@ import { isBuiltin } from '../../names/is-builtin.ts';
 import { KILLED, signals } from '../../linux/numbers.ts';
 import { Exit } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
+import { tracedNextTick } from '../../trace/ticks.ts';
 import { processOf } from '../../program/process-table.ts';
 import { describeNode, seenBy } from '../../program/seen-node.ts';
 import { enterFolder } from '../fs/working-folder.ts';
@@ -124,7 +125,7 @@ export function makeProcess(guest: Guest): object {
     getgid: () => 1000,
     geteuid: () => 1000,
     getegid: () => 1000,
-    nextTick: real.nextTick,
+    nextTick: tracedNextTick(guest, real.nextTick),
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(lookUs()) * 1000n }),
     uptime: () => guest.uptimeUs() / 1_000_000,
     memoryUsage: Object.assign(() => ({ ...memory }), { rss: () => memory.rss }),

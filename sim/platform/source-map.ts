@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { encodedMap, FlattenMap, type EncodedSourceMap } from '@jridgewell/trace-mapping';
-import { withLf } from '../../../sim/platform/line-ends.ts';
+import { withLf } from './line-ends.ts';
 
 /** Its sources are absolute paths, and it has their texts. */
 export interface SourceMap extends EncodedSourceMap {

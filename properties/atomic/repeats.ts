@@ -1,0 +1,66 @@
+/** Decides whether a second request has only repeated the first, and has done no harm. */
+import { textsIn, valuesIn, type IsExcepted } from './items.ts';
+import { Runs } from './noise.ts';
+import { causedSteps, hasSucceeded, type Outcome } from './outcome.ts';
+import type { Roles } from './roles.ts';
+import { tokensOf } from './tokens.ts';
+
+/** The bodies that frameworks send for a status alone. */
+const STATUS_TEXT = /^(OK|Created|Accepted)$/;
+
+/**
+ * Whether a response has a value that is neither from the requests, nor a time, nor from the rows. Two
+ * callers may then each have got a token, although the data is that of one request.
+ * @param requests their texts
+ */
+export function givesNewValue(together: Outcome, requests: readonly string[]): boolean {
+  const stored = [
+    ...together.changes.flatMap(({ kind, name, key, before, after }) =>
+      kind === 'record' || kind === 'key' ? [name, ...[key, before, after].flatMap(textsIn)] : [],
+    ),
+    ...causedSteps(together).flatMap(({ rows, keys }) =>
+      [...rows, ...keys.map(({ before }) => before)].flatMap(textsIn),
+    ),
+  ];
+  const known = new Set([...requests, ...stored].flatMap(wordsOf));
+  return together.responses.some((response) => {
+    const body = response === null || STATUS_TEXT.test(response.body) ? '' : response.body;
+    return valuesIn(body)
+      .flatMap(wordsOf)
+      .some((word) => !known.has(word));
+  });
+}
+
+/** A database returns `5.00` for 5, and a path has its id between slashes. */
+function wordsOf(text: string): readonly string[] {
+  const words = tokensOf(text).flatMap((token) =>
+    token.type === 'time' || token.type === 'gap' ? [] : token.text.split('/'),
+  );
+  return words.flatMap((word) =>
+    word === '' ? [] : [/^-?\d+(\.\d+)?$/.test(word) ? String(Number(word)) : word],
+  );
+}
+
+/**
+ * Whether the caller of a half-done request has seen a failure, and its repeat leaves what one request does.
+ * @param repeated the request with the fault, and then once more without
+ */
+export function isFinishedByRepeat(
+  repeated: Outcome,
+  whole: Outcome,
+  { roles, isExcepted }: { readonly roles: Roles; readonly isExcepted: IsExcepted },
+): boolean {
+  if (repeated.hit === null || repeated.responses[0]?.result !== 'failed' || !hasSucceeded(repeated, 1))
+    return false;
+  const runs = new Runs([], isExcepted);
+  const [own, wanted] = [repeated, whole]
+    .map((outcome) => runs.add(outcome))
+    .map((run) =>
+      runs
+        .viewOf(run)
+        .canonical(
+          run.items.filter(({ area }) => !roles.caches.includes(area) && !roles.queues.includes(area)),
+        ),
+    );
+  return own === wanted;
+}

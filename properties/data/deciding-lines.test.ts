@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import { decidingLines } from './deciding-lines.ts';
+import { Plumbing, type Sent } from './plumbing.ts';
+
+/** Each frame is `line@first line of its function`, the innermost first. A file in a folder is a package's. */
+function sent(shape: string, frames: string): Sent {
+  const stack = frames.split(' ').map((frame) => {
+    const [line, head, column = '1'] = frame.split('@') as [string, string, string?];
+    const start = `${line.split(':')[0]}:${head}:1`;
+    return { line, column: Number(column), start, owner: /^(.*?)\//.exec(line)?.[1] ?? '' };
+  });
+  return { facts: { kind: 'statement', name: shape, shape, effect: 'reads', syntax: 'sql' }, stack };
+}
+
+function decide(read: string, write: string, handler = '', more: Sent[] = []) {
+  const [first, second] = [sent('read', read), sent('write', write)];
+  return decidingLines(first, second, new Plumbing([first, second, ...more]), handler);
+}
+
+test.each([
+  [
+    'the function where the stacks part, not a helper or a repository',
+    'pg/pool.js:4@1 db.ts:3@2 repo.ts:5@4 orders.ts:11@10 app.ts:7@6',
+    'pg/pool.js:4@1 db.ts:3@2 repo.ts:9@8 orders.ts:14@10 app.ts:7@6',
+    ['orders.ts:11', 'orders.ts:14'],
+  ],
+  [
+    'an application that is a package, although the stacks part in its ORM, too',
+    'orm/run.js:4@1 orm/model.js:7@6 shop/buy.js:5@2 router/layer.js:7@1',
+    'orm/run.js:9@1 orm/model.js:7@6 shop/buy.js:8@2 router/layer.js:7@1',
+    ['shop/buy.js:5', 'shop/buy.js:8'],
+  ],
+  [
+    'two calls on one line',
+    'repo.ts:5@4 api.ts:8@7@10',
+    'repo.ts:9@8 api.ts:8@7@40',
+    ['api.ts:8', 'api.ts:8'],
+  ],
+  [
+    'the callback of a transaction in a package',
+    'orm/run.js:4@1 api.ts:8@7',
+    'orm/run.js:4@1 api.ts:10@9 orm/tx.js:3@2 api.ts:9@7',
+    ['api.ts:8', 'api.ts:10'],
+  ],
+  [
+    'the callback of a transaction in a helper',
+    'db.ts:3@2 api.ts:8@7',
+    'db.ts:3@2 api.ts:10@9 db.ts:22@20 api.ts:9@7',
+    ['api.ts:8', 'api.ts:10'],
+  ],
+  [
+    'a middleware that reads, and the handler after its next()',
+    'pg/pool.js:4@1 shop/load.js:5@4 shop/chain.js:3@2',
+    'pg/pool.js:4@1 shop/pay.js:20@19 shop/chain.js:3@2 shop/load.js:6@4 shop/chain.js:3@2',
+    ['shop/load.js:5', 'shop/pay.js:20'],
+  ],
+  [
+    'two functions that a router calls',
+    'pg/pool.js:4@1 shop/db.js:3@2 shop/buy.js:5@4 router/layer.js:7@1 router/app.js:2@1',
+    'pg/pool.js:4@1 shop/db.js:3@2 shop/buy.js:9@8 router/layer.js:7@1 body/read.js:2@1',
+    ['shop/buy.js:5', 'shop/buy.js:9'],
+  ],
+  ['a request and a job', 'db.ts:3@2 api.ts:5@4', 'db.ts:3@2 worker.ts:9@8', ['api.ts:5', 'worker.ts:9']],
+  [
+    'a callback of a driver',
+    'redis/send.js:4@1 api.ts:5@4',
+    'redis/send.js:4@1 api.ts:6@5 redis/send.js:7@1 api.ts:5@4',
+    ['api.ts:5', 'api.ts:6'],
+  ],
+  [
+    'the call of a package that reads and writes',
+    'orm/run.js:4@1 orm/model.js:30@28 api.ts:5@4',
+    'orm/run.js:4@1 orm/model.js:33@28 api.ts:5@4',
+    ['api.ts:5', 'api.ts:5'],
+  ],
+])('%s', (_, read, write, lines) => {
+  const { first, second } = decide(read, write);
+  expect([first, second]).toEqual(lines);
+});
+
+test('a line that only hands all requests to a package is no place, and more routes change no fingerprint', () => {
+  const stacks = ['shop/buy.js:5@2 main.ts:3@1', 'shop/buy.js:8@2 main.ts:3@1'] as const;
+  const withMore = decide(...stacks, '', [sent('other', 'shop/list.js:2@1 main.ts:3@1')]);
+  expect(withMore.second).toBe('shop/buy.js:8');
+  expect(withMore.lines).toEqual(decide(...stacks).lines);
+});
+
+test('a store of sessions has one mistake, which is shown at each handler', () => {
+  const read = 'redis/send.js:4@1 store/index.js:10@9 session/index.js:50@40 router/layer.js:7@1';
+  const [cart, language] = [21, 31].map((line) =>
+    decide(
+      read,
+      `redis/send.js:4@1 store/index.js:20@19 session/index.js:60@58 api.ts:${line}@${line - 1} router/layer.js:7@1`,
+    ),
+  );
+  expect(cart!.lines).toEqual(language!.lines);
+  expect([cart!.handler, language!.handler]).toEqual(['api.ts:21', 'api.ts:31']);
+});
+
+test('the way has the handler, the caller and the line, and no router', () => {
+  const callers =
+    'service.ts:4@3 facade.ts:9@8 routes.ts:2@1 router/layer.js:7@1 auth.ts:5@4 router/layer.js:7@1';
+  expect(decide(`orders.ts:11@10 ${callers}`, `orders.ts:14@10 ${callers}`).way).toEqual([
+    'routes.ts:2',
+    'service.ts:4',
+    'orders.ts:14',
+  ]);
+});
+
+test('a line that statements of several shapes pass is plumbing, also in the own files', () => {
+  const all = ['5', '9'].map((line) => sent(line, `pg/pool.js:4@1 db.ts:3@2 repo.ts:${line}@4 api.ts:7@6`));
+  expect(all.map(({ stack }) => new Plumbing(all).askerOf(stack)?.line)).toEqual(['repo.ts:5', 'repo.ts:9']);
+});

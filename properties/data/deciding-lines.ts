@@ -1,0 +1,183 @@
+/**
+ * Finds the function that is to blame for two steps, such as a read and the write that relies on it. It is
+ * the one in which their stacks part: the frames above it only call it, and those below it send one step.
+ */
+import type { CallStack } from '../../core/observe-requests.ts';
+import {
+  isOwn,
+  isSameCall,
+  isSameFunction,
+  wayTo,
+  type Frame,
+  type Plumbing,
+  type Sent,
+} from './plumbing.ts';
+
+export interface Deciding {
+  /** The lines of the two steps, for a reader. Empty: unknown. */
+  readonly first: string;
+  readonly second: string;
+  /** The line to point at, if that is none of the two. */
+  readonly handler?: string;
+  /** They tell this mistake from others. They depend on the two stacks alone, and not on other routes. */
+  readonly lines: readonly string[];
+  /** From the handler of the route to the second step. */
+  readonly way: readonly string[];
+}
+
+/** The frames of two stacks, without the callers that they share. */
+interface Parting {
+  readonly sides: readonly [CallStack, CallStack];
+  readonly callers: CallStack;
+  /** False: the steps are of two functions, such as a middleware and a handler. */
+  readonly isInOneFunction: boolean;
+}
+
+/** A call may span so many lines before its callback begins. */
+const CALLBACK_LINES_MAX = 2;
+
+/** @param handler the program's own function that has handled the request; empty: it has none */
+export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, handler = ''): Deciding {
+  const one = withoutEarlierStep(first.stack);
+  const other = withoutEarlierStep(second.stack);
+  const { sides, callers, isInOneFunction } = partingOf(one, other);
+  const early = lineOfSide(sides[0], sides[1], callers);
+  const late = lineOfSide(sides[1], sides[0], callers);
+  if (early === undefined || late === undefined) return withoutParting(first, second, plumbing);
+  const isAroundHandler = !isOwn(early) && (isOwn(late) || (!isInOneFunction && handler !== ''));
+  const ofStore = isAroundHandler ? linesOfStore(one, other, isOwn(late) ? late.line : handler) : undefined;
+  if (ofStore !== undefined) return ofStore;
+  const parted = isInOneFunction ? sides.flatMap((side) => side.slice(-1)) : [];
+  const frames = [early, late, ...parted.filter(({ owner }) => owner === late.owner)];
+  // A user can change the call of `findOrCreate()`, but not the package.
+  const caller = isInOneFunction && !frames.some(isOwn) ? callers.find(isOwn) : undefined;
+  const lines = [...new Set([...frames, ...(caller === undefined ? [] : [caller])].map(({ line }) => line))];
+  return caller === undefined || plumbing.isEntry(caller)
+    ? { first: early.line, second: late.line, lines, way: wayTo(late, other) }
+    : { first: caller.line, second: caller.line, lines, way: wayTo(caller, one) };
+}
+
+/** A driver calls a callback from the function that has sent the earlier step, so it has that step's stack. */
+function withoutEarlierStep(stack: CallStack): CallStack {
+  const again = stack.findIndex((frame, i) => i > 1 && isSameFunction(frame, stack[0]));
+  return again < 0 || stack.slice(0, again).every(({ owner }) => owner === stack[0]?.owner)
+    ? stack
+    : stack.slice(0, again);
+}
+
+function partingOf(one: CallStack, other: CallStack): Parting {
+  let [i, j] = outermostShared(one, other) ?? [one.length - 1, other.length - 1];
+  const isSameAt = (same: typeof isSameCall): boolean => {
+    const frame = one[i];
+    return frame !== undefined && same(frame, other[j]);
+  };
+  while (isSameAt(isSameCall)) [i, j] = [i - 1, j - 1];
+  const sides = [one.slice(0, i + 1), other.slice(0, j + 1)] as const;
+  const isInOneFunction = isSameAt(isSameFunction);
+  return {
+    sides: isInOneFunction ? sides : belowDispatch(...sides),
+    callers: one.slice(i + 1),
+    isInOneFunction,
+  };
+}
+
+/** The two places of one function whose callers are the same, as far as both stacks reach. */
+function outermostShared(one: CallStack, other: CallStack): readonly [number, number] | undefined {
+  for (const [i, frame] of [...one.entries()].reverse()) {
+    const hasSameCallers = (j: number): boolean =>
+      other.slice(j + 1, j + one.length - i).every((caller, k) => isSameCall(caller, one[i + 1 + k]));
+    const j = other.findLastIndex((next, at) => isSameFunction(frame, next) && hasSameCallers(at));
+    if (j >= 0) return [i, j];
+  }
+  return undefined;
+}
+
+/** A router calls two different functions with one call. Only the frames below that call count. */
+function belowDispatch(one: CallStack, other: CallStack): readonly [CallStack, CallStack] {
+  for (const [i, frame] of one.entries()) {
+    const j = other.findIndex((next) => isSameCall(frame, next));
+    const callee = one[i - 1];
+    if (j > 0 && callee !== undefined && !isSameFunction(callee, other[j - 1]))
+      return [one.slice(0, i), other.slice(0, j)];
+  }
+  return [one, other];
+}
+
+/**
+ * The outermost frame of a side, unless that only passes control on: to the callback of a transaction, or to
+ * the next middleware.
+ */
+function lineOfSide(side: CallStack, beside: CallStack, callers: CallStack): Frame | undefined {
+  const inward = side.toReversed();
+  let [chosen] = inward;
+  let isAfterRouter = false;
+  for (const [i, frame] of inward.entries()) {
+    const caller = inward[i - 1];
+    if (chosen === undefined || caller === undefined) continue;
+    const isAmong = (frames: CallStack): boolean => frames.some((one) => isSameFunction(frame, one));
+    if (isAmong(beside.slice(0, -1))) continue;
+    if (isAmong(callers)) {
+      isAfterRouter = true;
+      continue;
+    }
+    const comesBack =
+      (isOwn(frame) || frame.owner === chosen.owner) && (isAfterRouter || caller.owner !== frame.owner);
+    const isNext = isAfterRouter && !isOwn(chosen) && !callers.some(({ owner }) => owner === frame.owner);
+    if (!comesBack && !isNext && !isCallbackOf(chosen, frame)) continue;
+    chosen = frame;
+    isAfterRouter = false;
+  }
+  return chosen;
+}
+
+/** Whether the function of a frame is written inside a call. */
+function isCallbackOf(call: Frame, frame: Frame): boolean {
+  const [, file, line] = /^(.*):(\d+):\d+$/.exec(frame.start) ?? [];
+  const linesApart = Number(line) - Number(call.line.slice(fileOf(call).length + 1));
+  return (
+    file === fileOf(call) &&
+    linesApart >= 0 &&
+    linesApart <= CALLBACK_LINES_MAX &&
+    !isSameFunction(call, frame)
+  );
+}
+
+/**
+ * A store of sessions reads before the handler and writes after it, by itself. That is one mistake, whatever
+ * the handler. Undefined: the two steps do not come from one file of a package.
+ */
+function linesOfStore(one: CallStack, other: CallStack, handler: string): Deciding | undefined {
+  const at = one.findIndex((frame, i) => !isSameCall(frame, other[i]));
+  const read = one[at];
+  const write = other[at];
+  if (read === undefined || write === undefined || isOwn(read) || fileOf(read) !== fileOf(write))
+    return undefined;
+  return {
+    first: read.line,
+    second: write.line,
+    handler,
+    lines: [read.line, write.line],
+    way: [handler, write.line],
+  };
+}
+
+/** One statement reads and writes, or one call sends both steps, or a stack is missing. */
+function withoutParting(first: Sent, second: Sent, plumbing: Plumbing): Deciding {
+  const early = plumbing.askerOf(first.stack);
+  const late = plumbing.askerOf(second.stack);
+  // Other routes may change what counts as plumbing, so the statements stand for their lines.
+  const lines = [first, second].flatMap(({ facts, stack }) => [
+    facts.kind === 'statement' ? facts.shape : facts.name,
+    stack.find(isOwn)?.line ?? '',
+  ]);
+  return {
+    first: early?.line ?? '',
+    second: late?.line ?? '',
+    lines: [...new Set(lines)],
+    way: late === undefined ? [] : wayTo(late, second.stack),
+  };
+}
+
+function fileOf({ line }: Frame): string {
+  return line.slice(0, line.lastIndexOf(':'));
+}

@@ -1,0 +1,95 @@
+/**
+ * Tells plumbing from the code that asks for a statement. Statements of many shapes pass a driver, an ORM, a
+ * helper such as `query()`, and a router. Few pass the line that decides what is sent.
+ */
+import type { CallStack, RequestFacts } from '../../core/observe-requests.ts';
+
+export type Frame = CallStack[number];
+
+/** A request that a program has sent. */
+export interface Sent {
+  readonly facts: RequestFacts;
+  /** Empty if it is not known. */
+  readonly stack: CallStack;
+}
+
+/** A line that so many shapes pass, and nearly all of the run, only hands the request over. */
+const ENTRY = { shapesLeast: 3, share: 0.8 };
+const WAY_MAX = 3;
+
+export class Plumbing {
+  readonly #shapesAt = new Map<string, Set<string>>();
+  readonly #shapes = new Set<string>();
+
+  /** @param all the evidence */
+  constructor(all: Iterable<Sent>) {
+    for (const { facts, stack } of all) {
+      if (stack.length === 0 || facts.routine !== undefined) continue;
+      const shape = coarseShapeOf(facts);
+      this.#shapes.add(shape);
+      for (const { line } of stack)
+        this.#shapesAt.set(line, (this.#shapesAt.get(line) ?? new Set()).add(shape));
+    }
+  }
+
+  /** The frame that has asked for the request: one of the program's own, unless that is only its entry. */
+  askerOf(stack: CallStack): Frame | undefined {
+    const own = this.#mostSpecific(stack.filter(isOwn));
+    if (own !== undefined && !this.isEntry(own)) return own;
+    const any = this.#mostSpecific(stack);
+    return own === undefined || (any !== undefined && this.#countAt(any) < this.#countAt(own)) ? any : own;
+  }
+
+  isEntry(frame: Frame): boolean {
+    return this.#countAt(frame) >= Math.max(ENTRY.shapesLeast, ENTRY.share * this.#shapes.size);
+  }
+
+  /** Among equals, the outer package wins, because it has called the other. Within it, the inner line does. */
+  #mostSpecific(frames: CallStack): Frame | undefined {
+    const fewest = Math.min(...frames.map((frame) => this.#countAt(frame)));
+    const from = frames.findIndex((frame) => this.#countAt(frame) === fewest);
+    const end = frames.findIndex((frame, i) => i > from && this.#countAt(frame) > fewest);
+    const equals = frames.slice(from, end < 0 ? undefined : end);
+    const outermost = end < 0 ? equals[0] : equals.at(-1);
+    return equals.find(({ owner }) => owner === outermost?.owner);
+  }
+
+  #countAt({ line }: Frame): number {
+    return this.#shapesAt.get(line)?.size ?? 0;
+  }
+}
+
+/** One line may update other columns for each caller, and is no plumbing for that. */
+function coarseShapeOf({ name, shape, touches = [] }: RequestFacts): string {
+  const [table] = touches;
+  return table === undefined ? shape : `${name} ${table.name}`;
+}
+
+export function isOwn({ owner }: Frame): boolean {
+  return owner === '';
+}
+
+export function isSameFunction(frame: Frame, other: Frame | undefined): boolean {
+  return frame.start === other?.start;
+}
+
+export function isSameCall(frame: Frame, other: Frame | undefined): boolean {
+  return frame.line === other?.line && frame.column === other.column;
+}
+
+/** The lines from the handler of the route to this frame: the handler, the frame's caller, and the frame. */
+export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
+  const outward = stack.slice(stack.indexOf(frame));
+  // A router passes its own lines again for each middleware.
+  const isRouter = (one: Frame): boolean =>
+    one.owner !== frame.owner && outward.filter((other) => isSameCall(one, other)).length > 1;
+  const router = outward.find(isRouter)?.owner;
+  const end = outward.findIndex(({ owner }) => owner === router);
+  const handled = end < 0 ? outward : outward.slice(0, end);
+  const hasOwn = handled.some(isOwn);
+  const telling = handled.filter(
+    (one) => one === frame || (hasOwn ? isOwn(one) : end >= 0 || one.owner === frame.owner),
+  );
+  const lines = [...new Set(telling.map(({ line }) => line))].reverse();
+  return lines.length <= WAY_MAX ? lines : [...lines.slice(0, 1), ...lines.slice(1 - WAY_MAX)];
+}

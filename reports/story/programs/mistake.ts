@@ -1,0 +1,127 @@
+/** Finds the lines to change, for the findings whose checks have seen no stack traces. */
+import { decidingLines } from '../../../properties/data/deciding-lines.ts';
+import { isOwn, wayTo } from '../../../properties/data/plumbing.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import { plumbingOf, requestsOf, type Request } from '../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import type { PlacedMistake } from '../step.ts';
+import { inSource } from './log/asking-lines.ts';
+import { notedIn } from './log/noted.ts';
+
+const SERVER_ERROR = 500;
+
+/** Undefined: the steps of the timeline say as much. */
+export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | undefined {
+  const { rule, racing, about } = finding;
+  if (racing !== undefined) return ofLostUpdate(record, finding, racing);
+  const ofCall = requestsOf(record).filter(
+    ({ root }) => root.kind === 'call' && root.id === about?.operation,
+  );
+  const found =
+    rule === 'server-error'
+      ? ofServerError(record, ofCall)
+      : rule === 'never-ends'
+        ? ofHang(record, ofCall)
+        : undefined;
+  const places = found?.places.filter((place) => place !== '') ?? [];
+  return found === undefined || places.length === 0
+    ? undefined
+    : { data: [], caller: finding.topic, ...found, places };
+}
+
+type Lines = Pick<PlacedMistake, 'places' | 'lines' | 'way'>;
+
+function ofLostUpdate(
+  record: RunRecord,
+  { variant = '' }: Finding,
+  racing: readonly string[],
+): PlacedMistake | undefined {
+  const requests = requestsOf(record);
+  const [read, write] = racing.map((id) => requests.find((one) => one.id === id && one.stack.length > 0));
+  if (read === undefined || write === undefined) return undefined;
+  const { first, second, handler, lines, way } = decidingLines(
+    read,
+    write,
+    plumbingOf(record),
+    handlerOf(record, write.cause),
+  );
+  const caller = requests.find(({ id }) => id === write.cause)?.facts.shape;
+  return { places: [...new Set([handler ?? second, second, first])], lines, data: [variant], way, caller };
+}
+
+/** A gateway only passes an error on, so the innermost one counts. */
+function ofServerError(record: RunRecord, ofCall: readonly Request[]): Lines | undefined {
+  const failed = ofCall.filter(({ status = 0 }) => status >= SERVER_ERROR);
+  const origin = failed.find(({ id }) => !failed.some(({ cause }) => cause === id));
+  if (origin === undefined) return undefined;
+  const last = ofCall.findLast(
+    ({ cause, facts, taken }) => cause === origin.id && taken <= origin.answered && facts.isControl !== true,
+  );
+  const thrown = errorOf(record, origin);
+  const isOfStep = last !== undefined && (last.answer === null || last.answerFacts?.error !== undefined);
+  if (thrown !== undefined && (!isOfStep || thrown.isOwn)) return thrown;
+  // A stub has no lines, so the line that has asked it counts.
+  return (
+    ofStep(record, last) ??
+    ofHandler(record, origin) ??
+    ofStep(record, origin.above.length > 0 ? origin : undefined)
+  );
+}
+
+/** The error with which a request has failed. A handler of errors may have wrapped it in another one. */
+function errorOf(
+  record: RunRecord,
+  { id, answered }: Request,
+): (Lines & { readonly isOwn: boolean }) | undefined {
+  const isOfRequest = ({ cause, step }: { cause: string; step: number }): boolean =>
+    cause === id && step <= answered;
+  const seen = notedIn(record, 'errorSeen').filter(isOfRequest);
+  const latest = seen.at(-1);
+  const since = seen.find(({ error }) => error === latest?.error)?.step;
+  const way = seen.filter(({ error }) => error === seen.find(({ step }) => step === since)?.error);
+  const printed = notedIn(record, 'errorPrinted').findLast(isOfRequest);
+  const { place = '', within = '' } = way[0]?.thrown ?? printed ?? {};
+  const caller = way[0]?.thrown.caller ?? '';
+  const line = inSource(record, place || (way.find((one) => one.place !== '')?.place ?? '') || within);
+  if (line === '') return undefined;
+  // A helper throws on purpose when its caller has made a mistake.
+  const isThrown = way[0]?.by === 'throw' && within === '';
+  const callers = (isThrown || within !== '') && caller !== '' ? [inSource(record, caller)] : [];
+  return {
+    places: [line, ...callers],
+    lines: [line, ...callers],
+    way: [],
+    isOwn: place !== '' && within === '' && !isThrown,
+  };
+}
+
+/** A handler that waits for no response has forgotten its own, or waits for something in its memory. */
+function ofHang(record: RunRecord, ofCall: readonly Request[]): Lines | undefined {
+  const waiting = ofCall.findLast(({ answer }) => answer === null);
+  const handler = waiting && ofHandler(record, waiting);
+  if (handler === undefined) return undefined;
+  const last = ofStep(
+    record,
+    ofCall.findLast(({ cause }) => cause === waiting?.id),
+  );
+  return { ...handler, places: [...handler.places, ...(last?.places ?? [])] };
+}
+
+function ofStep(record: RunRecord, request: Request | undefined): Lines | undefined {
+  const asker = request && plumbingOf(record).askerOf(request.stack);
+  if (request === undefined || asker === undefined) return undefined;
+  // Other routes may change what counts as plumbing, so the statement and its nearest callers name it.
+  const callers = request.stack.filter(isOwn).slice(0, 2);
+  const lines = (callers.length > 0 ? callers : [asker]).map(({ line }) => line);
+  return { places: [asker.line], lines, way: wayTo(asker, request.stack) };
+}
+
+function ofHandler(record: RunRecord, { id }: Request): Lines | undefined {
+  const handler = handlerOf(record, id);
+  return handler === '' ? undefined : { places: [handler], lines: [handler], way: [] };
+}
+
+/** The last one that has begun counts, because middleware comes first. Empty: unknown. */
+function handlerOf(record: RunRecord, request: string): string {
+  return notedIn(record, 'handlerRan').findLast(({ cause }) => cause === request)?.place ?? '';
+}

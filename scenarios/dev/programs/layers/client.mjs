@@ -1,0 +1,10 @@
+const post =
+  (route, headers) =>
+  async ({ name }) =>
+    (await fetch(`http://shop/${route}/${name}`, { method: 'POST', headers })).status;
+
+export const [invite, book, count, visit, publish, order, look, price, rename, charge, forget] =
+  'invite book count visit publish order look price rename charge forget'
+    .split(' ')
+    .map((route) => post(route));
+export const [cancel, redeem] = ['cancel', 'redeem'].map((route) => post(route, { authorization: 'ann' }));
