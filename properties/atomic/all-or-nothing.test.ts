@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { judgeHalfDone } from './all-or-nothing.ts';
 import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
 import { added, key, outcome, roles, row, step } from './outcomes.test-support.ts';
+import { isFinishedByRepeat } from './repeats.ts';
 import type { Roles } from './roles.ts';
 
 const taken = row('products', 1, { id: 1, stock: 5 }, { id: 1, stock: 4 });
@@ -25,7 +26,7 @@ function judge(
 }
 
 test('a first write without the second is half done', () =>
-  expect(judge(broken([taken]))).toEqual({
+  expect(judge(broken([taken]))).toMatchObject({
     differs: 'read',
     done: take,
     missing: insert,
@@ -89,4 +90,15 @@ test('neither a gap in a counter nor a get-or-create is a part', () => {
     judge(broken([counter]), outcome([200], [counter, added('orders', 1, { number: 7 })], [take, insert])),
   ).toBeNull();
   expect(judge(broken([taken]), whole, {}, ['db/orders'])).toBeNull();
+});
+
+test('a repeat finishes a request only if its caller saw a failure, and nothing is doubled', () => {
+  const isFinished = (status: number, stock: number) => {
+    const changes = [row('products', 1, { id: 1, stock: 5 }, { id: 1, stock }), added('orders', 1)];
+    return isFinishedByRepeat({ ...outcome([status, 200], changes), hit: take }, whole, {
+      roles: roles(),
+      isExcepted: () => false,
+    });
+  };
+  expect([isFinished(503, 4), isFinished(200, 4), isFinished(503, 3)]).toEqual([true, false, false]);
 });

@@ -51,7 +51,7 @@ describe('responses', () => {
   const lastAdmin = { ab: () => outcome([204, 409], [gone(1)]), ba: () => outcome([409, 204], [gone(2)]) };
 
   test('two successes are a race if each order refuses one request', () =>
-    expect(judge({ ...lastAdmin, together: () => outcome([204, 204], [gone(1), gone(2)]) })).toEqual({
+    expect(judge({ ...lastAdmin, together: () => outcome([204, 204], [gone(1), gone(2)]) })).toMatchObject({
       differs: 'responses',
       rows: [
         { label: 'response to A', cells: ['204', '204', '409'] },
@@ -124,7 +124,7 @@ describe('responses', () => {
 
 describe('data', () => {
   test('a lost update shows only its field', () =>
-    expect(judge({ together: () => both(stock(4)), ab: () => both(stock(3)) })).toEqual({
+    expect(judge({ together: () => both(stock(4)), ab: () => both(stock(3)) })).toMatchObject({
       differs: 'read',
       rows: [{ label: 'products 1: stock', cells: ['4', '3', '3'] }],
     }));
@@ -277,5 +277,74 @@ describe('noise', () => {
     expect(differs({ together: numbered(8, 7), ab: numbered(7, 8) })).toBeNull();
     expect(differs({ together: numbered(7, 9), ab: numbered(7, 8) })).toBeNull();
     expect(differs({ together: numbered(7, 7), ab: numbered(7, 8) })).toBe('read');
+  });
+});
+
+describe('one user sends a request twice', () => {
+  const cancelled = row(
+    'orders',
+    7,
+    { id: 7, state: 'open', total: '5.00' },
+    { id: 7, state: 'cancelled', total: '5.00' },
+  );
+  const runsWith = (body: (run: number) => unknown): Runs => ({
+    together: (run) => ({
+      ...both(cancelled),
+      responses: [run, run + 1].map((n) => ({
+        status: '200',
+        result: 'succeeded',
+        body: JSON.stringify(body(n)),
+      })),
+    }),
+    ab: () => outcome([200, 409], [cancelled]),
+    ba: () => outcome([409, 200], [cancelled]),
+  });
+  const facts = { isRepeat: true, requests: ['POST /orders/7/cancel {"why":"late"}'] };
+
+  test('it is a warning if the responses have only its values, times and the fields of the row', () => {
+    const body = (run: number) => ({
+      ok: true,
+      id: 7,
+      why: 'late',
+      state: 'cancelled',
+      total: 5,
+      at: time(run),
+    });
+    expect(differs(runsWith(body), facts)).toBe('repeat');
+    expect(differs(runsWith(body), { ...facts, isRepeat: false })).toBe('responses');
+  });
+
+  test('a second row stays a violation, also if no request reads it, unless it is in a log', () => {
+    const withRows = (table: string): Runs => ({
+      together: () => both(added(table, 1), added(table, 2)),
+      ab: () => outcome([200, 409], [added(table, 1)]),
+      ba: () => outcome([409, 200], [added(table, 1)]),
+    });
+    expect(['payments', 'audit_log'].map((table) => differs(withRows(table), facts))).toEqual([
+      'responses',
+      'repeat',
+    ]);
+  });
+
+  test('two tokens stay a violation', () =>
+    expect(
+      differs(
+        runsWith((run) => ({ token: uuid(run, 1) })),
+        facts,
+      ),
+    ).toBe('responses'));
+});
+
+test('rows that only refer to each other in another way are named', () => {
+  const made = (run: number, ...parents: number[]) =>
+    both(
+      ...[1, 2].map((n) => added('orders', uuid(run, n), { total: n })),
+      ...parents.map((parent, i) =>
+        added('items', uuid(run, 3 + i), { name: `item ${i}`, order: uuid(run, parent) }),
+      ),
+    );
+  expect(judge({ together: (run) => made(run, 1, 1), ab: (run) => made(run, 1, 2) })).toMatchObject({
+    rows: [],
+    links: [expect.stringContaining(`items ${uuid(0, 4)} → orders ${uuid(0, 1)}`)],
   });
 });

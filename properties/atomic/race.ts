@@ -6,7 +6,7 @@
  * code.
  */
 import { assert } from '../assert.ts';
-import { common, isAmong } from './areas.ts';
+import { common, isAmong, isLog } from './areas.ts';
 import type { Comparison, Difference } from './compare.ts';
 import { countsIn, differenceOf, readAmong } from './compare.ts';
 import type { IsExcepted } from './items.ts';
@@ -148,11 +148,10 @@ export function* judgeRace(
     if (isExplained()) return null;
   }
   const isNeverRefused = serial.every((order) => SIDES.every((side) => hasSucceeded(order, side)));
-  const isHarmlessRepeat =
+  const asksAgain = facts.isIdempotent || (facts.isOverwrite === true && isNeverRefused);
+  const isResent =
     facts.isRepeat === true && made.length === SIDES.length && !givesNewValue(outcome, facts.requests);
-  const isRepeatable =
-    (facts.isIdempotent || isHarmlessRepeat || (facts.isOverwrite === true && isNeverRefused)) &&
-    fitting().length === 0;
+  const isRepeatable = (asksAgain || isResent) && fitting().length === 0;
   const candidates = (isRepeatable ? orders : fitting()).filter((one) => mayDifferInNoise(comparison, one));
   const [first] = candidates;
   for (let repeat = 1; repeat <= facts.repeats && first !== undefined; repeat += 1) {
@@ -174,10 +173,10 @@ export function* judgeRace(
     return { differs: 'unread', ...shown, unread: areas.filter((area) => !isAmong(area, facts.roles.read)) };
   }
   if (fitting().length > 0) return { differs: 'read', ...shown };
-  return {
-    differs: isRepeatable && differences(orders).some((one) => one !== 'read') ? 'repeat' : 'responses',
-    ...shown,
-  };
+  // A second payment is no harmless repeat, even if no request of the workload reads payments.
+  const isHarmless = (one: Difference): boolean =>
+    one === 'none' || (one === 'unread' && (asksAgain || shown.differing.every(({ area }) => isLog(area))));
+  return { differs: isRepeatable && differences(orders).some(isHarmless) ? 'repeat' : 'responses', ...shown };
 }
 
 function tableOf(comparison: Comparison): Pick<Race, 'rows' | 'differing' | 'links'> {

@@ -86,10 +86,12 @@ export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
   const router = outward.find(isRouter)?.owner;
   const end = outward.findIndex(({ owner }) => owner === router);
   const handled = end < 0 ? outward : outward.slice(0, end);
-  const hasOwn = handled.some(isOwn);
-  const telling = handled.filter(
-    (one) => one === frame || (hasOwn ? isOwn(one) : end >= 0 || one.owner === frame.owner),
-  );
+  // A package below the frame is plumbing above it, too, as the one that runs a transaction.
+  const below = stack.slice(0, stack.indexOf(frame)).map(({ owner }) => owner);
+  const tells = handled.some(isOwn)
+    ? isOwn
+    : ({ owner }: Frame): boolean => owner === frame.owner || (end >= 0 && !below.includes(owner));
+  const telling = handled.filter((one) => one === frame || tells(one));
   const lines = [...new Set(telling.map(({ line }) => line))].reverse();
   return lines.length <= WAY_MAX ? lines : [...lines.slice(0, 1), ...lines.slice(1 - WAY_MAX)];
 }

@@ -36,15 +36,11 @@ const CELL_MAX = 20;
 
 export function shortLinesOf({ requests, steps, way, runs, rows, notes }: TrialReport): readonly string[] {
   const heads = requests.map(headOf);
-  const room = LINE_MAX - Math.max(...heads.map(({ length }) => length));
-  const texts = cutApart(
-    requests.map(({ text }) => inOneLine(text)),
-    room,
-  );
+  const texts = requests.map(({ text }) => inOneLine(text));
   const more = rows.length > ROWS_MAX ? `(${rows.length - ROWS_MAX} more differ)` : '';
   const shown = rows.slice(0, ROWS_MAX);
   return [
-    ...heads.map((head, i) => `${head}${texts[i]}`),
+    ...heads.map((head, i) => `${head}${cutApart(texts, LINE_MAX - head.length)[i]}`),
     ...steps.map(({ what, place, isInPackage, text }) => {
       const start = stepHead(what, isInPackage ? shortPlace(place) : place);
       return start + cut(text, Math.max(LINE_MAX - start.length, STATEMENT_LEAST));

@@ -320,3 +320,22 @@ test('names what may be overwritten', () => {
   expect(() => lostUpdates({ except: 'balance' as never })).toThrow('except is no list of texts');
   expect(() => lostUpdates({ but: [] } as never)).toThrow('there is no option "but"');
 });
+
+test('if both values are the time of their write, it is a warning', () => {
+  const lost = (seconds: number) => {
+    const [old, first, second] = [0, 1, 2].map(
+      (n) => `{"weekly":"1970-01-01T00:00:${String(seconds + n).padStart(2, '0')}Z"}`,
+    ) as [string, string, string];
+    const [was, changed, written] = [old, first, second].map((value) => `last ${value}`) as [
+      string,
+      string,
+      string,
+    ];
+    return new Shops().get(1, was).get(2, was).set(2, was, changed).set(1, changed, written);
+  };
+  expect([lost(0).violated, [...lost(0).watchers.suspicions.values()].map(({ toRule }) => toRule)]).toEqual([
+    [],
+    ["lostUpdates({ rule: ['balance'] })"],
+  ]);
+  expect(lost(40).violated).toEqual(['lost-updates']);
+});

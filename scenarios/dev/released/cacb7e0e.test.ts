@@ -2,7 +2,7 @@
  * Files of release 0.5.0 still open. README.md in this folder says what each is. No test relies on what a
  * seed tries today. `npm test` builds first.
  */
-import { cpSync, mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -74,4 +74,32 @@ test('known findings are still known', async () => {
     'known bell.mjs:5',
   ]);
   expect(code).toBe(0);
+});
+
+/** In 0.5.0, two mistakes could share a fingerprint. This entry has those of two, and the repro of the first. */
+const shared = `findings:
+  # Ticket 7.
+  - check: atomic-calls
+    scenario: trials
+    fingerprints: [ bab72c0b6ad0, 196c275b07ec, 0c7b305767cb, 8cc490a86ac6 ] # Both.
+`;
+
+async function statusOf(repro: string): Promise<string> {
+  const { code, out } = await stormglass(`replay ${repro} --allow-known --other-seeds 0`);
+  return `${code === 0 ? 'known' : 'new'}${out.includes('matches as it did there') ? ', with a warning' : ''}`;
+}
+
+test('an old entry covers only the finding of its repro, or else matches as before, and accept upgrades it', async () => {
+  const [file, repro] = [join(folder, 'stormglass-known.yaml'), join(folder, 'stormglass-known/bab72c0b6ad0.json')];
+  writeFileSync(file, shared);
+  renameSync(repro, join(folder, 'own.json'));
+  const other = 'stormglass-known/0c7b305767cb.json';
+  expect(await statusOf(other)).toBe('known, with a warning');
+  expect(await statusOf('stormglass-known/f96888092ab8.json')).toBe('new, with a warning');
+
+  cpSync(join(folder, 'own.json'), repro);
+  expect(await statusOf(other)).toBe('new');
+  expect((await stormglass('accept --upgrade')).out).toContain('Upgraded 1 finding');
+  expect(readFileSync(file, 'utf8')).toMatch(/# Ticket 7\.[^]*# Both\.\s+fingerprintFormat: 2/);
+  expect([await statusOf('own.json'), await statusOf(other)]).toEqual(['known', 'new']);
 });

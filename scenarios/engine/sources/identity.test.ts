@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Finding } from '../../../properties/finding.ts';
 import { lostEntry } from '../../../reports/result/campaign.test-support.ts';
+import type { Identity } from '../../../reports/result/tally.ts';
 import { identityOf, idOf } from './identity.ts';
 import { SourceFiles } from './source-files.ts';
 
@@ -44,10 +45,48 @@ test('the same line in a new route above it does not take its fingerprints', () 
   expect(identityIn(both, crash(2)).matches.filter((one) => fingerprints.includes(one))).toEqual([]);
 });
 
-test('a lost update is the race at its line, but not a lost update of other data there', () => {
-  const lost = (data: string) =>
-    identityIn('read();\nwrite();', { property: 'lost-updates', place: 'shop.js:2', data, topic: data });
-  const isSame = (other: { fingerprints: readonly string[] }) =>
-    lost('stock').matches.some((one) => other.fingerprints.includes(one));
-  expect([isSame(identityIn('read();\nwrite();', race(1, 2))), isSame(lost('cart'))]).toEqual([true, false]);
+const isSame = (one: Identity, other: Identity) =>
+  one.matches.some((match) => other.fingerprints.includes(match));
+const mistake = (lines: number[], data: string[], property = 'atomic-calls') => ({
+  property,
+  topic: data.join(),
+  mistake: { lines: lines.map((line) => `shop.js:${line}`), data, way: [] },
+});
+
+test.each([
+  ['a further column', mistake([1, 3], ['orders total', 'orders tax']), true],
+  ['a lost update of that column', mistake([1, 3], ['orders total'], 'lost-updates'), true],
+  ['another read', mistake([2, 3], ['orders total']), false],
+  ['another column', mistake([1, 3], ['orders state']), false],
+  ['a further table', mistake([1, 3], ['orders total', 'payments']), false],
+  ['a lost update of another column', mistake([1, 3], ['orders state'], 'lost-updates'), false],
+])('a race and %s', (_, other, expected) => {
+  const source = 'read();\ncheck();\nwrite();';
+  expect(isSame(identityIn(source, other), identityIn(source, mistake([1, 3], ['orders total'])))).toBe(
+    expected,
+  );
+});
+
+test('the same line in a new method of its class does not take its fingerprints', () => {
+  const method = (name: string) => `  async ${name}(\n    id,\n  ) {\n    write();\n  }\n`;
+  const alone = identityIn(`class Shop {\n${method('pay')}}`, crash(5));
+  const both = `class Shop {\n${method('refund')}${method('pay')}}`;
+  expect([10, 5].map((line) => isSame(identityIn(both, crash(line)), alone))).toEqual([true, false]);
+});
+
+test('a helper that throws has a crash for each caller, and one that is wrong has one', () => {
+  const areSame = (message: string) => {
+    const [one, other] = [2, 3].map((caller) =>
+      identityIn('helper();\npay();\nrefund();', {
+        property: 'no-crashes',
+        message,
+        details: [1, caller].flatMap((line) => crash(line).details),
+      }),
+    );
+    return isSame(one!, other!);
+  };
+  expect(['died of Error: no such order', 'died of TypeError: x is null'].map(areSame)).toEqual([
+    false,
+    true,
+  ]);
 });

@@ -39,3 +39,11 @@ test.each([
   '`a ${b ? `throw away` : 1}`',
   '(m) => /throw away/.test(m)',
 ])('%s stays as it is', (text) => expect(withReportedCatches(text)).toBe(text));
+
+test.each([
+  ['(async () => { return emitter; })();', [null]],
+  ['({ async find({ id } = {}) { if (id) return null; return (emitter); } }).find();', [null]],
+  ['(() => { return emitter; })();', []],
+  ['((request, response) => {})();', [null]],
+  ['(function (error, req, res, next) {})(7);', [7]],
+])('%s reports its return or its handler', (text, reports) => expect(reportsOf(text)).toEqual(reports));

@@ -6,6 +6,7 @@ import type { RecordedFault, RunRecord } from '../../../../properties/run/run-re
 import { fileAndLine } from '../../step.ts';
 import { requestWords } from '../request-words.ts';
 import { pauseWordsOf } from './statements.ts';
+import { askingLinesOf } from './asking-lines.ts';
 
 export interface AimedWords {
   readonly what: string;
@@ -56,7 +57,7 @@ function statementWords(record: RunRecord, { seq, hosts }: RecordedFault): strin
   const { row } = observations[hit.stopped!.observed]!.observation as ObservationOf<'statementPaused'>;
   const { stoppedFirst, stoppedLater } = pauseWordsOf(hit);
   const [sender, server] = [hit.asker, hit.server].map((host) => hostName(host, record));
-  return `${server!} began ${withPlace(hit)} for ${sender!}, ${row === 1 ? stoppedFirst : stoppedLater}`;
+  return `${server!} began ${withPlace(record, hit)} for ${sender!}, ${row === 1 ? stoppedFirst : stoppedLater}`;
 }
 
 /** The last one that was answered on the connection that the fault hit. */
@@ -72,9 +73,10 @@ function requestHit(record: RunRecord, { seq }: RecordedFault): string | null {
       answerObserved < hitAt &&
       (observations[observed]!.observation as ObservationOf<'requestTaken'>).via === connection,
   );
-  return request === undefined ? null : withPlace(request);
+  return request === undefined ? null : withPlace(record, request);
 }
 
-function withPlace(request: Request): string {
-  return `${requestWords(request, 70)}${request.place === '' ? '' : ` (${fileAndLine(request.place)})`}`;
+function withPlace(record: RunRecord, request: Request): string {
+  const { place = '' } = askingLinesOf(record, null, { request, place: request.place });
+  return `${requestWords(request, 70)}${place === '' ? '' : ` (${fileAndLine(place)})`}`;
 }

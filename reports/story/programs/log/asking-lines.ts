@@ -11,7 +11,7 @@ const TIMEOUT_RULES = ['no-time-limit', 'after-silence'];
 export function askingLinesOf(
   record: RunRecord,
   finding: Finding | null,
-  { request, place }: Draft,
+  { request, place }: Pick<Draft, 'request' | 'place'>,
 ): Pick<Draft, 'place' | 'within'> {
   const stack = request?.stack ?? [];
   const asker = plumbingOf(record).askerOf(stack);

@@ -16,7 +16,7 @@ const shop = (name, routes, more, hosts) =>
   scenario({
     name,
     process: services(
-      { cache: redis(), shop: { run: './server.mjs', ready: true }, ...hosts },
+      { cache: redis(), shop: { run: './server.mjs', replicas: 2, ready: true }, ...hosts },
       { client: './client.mjs' },
     ),
     workload: calls(Object.fromEntries(routes.split(' ').map((route) => [route, input]))),

@@ -1,0 +1,49 @@
+/** The findings of the shop whose places need a second run with stack traces. */
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { transformSync } from 'esbuild';
+import { expect, test } from 'vitest';
+import type { RunDocument } from '../../../../reports/result/result.ts';
+import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
+import { installPackage, program, runNode } from '../../../cli/installed-package.test-support.ts';
+import { listed, stormglass } from './layers.test-support.ts';
+
+test('a 500 is placed where it was thrown, or at the statement that has failed', () =>
+  expect(listed(folderWith({}), 'errors --seeds 2').sort()).toEqual(['new price', 'new rename']));
+
+test('a repeated charge is placed at the line that sent it', () =>
+  expect(listed(folderWith({}), 'charges --seeds 4')).toEqual([
+    expect.stringMatching(/^warning .*(fetch|charge)/),
+  ]));
+
+test('a lost update is the race that was accepted, also through another route', () => {
+  const folder = folderWith({});
+  listed(folder, 'races --until-covered');
+  stormglass(folder, 'accept 1');
+  expect(listed(folder, 'updates --seeds 2')).toEqual(['known count']);
+});
+
+test('the page of a race has its requests, its code and its fields, and nothing internal', () => {
+  const folder = folderWith({});
+  listed(folder, 'races --seeds 1');
+  const { findings = [] } = JSON.parse(
+    readFileSync(join(folder, 'stormglass-out/.last-run.json'), 'utf8'),
+  ) as RunDocument;
+  stormglass(folder, `${findings[0]!.command.replace('npx stormglass ', '')} --report race.html`);
+  const page = readFileSync(join(folder, 'race.html'), 'utf8').replaceAll(/<script[^]*?<\/script>/g, '');
+  expect(page).toMatch(/Request A[^]*Request B[^]*<mark class="line">[^]*visits \+ 1[^]*What differs/);
+  expect(page).not.toContain('$resend');
+});
+
+test('compiled files lead to their sources, also if the compiler has replaced await', () => {
+  const folder = folderWith({});
+  cpSync(import.meta.dirname, folder, { recursive: true });
+  installPackage(folder, 'express', 'ioredis');
+  const source = readFileSync(join(folder, 'services.mjs'), 'utf8');
+  writeFileSync(join(folder, 'services.ts'), source);
+  const options = { sourcefile: 'services.ts', sourcemap: 'inline', target: 'es2016' } as const;
+  writeFileSync(join(folder, 'services.mjs'), transformSync(source, options).code);
+  const { out } = runNode(folder, [program, 'run', 'races', '--scenario', 'scenarios.mjs', '--seeds', '1']);
+  expect(out).toContain('between services.ts:16 and services.ts:17');
+  expect(out).not.toContain('services.mjs');
+});

@@ -1,0 +1,29 @@
+/** Runs the scenarios of this folder, and names their findings by the comments on their lines. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { RunDocument } from '../../../../reports/result/result.ts';
+import { programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
+
+export function stormglass(folder: string, command: string): ReturnType<typeof runNode> {
+  const scenario = [
+    '--scenario',
+    join(import.meta.dirname, 'scenarios.mjs'),
+    '--workers',
+    '1',
+    '--no-shrink',
+  ];
+  return runNode(folder, [
+    programOfCheckout,
+    ...command.split(' '),
+    ...(command.startsWith('run') ? scenario : []),
+  ]);
+}
+
+/** `new invite`, the worst first. A line without a comment stands for itself. */
+export function listed(folder: string, command: string): string[] {
+  const { findings = [] } = JSON.parse(stormglass(folder, `run ${command} --json`).out) as RunDocument;
+  return findings.map(({ status, places: [place] }) => {
+    const text = readFileSync(join(folder, place!.file), 'utf8').split('\n')[place!.line! - 1]!;
+    return `${status} ${text.split('// ').at(-1)!.trim()}`;
+  });
+}

@@ -1,0 +1,23 @@
+/** A shop whose statements all pass one helper: each bug is one entry, at its own line. */
+import { expect, test } from 'vitest';
+import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
+import { listed, stormglass } from './layers.test-support.ts';
+
+test('races are placed above the helper, and ranked by their harm', () => {
+  const folder = folderWith({});
+  const [worst, ...others] = listed(folder, 'races --until-covered');
+  expect(worst).toBe('new count');
+  expect(others.sort()).toEqual(['new book', 'new invite', 'new redeem', 'warning cancel']);
+
+  expect(stormglass(folder, 'show').out).toMatch(/reached by POST \/count\/\*, POST \/visit\/\*\n/);
+  expect(stormglass(folder, 'show 1').out).toMatch(
+    /Cause: [^]*> 17 \| [^]*From the handler: .*server\.mjs:\d+ → /,
+  );
+  expect(stormglass(folder, 'show 5').out).toContain('B, by the same user');
+});
+
+test('a half-done request is a warning only if its repeat finishes it', () =>
+  expect(listed(folderWith({}), 'halves --until-covered')).toEqual(['new order', 'warning publish']));
+
+test('a handler that never responds is the place', () =>
+  expect(listed(folderWith({}), 'hangs --seeds 1')).toEqual([expect.stringContaining("app.post('/forget/")]));
