@@ -10,6 +10,7 @@ function decidingIn(before: OwnedStep[], afterB: OwnedStep[]) {
   const steps = [
     ...before,
     step(1, 'insert', ['db/users'], 10),
+    step(0, 'clean up', ['db/users'], 19, { hasResult: false }),
     step(0, 'log', ['db/log'], 20),
     step(0, 'insert', ['db/users'], 21),
   ];

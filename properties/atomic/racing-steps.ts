@@ -35,9 +35,11 @@ export function racingSteps(
     hit;
   const committed = before.findLastIndex(({ commits }) => commits.length > 0);
   const unseen = own.slice(Math.max(own.indexOf(first), committed) + 1);
+  // A clean-up that finds nothing to remove has not relied on the read.
+  const writing = unseen.filter(isWrite).toSorted((a, b) => Number(b.hasResult) - Number(a.hasResult));
   const writesTo = (areas: readonly string[]): OwnedStep | undefined =>
-    unseen.find(({ writes }) => common(writes, areas).length > 0);
-  return [first, writesTo(first.reads) ?? writesTo(used) ?? unseen.find(isWrite) ?? after[0] ?? hit];
+    writing.find(({ writes }) => common(writes, areas).length > 0);
+  return [first, writesTo(first.reads) ?? writesTo(used) ?? writing[0] ?? after[0] ?? hit];
 }
 
 /**

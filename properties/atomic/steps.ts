@@ -100,7 +100,7 @@ export class StepLog {
     const { step } = request;
     if (note.kind === 'requestTaken') this.open.set(step.request, step);
     else if (note.kind === 'requestTraced') {
-      step.place = note.place || step.place;
+      step.place = note.place || step.place || note.within;
       step.stack = note.stack ?? step.stack;
     } else if (note.kind === 'dataUsed') this.#useKey(step, note);
     else if (note.kind === 'statementRan') this.#ran(step, request, note);

@@ -32,11 +32,15 @@ export class Plumbing {
     }
   }
 
-  /** The frame that has asked for the request: one of the program's own, unless that is only its entry. */
+  /**
+   * The frame that has asked for the request: one of the program's own, unless that is only its entry.
+   * Undefined: it has none of those, and nothing tells its packages apart.
+   */
   askerOf(stack: CallStack): Frame | undefined {
     const own = this.#mostSpecific(stack.filter(isOwn));
     if (own !== undefined && !this.isEntry(own)) return own;
-    const any = this.#mostSpecific(stack);
+    const isToldApart = new Set(stack.map((frame) => this.#countAt(frame))).size > 1;
+    const any = isToldApart ? this.#mostSpecific(stack) : undefined;
     return own === undefined || (any !== undefined && this.#countAt(any) < this.#countAt(own)) ? any : own;
   }
 
@@ -81,10 +85,12 @@ export function isSameCall(frame: Frame, other: Frame | undefined): boolean {
 export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
   const outward = stack.slice(stack.indexOf(frame));
   // A router passes its own lines again for each middleware.
-  const isRouter = (one: Frame): boolean =>
-    one.owner !== frame.owner && outward.filter((other) => isSameCall(one, other)).length > 1;
-  const router = outward.find(isRouter)?.owner;
-  const end = outward.findIndex(({ owner }) => owner === router);
+  const router = outward.find(
+    (one) => one !== frame && outward.filter((other) => isSameCall(one, other)).length > 1,
+  );
+  const end = outward.findIndex(
+    (one) => one === router || (one.owner === router?.owner && one.owner !== frame.owner),
+  );
   const handled = end < 0 ? outward : outward.slice(0, end);
   // A package below the frame is plumbing above it, too, as the one that runs a transaction.
   const below = stack.slice(0, stack.indexOf(frame)).map(({ owner }) => owner);

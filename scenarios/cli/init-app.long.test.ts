@@ -36,7 +36,9 @@ test('with migrations, a password for Redis, argon2 and a fixed localhost', () =
   expect(runNode(folder, [program, 'init', 'app']).code).toBe(0);
   const { code, out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1', '--verbose']);
   expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
-  expect(code).toBe(0);
+  // Its two writes go to two servers, so a crash between them is a true finding.
+  expect(out).toContain('Fails when api crashes after src/main.ts:10');
+  expect([code, out]).toEqual([1, expect.stringContaining('1 kind of violation')]);
 });
 
 test('the nightly workflow keeps a failure, tries it again, and forgets it once it is fixed', () => {

@@ -3,10 +3,10 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import type { RunDocument } from '../../../../reports/result/result.ts';
-import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
-import { installPackage, program, runNode } from '../../../cli/installed-package.test-support.ts';
-import { listed, stormglass } from './layers.test-support.ts';
+import type { RunDocument } from '../../../reports/result/result.ts';
+import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { installPackage, program, runNode } from '../installed-package.test-support.ts';
+import { listed, shop, stormglass } from './places.test-support.ts';
 
 test('a 500 is placed where it was thrown, or at the statement that has failed', () =>
   expect(listed(folderWith({}), 'errors --seeds 2').sort()).toEqual(['new price', 'new rename']));
@@ -37,7 +37,7 @@ test('the page of a race has its requests, its code and its fields, and nothing 
 
 test('compiled files lead to their sources, also if the compiler has replaced await', () => {
   const folder = folderWith({});
-  cpSync(import.meta.dirname, folder, { recursive: true });
+  cpSync(shop, folder, { recursive: true });
   installPackage(folder, 'express', 'ioredis');
   const source = readFileSync(join(folder, 'services.mjs'), 'utf8');
   writeFileSync(join(folder, 'services.ts'), source);

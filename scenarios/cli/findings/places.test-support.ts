@@ -1,17 +1,13 @@
-/** Runs the scenarios of this folder, and names their findings by the comments on their lines. */
+/** Runs the scenarios of a shop with layers, and names their findings by the comments on their lines. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RunDocument } from '../../../../reports/result/result.ts';
-import { programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
+import type { RunDocument } from '../../../reports/result/result.ts';
+import { programOfCheckout, runNode } from '../installed-package.test-support.ts';
+
+export const shop = join(import.meta.dirname, '../../dev/programs/layers');
 
 export function stormglass(folder: string, command: string): ReturnType<typeof runNode> {
-  const scenario = [
-    '--scenario',
-    join(import.meta.dirname, 'scenarios.mjs'),
-    '--workers',
-    '1',
-    '--no-shrink',
-  ];
+  const scenario = ['--scenario', join(shop, 'scenarios.mjs'), '--workers', '1', '--no-shrink'];
   return runNode(folder, [
     programOfCheckout,
     ...command.split(' '),

@@ -1,7 +1,7 @@
 /** A shop whose statements all pass one helper: each bug is one entry, at its own line. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
-import { listed, stormglass } from './layers.test-support.ts';
+import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { listed, stormglass } from './places.test-support.ts';
 
 test('races are placed above the helper, and ranked by their harm', () => {
   const folder = folderWith({});
