@@ -114,8 +114,8 @@ export interface Violation {
   readonly mistake?: Mistake;
   /** @internal */
   readonly former?: Former;
-  /** The ids of the two requests whose stacks name the mistake: a read and a write. @internal */
-  readonly racing?: readonly [string, string];
+  /** The ids of the read and the write whose stacks name the mistake, and its data. @internal */
+  readonly racing?: { readonly requests: readonly [string, string]; readonly data: string };
   /** The long form of `details`. @internal */
   readonly trial?: TrialReport;
   /** It doubles or loses no row, no amount and no request to an outside service. @internal */

@@ -1,7 +1,7 @@
 /** Puts races and half-done requests into words. */
 import { assert } from '../assert.ts';
 import { decidingLines, type Deciding } from '../data/deciding-lines.ts';
-import { keyOfMistake, type Mistake } from '../data/mistake.ts';
+import { dataOfKey, keyOfMistake, type Mistake } from '../data/mistake.ts';
 import { Plumbing } from '../data/plumbing.ts';
 import { cut, shortLinesOf, type TrialReport } from '../data/trial-report.ts';
 import type { Evidence, Violation } from '../finding.ts';
@@ -13,7 +13,7 @@ import { causedSteps, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Race } from './race.ts';
 import { racingSteps } from './racing-steps.ts';
 import { isWrite, type Step } from './steps.ts';
-import { isLoss, type Row } from './table.ts';
+import { isLoss } from './table.ts';
 
 /** A request, for people. */
 export interface Shown {
@@ -63,8 +63,7 @@ export function describeRace(
   const steps = racingSteps(together, race.afterB, queues);
   const deciding = steps === null ? NOWHERE : decidingOf(...steps, together.steps);
   const { first: readAt, second: writeAt, handler = handlerOf(together, deciding) } = deciding;
-  const data =
-    race.differing.length > 0 ? race.differing.map(dataOf) : (steps?.[1].writes ?? []).map(shownArea);
+  const data = race.differing.length > 0 ? race.differing.map((row) => row.data) : writtenBy(steps?.[1]);
   const mistake = { ...mistakeOf(deciding, data, name), caller: a.route };
   const responseOf = (side: number): string =>
     `${together.responses[side]?.status} ${together.responses[side]?.body}`.trim();
@@ -154,7 +153,7 @@ export function describeHalfDone(
   const doneAt = deciding.first;
   const missingAt = missing === null || deciding.second === doneAt ? '' : deciding.second;
   const name = nameOfSingle(request.route);
-  const data = [done, missing].flatMap((step) => step?.writes.map(shownArea) ?? []);
+  const data = [done, missing].flatMap(writtenBy);
   const mistake = { ...mistakeOf(deciding, data, name), caller: request.route };
   const what =
     differs === 'mail'
@@ -211,8 +210,9 @@ function mistakeOf({ first, second, lines, way }: Deciding, data: readonly strin
   };
 }
 
-function dataOf({ area, column }: Row): string {
-  return column === '' ? shownArea(area) : `${shownArea(area)} ${column}`;
+function writtenBy(step: Step | null | undefined): readonly string[] {
+  if (step == null) return [];
+  return step.keys.length > 0 ? step.keys.map(({ key }) => dataOfKey(key)) : step.writes.map(shownArea);
 }
 
 function stepOf(what: string, place: string, step: Step): TrialReport['steps'][number] {

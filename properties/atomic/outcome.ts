@@ -11,6 +11,8 @@ export interface Response {
   /** `refused`: it has been told no. `failed`: it cannot know what was done. */
   readonly result: 'succeeded' | 'refused' | 'failed';
   readonly body: string;
+  /** It gives a cookie a value that its request lacked. */
+  readonly setsCookie?: true;
 }
 
 export interface DataChange extends Omit<ChangeFacts, 'kind' | 'expiresAtMs'> {

@@ -326,6 +326,21 @@ describe('one user sends a request twice', () => {
     ]);
   });
 
+  test('so do tokens that look like times, and those that are the names of fields', () => {
+    expect(
+      differs(
+        runsWith((run) => ({ token: 1_234_567_890 + run * 7_654_321 })),
+        facts,
+      ),
+    ).toBe('responses');
+    expect(
+      differs(
+        runsWith((run) => ({ [uuid(run, 1)]: true })),
+        facts,
+      ),
+    ).toBe('responses');
+  });
+
   test('two tokens stay a violation', () =>
     expect(
       differs(

@@ -4,7 +4,7 @@ import { causedSteps, nameIn, type Outcome, type OwnedStep } from './outcome.ts'
 import { areasIn, isWrite, type Step } from './steps.ts';
 
 /**
- * The step of A whose result B has made stale, and the write of A that has relied on it. Null: A was not held.
+ * The step of A whose result B has made stale, and the write of A that relied on it. Null: A was not held.
  * @param afterB the run in which A follows B
  */
 export function racingSteps(

@@ -3,7 +3,7 @@ import { textsIn, valuesIn, type IsExcepted } from './items.ts';
 import { Runs } from './noise.ts';
 import { causedSteps, hasSucceeded, type Outcome } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { tokensOf } from './tokens.ts';
+import { isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 /** The bodies that frameworks send for a status alone. */
 const STATUS_TEXT = /^(OK|Created|Accepted)$/;
@@ -23,12 +23,21 @@ export function givesNewValue(together: Outcome, requests: readonly string[]): b
     ),
   ];
   const known = new Set([...requests, ...stored].flatMap(wordsOf));
-  return together.responses.some((response) => {
-    const body = response === null || STATUS_TEXT.test(response.body) ? '' : response.body;
-    return valuesIn(body)
-      .flatMap(wordsOf)
-      .some((word) => !known.has(word));
-  });
+  const responses = together.responses.flatMap((response) => response ?? []);
+  const texts = responses.flatMap(({ body }) =>
+    STATUS_TEXT.test(body) ? [] : [...valuesIn(body), ...textsIn(body).filter(looksGenerated)],
+  );
+  // Ten random digits may look like seconds since 1970, but two of them are not as close as two clocks.
+  const seconds = texts.flatMap((text) =>
+    isTime(text) && /^\d+$/.test(text) && !stored.includes(text) ? [Number(text.slice(0, 10))] : [],
+  );
+  const isAlone = (one: number, i: number): boolean =>
+    !seconds.some((other, j) => i !== j && Math.abs(one - other) < 60);
+  return (
+    responses.some(({ setsCookie }) => setsCookie === true) ||
+    seconds.some(isAlone) ||
+    texts.flatMap(wordsOf).some((word) => !known.has(word))
+  );
 }
 
 /** A database returns `5.00` for 5, and a path has its id between slashes. */

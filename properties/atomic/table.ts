@@ -1,6 +1,7 @@
 /** Lists what differs between runs, as the rows of a table with one column for each run. */
+import { dataOfKey } from '../data/mistake.ts';
 import { groupBy } from '../map-entries.ts';
-import { isAmong, isExternalService } from './areas.ts';
+import { isAmong, isExternalService, shownArea } from './areas.ts';
 import type { Comparison } from './compare.ts';
 import { countsIn, readAmong } from './compare.ts';
 import type { Item } from './items.ts';
@@ -15,8 +16,9 @@ export interface Row {
   readonly cells: readonly string[];
   /** Empty: the row has statuses. */
   readonly area: string;
-  /** Empty: it counts rows, or it has a whole value, as a key does. */
-  readonly column: string;
+  /** As in `Mistake`. */
+  readonly data: string;
+  /** It counts rows, keys or requests. */
   readonly counts: boolean;
 }
 
@@ -51,7 +53,7 @@ export function rowsOf(comparison: Comparison): readonly Row[] {
     label: `response to ${name}`,
     cells: all.map(({ outcome }) => outcome.responses[side]?.status ?? NOT_THERE),
     area: '',
-    column: '',
+    data: '',
     counts: false,
   }));
   return [...statuses.filter(differs), ...rowsIn(true), ...rowsIn(false)];
@@ -73,7 +75,7 @@ export function isLoss({ counts, cells, area }: Row): boolean {
   return area !== '' && (counts || cells.every((cell) => /^(-?[\d.]+|\[.*\])$/s.test(cell)));
 }
 
-/** For runs whose rows are alike: those of the run together that refer to each other, with their real keys. */
+/** The rows of the run together that refer to each other, with their real keys. */
 export function linksIn({ runs, together }: Comparison): readonly string[] {
   const view = runs.viewOf(together);
   const nameOf = ({ name, key }: Item): string => [name, ...valuesIn(key ?? null)].join(' ');
@@ -123,6 +125,7 @@ export function dataRows(columns: readonly Column[]): readonly Row[] {
 function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] {
   const [sample] = columns.flatMap(({ items }) => items) as [Item];
   const { area } = sample;
+  const data = sample.kind === 'key' ? dataOfKey(sample.name) : shownArea(area);
   const isOne = columns.every(({ items }) => items.length <= 1) && !title.includes('<id>');
   if (isOne && sample.kind === 'key' && columns.some(({ items }) => items[0]?.action !== 'changed'))
     return [
@@ -130,7 +133,7 @@ function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] 
         label: title,
         cells: columns.map((column) => wholeValue(column, sample)),
         area,
-        column: '',
+        data,
         counts: false,
       },
     ];
@@ -138,7 +141,7 @@ function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] 
   const label = title.replace(/ <id>$/, '');
   const isUpdate = columns.every(({ items }) => items.every(({ action }) => action === 'changed'));
   const counts =
-    !isUpdate && new Set(actions).size > 1 ? [{ label, cells: actions, area, column: '', counts: true }] : [];
+    !isUpdate && new Set(actions).size > 1 ? [{ label, cells: actions, area, data, counts: true }] : [];
   if (
     new Set(columns.flatMap(({ items }, i) => (items.length === 0 ? [] : [actions[i]]))).size > 1 &&
     !isUpdate
@@ -153,7 +156,7 @@ function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] 
     label: path === '' ? label : `${label}: ${path}`,
     cells: columns.map((column) => valuesAt(column, path, sample)),
     area,
-    column: sample.kind === 'record' ? path.replace(/\..*/s, '') : '',
+    data: sample.kind === 'record' && path !== '' ? `${data} ${path.replace(/\..*/s, '')}` : data,
     counts: false,
   }));
   // If a run lacks the item, a field is shown only if it differs among the runs that have it.

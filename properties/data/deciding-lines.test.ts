@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { decidingLines } from './deciding-lines.ts';
 import { Plumbing, type Sent } from './plumbing.ts';
 
-/** Each frame is `line@first line of its function`, the innermost first. A file in a folder is a package's. */
+/** Each frame is `line@head of its function`, the innermost first. A file in a folder is a package's. */
 function sent(shape: string, frames: string): Sent {
   const stack = frames.split(' ').map((frame) => {
     const [line, head, column = '1'] = frame.split('@') as [string, string, string?];
@@ -110,4 +110,20 @@ test('the way has the handler, the caller and the line, and no router', () => {
 test('a line that statements of several shapes pass is plumbing, also in the own files', () => {
   const all = ['5', '9'].map((line) => sent(line, `pg/pool.js:4@1 db.ts:3@2 repo.ts:${line}@4 api.ts:7@6`));
   expect(all.map(({ stack }) => new Plumbing(all).askerOf(stack)?.line)).toEqual(['repo.ts:5', 'repo.ts:9']);
+});
+
+test('two handlers that write what a package has read through their ORM have two mistakes', () => {
+  const read = 'orm/model.js:20@19 login/index.js:5@4 router/layer.js:7@1';
+  const [pay, refund] = ['pay', 'refund'].map((name) =>
+    decide(read, `orm/model.js:99@98 ${name}.ts:12@11 router/layer.js:7@1`),
+  );
+  expect([pay!.second, refund!.second]).toEqual(['pay.ts:12', 'refund.ts:12']);
+  expect(pay!.lines).not.toEqual(refund!.lines);
+});
+
+test('one statement that two callers send through a helper is two mistakes', () => {
+  const [pay, refund] = ['db.ts:3@2 pay.ts:9@8', 'db.ts:3@2 refund.ts:9@8'].map((stack) =>
+    decide(stack, stack),
+  );
+  expect(pay!.lines).not.toEqual(refund!.lines);
 });

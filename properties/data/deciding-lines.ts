@@ -57,7 +57,7 @@ export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, han
     : { first: caller.line, second: caller.line, lines, way: wayTo(caller, one) };
 }
 
-/** A driver calls a callback from the function that has sent the earlier step, so it has that step's stack. */
+/** A driver calls a callback from the function that sent the earlier step, so it has that step's stack. */
 function withoutEarlierStep(stack: CallStack): CallStack {
   const again = stack.findIndex((frame, i) => i > 1 && isSameFunction(frame, stack[0]));
   return again < 0 || stack.slice(0, again).every(({ owner }) => owner === stack[0]?.owner)
@@ -144,7 +144,7 @@ function isCallbackOf(call: Frame, frame: Frame): boolean {
 
 /**
  * A store of sessions reads before the handler and writes after it, by itself. That is one mistake, whatever
- * the handler. Undefined: the two steps do not come from one file of a package.
+ * the handler. Undefined: no package asks one store for both steps.
  */
 function linesOfStore(one: CallStack, other: CallStack, handler: string): Deciding | undefined {
   const at = one.findIndex((frame, i) => !isSameCall(frame, other[i]));
@@ -152,6 +152,11 @@ function linesOfStore(one: CallStack, other: CallStack, handler: string): Decidi
   const write = other[at];
   if (read === undefined || write === undefined || isOwn(read) || fileOf(read) !== fileOf(write))
     return undefined;
+  // An ORM also reads and writes in one file. But there, the handler itself asks for the write.
+  const [reader, writer] = [one, other].map((stack) =>
+    stack.slice(at).find(({ owner }) => owner !== read.owner),
+  );
+  if (reader === undefined || isOwn(reader) || reader.owner !== writer?.owner) return undefined;
   return {
     first: read.line,
     second: write.line,
@@ -165,10 +170,10 @@ function linesOfStore(one: CallStack, other: CallStack, handler: string): Decidi
 function withoutParting(first: Sent, second: Sent, plumbing: Plumbing): Deciding {
   const early = plumbing.askerOf(first.stack);
   const late = plumbing.askerOf(second.stack);
-  // Other routes may change what counts as plumbing, so the statements stand for their lines.
+  // Other routes may change what counts as plumbing, so the statements and their nearest callers count.
   const lines = [first, second].flatMap(({ facts, stack }) => [
     facts.kind === 'statement' ? facts.shape : facts.name,
-    stack.find(isOwn)?.line ?? '',
+    ...nearestCallersOf({ facts, stack }, plumbing),
   ]);
   return {
     first: early?.line ?? '',
@@ -176,6 +181,12 @@ function withoutParting(first: Sent, second: Sent, plumbing: Plumbing): Deciding
     lines: [...new Set(lines)],
     way: late === undefined ? [] : wayTo(late, second.stack),
   };
+}
+
+/** The two innermost lines of the program's own, because the first may be in a helper. */
+export function nearestCallersOf({ stack }: Sent, plumbing: Plumbing): readonly string[] {
+  const own = stack.filter(isOwn).slice(0, 2);
+  return (own.length > 0 ? own : [plumbing.askerOf(stack)]).flatMap((frame) => frame?.line ?? []);
 }
 
 function fileOf({ line }: Frame): string {

@@ -34,9 +34,18 @@ export function nameOfTable(name: string): string {
 
 /** `cart:*`. A key without a visible id is taken to end with one, as `cart:alice` does. */
 export function nameOfKey(key: string): string {
-  const isId = (part: string): boolean => /[\d@]/.test(part) || part.length >= ID_LENGTH_LEAST;
   const parts = key.split(':');
   if (parts.length === 1) return isId(key) ? `${/^[a-z]+[-_./]/.exec(key)?.[0] ?? ''}*` : key;
   const shape = parts.map((part, i) => (i > 0 && isId(part) ? '*' : part));
   return (shape.includes('*') ? shape : shape.with(-1, '*')).join(':');
+}
+
+/** As `nameOfKey`, for a fingerprint. Without a visible id, any part but the first may be one. */
+export function dataOfKey(key: string): string {
+  const [first, ...others] = key.split(':');
+  return others.length === 0 || others.some(isId) ? nameOfKey(key) : `${first}:*`;
+}
+
+function isId(part: string): boolean {
+  return /[\d@]/.test(part) || part.length >= ID_LENGTH_LEAST;
 }

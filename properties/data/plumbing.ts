@@ -48,7 +48,7 @@ export class Plumbing {
     return this.#countAt(frame) >= Math.max(ENTRY.shapesLeast, ENTRY.share * this.#shapes.size);
   }
 
-  /** Among equals, the outer package wins, because it has called the other. Within it, the inner line does. */
+  /** Among equals, the outer package wins, because it called the other. Within it, the inner line does. */
   #mostSpecific(frames: CallStack): Frame | undefined {
     const fewest = Math.min(...frames.map((frame) => this.#countAt(frame)));
     const from = frames.findIndex((frame) => this.#countAt(frame) === fewest);

@@ -1,7 +1,8 @@
 /** A lost update, and how it is told: both tasks side by side. */
+import type { RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, Observation } from '../../core/observe.ts';
 import { cutApart } from '../../core/text/cut-apart.ts';
-import { nameOfKey, nameOfTable } from '../data/mistake.ts';
+import { dataOfKey, nameOfTable } from '../data/mistake.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import { seconds } from '../words.ts';
@@ -50,8 +51,8 @@ const reserved = /^(group|term|entry|key|lock|token|barrier|generation|session|r
 const COLUMN_MAX = 30;
 const VALUE_MAX = 60;
 
-/** @param isOfKey a command has written a key, which has no columns */
-export function reported(lost: LostUpdate, isOfKey: boolean): Violation {
+/** @param facts of the request that has written; null: a program has written a file */
+export function reported(lost: LostUpdate, facts: RequestFacts | null): Violation {
   const { row, read, change, commit, otherRead, write } = lost;
   const name = nameOf(lost);
   const [was, changed, written] = cutApart(lost.values.map(whole), VALUE_MAX) as [string, string, string];
@@ -70,8 +71,10 @@ export function reported(lost: LostUpdate, isOfKey: boolean): Violation {
   return {
     rule: 'lost-update',
     data,
-    variant: isOfKey ? nameOfKey(lost.data) : `${nameOfTable(data)} ${lost.part.replace(/\..*/s, '')}`.trim(),
-    racing: [requestOf(read), requestOf(write)],
+    ...(facts !== null && {
+      variant: dataOf(lost, facts),
+      racing: { requests: [requestOf(read), requestOf(write)], data: dataOf(lost, facts) },
+    }),
     ...(!lost.values.every((value = '') => /^(-?[\d.]+|\[.*\])?$/s.test(value)) && { isMinor: true }),
     topic: [data, write.task.functionName].filter(Boolean).join(' in '),
     message: `For ${one}, ${where} was read as ${was}, and later overwritten with ${written}. In between, it had become ${changed} for ${other}: that change is lost.`,
@@ -84,6 +87,12 @@ export function reported(lost: LostUpdate, isOfKey: boolean): Violation {
     evidence: steps.map(([{ evidence: shown }]) => shown),
     details: sideBySide(read.task, change.task, steps),
   };
+}
+
+/** As in `Mistake`. A key has no columns. The key of a document begins with its collection. */
+function dataOf({ data, part }: LostUpdate, { kind }: RequestFacts): string {
+  if (kind === 'command') return dataOfKey(data);
+  return `${nameOfTable(data.replace(/:.*/s, ''))} ${part.replace(/\..*/s, '')}`.trim();
 }
 
 function requestOf({ evidence: { observation } }: Step): string {

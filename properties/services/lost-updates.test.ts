@@ -339,3 +339,10 @@ test('if both values are the time of their write, it is a warning', () => {
   ]);
   expect(lost(40).violated).toEqual(['lost-updates']);
 });
+
+test('two items of a list that differ only in their times are a violation', () => {
+  const [first, second] = [1, 2].map((n) => `[{"at":"1970-01-01T00:00:0${n}Z"}]`) as [string, string];
+  expect(new Shops().get(1, '[]').get(2, '[]').set(2, '[]', first).set(1, first, second).violated).toEqual([
+    'lost-updates',
+  ]);
+});

@@ -12,7 +12,7 @@ import type { LostUpdate } from './lost-update.ts';
 import { differInClocks } from './parts.ts';
 import { patternOf } from '../patterns.ts';
 import { RowUpdates } from './row-updates.ts';
-import { Tasks } from './tasks.ts';
+import { Tasks, type DataRequest } from './tasks.ts';
 
 /** Options of `lostUpdates()`. */
 export interface LostUpdatesOptions {
@@ -21,7 +21,7 @@ export interface LostUpdatesOptions {
    * fields (`cart:*.note`) and files. `*` stands for any text.
    */
   readonly except?: readonly string[];
-  /** If both lost values are the time of their write, that is a warning. For these data, it is a violation. */
+  /** A lost time of a write is a warning. In these data, it is a violation. */
   readonly rule?: readonly string[];
 }
 
@@ -59,13 +59,13 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
       const tasks = new Tasks(context);
       const keys = new KeyUpdates();
       const rows = new RowUpdates();
-      const judge = (all: readonly LostUpdate[], isOfKey: boolean): void => {
+      const judge = (all: readonly LostUpdate[], { facts }: DataRequest): void => {
         const lost = all.filter((one) => !mayBeLost(one));
         const first = lost.find(
           (one) => isRule(one) || !isOfClocks(one, context.programs?.wallOffsetUs ?? 0),
         );
-        if (first !== undefined) return context.fail(reported(first, isOfKey));
-        for (const one of lost) warn(context, one, reported(one, isOfKey));
+        if (first !== undefined) return context.fail(reported(first, facts));
+        for (const one of lost) warn(context, one, reported(one, facts));
       };
       return {
         on: {
@@ -78,10 +78,13 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
           requestTaken: (o) => tasks.taken(o),
           dataUsed(o, e) {
             const request = tasks.request(o.request, e);
-            judge(keys.used(o, e, request), request.facts?.kind === 'command');
+            judge(keys.used(o, e, request), request);
           },
           statementPaused: (o, e) => rows.paused(o, e),
-          statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e)), false),
+          statementRan(o, e) {
+            const request = tasks.request(o.request, e);
+            judge(rows.ran(o, e, request), request);
+          },
         },
       };
     },
@@ -89,17 +92,17 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
 }
 
 function isOfClocks(
-  { values: [, changed = '', written = ''], change, write }: LostUpdate,
+  { values: [read = '', changed = '', written = ''], change, write }: LostUpdate,
   wallOffsetUs: number,
 ): boolean {
   return differInClocks(
-    [changed, written],
+    [read, changed, written],
     [(wallOffsetUs + change.at) / 1_000, (wallOffsetUs + write.at) / 1_000],
   );
 }
 
 function warn(context: WatchContext, lost: LostUpdate, violation: Violation): void {
-  const subject = /\d/.test(lost.data) ? `${violation.data}:*` : nameOf(lost);
+  const subject = lost.data.includes(':') ? lost.data.replace(/:.*/s, ':*') : nameOf(lost);
   const line = (option: string): string =>
     `lostUpdates({ ${option}: ['${subject.replaceAll(/['\\]/g, '\\$&')}'] })`;
   const message = `${violation.message} Both values are the time of their write.`;

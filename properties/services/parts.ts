@@ -78,15 +78,22 @@ const CLOCK_APART_MS = 5_000;
 const ANY_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|\+00(?::00)?)?|\b[12]\d{9}(?:\d{3})?\b/g;
 
 /**
- * Whether two written values differ only in times, and each of those is the clock's time at its write.
+ * Whether two writes have only replaced times, each by the clock's time at that write.
  * @param atMs the wall clocks at the two writes
  */
-export function differInClocks(values: readonly [string, string], atMs: readonly [number, number]): boolean {
-  const [one = [], other = []] = values.map((value) => value.match(ANY_TIME) ?? []);
+export function differInClocks(
+  [read, ...written]: readonly [read: string, changed: string, written: string],
+  atMs: readonly [number, number],
+): boolean {
+  const [one = [], other = []] = written.map((value) => value.match(ANY_TIME) ?? []);
   const isNow = (time: string, nowMs: number): boolean =>
     Math.abs(millisecondsOf(time) - nowMs) <= CLOCK_APART_MS;
+  // Two items that were added to a list may differ only in their times, too.
+  const mayHaveAdded = written[0].includes('[') && read.match(ANY_TIME)?.length !== one.length;
+  const [first, second] = written.map((value) => value.replaceAll(ANY_TIME, '0'));
   return (
-    isSame(values[0].replaceAll(ANY_TIME, '0'), values[1].replaceAll(ANY_TIME, '0')) &&
+    isSame(first, second) &&
+    !mayHaveAdded &&
     one.length === other.length &&
     one.every((time, i) => time === other[i] || (isNow(time, atMs[0]) && isNow(other[i] ?? '', atMs[1])))
   );

@@ -92,7 +92,8 @@ function failures(
       return { status, harm: harmOf(finding), scenario, finding, seed, places, kind, kinds: [kind] };
     }),
   );
-  // A finding may match two that do not match each other. All three are then one, or a known one would cover more than itself.
+  // A finding may match two that do not match each other. All three are then one entry. Otherwise a known one
+  // would cover more than itself.
   let joined: typeof single = [];
   for (const one of single.sort(worstFirst)) {
     const [same, ...others] = joined.filter(

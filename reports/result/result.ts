@@ -176,6 +176,8 @@ const scenario = z.strictObject({
   isBaselineIdle: z.literal(true).optional(),
   /** The folders from which its findings name their places. */
   folders: z.array(z.string()).optional(),
+  /** The paths of the env files that its programs have read. */
+  envFiles: z.array(z.string()).optional(),
   /** Seeds that were run twice more in lockstep. */
   verified: count,
   /** Seeds of which the result is not to be trusted. */

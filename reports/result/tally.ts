@@ -243,6 +243,8 @@ export interface ScenarioTally {
   isBaselineIdle?: true | undefined;
   /** The folders from which its findings name their places. Absent without findings. @internal */
   folders?: readonly string[] | undefined;
+  /** The env files that programs have read. `show` masks their secrets in the code. @internal */
+  envFiles?: readonly string[] | undefined;
   /** Seeds that were run twice more, in lockstep. */
   verified: number;
   /** Seeds of which the result is not to be trusted: they differed when run again, or could not be run. */
@@ -440,6 +442,7 @@ export function addTally(
   into.measures = addMeasures(into.measures, from.measures);
   into.counters = addCounters(into.counters, from.counters);
   if (from.lastSeed !== undefined) into.lastSeed = from.lastSeed;
+  if (from.envFiles !== undefined) into.envFiles = from.envFiles;
   if (from.folders !== undefined) into.folders = from.folders;
   if (from.isBaselineIdle) into.isBaselineIdle = true;
   into.suspicions = addSuspicions(into.suspicions, from.suspicions);

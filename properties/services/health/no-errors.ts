@@ -84,7 +84,7 @@ function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble,
   context.fail({
     rule: kind,
     topic: name,
-    ...(call.serverError !== null && { variant: String(call.serverError.status) }),
+    ...(call.serverError !== null && { variant: `${call.serverError.status} ${call.serverError.shape}` }),
     message: `Although ${faults} in force, ${shownCall(name)} of ${namesOf(context)(node)} ${text}`.replace(
       /\.?$/,
       '.',

@@ -1,6 +1,6 @@
 /** Finds the lines to change, for the findings whose checks have seen no stack traces. */
-import { decidingLines } from '../../../properties/data/deciding-lines.ts';
-import { isOwn, wayTo } from '../../../properties/data/plumbing.ts';
+import { decidingLines, nearestCallersOf } from '../../../properties/data/deciding-lines.ts';
+import { wayTo } from '../../../properties/data/plumbing.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { plumbingOf, requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -13,7 +13,7 @@ const SERVER_ERROR = 500;
 /** Undefined: the steps of the timeline say as much. */
 export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | undefined {
   const { rule, racing, about } = finding;
-  if (racing !== undefined) return ofLostUpdate(record, finding, racing);
+  if (racing !== undefined) return ofLostUpdate(record, racing);
   const ofCall = requestsOf(record).filter(
     ({ root }) => root.kind === 'call' && root.id === about?.operation,
   );
@@ -31,13 +31,12 @@ export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | 
 
 type Lines = Pick<PlacedMistake, 'places' | 'lines' | 'way'>;
 
-function ofLostUpdate(
-  record: RunRecord,
-  { variant = '' }: Finding,
-  racing: readonly string[],
-): PlacedMistake | undefined {
+function ofLostUpdate(record: RunRecord, racing: NonNullable<Finding['racing']>): PlacedMistake | undefined {
+  const { data } = racing;
   const requests = requestsOf(record);
-  const [read, write] = racing.map((id) => requests.find((one) => one.id === id && one.stack.length > 0));
+  const [read, write] = racing.requests.map((id) =>
+    requests.find((one) => one.id === id && one.stack.length > 0),
+  );
   if (read === undefined || write === undefined) return undefined;
   const { first, second, handler, lines, way } = decidingLines(
     read,
@@ -46,7 +45,7 @@ function ofLostUpdate(
     handlerOf(record, write.cause),
   );
   const caller = requests.find(({ id }) => id === write.cause)?.facts.shape;
-  return { places: [...new Set([handler ?? second, second, first])], lines, data: [variant], way, caller };
+  return { places: [...new Set([handler ?? second, second, first])], lines, data: [data], way, caller };
 }
 
 /** A gateway only passes an error on, so the innermost one counts. */
@@ -110,10 +109,11 @@ function ofHang(record: RunRecord, ofCall: readonly Request[]): Lines | undefine
 function ofStep(record: RunRecord, request: Request | undefined): Lines | undefined {
   const asker = request && plumbingOf(record).askerOf(request.stack);
   if (request === undefined || asker === undefined) return undefined;
-  // Other routes may change what counts as plumbing, so the statement and its nearest callers name it.
-  const callers = request.stack.filter(isOwn).slice(0, 2);
-  const lines = (callers.length > 0 ? callers : [asker]).map(({ line }) => line);
-  return { places: [asker.line], lines, way: wayTo(asker, request.stack) };
+  return {
+    places: [asker.line],
+    lines: nearestCallersOf(request, plumbingOf(record)),
+    way: wayTo(asker, request.stack),
+  };
 }
 
 function ofHandler(record: RunRecord, { id }: Request): Lines | undefined {

@@ -21,6 +21,8 @@ export interface Resent {
   readonly grpcStatus: number | null;
   /** For a redirect, its target. */
   readonly body: string;
+  /** It gives a cookie a value that its request lacked. */
+  readonly setsCookie?: true;
 }
 
 const NO_RESPONSE: Resent = { status: 0, grpcStatus: null, body: '' };
@@ -62,7 +64,12 @@ function sendHttp1(
       const status = response.statusCode ?? 0;
       const redirect = status >= 300 && status < 400 ? response.headers.location : undefined;
       const finish = (): void =>
-        end({ status, grpcStatus: null, body: redirect ?? String(Buffer.concat(chunks)) });
+        end({
+          status,
+          grpcStatus: null,
+          body: redirect ?? String(Buffer.concat(chunks)),
+          ...cookiesOf(request, response.headers),
+        });
       response
         .on('data', (chunk: Buffer) => chunks.push(chunk))
         .on('close', finish)
@@ -97,10 +104,21 @@ function sendHttp2(
   stream.on('data', (chunk: Buffer) => chunks.push(chunk));
   stream.on('close', () => {
     const grpcStatus = got['grpc-status'] === undefined ? null : Number(got['grpc-status']);
-    end({ status: Number(got[':status'] ?? 0), grpcStatus, body: String(Buffer.concat(chunks)) });
+    end({
+      status: Number(got[':status'] ?? 0),
+      grpcStatus,
+      body: String(Buffer.concat(chunks)),
+      ...cookiesOf(request, got),
+    });
     session.close();
   });
   stream.end(Buffer.from(body, 'latin1'));
+}
+
+function cookiesOf({ headers }: WholeRequest, got: Http.IncomingHttpHeaders): Pick<Resent, 'setsCookie'> {
+  const sent = headers.flatMap(([name, value]) => (name === 'cookie' ? value.split(/;\s*/) : []));
+  const given = (got['set-cookie'] ?? []).map((cookie) => cookie.replace(/;.*/s, ''));
+  return given.some((cookie) => !cookie.endsWith('=') && !sent.includes(cookie)) ? { setsCookie: true } : {};
 }
 
 /** The response must be readable, and a trial may hold the request beyond its old deadline. */

@@ -18,11 +18,12 @@ import { InputError } from '../../engine/input/input-error.ts';
 import { remove, writeWhole } from '../../engine/input/whole-file.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
-import { MESSAGE_MAX } from '../../engine/sources/former-identity.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { coversOfKnown } from './known.ts';
 import { findingNumbered } from './numbers.ts';
+
+const messageMax = 300;
 
 export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
   const { config } = await loadConfig(process.cwd());
@@ -111,7 +112,7 @@ function entryOf(listed: ListedFailure): KnownFinding {
   return {
     check: finding.property,
     place: places[0] === undefined ? (placesOf(listed.kind.told)[0] ?? '') : formatPlace(places[0]),
-    message: oneLine(finding.message, MESSAGE_MAX),
+    message: oneLine(finding.message, messageMax),
     scenario: scenario.about.name,
     fingerprints: fingerprintsOf(listed) as KnownFinding['fingerprints'],
     fingerprintFormat: FINGERPRINT_FORMAT,

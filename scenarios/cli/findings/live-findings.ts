@@ -24,7 +24,7 @@ export class LiveFindings {
     this.#seen = new Set(known);
   }
 
-  /** @param hasTimeline false: only the timeline may show that it is a known one, or has the lines of one that is printed */
+  /** @param hasTimeline false: only its timeline may show that it is known or printed already */
   add(scenario: number, run: FoundViolation, hasTimeline: boolean): void {
     const description = this.#scenarios[scenario];
     const needsTimeline =

@@ -1,6 +1,6 @@
 /** Runs the scenarios of a shop with layers, and names their findings by the comments on their lines. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { programOfCheckout, runNode } from '../installed-package.test-support.ts';
 
@@ -19,7 +19,7 @@ export function stormglass(folder: string, command: string): ReturnType<typeof r
 export function listed(folder: string, command: string): string[] {
   const { findings = [] } = JSON.parse(stormglass(folder, `run ${command} --json`).out) as RunDocument;
   return findings.map(({ status, places: [place] }) => {
-    const text = readFileSync(join(folder, place!.file), 'utf8').split('\n')[place!.line! - 1]!;
+    const text = readFileSync(resolve(folder, place!.file), 'utf8').split('\n')[place!.line! - 1]!;
     return `${status} ${text.split('// ').at(-1)!.trim()}`;
   });
 }

@@ -7,13 +7,13 @@ test('races are placed above the helper, and ranked by their harm', () => {
   const folder = folderWith({});
   const [worst, ...others] = listed(folder, 'races --until-covered');
   expect(worst).toBe('new count');
-  expect(others.sort()).toEqual(['new book', 'new invite', 'new redeem', 'warning cancel']);
+  expect(others.sort()).toEqual(['new book', 'new enter', 'new invite', 'new redeem', 'warning cancel']);
 
   expect(stormglass(folder, 'show').out).toMatch(/reached by POST \/count\/\*, POST \/visit\/\*\n/);
   expect(stormglass(folder, 'show 1').out).toMatch(
     /Cause: [^]*> 17 \| [^]*From the handler: .*server\.mjs:\d+ → /,
   );
-  expect(stormglass(folder, 'show 5').out).toContain('B, by the same user');
+  expect(stormglass(folder, 'show 6').out).toContain('B, by the same user');
 });
 
 test('a half-done request is a warning only if its repeat finishes it', () =>

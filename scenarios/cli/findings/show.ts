@@ -13,6 +13,7 @@ import { formatKind } from '../../../reports/terminal/why.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
 import { hanging, label } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
+import { noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { openLastRun } from '../../engine/findings/last-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
@@ -36,6 +37,7 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   const listed = findingNumbered(campaign, args.number ?? '1');
   if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
   const { style } = outlet;
+  for (const file of listed.scenario.envFiles ?? []) noteEnvFile(resolve(file));
   const sources = new SourceFiles(listed.scenario.folders?.map((folder) => resolve(folder)));
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
   else {

@@ -27,7 +27,6 @@ async function stormglass(command: string): Promise<Ran> {
 test.each([
   ['a race with a hold', 'stormglass-known/bab72c0b6ad0.json', 95, 'bbc795b28188', 'POST /names/*/* at once both get 201'],
   ['a race at a limit', 'stormglass-known/0c7b305767cb.json', 351, 'f52aa4b43f34', 'POST /shows/* at once both get 201'],
-  ['a half-done request', 'stormglass-known/f96888092ab8.json', 445, '135124674753', 'POST /orders/* stays half done'],
   ['a race for a generated id', 'trials-1-1096af.json', 416, 'ab5762d9e8de', 'POST /coupons/*/redeem at once both get 200'],
   ['a race of openApi()', 'stormglass-known/1ab3cc90af83.json', 155, 'eaf6558b339b', 'POST /coupons/{id}/redeem at once both get 200'],
   ['a fault sweep with stages', 'stages-2.json', 96, '716e562fcd7c', 'api died of an unhandled rejection'],
@@ -36,6 +35,13 @@ test.each([
   expect(out).toContain(`Same run: ${events} events, hash ${hash} as recorded.`);
   expect(out).toContain(message);
   expect(code).toBe(1);
+});
+
+test('the repro of a half-done request that a repeat finishes is a warning now', async () => {
+  const { code, out } = await stormglass('replay stormglass-known/f96888092ab8.json --other-seeds 0');
+  expect(out).toContain('135124674753');
+  expect(out).toMatch(/warning: atomic-calls .* POST \/orders\/\* stays half done.* a repeat finishes it/);
+  expect(code).toBe(0);
 });
 
 test('the report of an unfinished campaign says how many runs are left', async () => {
@@ -68,7 +74,6 @@ test('known findings are still known', async () => {
   const failures = findings.filter(({ status }) => status !== 'warning');
   expect(failures.map(({ status, places: [place] }) => `${status} ${place?.file}:${place?.line}`).sort()).toEqual([
     'known api.mjs:13',
-    'known api.mjs:18',
     'known api.mjs:35',
     'known api.mjs:7',
     'known bell.mjs:5',
@@ -95,7 +100,7 @@ test('an old entry covers only the finding of its repro, or else matches as befo
   renameSync(repro, join(folder, 'own.json'));
   const other = 'stormglass-known/0c7b305767cb.json';
   expect(await statusOf(other)).toBe('known, with a warning');
-  expect(await statusOf('stormglass-known/f96888092ab8.json')).toBe('new, with a warning');
+  expect(await statusOf('trials-1-1096af.json')).toBe('new, with a warning');
 
   cpSync(join(folder, 'own.json'), repro);
   expect(await statusOf(other)).toBe('new');

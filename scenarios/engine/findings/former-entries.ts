@@ -56,7 +56,7 @@ async function byRepro(
 ): Promise<Known> {
   const lost = (why: string): Known => ({
     entry,
-    covers: formerCoverOf(entry),
+    covers: formerCoverOf(entry.fingerprints),
     repro: { state: 'lost', why },
   });
   if (stop.aborted) return lost('was not replayed');
@@ -71,12 +71,14 @@ async function byRepro(
       { ref: { ...scenario.ref, ignore: [] }, seed: repro.seed, repro, watchdogMs },
       acquire,
     );
-    const { property, rule } = repro.violation;
-    const again = replayed.result.findings.find(
-      (one) => one.property === property && (rule === undefined || one.rule === rule),
-    );
-    if (again !== undefined)
-      return { entry, covers: identityIn(replayed, again, scenario).fingerprints, repro: { state: 'fails' } };
+    const { property, rule, subject } = repro.violation;
+    const former = formerCoverOf(entry.fingerprints);
+    const again = replayed.result.findings
+      .filter((one) => one.property === property && (rule === undefined || one.rule === rule))
+      .map((one) => identityIn(replayed, one, scenario))
+      // A trial has only its own finding. Another run may reach a second one, once its own is fixed.
+      .find(({ matches }) => subject !== undefined || matches.some((one) => former.includes(one)));
+    if (again !== undefined) return { entry, covers: again.fingerprints, repro: { state: 'fails' } };
     return stateAfter(replayed.result, repro) === 'gone'
       ? { entry, covers: [], repro: { state: 'gone' } }
       : lost('does not reach its finding');

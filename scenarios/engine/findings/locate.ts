@@ -1,6 +1,7 @@
 /** Gives the violations and warnings of a campaign their places in the user's code. */
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
+import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import { identityOf } from '../sources/identity.ts';
@@ -12,6 +13,8 @@ export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDesc
     const sources = new SourceFiles(scenarios[i]!.folders);
     if (tally.kinds.length + (tally.suspicions?.length ?? 0) > 0)
       tally.folders = scenarios[i]!.folders?.map((folder) => shownPath(folder) || '.');
+    if (envFilesRead.all.size > 0)
+      tally.envFiles = [...envFilesRead.all.keys()].map((file) => shownPath(file)).sort();
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
     tally.suspicions = tally.suspicions?.map((one) => ({
       ...one,

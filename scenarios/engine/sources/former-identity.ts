@@ -4,18 +4,14 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { placesWithoutMistake, thrownAt, type Told } from '../../../reports/result/places.ts';
-import { oneLine } from '../../../reports/words/visible-text.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
 import type { SourceFiles } from './source-files.ts';
-
-/** An entry of the known findings has so much of its message. */
-export const MESSAGE_MAX = 300;
 
 /** The start of a line without indentation: `function pay`, `const shop` or `app.post('/pay'`. */
 const topLevelName = /^[\w$][^(={]*(?:\((['"`]).*?\1)?/;
 
 export function formerIdOf(scenario: string, finding: Finding, sources: SourceFiles): string {
-  const { property, rule = '', former, subject = undefined, topic = '' } = finding;
+  const { property, rule = '', former, subject, topic = '' } = finding;
   const thrown = thrownAt(finding).flatMap((place) => nameOf(place, sources) ?? []);
   const withStableLines = (former?.subject ?? subject ?? topic).replaceAll(
     /(\S+):\d+/g,
@@ -30,7 +26,7 @@ export function formerMatchesOf(
   sources: SourceFiles,
 ): readonly string[] {
   const { finding, scenario } = run;
-  const { property, data = '', former, message } = finding;
+  const { property, data = '', former } = finding;
   const places = former === undefined ? placesWithoutMistake(run) : [former.place];
   const [line] = finding.id === undefined ? [] : places.flatMap((place) => nameOf(place, sources) ?? []);
   const byLine =
@@ -40,20 +36,12 @@ export function formerMatchesOf(
           digestOf([property, line, data]),
           ...relatedChecksOf(property).map((check) => digestOf([check, line])),
         ];
-  const fingerprints = [formerIdOf(scenario, finding, sources), ...byLine];
-  return formerCoverOf({ scenario, check: property, message: oneLine(message, MESSAGE_MAX), fingerprints });
+  return formerCoverOf([formerIdOf(scenario, finding, sources), ...byLine]);
 }
 
-/** Stacks have more frames today, so the message of a trial, which names its routes, counts too. */
-export function formerCoverOf(entry: {
-  readonly scenario: string;
-  readonly check: string;
-  readonly message: string;
-  readonly fingerprints: readonly string[];
-}): readonly string[] {
-  const { scenario, check, message, fingerprints } = entry;
-  const all = check === 'atomic-calls' ? [...fingerprints, `${scenario} ${message}`] : fingerprints;
-  return all.map((one) => digestOf(['0.5.0', one]));
+/** They differ from today's fingerprints, so that only an entry without its repro matches by them. */
+export function formerCoverOf(fingerprints: readonly string[]): readonly string[] {
+  return fingerprints.map((one) => digestOf(['0.5.0', one]));
 }
 
 /** Null unless the line is in a file of the user. */

@@ -54,7 +54,7 @@ const mistake = (lines: number[], data: string[], property = 'atomic-calls') => 
 });
 
 test.each([
-  ['a further column', mistake([1, 3], ['orders total', 'orders tax']), true],
+  ['a further column', mistake([1, 3], ['orders total', 'orders tax']), false],
   ['a lost update of that column', mistake([1, 3], ['orders total'], 'lost-updates'), true],
   ['another read', mistake([2, 3], ['orders total']), false],
   ['another column', mistake([1, 3], ['orders state']), false],
@@ -88,5 +88,14 @@ test('a helper that throws has a crash for each caller, and one that is wrong ha
   expect(['died of Error: no such order', 'died of TypeError: x is null'].map(areSame)).toEqual([
     false,
     true,
+  ]);
+});
+
+test('a route whose path stands on the next line keeps its fingerprints, too', () => {
+  const route = (path: string) => `app.post(\n  '${path}',\n  async () => {\n    write();\n  },\n);\n`;
+  const alone = identityIn(route('/a'), crash(4));
+  expect([10, 4].map((line) => isSame(identityIn(route('/b') + route('/a'), crash(line)), alone))).toEqual([
+    true,
+    false,
   ]);
 });

@@ -1,4 +1,4 @@
-/** Names findings so that the names stay the same in other seeds, when lines move and when routes are added. */
+/** Names findings. The names stay the same in other seeds, when lines move, and when routes are added. */
 import type { Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { mistakeOf, placesOf, thrownAt } from '../../../reports/result/places.ts';
@@ -47,11 +47,9 @@ function namesOf(run: Run, sources: SourceFiles): Names {
     const { fingerprints, matches } =
       mistake.data.length > 0 ? namesOfRace(finding, lines, mistake) : namesAt(property, lines, data);
     // Two mistakes may have one id. It counts only for a finding whose timeline a time limit has cut off, and
-    // for a hang, whose line depends on the fault.
-    return {
-      fingerprints: [...fingerprints, id],
-      matches: finding.rule === 'never-ends' ? [...matches, id] : matches,
-    };
+    // for hangs of several functions before one server, of which any may come first.
+    const isOfPool = finding.rule === 'never-ends' && finding.topic?.includes(' to ') === true;
+    return { fingerprints: [...fingerprints, id], matches: isOfPool ? [...matches, id] : matches };
   }
   const thrown = thrownLinesOf(finding, sources);
   const own = placesOf(run).filter((place) => sources.find(place) !== null);
@@ -61,17 +59,16 @@ function namesOf(run: Run, sources: SourceFiles): Names {
 }
 
 /**
- * Races are the same if their lines and their tables are, and a column differs in both. Other arguments may
- * make further columns differ. `lostUpdates()` sees only one table, so the two checks meet by the column.
+ * Races are the same if their lines, their tables and their columns are. `lostUpdates()` sees only one
+ * column, so the two checks meet by that.
  */
 function namesOfRace({ property, rule = '' }: Finding, lines: readonly string[], { data }: Mistake): Names {
-  const tables = [...new Set(data.map((one) => one.replace(/ .*/s, '')))];
-  const own = data.map((column) => digestOf([property, rule, ...lines, ...tables, column]));
+  const own = digestOf([property, rule, ...lines, ...data]);
   const seenBy = (check: string): readonly string[] =>
     rule === 'half-done' ? [] : data.map((column) => digestOf([check, ...lines, column]));
   return {
-    fingerprints: [...own, ...seenBy(property)],
-    matches: [...own, ...relatedChecksOf(property).flatMap(seenBy)],
+    fingerprints: [own, ...seenBy(property)],
+    matches: [own, ...relatedChecksOf(property).flatMap(seenBy)],
   };
 }
 

@@ -21,13 +21,16 @@ export function stableName(place: string, sources: SourceFiles): string {
 
 function namesOf(lines: readonly string[]): readonly string[] {
   let open: readonly { readonly indent: number; readonly head: string }[] = [];
-  return lines.map((line) => {
+  return lines.map((line, i) => {
     const text = line.trim();
     // The end of a long list of parameters belongs to the line that began it.
     if (text === '' || /^(\)|\/\/|\/?\*)/.test(text)) return text.startsWith(')') ? text : '';
     const indent = line.search(/\S/);
     const outer = open.filter((one) => one.indent < indent);
-    open = [...outer, { indent, head: headOf(text) }];
+    open = [
+      ...outer,
+      { indent, head: headOf(text.endsWith('(') ? text + (lines[i + 1]?.trim() ?? '') : text) },
+    ];
     return [...outer.map(({ head }) => head), text].join('').replaceAll(/\s+/g, '');
   });
 }

@@ -38,11 +38,15 @@ test.each([
   "x.on('error', handler)",
   '`a ${b ? `throw away` : 1}`',
   '(m) => /throw away/.test(m)',
+  'query(text, (err, res) => {})',
+  'class A extends mix(Base, response) {}',
+  'function f(req, res) { // why\n "use strict"; }',
+  'async () => { ({ return (value) {} }); }',
 ])('%s stays as it is', (text) => expect(withReportedCatches(text)).toBe(text));
 
 test.each([
   ['(async () => { return emitter; })();', [null]],
-  ['({ async find({ id } = {}) { if (id) return null; return (emitter); } }).find();', [null]],
+  ['({ async find({ id } = {}) { if (id) return null; return emitter; } }).find();', [null]],
   ['(() => { return emitter; })();', []],
   ['((request, response) => {})();', [null]],
   ['(function (error, req, res, next) {})(7);', [7]],

@@ -39,7 +39,7 @@ export function noteError(
   note(guest, { kind: 'errorSeen', error: one.number, by, thrown: one.thrown, cause, ...lines });
 }
 
-/** The catch clauses, listeners, handlers and returns in a program's own files call it (`load/catches.ts`). */
+/** The calls that `load/catches.ts` adds to a program's own files go here. */
 export function caught(error: unknown, by: 'catch' | 'listener' | 'throw' | 'handler' | 'return'): void {
   const guest = currentGuest();
   if (guest === null || error === undefined) return;

@@ -9,7 +9,7 @@ import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 import { atReturn } from './call-stacks.ts';
 import { noteError } from './errors.ts';
-import { noteHandler } from './handler-lines.ts';
+import { isCalledFromOutside, noteHandler } from './handler-lines.ts';
 import { inheritFrom } from './inherited-stack.ts';
 import { currentStack, placeIn } from './lines.ts';
 import type { Made } from './made.ts';
@@ -75,7 +75,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   if (ownLine !== '' && parent === undefined) enterQueuedTask(guest);
   const stack = askingStack(guest, init);
   const isOfFunction = parent === undefined && builtin === '' && !isInNode;
-  if (isOfFunction && stack !== undefined && stack[1]?.owner !== '') noteHandler(guest, stack[0]);
+  if (isOfFunction && stack !== undefined && isCalledFromOutside(stack)) noteHandler(guest, stack[0]);
   const one: Made = {
     guest,
     number: (count += 1),

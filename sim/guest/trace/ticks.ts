@@ -1,4 +1,4 @@
-/** Prisma and DataLoader collect queries, and send them in the next tick. In told runs, it keeps the caller. */
+/** Prisma and DataLoader collect queries, and send them in the next tick. A told run keeps their caller. */
 import type { Guest } from '../program/guest.ts';
 import { inheritFrom } from './inherited-stack.ts';
 import { askingStack, mayHaveLines } from './tracing.ts';

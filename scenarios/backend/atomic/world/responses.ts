@@ -13,7 +13,10 @@ const NONE: Response = { status: 'no response', result: 'failed', body: '' };
 export function responseOf(request: Request, { end }: Call): Response {
   if (end === null) return NONE;
   if (!end.isOk) return { status: 'rejected', result: 'failed', body: '' };
-  if (request.http !== undefined) return httpResponse(end.value as Resent, isGraphQl(request));
+  if (request.http !== undefined) {
+    const resent = end.value as Resent;
+    return { ...httpResponse(resent, isGraphQl(request)), ...(resent.setsCookie && { setsCookie: true }) };
+  }
   return {
     status: 'resolved',
     result: saysNo(end.value) ? 'refused' : 'succeeded',

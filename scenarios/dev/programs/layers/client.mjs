@@ -7,4 +7,6 @@ export const [invite, book, count, visit, publish, order, look, price, rename, c
   'invite book count visit publish order look price rename charge forget'
     .split(' ')
     .map((route) => post(route));
-export const [cancel, redeem] = ['cancel', 'redeem'].map((route) => post(route, { authorization: 'ann' }));
+export const [cancel, redeem, enter] = ['cancel', 'redeem', 'enter'].map((route) =>
+  post(route, { authorization: 'ann' }),
+);

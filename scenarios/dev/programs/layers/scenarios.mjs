@@ -23,7 +23,9 @@ const shop = (name, routes, more, hosts) =>
     ...more,
   });
 
-export const races = shop('races', 'invite book count visit cancel redeem', { properties: [atomicCalls()] });
+export const races = shop('races', 'invite book count visit cancel redeem enter', {
+  properties: [atomicCalls()],
+});
 export const halves = shop('halves', 'publish order look', { properties: [atomicCalls()] });
 export const updates = shop('updates', 'count visit', {
   faults: production(),

@@ -29,6 +29,12 @@ export async function redeem(name) {
   return { token: randomUUID() };
 }
 
+export async function enter(name) {
+  if (await send('EXISTS', `entered:${name}`)) return 409;
+  await send('SET', `entered:${name}`, 'yes'); // enter
+  return { token: randomUUID() };
+}
+
 export async function publish(name) {
   await send('SET', `page:${name}`, 'yes'); // publish
   await send('SADD', `index:${name}`, name);
