@@ -175,7 +175,7 @@ export type CallStack = readonly {
   /** `src/shop.ts:14` */
   readonly line: string;
   /** It tells two calls on one line apart. The loader moves columns, so no reader sees it. */
-  readonly column: number;
+  readonly column?: number;
   /** The name of its package; empty: the file is the program's own. */
   readonly owner: string;
   /** Where its function begins: `src/shop.ts:12:7`. */

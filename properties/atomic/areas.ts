@@ -2,7 +2,7 @@
  * An area is a table, a collection, a group of keys such as `cart:*`, or all that an outside service has got.
  * Its name begins with that of its service: `db/orders`. Steps and changes meet in these names.
  */
-import { nameOfKey, nameOfTable } from '../data/mistake.ts';
+import { nameOfKey, nameOfTable } from '../../core/text/shapes.ts';
 import { isWritingRoute } from '../suspicions/writes.ts';
 
 /** A function of a database may use any table. */

@@ -1,7 +1,8 @@
 /** Puts races and half-done requests into words. */
+import { dataOfKey } from '../../core/text/shapes.ts';
 import { assert } from '../assert.ts';
 import { decidingLines, type Deciding } from '../data/deciding-lines.ts';
-import { dataOfKey, keyOfMistake, type Mistake } from '../data/mistake.ts';
+import type { Mistake } from '../data/mistake.ts';
 import { Plumbing } from '../data/plumbing.ts';
 import { cut, shortLinesOf, type TrialReport } from '../data/trial-report.ts';
 import type { Evidence, Violation } from '../finding.ts';
@@ -44,6 +45,11 @@ interface RaceWords {
 
 const userWords = { one: 'by the same user', two: 'by another user', none: 'no login either' };
 const NOWHERE: Deciding = { first: '', second: '', lines: [], way: [] };
+
+/** The same text for the findings of one mistake, within one version of the code. */
+export function keyOfMistake({ lines, data }: Mistake): string {
+  return [...lines, ...data].join(' ');
+}
 
 export function nameOfPair(a: string, b: string): string {
   return `${a} + ${b}`;

@@ -1,5 +1,5 @@
 /** Lists what differs between runs, as the rows of a table with one column for each run. */
-import { dataOfKey } from '../data/mistake.ts';
+import { dataOfKey } from '../../core/text/shapes.ts';
 import { groupBy } from '../map-entries.ts';
 import { isAmong, isExternalService, shownArea } from './areas.ts';
 import type { Comparison } from './compare.ts';

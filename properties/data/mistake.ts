@@ -16,36 +16,3 @@ export interface Former {
   readonly subject: string;
   readonly place: string;
 }
-
-/** The same text for the findings of one mistake, within one version of the code. */
-export function keyOfMistake({ lines, data }: Mistake): string {
-  return [...lines, ...data].join(' ');
-}
-
-const ID_LENGTH_LEAST = 16;
-
-/** Statements name a table with or without its schema, so only the last part counts. */
-export function nameOfTable(name: string): string {
-  return name
-    .slice(name.lastIndexOf('.') + 1)
-    .replaceAll('"', '')
-    .toLowerCase();
-}
-
-/** `cart:*`. A key without a visible id is taken to end with one, as `cart:alice` does. */
-export function nameOfKey(key: string): string {
-  const parts = key.split(':');
-  if (parts.length === 1) return isId(key) ? `${/^[a-z]+[-_./]/.exec(key)?.[0] ?? ''}*` : key;
-  const shape = parts.map((part, i) => (i > 0 && isId(part) ? '*' : part));
-  return (shape.includes('*') ? shape : shape.with(-1, '*')).join(':');
-}
-
-/** As `nameOfKey`, for a fingerprint. Without a visible id, any part but the first may be one. */
-export function dataOfKey(key: string): string {
-  const [first, ...others] = key.split(':');
-  return others.length === 0 || others.some(isId) ? nameOfKey(key) : `${first}:*`;
-}
-
-function isId(part: string): boolean {
-  return /[\d@]/.test(part) || part.length >= ID_LENGTH_LEAST;
-}

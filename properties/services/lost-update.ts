@@ -2,7 +2,7 @@
 import type { RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, Observation } from '../../core/observe.ts';
 import { cutApart } from '../../core/text/cut-apart.ts';
-import { dataOfKey, nameOfTable } from '../data/mistake.ts';
+import { dataOfKey, nameOfTable } from '../../core/text/shapes.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import { seconds } from '../words.ts';

@@ -72,18 +72,19 @@ test('a race at a limit is found, and its own plan shows it again', async () => 
   const world = shop('seat');
   const { findings, runs, counters } = await run(world);
   expect(findings).toMatchObject([
-    { property: 'atomic-calls', rule: 'race', subject: 'shop.mjs:7 shop.mjs:8', place: 'shop.mjs:8' },
+    { property: 'atomic-calls', rule: 'race', earlierPlace: 'shop.mjs:7', place: 'shop.mjs:8' },
   ]);
   expect([findings[0]!.message, ...findings[0]!.details!].join('\n')).toMatchInlineSnapshot(`
     "Two requests POST /seat/* at once both get 200. Neither order of the two gives these responses.
     A: POST /seat/c1x9002
-    B, on another replica: POST /seat/c1x9003
+    B, no login either, on another replica: POST /seat/c1x9003
     A reads at shop.mjs:7: SCARD seats
     B runs, then A writes at shop.mjs:8: SADD seats c1x9002
-                   together              A then B       B then A
-    response to A  200                   200            409
-    response to B  200                   409            200
-    seats          …01, c1x9002, c1x90…  …01, c1x9002]  …01, c1x9003]
+    From the handler: shop.mjs:32 → shop.mjs:8
+                   together               A then B       B then A
+    response to A  200                    200            409
+    response to B  200                    409            200
+    seats          …01, c1x9002, c1x900…  …01, c1x9002]  …01, c1x9003]
     To accept it: atomicCalls({ except: ['POST /seat/* + POST /seat/*'] })"
   `);
   expect(counters!['atomic-pairs']).toEqual({ 'POST /seat/* + POST /seat/*': 1 });
@@ -108,6 +109,7 @@ test('a charge without its mark is half done', async () => {
     POST /pay/c1x1
     It writes at shop.mjs:15: POST /charges c1x1
     It never writes at shop.mjs:16: SET paid:c1x1 yes
+    From the handler: shop.mjs:32 → shop.mjs:16
                    with the fault  nothing  all
     POST /charges  1 sent          (none)   1 sent
     paid:c1x1      (none)          (none)   yes

@@ -6,7 +6,6 @@ import { columns, wrap } from '../../../reports/words/figures.ts';
 import { describeSources } from '../../engine/campaign/campaign.ts';
 import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
-import { identityIn } from '../../engine/findings/former-entries.ts';
 import { knownFile } from '../../engine/findings/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { sourceOf, type ScenarioDescription } from '../../engine/project/scenario-ref.ts';
@@ -97,6 +96,7 @@ export class KnownInReplay {
   async #judged(replayed: Replayed, { ref, watchdogMs }: Subject): Promise<readonly Judged[]> {
     this.#described ??= describeSources([sourceOf(ref)], acquireWorker, watchdogMs);
     const scenario = (await this.#described).find(({ name }) => name === ref.name);
+    const { identityIn } = await import('../../engine/findings/former-entries.ts');
     return replayed.result.findings.map((finding) => {
       const { matches, fingerprints } = identityIn(replayed, finding, scenario ?? ref);
       return { finding, fingerprints, isKnown: matches.some((one) => this.#accepted.has(one)) };

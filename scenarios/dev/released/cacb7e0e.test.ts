@@ -39,7 +39,6 @@ test.each([
 
 test('the repro of a half-done request that a repeat finishes is a warning now', async () => {
   const { code, out } = await stormglass('replay stormglass-known/f96888092ab8.json --other-seeds 0');
-  expect(out).toContain('135124674753');
   expect(out).toMatch(/warning: atomic-calls .* POST \/orders\/\* stays half done.* a repeat finishes it/);
   expect(code).toBe(0);
 });

@@ -47,6 +47,7 @@ test.each([
 test.each([
   ['(async () => { return emitter; })();', [null]],
   ['({ async find({ id } = {}) { if (id) return null; return emitter; } }).find();', [null]],
+  ['(async () => { return (0, String)(1); })();', [null]],
   ['(() => { return emitter; })();', []],
   ['((request, response) => {})();', [null]],
   ['(function (error, req, res, next) {})(7);', [7]],

@@ -18,7 +18,7 @@ const places = new RegExp(
   [
     String.raw`(?<clause>\}\s*catch)(?<gap>\s*)(?:\(\s*(?<caught>${name})\s*\))?(?<open>\s*\{)`,
     String.raw`(?<![\w$.#])(?<throws>throw +)(?=[\w$])`,
-    String.raw`(?<![\w$.#])(?<returns>return +)(?!(?:await|new|null|true|false|undefined)\b)(?=[A-Za-z_$])`,
+    String.raw`(?<![\w$.#])(?<returns>return +)(?!(?:await|new|null|true|false|undefined)\b)(?=[A-Za-z_$]|\((?![^()]*\)\s*\{))`,
     String.raw`(?<handler>\(\s*(?:(?<failed>_?e(?:rr|rror)?)\s*,\s*)?${exchange}\s*(?:,\s*${name}\s*)?\)\s*(?:=>\s*)?\{)(?!${directive})`,
     String.raw`(?<on>${listens}(?:function\b\s*(?:${name})?\s*)?)` +
       String.raw`(?:\((?<list>[\w$,\s]*)\)(?=\s*(?:=>|\{))|(?<only>${name})(?=\s*=>))`,

@@ -1,6 +1,5 @@
 /** Turns the verdict of a fresh run into a violation or a warning. */
-import type { Described } from '../../../../properties/atomic/findings.ts';
-import { keyOfMistake } from '../../../../properties/data/mistake.ts';
+import { keyOfMistake, type Described } from '../../../../properties/atomic/findings.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import { kindOf } from '../kinds/index.ts';

@@ -1,5 +1,5 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
-import { keyOfMistake } from '../../../../properties/data/mistake.ts';
+import { keyOfMistake } from '../../../../properties/atomic/findings.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
