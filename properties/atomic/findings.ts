@@ -43,7 +43,7 @@ interface RaceWords {
   readonly isDriver: IsDriver;
 }
 
-const userWords = { one: 'by the same user', two: 'by another user', none: 'no login either' };
+const userWords = { one: 'by the same user', two: 'by another user', none: 'also anonymous' };
 const NOWHERE: Deciding = { first: '', second: '', lines: [], way: [] };
 
 /** The same text for the findings of one mistake, within one version of the code. */

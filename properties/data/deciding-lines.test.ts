@@ -127,3 +127,11 @@ test('one statement that two callers send through a helper is two mistakes', () 
   );
   expect(pay!.lines).not.toEqual(refund!.lines);
 });
+
+test('stacks that are cut at different places of a router still part in the application', () => {
+  const chain = ['95', '91', '95', '95', '91', '95'].map((line) => `router/layer.js:${line}@86`);
+  const [read, write] = [6, 5].map(
+    (length, i) => `pg/pool.js:4@1 shop/buy.js:${5 + i}@4 ${chain.slice(0, length).join(' ')}`,
+  );
+  expect(decide(read!, write!).lines).toEqual(['shop/buy.js:5', 'shop/buy.js:6']);
+});

@@ -66,7 +66,7 @@ function withoutEarlierStep(stack: CallStack): CallStack {
 }
 
 function partingOf(one: CallStack, other: CallStack): Parting {
-  let [i, j] = outermostShared(one, other) ?? [one.length - 1, other.length - 1];
+  let [i, j] = sharedIn(one, other) ?? [one.length - 1, other.length - 1];
   const isSameAt = (same: typeof isSameCall): boolean => {
     const frame = one[i];
     return frame !== undefined && same(frame, other[j]);
@@ -81,15 +81,22 @@ function partingOf(one: CallStack, other: CallStack): Parting {
   };
 }
 
-/** The two places of one function whose callers are the same, as far as both stacks reach. */
-function outermostShared(one: CallStack, other: CallStack): readonly [number, number] | undefined {
-  for (const [i, frame] of [...one.entries()].reverse()) {
-    const hasSameCallers = (j: number): boolean =>
-      other.slice(j + 1, j + one.length - i).every((caller, k) => isSameCall(caller, one[i + 1 + k]));
-    const j = other.findLastIndex((next, at) => isSameFunction(frame, next) && hasSameCallers(at));
-    if (j >= 0) return [i, j];
-  }
-  return undefined;
+/**
+ * The two places of one function whose callers are the same, as far as both stacks reach. Long stacks are cut
+ * in a router, which repeats its lines. So the pair with the most callers wins.
+ */
+function sharedIn(one: CallStack, other: CallStack): readonly [number, number] | undefined {
+  let best: { readonly at: readonly [number, number]; readonly callers: number } | undefined;
+  for (const [i, frame] of one.entries())
+    for (const [j, next] of other.entries()) {
+      const callers = Math.min(one.length - i, other.length - j) - 1;
+      if (!isSameFunction(frame, next) || callers < (best?.callers ?? 0)) continue;
+      const hasSameCallers = one
+        .slice(i + 1, i + 1 + callers)
+        .every((caller, k) => isSameCall(caller, other[j + 1 + k]));
+      if (hasSameCallers) best = { at: [i, j], callers };
+    }
+  return best?.at;
 }
 
 /** A router calls two different functions with one call. Only the frames below that call count. */
