@@ -36,9 +36,12 @@ function readLines(file: string): readonly (SourceLine | undefined)[] {
   });
 }
 
-/** TypeScript, esbuild, Babel and SWC define these functions if their target has no `await`. */
+/**
+ * TypeScript, esbuild, Babel and SWC define these functions if their target has no `await`. The loader puts
+ * imports first, and so moves such a function to the line of the last import after it.
+ */
 const AWAIT_HELPER =
-  /^(?:var|function) (?:__awaiter|__generator|__async|_async_?[tT]o_?[gG]enerator|asyncGeneratorStep)\b.*(?:\n\s.*)*/gm;
+  /^(?:var|function) (?:__awaiter|__generator|__async|_async_?[tT]o_?[gG]enerator|asyncGeneratorStep)\b.*(?:\n(?:(?:[ \t}]|import |\/\/).*|$))*/gm;
 
 /** By file: the first and the last line of each. */
 const helpers = new Map<string, readonly (readonly [number, number])[]>();

@@ -39,6 +39,8 @@ export class SeedJudge {
   readonly #finished = new Set<string>();
   /** The names of those with a suspect that a fresh run has neither confirmed nor cleared. */
   readonly #undecided = new Set<string>();
+  /** The functions whose requests have succeeded in a trial. */
+  readonly #succeeded = new Set<string>();
   #trials = 0;
 
   constructor(
@@ -72,7 +74,8 @@ export class SeedJudge {
     let run = this.#first;
     let { stopsAtSuspect = false } = this.#task;
     for (let worlds = 0; ;) {
-      const searched = (run.steered as Lab<Searched>).result;
+      const { result: searched, succeeded } = run.steered as Lab<Searched>;
+      for (const name of succeeded) this.#succeeded.add(name);
       this.#trials += searched?.trials ?? 0;
       const rest = left.flatMap((subject) => {
         const own = this.#restOf(
@@ -186,7 +189,7 @@ export class SeedJudge {
   /** @param isWhole false: the seed goes on, so no subject is unfinished yet */
   #result(isWhole: boolean): SeedResult {
     const { subjects, whyNone } = this.#task;
-    const { result, steered } = this.#first;
+    const { result } = this.#first;
     const runs = [...this.#violations.values()];
     const isTried = ({ name }: Subject): boolean =>
       this.#finished.has(name) && this.#judged.has(name) && !this.#undecided.has(name);
@@ -200,7 +203,7 @@ export class SeedJudge {
       'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
       // The walk may end before the first call of a function does.
       calls: Object.fromEntries(
-        [...(steered as Lab).succeeded].flatMap((name) =>
+        [...this.#succeeded].flatMap((name) =>
           result.counters?.['calls']?.[`ok ${name}`] === undefined ? [[`ok ${name}`, 1]] : [],
         ),
       ),
