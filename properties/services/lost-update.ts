@@ -51,9 +51,12 @@ const reserved = /^(group|term|entry|key|lock|token|barrier|generation|session|r
 const COLUMN_MAX = 30;
 const VALUE_MAX = 60;
 
-/** @param facts of the request that has written; null: a program has written a file */
-export function reported(lost: LostUpdate, facts: RequestFacts | null): Violation {
+/** @param factsOf null: a program has used a file */
+export function reported(lost: LostUpdate, factsOf: (request: string) => RequestFacts | null): Violation {
   const { row, read, change, commit, otherRead, write } = lost;
+  const requests = [requestOf(read), requestOf(write)] as const;
+  const facts = factsOf(requests[1]);
+  const statements = requests.flatMap((one) => factsOf(one) ?? []).filter(({ kind }) => kind === 'statement');
   const name = nameOf(lost);
   const [was, changed, written] = cutApart(lost.values.map(whole), VALUE_MAX) as [string, string, string];
   const rows = Object.entries(row).map(([column, value]) => `${column} ${cut(whole(value), VALUE_MAX)}`);
@@ -72,8 +75,8 @@ export function reported(lost: LostUpdate, facts: RequestFacts | null): Violatio
     rule: 'lost-update',
     data,
     ...(facts !== null && {
-      variant: dataOf(lost, facts),
-      racing: { requests: [requestOf(read), requestOf(write)], data: dataOf(lost, facts) },
+      variant: [dataOf(lost, facts), ...statements.map(({ shape }) => shape)].join(' '),
+      racing: { requests, data: dataOf(lost, facts) },
     }),
     ...(!lost.values.every((value = '') => /^(-?[\d.]+|\[.*\])?$/s.test(value)) && { isMinor: true }),
     topic: [data, write.task.functionName].filter(Boolean).join(' in '),

@@ -312,6 +312,13 @@ test('an update before a savepoint counts, though the transaction went back to i
   expect(run.findings).toHaveLength(1);
 });
 
+test('another statement that overwrites the same column is another kind of finding', () => {
+  const variantOf = (text: string, points: string) =>
+    changed(new Shops()).sql(2, text, ['7', points], 'UPDATE 1').findings[0]!.variant;
+  expect(variantOf(update, '9')).toBe(variantOf(update, '8'));
+  expect(variantOf(update.replace(' WHERE', ", note = 'bonus' WHERE"), '8')).not.toBe(variantOf(update, '8'));
+});
+
 test('names what may be overwritten', () => {
   const race = (except: string): readonly string[] =>
     new Shops([except]).get(2, '5').set(1, '5', '6').set(2, '6', '7').violated;

@@ -2,6 +2,7 @@
  * Finds a mistake that needs no knowledge of the program: it writes data that it had read before others
  * changed it, so their change is lost.
  */
+import type { RequestFacts } from '../../core/observe-requests.ts';
 import { idOfCall } from '../../core/text/causes.ts';
 import type { Violation } from '../finding.ts';
 import { badProperty } from '../property.ts';
@@ -11,8 +12,9 @@ import { nameOf, reported } from './lost-update.ts';
 import type { LostUpdate } from './lost-update.ts';
 import { differInClocks } from './parts.ts';
 import { patternOf } from '../patterns.ts';
+import { RequestIndex } from './request-index.ts';
 import { RowUpdates } from './row-updates.ts';
-import { Tasks, type DataRequest } from './tasks.ts';
+import { Tasks } from './tasks.ts';
 
 /** Options of `lostUpdates()`. */
 export interface LostUpdatesOptions {
@@ -59,13 +61,15 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
       const tasks = new Tasks(context);
       const keys = new KeyUpdates();
       const rows = new RowUpdates();
-      const judge = (all: readonly LostUpdate[], { facts }: DataRequest): void => {
+      const index = RequestIndex.of(context);
+      const factsOf = (request: string): RequestFacts | null => index.get(request)?.facts ?? null;
+      const judge = (all: readonly LostUpdate[]): void => {
         const lost = all.filter((one) => !mayBeLost(one));
         const first = lost.find(
           (one) => isRule(one) || !isOfClocks(one, context.programs?.wallOffsetUs ?? 0),
         );
-        if (first !== undefined) return context.fail(reported(first, facts));
-        for (const one of lost) warn(context, one, reported(one, facts));
+        if (first !== undefined) return context.fail(reported(first, factsOf));
+        for (const one of lost) warn(context, one, reported(one, factsOf));
       };
       return {
         on: {
@@ -76,15 +80,9 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
             rows.forget(idOfCall(call));
           },
           requestTaken: (o) => tasks.taken(o),
-          dataUsed(o, e) {
-            const request = tasks.request(o.request, e);
-            judge(keys.used(o, e, request), request);
-          },
+          dataUsed: (o, e) => judge(keys.used(o, e, tasks.request(o.request, e))),
           statementPaused: (o, e) => rows.paused(o, e),
-          statementRan(o, e) {
-            const request = tasks.request(o.request, e);
-            judge(rows.ran(o, e, request), request);
-          },
+          statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e))),
         },
       };
     },

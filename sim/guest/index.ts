@@ -59,7 +59,7 @@ export { Census } from './trace/census.ts';
 export { OpenHandlers, type WaitingHandler } from './trace/handlers.ts';
 export { countingListeners } from './trace/counted-listeners.ts';
 export { placingEmitters } from './trace/emitters.ts';
-export { errorText } from './trace/errors.ts';
+export { completeErrors, errorText } from './trace/errors.ts';
 export type { Tracer } from './trace/tracer.ts';
 export { makeTracer } from './trace/tracer.ts';
 export { currentRequest, markAsBuiltIn, probeOf, workOn } from './trace/tracing.ts';

@@ -3,11 +3,13 @@
  * services, a retry may put it right.
  */
 import { shownCall } from '../../../core/text/call-names.ts';
-import { side } from '../../finding.ts';
+import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
+import { RequestIndex } from '../request-index.ts';
 import { Calls, type EndedCall, type Trouble } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, judgedBy, type Exceptions } from './check.ts';
+import { Symptoms } from './symptoms.ts';
 import { isStarting, Weather } from './weather.ts';
 
 const id = 'no-errors';
@@ -33,6 +35,7 @@ export function noErrors(options: Exceptions): Property {
     watch(context) {
       const calls = Calls.of(context);
       const weather = Weather.of(context);
+      const symptoms = new Symptoms(RequestIndex.of(context));
       const judged = judgedBy(
         context,
         id,
@@ -51,7 +54,11 @@ export function noErrors(options: Exceptions): Property {
       };
       return {
         on: {
-          requestTaken: (_, { at }) => takenUs.push(at),
+          requestTaken(taken, { at }) {
+            takenUs.push(at);
+            symptoms.taken(taken);
+          },
+          errorPrinted: (printed) => symptoms.printed(printed),
           requestAnswered({ status = 0 }, { node, at }) {
             if (status >= 500 && stubs.includes(node)) weather.upset(at);
           },
@@ -68,8 +75,13 @@ export function noErrors(options: Exceptions): Property {
             if (isMild) judged(1);
             if (trouble === null || trouble.kind === 'other') return;
             if (answer !== null && isExcepted(answer.shape, String(answer.status))) return;
-            if (isMild && !isByDelays(call, trouble)) report(context, call, trouble, weather);
-            else weather.upset(call.toUs);
+            if (!isMild || isByDelays(call, trouble)) return weather.upset(call.toUs);
+            context.fail({
+              ...violationOf(context, call, trouble, weather),
+              ...(answer !== null && {
+                variant: `${answer.status} ${answer.shape} ${symptoms.of(answer.request)}`,
+              }),
+            });
           },
         },
         end: () => judged(0),
@@ -78,13 +90,17 @@ export function noErrors(options: Exceptions): Property {
   };
 }
 
-function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble, weather: Weather): void {
+function violationOf(
+  context: WatchContext,
+  call: EndedCall,
+  { kind, text }: Trouble,
+  weather: Weather,
+): Violation {
   const { id: operation, name, client: node, toUs: at } = call;
   const faults = weather.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
-  context.fail({
+  return {
     rule: kind,
     topic: name,
-    ...(call.serverError !== null && { variant: `${call.serverError.status} ${call.serverError.shape}` }),
     message: `Although ${faults} in force, ${shownCall(name)} of ${namesOf(context)(node)} ${text}`.replace(
       /\.?$/,
       '.',
@@ -94,5 +110,5 @@ function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble,
     observed: side(kinds[kind], `The call began at ${seconds(call.fromUs)}.`),
     evidence: [{ at, node, text: `called ${shownCall(name)}, which ${text}`, operation }],
     details: howToAllow('errors', name),
-  });
+  };
 }

@@ -58,7 +58,8 @@ function ofServerError(record: RunRecord, ofCall: readonly Request[]): Lines | u
   );
   const thrown = errorOf(record, origin);
   const isOfStep = last !== undefined && (last.answer === null || last.answerFacts?.error !== undefined);
-  if (thrown !== undefined && (!isOfStep || thrown.isOwn)) return thrown;
+  if (thrown !== undefined && (!isOfStep || thrown.isOwn))
+    return { places: thrown.lines, lines: thrown.lines, way: [] };
   // A stub has no lines, so the line that has asked it counts.
   return (
     ofStep(record, last) ??
@@ -67,31 +68,30 @@ function ofServerError(record: RunRecord, ofCall: readonly Request[]): Lines | u
   );
 }
 
-/** The error with which a request has failed. A handler of errors may have wrapped it in another one. */
-function errorOf(
-  record: RunRecord,
-  { id, answered }: Request,
-): (Lines & { readonly isOwn: boolean }) | undefined {
+interface Thrown {
+  /** The line that threw, and its caller if the mistake may be there. */
+  readonly lines: readonly string[];
+  /** The engine threw it in the program's own code, so no failed step explains it. */
+  readonly isOwn: boolean;
+}
+
+/** The last error of a request before its response. Without one, an error that it has printed. */
+function errorOf(record: RunRecord, { id, answered }: Request): Thrown | undefined {
   const isOfRequest = ({ cause, step }: { cause: string; step: number }): boolean =>
     cause === id && step <= answered;
   const seen = notedIn(record, 'errorSeen').filter(isOfRequest);
-  const latest = seen.at(-1);
-  const since = seen.find(({ error }) => error === latest?.error)?.step;
-  const way = seen.filter(({ error }) => error === seen.find(({ step }) => step === since)?.error);
+  const since = seen.find(({ error }) => error === seen.at(-1)?.error)?.step;
+  // A handler of errors may have wrapped it in a new one. The first error of that event is the original.
+  const original = seen.find(({ step }) => step === since);
+  const handlers = seen.filter(({ error }) => error === original?.error);
   const printed = notedIn(record, 'errorPrinted').findLast(isOfRequest);
-  const { place = '', within = '' } = way[0]?.thrown ?? printed ?? {};
-  const caller = way[0]?.thrown.caller ?? '';
-  const line = inSource(record, place || (way.find((one) => one.place !== '')?.place ?? '') || within);
+  const { place = '', within = '' } = original?.thrown ?? printed ?? {};
+  const line = place || (handlers.find((one) => one.place !== '')?.place ?? within);
   if (line === '') return undefined;
-  // A helper throws on purpose when its caller has made a mistake.
-  const isThrown = way[0]?.by === 'throw' && within === '';
-  const callers = (isThrown || within !== '') && caller !== '' ? [inSource(record, caller)] : [];
-  return {
-    places: [line, ...callers],
-    lines: [line, ...callers],
-    way: [],
-    isOwn: place !== '' && within === '' && !isThrown,
-  };
+  // A helper throws on purpose, or gets an error from a package, when its caller has made a mistake.
+  const isOwn = place !== '' && within === '' && original?.by !== 'throw';
+  const caller = isOwn ? '' : (original?.thrown.caller ?? '');
+  return { lines: [line, caller].filter((one) => one !== '').map((one) => inSource(record, one)), isOwn };
 }
 
 /** A handler that waits for no response has forgotten its own, or waits for something in its memory. */

@@ -8,8 +8,22 @@ import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { installPackage, program, runNode } from '../installed-package.test-support.ts';
 import { listed, shop, stormglass } from './places.test-support.ts';
 
-test('a 500 is placed where it was thrown, or at the statement that has failed', () =>
-  expect(listed(folderWith({}), 'errors --seeds 2').sort()).toEqual(['new price', 'new rename']));
+test('a 500 is placed at its throw or its failed statement, and each caller of a helper has an entry', () => {
+  const folder = folderWith({});
+  const places = listed(folder, 'errors --seeds 1').sort();
+  expect(places).toEqual(['new price', 'new rename', 'new required', 'new required']);
+  const shown = [1, 2, 3, 4].map((number) => stormglass(folder, `show ${number}`).out).join();
+  expect(shown).toMatch(/> \d+ \| export const owner =/);
+  expect(shown).toMatch(/> \d+ \| export const seller =/);
+});
+
+test('two mistakes in one route are two entries, and the accepted one does not hide the other', () => {
+  const folder = folderWith({});
+  const [first, second] = listed(folder, 'labels --seeds 1');
+  expect([first, second].sort()).toEqual(['new title', 'new unit']);
+  stormglass(folder, 'accept 1');
+  expect(listed(folder, 'labels --seed 2')).toEqual([second, first!.replace('new', 'known')]);
+});
 
 test('a repeated charge is placed at the line that sent it', () =>
   expect(listed(folderWith({}), 'charges --seeds 4')).toEqual([

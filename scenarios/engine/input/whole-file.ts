@@ -76,8 +76,8 @@ function removeEmpty(folders: readonly string[]): void {
   }
 }
 
-/** Attempts to create a folder whose parent another process may have just removed. */
-const triesMax = 5;
+/** Attempts to create a folder whose parent other processes remove. On a busy machine, five are too few. */
+const triesMax = 100;
 
 /**
  * Creates a folder and its missing parents, and returns the created ones from the outermost. It does not use

@@ -7,6 +7,7 @@ import { callsOfStory, type StoryCalls } from '../../../reports/story/programs/c
 import type { Story } from '../../../reports/story/step.ts';
 import { buildStory } from '../../../reports/story/story.ts';
 import { plainCodec } from '../../../sim/digest.ts';
+import { completeErrors } from '../../../sim/guest/index.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { linksCut } from '../../../sim/nemesis/partitions.ts';
 import type { World } from '../../../sim/world.ts';
@@ -88,6 +89,8 @@ export function whatLedTo(
     if (events % STEPS_PER_SIGN === 0) options.onProgress?.(nowUs);
   };
   while (!reached && world.step()) onStep(world);
+  // The story is built before the tracing ends, and needs the lines that threw.
+  completeErrors();
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
   const log = record.ofPrograms === true ? logOf(record, finding) : null;
   const story = log === null ? buildStory(record, finding) : programStory(record, log, finding).story;

@@ -22,7 +22,9 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
     scenario,
     property,
     rule,
-    ...(thrown.length > 0 ? thrown : [withStableNames(subject ?? topic, sources), variant]),
+    ...(thrown.length > 0
+      ? thrown
+      : [subject ?? topic, variant].map((text) => withStableNames(text, sources))),
   ]);
 }
 

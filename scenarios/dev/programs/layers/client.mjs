@@ -3,10 +3,24 @@ const post =
   async ({ name }) =>
     (await fetch(`http://shop/${route}/${name}`, { method: 'POST', headers })).status;
 
-export const [invite, book, count, visit, publish, order, look, price, rename, charge, forget] =
-  'invite book count visit publish order look price rename charge forget'
-    .split(' ')
-    .map((route) => post(route));
+export const [
+  invite,
+  book,
+  count,
+  visit,
+  publish,
+  order,
+  look,
+  price,
+  label,
+  owner,
+  seller,
+  rename,
+  charge,
+  forget,
+] = 'invite book count visit publish order look price label owner seller rename charge forget'
+  .split(' ')
+  .map((route) => post(route));
 export const [cancel, redeem, enter] = ['cancel', 'redeem', 'enter'].map((route) =>
   post(route, { authorization: 'ann' }),
 );

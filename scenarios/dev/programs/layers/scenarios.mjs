@@ -31,7 +31,11 @@ export const updates = shop('updates', 'count visit', {
   faults: production(),
   properties: [lostUpdates(), ...healthy({ leaks: false })],
 });
-export const errors = shop('errors', 'price rename look', {
+export const errors = shop('errors', 'price owner seller rename look', {
+  durationMs: 8_000,
+  properties: healthy({ leaks: false }),
+});
+export const labels = shop('labels', 'label look', {
   durationMs: 8_000,
   properties: healthy({ leaks: false }),
 });

@@ -54,8 +54,23 @@ export const look = (name) =>
   ]);
 
 export async function price(name) {
-  return (await send('GET', `price:${name}`)).trim(); // price
+  const text = await send('GET', `price:${name}`);
+  return text.trim(); // price
 }
+
+export async function label(name) {
+  const [title, unit] = await send('MGET', `title:${name}`, `unit:${name}`);
+  if (name.at(-1) % 2 === 0) return title.trim(); // title
+  return unit.trim(); // unit
+}
+
+function required(value) {
+  if (value === null) throw new Error('A value is missing.'); // required
+  return value;
+}
+
+export const owner = async (name) => required(await send('GET', `owner:${name}`));
+export const seller = async (name) => required(await send('GET', `seller:${name}`));
 
 export async function rename(name) {
   await send('GET', `name:${name}`);

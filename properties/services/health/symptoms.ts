@@ -1,0 +1,40 @@
+/**
+ * Tells two 5xx of one route apart, so that each gets a timeline. Only that has the line which threw. A
+ * symptom has no values, because each new one costs a run with stack traces.
+ */
+import type { ObservationOf } from '../../../core/observe.ts';
+import type { IndexedRequest, RequestIndex } from '../request-index.ts';
+
+export class Symptoms {
+  readonly #index: RequestIndex;
+  /** Both by the request of a client. */
+  readonly #lastSteps = new Map<string, string>();
+  readonly #printedAt = new Map<string, string>();
+
+  constructor(index: RequestIndex) {
+    this.#index = index;
+  }
+
+  taken({ request }: ObservationOf<'requestTaken'>): void {
+    const step = this.#index.get(request);
+    if (step?.parent == null || step.facts.isControl === true || step.facts.routine !== undefined) return;
+    const { name, touches = [] } = step.facts;
+    this.#lastSteps.set(idOfFirst(step), `${name} ${touches[0]?.name ?? ''}`);
+  }
+
+  printed({ cause, place, within }: ObservationOf<'errorPrinted'>): void {
+    const request = this.#index.get(cause);
+    // A gateway prints its own error after that of the service behind it.
+    if (request !== undefined && !this.#printedAt.has(idOfFirst(request)))
+      this.#printedAt.set(idOfFirst(request), place || within);
+  }
+
+  /** The last step for this request of a client, and the line of the first error that was printed for it. */
+  of(request: string): string {
+    return `${this.#lastSteps.get(request) ?? ''} ${this.#printedAt.get(request) ?? ''}`;
+  }
+}
+
+function idOfFirst({ parent, taken }: IndexedRequest): string {
+  return parent === null ? taken.request : idOfFirst(parent);
+}
