@@ -43,7 +43,7 @@ interface RaceWords {
   readonly isDriver: IsDriver;
 }
 
-const userWords = { one: 'by the same user', two: 'by another user', none: 'also anonymous' };
+const userWords = { one: 'by the same user', two: 'by another user', none: 'also without a login' };
 const NOWHERE: Deciding = { first: '', second: '', lines: [], way: [] };
 
 /** The same text for the findings of one mistake, within one version of the code. */
@@ -126,7 +126,10 @@ function stepsOfRace(first: OwnedStep, second: OwnedStep, deciding: Deciding): T
   const actor = second.owner === 'job' ? "A's job" : 'A';
   const isOne = first === second;
   return [
-    stepOf(`${actor} ${first.isLookup || isOne ? 'reads' : 'writes'}`, deciding.first, first),
+    {
+      ...stepOf(`${actor} ${first.isLookup || isOne ? 'reads' : 'writes'}`, deciding.first, first),
+      ...(deciding.check !== undefined && { inner: deciding.check }),
+    },
     stepOf(
       `B runs, then ${actor} ${isOne || isWrite(second) ? 'writes' : 'goes on'}`,
       deciding.second,

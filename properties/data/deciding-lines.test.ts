@@ -78,6 +78,21 @@ test.each([
   expect([first, second]).toEqual(lines);
 });
 
+test('a chain of calls also names the line of its check, but not a helper or a repository', () => {
+  const chain = (read: string) =>
+    decide(
+      `db.ts:3@2 ${read} write.ts:12@11 write.ts:11@10 api.ts:5@4`,
+      'db.ts:3@2 write.ts:30@29 write.ts:16@15 write.ts:15@10 api.ts:5@4',
+    );
+  expect(chain('write.ts:50@48 write.ts:42@40')).toMatchObject({
+    first: 'write.ts:12',
+    check: 'write.ts:50',
+    way: ['api.ts:5', 'write.ts:16'],
+  });
+  expect(chain('repo.ts:5@4').check).toBeUndefined();
+  expect(decide('api.ts:3@2 api.ts:8@7', 'api.ts:3@2 api.ts:9@7').check).toBeUndefined();
+});
+
 test('a line that only hands all requests to a package is no place, and more routes change no fingerprint', () => {
   const stacks = ['shop/buy.js:5@2 main.ts:3@1', 'shop/buy.js:8@2 main.ts:3@1'] as const;
   const withMore = decide(...stacks, '', [sent('other', 'shop/list.js:2@1 main.ts:3@1')]);

@@ -4,6 +4,8 @@
  */
 import type { CallStack } from '../../core/observe-requests.ts';
 import {
+  fileOf,
+  isCallbackOf,
   isOwn,
   isSameCall,
   isSameFunction,
@@ -17,6 +19,8 @@ export interface Deciding {
   /** The lines of the two steps, for a reader. Empty: unknown. */
   readonly first: string;
   readonly second: string;
+  /** If the first line only calls a function of its file, such as a check: the line there that sends the step. */
+  readonly check?: string | undefined;
   /** The line to point at, if that is none of the two. */
   readonly handler?: string;
   /** They tell this mistake from others. They depend on the two stacks alone, and not on other routes. */
@@ -32,9 +36,6 @@ interface Parting {
   /** False: the steps are of two functions, such as a middleware and a handler. */
   readonly isInOneFunction: boolean;
 }
-
-/** A call may span so many lines before its callback begins. */
-const CALLBACK_LINES_MAX = 2;
 
 /** @param handler the program's own function that has handled the request; empty: it has none */
 export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, handler = ''): Deciding {
@@ -52,9 +53,17 @@ export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, han
   // A user can change the call of `findOrCreate()`, but not the package.
   const caller = isInOneFunction && !frames.some(isOwn) ? callers.find(isOwn) : undefined;
   const lines = [...new Set([...frames, ...(caller === undefined ? [] : [caller])].map(({ line }) => line))];
-  return caller === undefined || plumbing.isEntry(caller)
-    ? { first: early.line, second: late.line, lines, way: wayTo(late, other) }
-    : { first: caller.line, second: caller.line, lines, way: wayTo(caller, one) };
+  if (caller !== undefined && !plumbing.isEntry(caller))
+    return { first: caller.line, second: caller.line, lines, way: wayTo(caller, one) };
+  const check = checkBelow(early, one, plumbing)?.line;
+  return { first: early.line, second: late.line, check, lines, way: wayTo(late, other) };
+}
+
+/** The innermost frame that a line reaches without leaving its file, and without passing plumbing. */
+function checkBelow(frame: Frame, stack: CallStack, plumbing: Plumbing): Frame | undefined {
+  const below = stack.slice(0, stack.indexOf(frame));
+  const end = below.findLastIndex((one) => fileOf(one) !== fileOf(frame) || plumbing.isWider(one, frame));
+  return below.slice(end + 1).find(({ line }) => line !== frame.line);
 }
 
 /** A driver calls a callback from the function that sent the earlier step, so it has that step's stack. */
@@ -137,18 +146,6 @@ function lineOfSide(side: CallStack, beside: CallStack, callers: CallStack): Fra
   return chosen;
 }
 
-/** Whether the function of a frame is written inside a call. */
-function isCallbackOf(call: Frame, frame: Frame): boolean {
-  const [, file, line] = /^(.*):(\d+):\d+$/.exec(frame.start) ?? [];
-  const linesApart = Number(line) - Number(call.line.slice(fileOf(call).length + 1));
-  return (
-    file === fileOf(call) &&
-    linesApart >= 0 &&
-    linesApart <= CALLBACK_LINES_MAX &&
-    !isSameFunction(call, frame)
-  );
-}
-
 /**
  * A store of sessions reads before the handler and writes after it, by itself. That is one mistake, whatever
  * the handler. Undefined: no package asks one store for both steps.
@@ -194,8 +191,4 @@ function withoutParting(first: Sent, second: Sent, plumbing: Plumbing): Deciding
 export function nearestCallersOf({ stack }: Sent, plumbing: Plumbing): readonly string[] {
   const own = stack.filter(isOwn).slice(0, 2);
   return (own.length > 0 ? own : [plumbing.askerOf(stack)]).flatMap((frame) => frame?.line ?? []);
-}
-
-function fileOf({ line }: Frame): string {
-  return line.slice(0, line.lastIndexOf(':'));
 }

@@ -16,6 +16,8 @@ export interface Sent {
 /** A line that so many shapes pass, and nearly all of the run, only hands the request over. */
 const ENTRY = { shapesLeast: 3, share: 0.8 };
 const WAY_MAX = 3;
+/** A call may span so many lines before its callback begins. */
+const CALLBACK_LINES_MAX = 2;
 
 export class Plumbing {
   readonly #shapesAt = new Map<string, Set<string>>();
@@ -46,6 +48,11 @@ export class Plumbing {
 
   isEntry(frame: Frame): boolean {
     return this.#countAt(frame) >= Math.max(ENTRY.shapesLeast, ENTRY.share * this.#shapes.size);
+  }
+
+  /** Whether statements of more shapes pass this frame than the other. */
+  isWider(frame: Frame, other: Frame): boolean {
+    return this.#countAt(frame) > this.#countAt(other);
   }
 
   /** Among equals, the outer package wins, because it called the other. Within it, the inner line does. */
@@ -81,6 +88,22 @@ export function isSameCall(frame: Frame, other: Frame | undefined): boolean {
   return frame.line === other?.line && frame.column === other.column;
 }
 
+/** Whether the function of a frame is written inside a call. */
+export function isCallbackOf(call: Frame, frame: Frame): boolean {
+  const [, file, line] = /^(.*):(\d+):\d+$/.exec(frame.start) ?? [];
+  const linesApart = Number(line) - Number(call.line.slice(fileOf(call).length + 1));
+  return (
+    file === fileOf(call) &&
+    linesApart >= 0 &&
+    linesApart <= CALLBACK_LINES_MAX &&
+    !isSameFunction(call, frame)
+  );
+}
+
+export function fileOf({ line }: Frame): string {
+  return line.slice(0, line.lastIndexOf(':'));
+}
+
 /** The lines from the handler of the route to this frame: the handler, the frame's caller, and the frame. */
 export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
   const outward = stack.slice(stack.indexOf(frame));
@@ -97,7 +120,8 @@ export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
   const tells = handled.some(isOwn)
     ? isOwn
     : ({ owner }: Frame): boolean => owner === frame.owner || (end >= 0 && !below.includes(owner));
-  const telling = handled.filter((one) => one === frame || tells(one));
+  // The line that takes a callback says nothing beside the callback's own line.
+  const telling = handled.filter((one, i) => i === 0 || (tells(one) && !isCallbackOf(one, handled[i - 1]!)));
   const lines = [...new Set(telling.map(({ line }) => line))].reverse();
   return lines.length <= WAY_MAX ? lines : [...lines.slice(0, 1), ...lines.slice(1 - WAY_MAX)];
 }

@@ -16,6 +16,8 @@ export interface TrialReport {
     readonly what: string;
     /** Empty: unknown. */
     readonly place: string;
+    /** The line that `place` leads to in its file, if that sends the step. */
+    readonly inner?: string | undefined;
     readonly isInPackage: boolean;
     readonly text: string;
   }[];
@@ -41,8 +43,8 @@ export function shortLinesOf({ requests, steps, way, runs, rows, notes }: TrialR
   const shown = rows.slice(0, ROWS_MAX);
   return [
     ...heads.map((head, i) => `${head}${cutApart(texts, LINE_MAX - head.length)[i]}`),
-    ...steps.map(({ what, place, isInPackage, text }) => {
-      const start = stepHead(what, isInPackage ? shortPlace(place) : place);
+    ...steps.map(({ what, place, inner, isInPackage, text }) => {
+      const start = stepHead(what, withInner(isInPackage ? shortPlace(place) : place, inner));
       return start + cut(text, Math.max(LINE_MAX - start.length, STATEMENT_LEAST));
     }),
     ...wayLines(way.map(shortPlace)),
@@ -63,7 +65,7 @@ export function wholeLinesOf({ requests, steps, way, runs, rows, notes }: TrialR
       headOf(request) + inOneLine(request.text),
       ...(request.response === undefined ? [] : [`  → ${inOneLine(request.response)}`]),
     ]),
-    ...steps.map(({ what, place, text }) => stepHead(what, place) + inOneLine(text)),
+    ...steps.map(({ what, place, inner, text }) => stepHead(what, withInner(place, inner)) + inOneLine(text)),
     ...wayLines(way),
     ...tableOf(
       ['', ...runs],
@@ -81,6 +83,11 @@ export function wholeLinesOf({ requests, steps, way, runs, rows, notes }: TrialR
 
 export function wayLines(way: readonly string[]): readonly string[] {
   return way.length < 2 ? [] : [`From the handler: ${way.join(' → ')}`];
+}
+
+/** `orders.ts:11 → line 40` */
+export function withInner(place: string, inner: string | undefined): string {
+  return inner === undefined ? place : `${place} → line ${inner.slice(inner.lastIndexOf(':') + 1)}`;
 }
 
 function headOf({ name, remark }: TrialReport['requests'][number]): string {

@@ -54,8 +54,9 @@ function inPackages(run: Told): Told {
 
 /** The places that the finding itself names, or else the steps of its timeline. */
 export function placesWithoutMistake(run: Told): readonly string[] {
-  const { place = '', earlierPlace = '' } = run.finding;
-  const lines = [place, earlierPlace, thrownAt(run.finding)[0] ?? ''].filter((one) => /:\d+$/.test(one));
+  const { place = '', earlierPlace = '', trial } = run.finding;
+  const more = trial?.steps[0]?.inner ?? thrownAt(run.finding)[0] ?? '';
+  const lines = [place, earlierPlace, more].filter((one) => /:\d+$/.test(one));
   if (lines.length > 0) return [...new Set(lines)];
   return place === '' ? [...new Set(placesInTimeline(run))] : [place];
 }

@@ -1,5 +1,5 @@
 /** A finding of `atomicCalls()`: its requests side by side, its lines of code, and the fields that differ. */
-import type { TrialReport } from '../../../properties/data/trial-report.ts';
+import { withInner, type TrialReport } from '../../../properties/data/trial-report.ts';
 import { cut } from '../../words/visible-text.ts';
 import type { CodeExcerpt, PageTrial } from '../run-page.ts';
 import { html, type Html } from './html.ts';
@@ -29,8 +29,8 @@ function requestHtml(
   { name, remark, text, response }: TrialReport['requests'][number],
   steps: TrialReport['steps'] | null,
 ): Html {
-  const stepHtml = ({ what, place, text: statement }: TrialReport['steps'][number]): Html =>
-    html`<p>${what}${place === '' ? null : html` at <code>${place}</code>`}</p>
+  const stepHtml = ({ what, place, inner, text: statement }: TrialReport['steps'][number]): Html =>
+    html`<p>${what}${place === '' ? null : html` at <code>${withInner(place, inner)}</code>`}</p>
       <pre>${cut(statement, textMax)}</pre>`;
   return html`<div class="request">
     <h2>Request ${name}${remark === '' ? '' : `, ${remark}`}</h2>

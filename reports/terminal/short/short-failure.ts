@@ -16,7 +16,6 @@ const linesMax = 30;
 /** With the heading, the cause ends within the first ten lines. */
 const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
-const markedMax = 2;
 const waitsMax = 3;
 const stepLinesMax = 3;
 const detailsMax = 12;
@@ -39,9 +38,10 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
 
 /** The lines to change, and the way to them if the details do not have it. */
 export function formatCode(run: ExplainedViolation, sources: Sources, most: number, style: Style): string[] {
+  const markedMax = run.finding.trial !== undefined && most > frameLinesMax ? 3 : 2;
   const way = run.finding.trial === undefined ? wayLines(mistakeOf(run)?.way ?? []) : [];
   return [
-    ...formatCodeFrame(markedPlaces(run, sources), sources, most, style),
+    ...formatCodeFrame(markedPlaces(run, sources).slice(0, markedMax), sources, most, style),
     ...way.flatMap((line) => paragraph('  ', line, 2)),
   ];
 }
@@ -77,7 +77,7 @@ function markedPlaces(run: ExplainedViolation, sources: Sources): readonly strin
       : placesOf(run)
           .map((place) => sources.findAnywhere(place))
           .filter(hasLine);
-  return [...new Set(found.map((one) => `${one!.file}:${one!.line!}`))].slice(0, markedMax);
+  return [...new Set(found.map((one) => `${one!.file}:${one!.line!}`))];
 }
 
 function pendingLines(run: ExplainedViolation, sources: Sources): readonly string[] {

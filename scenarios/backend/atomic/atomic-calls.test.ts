@@ -77,7 +77,7 @@ test('a race at a limit is found, and its own plan shows it again', async () => 
   expect([findings[0]!.message, ...findings[0]!.details!].join('\n')).toMatchInlineSnapshot(`
     "Two requests POST /seat/* at once both get 200. Neither order of the two gives these responses.
     A: POST /seat/c1x9002
-    B, also anonymous, on another replica: POST /seat/c1x9003
+    B, also without a login, on another replica: POST /seat/c1x9003
     A reads at shop.mjs:7: SCARD seats
     B runs, then A writes at shop.mjs:8: SADD seats c1x9002
     From the handler: shop.mjs:32 → shop.mjs:8

@@ -69,6 +69,8 @@ export class RunRecorder {
   wantsStacks = true;
   /** @internal */
   skipsLines = false;
+  /** From now on it only keeps who has asked for the requests that it has. @internal */
+  isClosed = false;
   /** Follows the source map of a line. @internal */
   inSource: ((place: string) => string) | undefined;
   readonly #hosts: number;
@@ -127,6 +129,11 @@ export class RunRecorder {
 
   /** Serves as the `observe` option of a world. */
   observe(observation: Observation, { seq, at, node, group }: Envelope): void {
+    if (this.isClosed) {
+      const step = this.#steps.seq.length - 1;
+      if (observation.kind === 'requestTraced') this.#observations.push({ step, group, observation });
+      return;
+    }
     if (worldWide.has(observation.kind)) {
       this.#observeWorld(observation, seq, at);
       return;
@@ -149,6 +156,7 @@ export class RunRecorder {
     copies,
     message,
   }: Omit<SentMessage, 'delayUs'> & Partial<SentMessage>): void {
+    if (this.isClosed) return;
     const { step, to: tos, number: numbers, copies: all, label: labels } = this.#messages;
     (this.#links[from * this.#hosts + to] ??= []).push(step.length);
     step.push(this.#stepOf(seq, at, from));
@@ -172,6 +180,7 @@ export class RunRecorder {
 
   /** Serves as the `onEvent` option of a world. */
   event({ seq, at, host, kind, text }: RecordedEvent, delivered: DeliveredMessage | null): void {
+    if (this.isClosed) return;
     this.#events = seq;
     this.#untilUs = at;
     const { seq: seqs, kind: kinds, message } = this.#steps;

@@ -23,6 +23,8 @@ import { programStory } from '../../../reports/story/programs/program-story.ts';
 
 /** Number of last events shown for each host involved. */
 const LAST_EVENTS = 6;
+/** The time that a timeline waits for the response to its last request. */
+const RESPONSE_US = 200_000;
 const ignore = (): void => {};
 /** Steps between two progress reports. */
 export const STEPS_PER_SIGN = 4_096;
@@ -89,6 +91,11 @@ export function whatLedTo(
     if (events % STEPS_PER_SIGN === 0) options.onProgress?.(nowUs);
   };
   while (!reached && world.step()) onStep(world);
+  // A driver with a pool or a queue shows who has asked only when it reads the response.
+  recorder.isClosed = true;
+  const endsAtWrite = finding.racing !== undefined || finding.trial !== undefined;
+  const respondedUs = world.nowUs + RESPONSE_US;
+  while (endsAtWrite && world.nowUs <= respondedUs && world.step()) onStep(world);
   // The story is built before the tracing ends, and needs the lines that threw.
   completeErrors();
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
