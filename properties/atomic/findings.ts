@@ -66,7 +66,7 @@ export function describeRace(
   { onTwo, users, queues, isDriver }: RaceWords,
 ): Described {
   const name = nameOfPair(a.route, b.route);
-  const steps = racingSteps(together, race.afterB, queues);
+  const steps = racingSteps(together, race.orders, queues);
   const deciding = steps === null ? NOWHERE : decidingOf(...steps, together.steps);
   const { first: readAt, second: writeAt, handler = handlerOf(together, deciding) } = deciding;
   const data = race.differing.length > 0 ? race.differing.map((row) => row.data) : writtenBy(steps?.[1]);

@@ -66,8 +66,8 @@ export interface Race {
   readonly differing: readonly Row[];
   /** Without rows: a sentence about the rows that refer to each other. */
   readonly links: readonly string[];
-  /** The run in which A follows B. */
-  readonly afterB: Outcome;
+  /** The runs in which B follows A, and A follows B. */
+  readonly orders: readonly [Outcome, Outcome];
   /** If only such data differs: the areas that some run has changed, and that no request reads. */
   readonly unread?: readonly string[];
 }
@@ -164,7 +164,7 @@ export function* judgeRace(
     }
     if (isExplained()) return null;
   }
-  const shown = { ...tableOf(comparison), afterB: serial[1] };
+  const shown = { ...tableOf(comparison), orders: serial };
   if (differences(fitting()).includes('unread')) {
     const areas = withAll(
       [],

@@ -6,7 +6,7 @@ import { racingSteps } from './racing-steps.ts';
 const read = (name: string, atUs: number, more: Partial<OwnedStep> = {}) =>
   step(0, name, [], atUs, { reads: ['db/users'], ...more });
 
-function decidingIn(before: OwnedStep[], afterB: OwnedStep[]) {
+function decidingIn(before: OwnedStep[], afterB: OwnedStep[], beforeB: OwnedStep[] = []) {
   const steps = [
     ...before,
     step(1, 'insert', ['db/users'], 10),
@@ -15,7 +15,9 @@ function decidingIn(before: OwnedStep[], afterB: OwnedStep[]) {
     step(0, 'insert', ['db/users'], 21),
   ];
   const together = { ...outcome([201, 201], [], steps), hit: before.at(-1)!, hitUntilUs: 15 };
-  return racingSteps(together, outcome([409, 201], [], afterB), [])?.map(({ name }) => name);
+  return racingSteps(together, [outcome([201, 409], [], beforeB), outcome([409, 201], [], afterB)], [])?.map(
+    ({ name }) => name,
+  );
 }
 
 test('the deciding read is the check that refuses A after B, and not a later one', () =>
@@ -30,3 +32,9 @@ test('if A goes the same way after B, the deciding read is the one with another 
   const reads = (balance: string) => [read('balance', 1, { rows: [{ balance }] }), read('name', 2)];
   expect(decidingIn(reads('5'), reads('4'))).toEqual(['balance', 'insert']);
 });
+
+test('a write that finds nothing decides, if it finds its row when A is the first', () =>
+  expect(decidingIn([read('check', 1)], [], [step(0, 'clean up', ['db/users'], 2)])).toEqual([
+    'check',
+    'clean up',
+  ]));

@@ -5,11 +5,11 @@ import { areasIn, isWrite, type Step } from './steps.ts';
 
 /**
  * The step of A whose result B has made stale, and the write of A that relied on it. Null: A was not held.
- * @param afterB the run in which A follows B
+ * @param orders the runs in which A is the first, and the second
  */
 export function racingSteps(
   together: Outcome,
-  afterB: Outcome,
+  orders: readonly [Outcome, Outcome],
   queues: readonly string[],
 ): readonly [OwnedStep, OwnedStep] | null {
   const { hit, hitUntilUs } = together;
@@ -28,15 +28,18 @@ export function racingSteps(
   const written = dataIn('commits');
   const used = [...dataIn('reads'), ...written];
   const stale = before.filter(({ reads, isLookup }) => isLookup && common(reads, written).length > 0);
-  const alone = afterB.steps.filter(({ owner }) => owner === hit.owner);
+  const [beforeB = [], afterB = []] = orders.map(({ steps }) =>
+    steps.filter(({ owner }) => owner === hit.owner),
+  );
   const first =
-    decidingRead(stale, own, alone) ??
+    decidingRead(stale, own, afterB) ??
     before.findLast(({ reads, writes }) => common([...reads, ...writes], used).length > 0) ??
     hit;
   const committed = before.findLastIndex(({ commits }) => commits.length > 0);
   const unseen = own.slice(Math.max(own.indexOf(first), committed) + 1);
-  // A clean-up that finds nothing to remove has not relied on the read.
-  const writing = unseen.filter(isWrite).toSorted((a, b) => Number(b.hasResult) - Number(a.hasResult));
+  // A clean-up finds nothing anyway. But a write that finds nothing because of B has relied on the read.
+  const matters = (step: Step): boolean => step.hasResult || twinOf(step, own, beforeB)?.hasResult === true;
+  const writing = unseen.filter(isWrite).toSorted((a, b) => Number(matters(b)) - Number(matters(a)));
   const writesTo = (areas: readonly string[]): OwnedStep | undefined =>
     writing.find(({ writes }) => common(writes, areas).length > 0);
   return [first, writesTo(first.reads) ?? writesTo(used) ?? writing[0] ?? after[0] ?? hit];
@@ -45,18 +48,20 @@ export function racingSteps(
 /**
  * A check turns A away when it follows B, so later reads are not made there. Among the others, a read with
  * another result has missed what B wrote.
- * @param alone the steps of A after B
  */
 function decidingRead(
   stale: readonly OwnedStep[],
   own: readonly Step[],
-  alone: readonly Step[],
+  afterB: readonly Step[],
 ): OwnedStep | undefined {
-  const twinOf = (step: Step): Step | undefined =>
-    alone.filter(({ name }) => name === step.name)[nameIn(own, step).nth - 1];
-  const made = stale.filter((step) => twinOf(step) !== undefined);
-  const changed = made.filter((step) => gistOf(step) !== gistOf(twinOf(step)));
+  const made = stale.filter((step) => twinOf(step, own, afterB) !== undefined);
+  const changed = made.filter((step) => gistOf(step) !== gistOf(twinOf(step, own, afterB)));
   return changed.at(-1) ?? made.at(-1) ?? stale.at(-1);
+}
+
+/** The same step of A in another run. */
+function twinOf(step: Step, own: readonly Step[], other: readonly Step[]): Step | undefined {
+  return other.filter(({ name }) => name === step.name)[nameIn(own, step).nth - 1];
 }
 
 function gistOf(step: Step | undefined): string {

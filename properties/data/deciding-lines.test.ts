@@ -49,6 +49,12 @@ test.each([
     ['api.ts:8', 'api.ts:10'],
   ],
   [
+    'a repository that opens a transaction of its own',
+    'orm/run.js:4@1 repo.ts:5@4 api.ts:8@7',
+    'orm/run.js:4@1 repo.ts:20@12 db.ts:17@17@9 orm/tx.js:3@2 db.ts:17@15 repo.ts:12@11 api.ts:9@7',
+    ['api.ts:8', 'api.ts:9'],
+  ],
+  [
     'a middleware that reads, and the handler after its next()',
     'pg/pool.js:4@1 shop/load.js:5@4 shop/chain.js:3@2',
     'pg/pool.js:4@1 shop/pay.js:20@19 shop/chain.js:3@2 shop/load.js:6@4 shop/chain.js:3@2',

@@ -19,7 +19,7 @@ export interface Deciding {
   /** The lines of the two steps, for a reader. Empty: unknown. */
   readonly first: string;
   readonly second: string;
-  /** If the first line only calls a function of its file, such as a check: the line there that sends the step. */
+  /** The first line may only call a check in its file. This is the line there that sends the step. */
   readonly check?: string | undefined;
   /** The line to point at, if that is none of the two. */
   readonly handler?: string;
@@ -124,22 +124,23 @@ function belowDispatch(one: CallStack, other: CallStack): readonly [CallStack, C
  * the next middleware.
  */
 function lineOfSide(side: CallStack, beside: CallStack, callers: CallStack): Frame | undefined {
-  const inward = side.toReversed();
-  let [chosen] = inward;
+  const [outermost, ...inward] = side.toReversed();
+  if (outermost === undefined) return undefined;
+  let chosen = outermost;
   let isAfterRouter = false;
-  for (const [i, frame] of inward.entries()) {
-    const caller = inward[i - 1];
-    if (chosen === undefined || caller === undefined) continue;
+  for (const frame of inward) {
     const isAmong = (frames: CallStack): boolean => frames.some((one) => isSameFunction(frame, one));
+    // A function that the other step passes, too, is plumbing.
     if (isAmong(beside.slice(0, -1))) continue;
+    // Only a router is both above and below the function in which the stacks part.
     if (isAmong(callers)) {
       isAfterRouter = true;
       continue;
     }
-    const comesBack =
-      (isOwn(frame) || frame.owner === chosen.owner) && (isAfterRouter || caller.owner !== frame.owner);
-    const isNext = isAfterRouter && !isOwn(chosen) && !callers.some(({ owner }) => owner === frame.owner);
-    if (!comesBack && !isNext && !isCallbackOf(chosen, frame)) continue;
+    const isOwnAfterPackage = isOwn(frame) && !isOwn(chosen);
+    const isOfNewPackage = !isOwn(chosen) && !callers.some(({ owner }) => owner === frame.owner);
+    const isNextMiddleware = isAfterRouter && (frame.owner === chosen.owner || isOfNewPackage);
+    if (!isOwnAfterPackage && !isNextMiddleware && !isCallbackOf(chosen, frame)) continue;
     chosen = frame;
     isAfterRouter = false;
   }

@@ -28,7 +28,7 @@ export function formatCodeFrame(
   return byFile.flatMap(([file, own]) => {
     const marked = [...new Set(own.map(({ line }) => line!))];
     const first = Math.min(...marked);
-    const around = [first + 1, first - 1, ...marked.map((line) => line + 1)];
+    const around = [first + 1, first - 1, ...[1, -1, -2].flatMap((by) => marked.map((line) => line + by))];
     const shown = [...new Set([...marked, ...around])]
       .map((line) => ({ line, text: sources.textAt(`${file}:${line}`)?.replaceAll('\t', '  ') ?? '' }))
       .filter(({ text }) => text.trim() !== '')
@@ -36,11 +36,15 @@ export function formatCodeFrame(
       .sort((a, b) => a.line - b.line);
     const indent = Math.min(...shown.map(({ text }) => text.search(/\S/)));
     const digits = String(shown.at(-1)?.line).length;
-    const lines = shown.map(({ line, text }) => {
+    const gaps = shown.filter(({ line }, i) => line > (shown[i - 1]?.line ?? line) + 2);
+    const marksGaps = shown.length + gaps.length <= share;
+    const lines = shown.flatMap((one) => {
+      const { line, text } = one;
+      const gap = marksGaps && gaps.includes(one) ? [`    ${style.faint('⋮'.padStart(digits))}`] : [];
       const code = clipped(
         `${String(line).padStart(digits)} | ${visible(text.slice(indent, indent + width))}`,
       );
-      return marked.includes(line) ? `  ${style.bad('>')} ${code}` : `    ${style.faint(code)}`;
+      return [...gap, marked.includes(line) ? `  ${style.bad('>')} ${code}` : `    ${style.faint(code)}`];
     });
     return lines.length === 0 ? [] : [`  ${file}:${marked[0]!}`, ...lines];
   });

@@ -29,11 +29,9 @@ function run(
   ops: readonly object[],
   faults: ExactRun['faults'] = [],
   dump: number[] = [],
+  files: Record<string, string> = { 'client.mjs': client },
 ) {
-  const process = services(
-    { mongo: mongodb() },
-    { client: './client.mjs', from: projectWith({ 'client.mjs': client }) },
-  );
+  const process = services({ mongo: mongodb() }, { client: './client.mjs', from: projectWith(files) });
   const operations = ops.map((op, i) => ({ atMs: 100 + 250 * i, client: `client-${1 + (i % 2)}`, op }));
   const site = scenario({ name: 'site', clients: 2, process, properties });
   return inMacrotask(() =>
@@ -65,6 +63,16 @@ test.each([
 ])('lostUpdates() accuses only a blind write: %j, %j', async (filter, update, messages) => {
   const ops = [{ f: 'visit' }, { f: 'change', filter, update }, { f: 'visit' }];
   expect((await run([lostUpdates()], ops)).findings.map(({ message }) => message)).toEqual(messages);
+});
+
+test('a lost update in a package has its lines, although the driver has not read the last response', async () => {
+  const files = {
+    'client.mjs': "export * from './lib/node_modules/site/index.mjs';",
+    'lib/node_modules/site/index.mjs': client,
+  };
+  const ops = [{ f: 'visit' }, { f: 'change', filter: {}, update: { $set: { n: 7 } } }, { f: 'visit' }];
+  const { story = [] } = await run([lostUpdates()], ops, [], [], files);
+  expect(story.at(-1)?.mistake?.places).toEqual(['site/index.mjs:9', 'site/index.mjs:7']);
 });
 
 test('lostUpdates() sees the writes of $merge', async () => {

@@ -22,7 +22,7 @@ import { SourceFiles } from '../../engine/sources/source-files.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { findingNumbered } from './numbers.ts';
 
-const codeLinesMax = 12;
+const codeLinesMax = 16;
 const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };
 
 export async function show(args: ArgumentsOf<'show'>): Promise<number> {
