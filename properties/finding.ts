@@ -101,7 +101,7 @@ export interface Violation {
   readonly subject?: string;
   /** The line of the program that a report should point at: `shop.ts:14`. @internal */
   readonly place?: string;
-  /** The line that came before `place`, such as the read before a write. @internal */
+  /** The line that came before `place`, such as a read or a caller. @internal */
   readonly earlierPlace?: string;
   /** When it fails, in a sentence. Only for a check that has measured that by runs of its own. @internal */
   readonly cause?: string;
@@ -122,6 +122,8 @@ export interface Violation {
   readonly isMinor?: boolean;
   /** Tells findings of one topic apart, such as by their route. The same in every seed. @internal */
   readonly variant?: string;
+  /** Other errors of its route may have the same `variant`, as the log has no stack of it. @internal */
+  readonly hasNoStack?: boolean;
   /** The table or the kind of key. One line that writes two of them has two findings. @internal */
   readonly data?: string;
 }

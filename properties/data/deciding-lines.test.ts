@@ -128,6 +128,20 @@ test('the way has the handler, the caller and the line, and no router', () => {
   ]);
 });
 
+test('a wrapper that calls each handler is no part of the way', () => {
+  const other = sent('other', 'list.ts:3@2 wrap.ts:9@8');
+  expect(
+    decide('buy.ts:5@4 api.ts:7@6 wrap.ts:9@8', 'buy.ts:8@4 api.ts:7@6 wrap.ts:9@8', '', [other]).way,
+  ).toEqual(['api.ts:7', 'buy.ts:8']);
+});
+
+test('a line that may be a helper comes with its caller, unless that is known to be wider', () => {
+  const linesIn = (...all: Sent[]) => new Plumbing(all).askingLinesOf(all[0]!.stack);
+  const insert = sent('insert', 'pg/pool.js:4@1 repo.ts:5@4 api.ts:7@6');
+  expect(linesIn(insert)).toEqual(['repo.ts:5', 'api.ts:7']);
+  expect(linesIn(insert, sent('select', 'pg/pool.js:4@1 repo.ts:3@2 api.ts:7@6'))).toEqual(['repo.ts:5']);
+});
+
 test('a line that statements of several shapes pass is plumbing, also in the own files', () => {
   const all = ['5', '9'].map((line) => sent(line, `pg/pool.js:4@1 db.ts:3@2 repo.ts:${line}@4 api.ts:7@6`));
   expect(all.map(({ stack }) => new Plumbing(all).askerOf(stack)?.line)).toEqual(['repo.ts:5', 'repo.ts:9']);

@@ -54,9 +54,9 @@ export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, han
   const caller = isInOneFunction && !frames.some(isOwn) ? callers.find(isOwn) : undefined;
   const lines = [...new Set([...frames, ...(caller === undefined ? [] : [caller])].map(({ line }) => line))];
   if (caller !== undefined && !plumbing.isEntry(caller))
-    return { first: caller.line, second: caller.line, lines, way: wayTo(caller, one) };
+    return { first: caller.line, second: caller.line, lines, way: wayTo(caller, one, plumbing) };
   const check = checkBelow(early, one, plumbing)?.line;
-  return { first: early.line, second: late.line, check, lines, way: wayTo(late, other) };
+  return { first: early.line, second: late.line, check, lines, way: wayTo(late, other, plumbing) };
 }
 
 /** The innermost frame that a line reaches without leaving its file, and without passing plumbing. */
@@ -184,7 +184,7 @@ function withoutParting(first: Sent, second: Sent, plumbing: Plumbing): Deciding
     first: early?.line ?? '',
     second: late?.line ?? '',
     lines: [...new Set(lines)],
-    way: late === undefined ? [] : wayTo(late, second.stack),
+    way: late === undefined ? [] : wayTo(late, second.stack, plumbing),
   };
 }
 

@@ -22,6 +22,8 @@ const CALLBACK_LINES_MAX = 2;
 export class Plumbing {
   readonly #shapesAt = new Map<string, Set<string>>();
   readonly #shapes = new Set<string>();
+  /** For each call, the functions that it has led to. */
+  readonly #calleesAt = new Map<string, Set<string>>();
 
   /** @param all the evidence */
   constructor(all: Iterable<Sent>) {
@@ -29,8 +31,10 @@ export class Plumbing {
       if (stack.length === 0 || facts.routine !== undefined) continue;
       const shape = coarseShapeOf(facts);
       this.#shapes.add(shape);
-      for (const { line } of stack)
-        this.#shapesAt.set(line, (this.#shapesAt.get(line) ?? new Set()).add(shape));
+      for (const [i, frame] of stack.entries()) {
+        addTo(this.#shapesAt, frame.line, shape);
+        if (i > 0) addTo(this.#calleesAt, callOf(frame), stack[i - 1]!.start);
+      }
     }
   }
 
@@ -44,6 +48,21 @@ export class Plumbing {
     const isToldApart = new Set(stack.map((frame) => this.#countAt(frame))).size > 1;
     const any = isToldApart ? this.#mostSpecific(stack) : undefined;
     return own === undefined || (any !== undefined && this.#countAt(any) < this.#countAt(own)) ? any : own;
+  }
+
+  /** The asker's line. If that has sent the request itself, it may be a helper, so its caller follows. */
+  askingLinesOf(stack: CallStack): readonly string[] {
+    const asker = this.askerOf(stack);
+    if (asker === undefined) return [];
+    const [sender, ...callers] = stack.filter(isOwn);
+    const caller = callers.find(({ line }) => line !== asker.line);
+    const mayBeHelper = asker === sender && caller !== undefined && !this.isWider(caller, asker);
+    return mayBeHelper ? [asker.line, caller.line] : [asker.line];
+  }
+
+  /** Whether this call leads to several functions, as that of a wrapper around each handler does. */
+  isDispatch(frame: Frame): boolean {
+    return (this.#calleesAt.get(callOf(frame))?.size ?? 0) > 1;
   }
 
   isEntry(frame: Frame): boolean {
@@ -68,6 +87,14 @@ export class Plumbing {
   #countAt({ line }: Frame): number {
     return this.#shapesAt.get(line)?.size ?? 0;
   }
+}
+
+function addTo(sets: Map<string, Set<string>>, key: string, value: string): void {
+  sets.set(key, (sets.get(key) ?? new Set<string>()).add(value));
+}
+
+function callOf({ line, column }: Frame): string {
+  return `${line}:${column}`;
 }
 
 /** One line may update other columns for each caller, and is no plumbing for that. */
@@ -105,7 +132,7 @@ export function fileOf({ line }: Frame): string {
 }
 
 /** The lines from the handler of the route to this frame: the handler, the frame's caller, and the frame. */
-export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
+export function wayTo(frame: Frame, stack: CallStack, plumbing: Plumbing): readonly string[] {
   const outward = stack.slice(stack.indexOf(frame));
   // A router passes its own lines again for each middleware.
   const router = outward.find(
@@ -121,7 +148,9 @@ export function wayTo(frame: Frame, stack: CallStack): readonly string[] {
     ? isOwn
     : ({ owner }: Frame): boolean => owner === frame.owner || (end >= 0 && !below.includes(owner));
   // The line that takes a callback says nothing beside the callback's own line.
-  const telling = handled.filter((one, i) => i === 0 || (tells(one) && !isCallbackOf(one, handled[i - 1]!)));
+  const telling = handled.filter(
+    (one, i) => i === 0 || (tells(one) && !plumbing.isDispatch(one) && !isCallbackOf(one, handled[i - 1]!)),
+  );
   const lines = [...new Set(telling.map(({ line }) => line))].reverse();
   return lines.length <= WAY_MAX ? lines : [...lines.slice(0, 1), ...lines.slice(1 - WAY_MAX)];
 }

@@ -31,8 +31,8 @@ export function callLines(counts: Counts, { counters }: ScenarioTally): Lines {
       functions
         .filter(({ ok }) => ok === 0)
         .map(
-          ({ name, fail, info, open, error }) =>
-            `${name} ${fail + info + open === 0 ? 'was never called' : 'never succeeded'}, so what it does was not tested${error === undefined ? '' : `. It failed with ${error}`}`,
+          ({ name, error }) =>
+            `${name} never succeeded, so what it does was not tested${error === undefined ? '' : `. It failed with ${error}`}`,
         ),
     ),
     ...warnings(

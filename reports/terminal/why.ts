@@ -2,7 +2,7 @@
  * A violation told: the sentence, the observations that conflict, the faults in force, the story of what led
  * to it, and the command that runs it again.
  */
-import { wholeLinesOf } from '../../properties/data/trial-report.ts';
+import { wayLines, wholeLinesOf } from '../../properties/data/trial-report.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
@@ -88,7 +88,7 @@ export function formatBody(
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     finding.cause === undefined ? [] : hanging('  Cause: ', finding.cause),
-    code,
+    code.length > 0 ? code : placeLines(violation),
     // Details say what the evidence does, and more.
     finding.details === undefined || finding.details.length === 0
       ? finding.evidence.flatMap((e) => hanging(`    ${moment(e.at, e.node, violation)}  `, e.text))
@@ -100,6 +100,16 @@ export function formatBody(
     next,
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
+}
+
+/** A trial has these lines in its details. */
+function placeLines({ story }: ExplainedViolation): readonly string[] {
+  const { places = [], way = [] } = story?.at(-1)?.mistake ?? {};
+  if (places.length === 0) return [];
+  return [
+    ...hanging(label('place'), places.join(', ')),
+    ...wayLines(way).flatMap((line) => hanging(label(''), line)),
+  ];
 }
 
 /** The details of a trial begin with its short form. */

@@ -78,9 +78,7 @@ export function noErrors(options: Exceptions): Property {
             if (!isMild || isByDelays(call, trouble)) return weather.upset(call.toUs);
             context.fail({
               ...violationOf(context, call, trouble, weather),
-              ...(answer !== null && {
-                variant: `${answer.status} ${answer.shape} ${symptoms.of(answer.request)}`,
-              }),
+              ...(answer !== null && symptoms.of(answer)),
             });
           },
         },

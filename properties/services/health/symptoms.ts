@@ -3,7 +3,9 @@
  * symptom has no values, because each new one costs a run with stack traces.
  */
 import type { ObservationOf } from '../../../core/observe.ts';
+import type { Violation } from '../../finding.ts';
 import type { IndexedRequest, RequestIndex } from '../request-index.ts';
+import type { Answer } from './calls.ts';
 
 export class Symptoms {
   readonly #index: RequestIndex;
@@ -30,8 +32,12 @@ export class Symptoms {
   }
 
   /** The last step for this request of a client, and the line of the first error that was printed for it. */
-  of(request: string): string {
-    return `${this.#lastSteps.get(request) ?? ''} ${this.#printedAt.get(request) ?? ''}`;
+  of({ request, status, shape }: Answer): Pick<Violation, 'variant' | 'hasNoStack'> {
+    const printedAt = this.#printedAt.get(request) ?? '';
+    return {
+      variant: `${status} ${shape} ${this.#lastSteps.get(request) ?? ''} ${printedAt}`,
+      ...(printedAt === '' && { hasNoStack: true }),
+    };
   }
 }
 

@@ -107,12 +107,13 @@ function ofHang(record: RunRecord, ofCall: readonly Request[]): Lines | undefine
 }
 
 function ofStep(record: RunRecord, request: Request | undefined): Lines | undefined {
-  const asker = request && plumbingOf(record).askerOf(request.stack);
+  const plumbing = plumbingOf(record);
+  const asker = request && plumbing.askerOf(request.stack);
   if (request === undefined || asker === undefined) return undefined;
   return {
-    places: [asker.line],
-    lines: nearestCallersOf(request, plumbingOf(record)),
-    way: wayTo(asker, request.stack),
+    places: plumbing.askingLinesOf(request.stack),
+    lines: nearestCallersOf(request, plumbing),
+    way: wayTo(asker, request.stack, plumbing),
   };
 }
 

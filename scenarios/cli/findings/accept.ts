@@ -72,6 +72,12 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
     ...withoutRepro.map(
       ({ number }) => `The repro of finding ${number} is missing, so no run can call it gone.`,
     ),
+    ...findings
+      .filter(({ finding }) => finding.hasNoStack === true)
+      .map(
+        ({ number }) =>
+          `Finding ${number} may hide other errors of its route, because the log has no stack of it. Log such errors with their stack.`,
+      ),
     `Commit that file and the repros in ${knownFolder}/. From now on, run fails only for new findings.`,
   ]);
   return 0;

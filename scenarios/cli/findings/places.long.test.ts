@@ -21,8 +21,17 @@ test('two mistakes in one route are two entries, and the accepted one does not h
   const folder = folderWith({});
   const [first, second] = listed(folder, 'labels --seeds 1');
   expect([first, second].sort()).toEqual(['new title', 'new unit']);
-  stormglass(folder, 'accept 1');
+  expect(stormglass(folder, 'accept 1').out).not.toContain('may hide');
   expect(listed(folder, 'labels --seed 2')).toEqual([second, first!.replace('new', 'known')]);
+});
+
+test('accept says if a 500 may hide others, and a replay names its line', () => {
+  const folder = folderWith({});
+  expect(listed(folder, 'silent --seeds 1')).toEqual(['new price']);
+  expect(stormglass(folder, 'accept').out).toContain('Finding 1 may hide other errors of its route');
+  expect(stormglass(folder, 'replay stormglass-out/silent-1.json').out).toMatch(
+    /\n {2}place +\S*services\.mjs:\d+\n/,
+  );
 });
 
 test('a repeated charge is placed at the line that sent it', () =>

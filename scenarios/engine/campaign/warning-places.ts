@@ -15,15 +15,19 @@ export function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: numbe
   );
 }
 
-/** @param places one for each warning; empty: unknown */
+/** @param places for each warning its line, and perhaps the caller */
 export function addPlaces(
   tally: ScenarioTally,
   warnings: readonly SuspicionKind[],
-  places: readonly string[],
+  places: readonly (readonly string[])[],
 ): void {
   const kinds = warnings.map(kindOfSuspicion);
   tally.suspicions = tally.suspicions?.map((one) => {
-    const place = places[kinds.indexOf(kindOfSuspicion(one))] ?? '';
-    return place === '' ? one : { ...one, finding: { ...one.finding, place } };
+    const [place, earlierPlace] = places[kinds.indexOf(kindOfSuspicion(one))] ?? [];
+    const lines = {
+      ...(place !== undefined && { place }),
+      ...(earlierPlace !== undefined && { earlierPlace }),
+    };
+    return { ...one, finding: { ...one.finding, ...lines } };
   });
 }

@@ -182,7 +182,7 @@ export type Reply =
       readonly uncalled?: readonly string[] | undefined;
     }
   | { readonly type: 'last-seed'; readonly seed: number }
-  | { readonly type: 'warnings-placed'; readonly places: readonly string[] }
+  | { readonly type: 'warnings-placed'; readonly places: readonly (readonly string[])[] }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
   | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }

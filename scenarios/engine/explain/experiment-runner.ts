@@ -130,7 +130,11 @@ export class ExperimentRunner {
     const key = this.base.log.find(({ kind, strand }) => kind === 'call' && strand?.call === failing)?.strand
       ?.key;
     if (key === undefined) return true;
-    return log.some(({ kind, strand, isBad }) => kind === 'result' && strand?.key === key && isBad !== true);
+    const own = log.filter(({ strand }) => strand?.key === key);
+    // A 5xx during the start is no violation, but the call has failed all the same.
+    if (this.finding.rule === 'server-error' && own.some(({ request }) => (request?.status ?? 0) >= 500))
+      return false;
+    return own.some(({ kind, isBad }) => kind === 'result' && isBad !== true);
   }
 }
 

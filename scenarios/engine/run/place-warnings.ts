@@ -15,12 +15,12 @@ import { recorderOf } from './what-led-to.ts';
 const BEFORE_US = 3_000_000;
 const ignore = (): void => {};
 
-/** @returns for each, the line of the last request that proves it; empty: unknown */
+/** @returns for each, the lines of the last request that proves it; none: unknown */
 export function placeWarnings(
   scenario: Scenario,
   seed: number,
   warnings: readonly Finding[],
-): readonly string[] {
+): readonly (readonly string[])[] {
   const plan = scenario.plan(seed);
   const times = warnings.flatMap(requestsIn).map(({ at }) => at);
   const recorder = recorderOf(scenario, plan);
@@ -39,7 +39,7 @@ export function placeWarnings(
       ({ observation }) => sent.get(String(observation?.['request'])) ?? [],
     );
     const last = own.findLast(({ facts }) => facts.isControl !== true) ?? own.at(-1);
-    return plumbing.askerOf(last?.stack ?? [])?.line ?? '';
+    return plumbing.askingLinesOf(last?.stack ?? []);
   });
 }
 

@@ -11,18 +11,27 @@ const TIMEOUT_RULES = ['no-time-limit', 'after-silence'];
 export function askingLinesOf(
   record: RunRecord,
   finding: Finding | null,
-  { request, place }: Pick<Draft, 'request' | 'place'>,
+  { request, place, within }: Pick<Draft, 'request' | 'place' | 'within'>,
 ): Pick<Draft, 'place' | 'within'> {
   const stack = request?.stack ?? [];
-  const asker = plumbingOf(record).askerOf(stack);
+  const decidesAt = decidingLineOf(finding, request?.id);
+  const asker = stack.find(({ line }) => line === decidesAt) ?? plumbingOf(record).askerOf(stack);
   const innermost = stack.find(isOwn);
   const own =
     asker !== undefined && isOwn(asker) && !TIMEOUT_RULES.includes(finding?.rule ?? '') ? asker : innermost;
   const line = own?.line ?? (place === undefined ? undefined : inSource(record, place));
+  // The line of a driver says nothing beside the line that has asked it.
+  const inPackage = asker === undefined ? within : isOwn(asker) ? undefined : asker.line;
   return {
     ...(line !== undefined && { place: line }),
-    ...(asker !== undefined && !isOwn(asker) && { within: asker.line }),
+    ...(inPackage !== undefined && { within: inPackage }),
   };
+}
+
+/** The steps that decide a trial have the lines that its finding names. */
+function decidingLineOf(finding: Finding | null, request: string | undefined): string | undefined {
+  const at = finding?.evidence.findIndex(({ observation }) => observation?.['request'] === request) ?? -1;
+  return finding?.trial?.steps[at]?.place;
 }
 
 /** Follows the source map of a line, if it has one. */

@@ -52,8 +52,9 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
       const name = nameOf(record, entry, strand, polls);
       counts.set(name, (counts.get(name) ?? 0) + 1);
       const isStaleWrite = entry.request !== undefined && stale.has(entry.request.id);
+      const { within: _within, ...rest } = entry;
       return {
-        ...entry,
+        ...rest,
         // Ids and shapes keep the innermost line, because what counts as plumbing differs between runs.
         ...askingLinesOf(record, finding, entry),
         ...(isStaleWrite && { isStaleWrite }),

@@ -39,6 +39,13 @@ export const labels = shop('labels', 'label look', {
   durationMs: 8_000,
   properties: healthy({ leaks: false }),
 });
+// With this setting, Express logs no errors.
+export const silent = shop(
+  'silent',
+  'price look',
+  { durationMs: 8_000, properties: healthy({ leaks: false }) },
+  { shop: { run: './server.mjs', ready: true, env: { NODE_ENV: 'test' } } },
+);
 export const hangs = shop('hangs', 'forget', {
   durationMs: 2_000,
   clients: 1,
