@@ -277,8 +277,18 @@ export type ProgramObservation =
   | { kind: 'handlerWaits'; request: string; host: number; place: string; within: string }
   /** The program has begun to listen, for the first time since its start. */
   | { kind: 'listened' }
-  /** The program has printed an error. Its lines are those of the printed stack, or the one that printed. */
-  | { kind: 'errorPrinted'; text: string; cause: string; place: string; within: string }
+  /**
+   * The program has printed an error. Its lines are those of the printed stack, or the one that printed.
+   * `thrownAt`: the two innermost lines of the program's own in the printed stack.
+   */
+  | {
+      kind: 'errorPrinted';
+      text: string;
+      cause: string;
+      place: string;
+      within: string;
+      thrownAt?: readonly string[];
+    }
   /** A timer ran that belongs to a loop, which the program had started by itself at this line. */
   | { kind: 'loopRan'; place: string }
   /** The program has begun to connect to `peer`. The next note says that its end is closed. */

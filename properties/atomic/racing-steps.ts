@@ -5,7 +5,7 @@ import { areasIn, isWrite, type Step } from './steps.ts';
 
 /**
  * The step of A whose result B has made stale, and the write of A that relied on it. Null: A was not held.
- * @param orders the runs in which A is the first, and the second
+ * @param orders A then B, and B then A
  */
 export function racingSteps(
   together: Outcome,

@@ -19,7 +19,7 @@ export interface Deciding {
   /** The lines of the two steps, for a reader. Empty: unknown. */
   readonly first: string;
   readonly second: string;
-  /** The first line may only call a check in its file. This is the line there that sends the step. */
+  /** If the first line only calls a function of its file: the line there that sends the step. */
   readonly check?: string | undefined;
   /** The line to point at, if that is none of the two. */
   readonly handler?: string;
@@ -132,7 +132,7 @@ function lineOfSide(side: CallStack, beside: CallStack, callers: CallStack): Fra
     const isAmong = (frames: CallStack): boolean => frames.some((one) => isSameFunction(frame, one));
     // A function that the other step passes, too, is plumbing.
     if (isAmong(beside.slice(0, -1))) continue;
-    // Only a router is both above and below the function in which the stacks part.
+    // A router calls each middleware, so it is both above and below the function in which the stacks part.
     if (isAmong(callers)) {
       isAfterRouter = true;
       continue;

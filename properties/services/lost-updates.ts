@@ -62,7 +62,11 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
       const keys = new KeyUpdates();
       const rows = new RowUpdates();
       const index = RequestIndex.of(context);
-      const factsOf = (request: string): RequestFacts | null => index.get(request)?.facts ?? null;
+      const factsOf = (request: string): RequestFacts | null => {
+        const facts = index.get(request)?.facts;
+        // The use of a file has the id of the HTTP request that its program works on.
+        return facts === undefined || facts.kind === 'http' ? null : facts;
+      };
       const judge = (all: readonly LostUpdate[]): void => {
         const lost = all.filter((one) => !mayBeLost(one));
         const first = lost.find(

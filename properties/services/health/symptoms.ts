@@ -20,18 +20,19 @@ export class Symptoms {
   taken({ request }: ObservationOf<'requestTaken'>): void {
     const step = this.#index.get(request);
     if (step?.parent == null || step.facts.isControl === true || step.facts.routine !== undefined) return;
-    const { name, touches = [] } = step.facts;
-    this.#lastSteps.set(idOfFirst(step), `${name} ${touches[0]?.name ?? ''}`);
+    const { kind, name, shape, touches = [] } = step.facts;
+    this.#lastSteps.set(idOfFirst(step), kind === 'http' ? shape : `${name} ${touches[0]?.name ?? ''}`);
   }
 
-  printed({ cause, place, within }: ObservationOf<'errorPrinted'>): void {
+  printed({ cause, thrownAt = [], within }: ObservationOf<'errorPrinted'>): void {
     const request = this.#index.get(cause);
+    const lines = thrownAt.join(' ') || within;
     // A gateway prints its own error after that of the service behind it.
-    if (request !== undefined && !this.#printedAt.has(idOfFirst(request)))
-      this.#printedAt.set(idOfFirst(request), place || within);
+    if (request !== undefined && lines !== '' && !this.#printedAt.has(idOfFirst(request)))
+      this.#printedAt.set(idOfFirst(request), lines);
   }
 
-  /** The last step for this request of a client, and the line of the first error that was printed for it. */
+  /** The last step for this request of a client, and the lines of the first stack that was printed for it. */
   of({ request, status, shape }: Answer): Pick<Violation, 'variant' | 'hasNoStack'> {
     const printedAt = this.#printedAt.get(request) ?? '';
     return {

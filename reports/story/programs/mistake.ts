@@ -1,4 +1,5 @@
 /** Finds the lines to change, for the findings whose checks have seen no stack traces. */
+import type { ObservationOf } from '../../../core/observe.ts';
 import { decidingLines, nearestCallersOf } from '../../../properties/data/deciding-lines.ts';
 import { wayTo } from '../../../properties/data/plumbing.ts';
 import type { Finding } from '../../../properties/finding.ts';
@@ -58,8 +59,7 @@ function ofServerError(record: RunRecord, ofCall: readonly Request[]): Lines | u
   );
   const thrown = errorOf(record, origin);
   const isOfStep = last !== undefined && (last.answer === null || last.answerFacts?.error !== undefined);
-  if (thrown !== undefined && (!isOfStep || thrown.isOwn))
-    return { places: thrown.lines, lines: thrown.lines, way: [] };
+  if (thrown !== undefined && (!isOfStep || thrown.isOwn)) return thrown.found;
   // A stub has no lines, so the line that has asked it counts.
   return (
     ofStep(record, last) ??
@@ -69,29 +69,42 @@ function ofServerError(record: RunRecord, ofCall: readonly Request[]): Lines | u
 }
 
 interface Thrown {
-  /** The line that threw, and its caller if the mistake may be there. */
-  readonly lines: readonly string[];
+  readonly found: Lines;
   /** The engine threw it in the program's own code, so no failed step explains it. */
   readonly isOwn: boolean;
 }
 
-/** The last error of a request before its response. Without one, an error that it has printed. */
-function errorOf(record: RunRecord, { id, answered }: Request): Thrown | undefined {
+/** The last error of a request before its response. Without one, an error whose stack it has printed. */
+function errorOf(record: RunRecord, { id, answered, facts }: Request): Thrown | undefined {
   const isOfRequest = ({ cause, step }: { cause: string; step: number }): boolean =>
     cause === id && step <= answered;
   const seen = notedIn(record, 'errorSeen').filter(isOfRequest);
-  const since = seen.find(({ error }) => error === seen.at(-1)?.error)?.step;
-  // A handler of errors may have wrapped it in a new one. The first error of that event is the original.
-  const original = seen.find(({ step }) => step === since);
-  const handlers = seen.filter(({ error }) => error === original?.error);
+  const last = seen.find(({ error }) => error === seen.at(-1)?.error);
+  // A handler of errors may have wrapped the first error of its event in a new one.
+  const original = last && !isOfEngine(last) ? seen.find(({ step }) => step === last.step) : last;
   const printed = notedIn(record, 'errorPrinted').findLast(isOfRequest);
-  const { place = '', within = '' } = original?.thrown ?? printed ?? {};
-  const line = place || (handlers.find((one) => one.place !== '')?.place ?? within);
+  const [printedAt = '', printedCaller = ''] = printed?.thrownAt ?? [];
+  const {
+    place,
+    within,
+    caller = '',
+  } = original?.thrown ?? { place: printedAt, within: printed?.within ?? '', caller: printedCaller };
+  const reached = seen.find((one) => one.error === original?.error && one.place !== '')?.place;
+  const line = place || (reached ?? within);
   if (line === '') return undefined;
+  const isOwn = original !== undefined && isOfEngine(original);
+  const inSources = (...lines: string[]): readonly string[] =>
+    [...new Set(lines)].filter((one) => one !== '').map((one) => inSource(record, one));
   // A helper throws on purpose, or gets an error from a package, when its caller has made a mistake.
-  const isOwn = place !== '' && within === '' && original?.by !== 'throw';
-  const caller = isOwn ? '' : (original?.thrown.caller ?? '');
-  return { lines: [line, caller].filter((one) => one !== '').map((one) => inSource(record, one)), isOwn };
+  const places = inSources(line, isOwn ? '' : caller);
+  // The errors of many routes reach one handler of errors, or leave a package at one line.
+  const route = place === '' ? [facts.shape] : [];
+  const wrapped = original === last ? [] : inSources(last?.thrown.place ?? '');
+  return { found: { places, lines: [...places, ...wrapped, ...route], way: [] }, isOwn };
+}
+
+function isOfEngine({ by, thrown }: ObservationOf<'errorSeen'>): boolean {
+  return thrown.place !== '' && thrown.within === '' && by !== 'throw';
 }
 
 /** A handler that waits for no response has forgotten its own, or waits for something in its memory. */

@@ -5,6 +5,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { placesOf } from '../../../reports/result/places.ts';
 import { calls, lostUpdates, redis, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -70,8 +71,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(from, { recursive: true }));
 
-async function run(WAYS: string, isWatched = true) {
-  const world = scenario({
+function counters(WAYS: string, isWatched = true) {
+  return scenario({
     name: 'counters',
     clients: 3,
     durationMs: 400,
@@ -82,6 +83,10 @@ async function run(WAYS: string, isWatched = true) {
     workload: calls({ ask: {} }, { thinkMs: [1, 3] }),
     properties: isWatched ? [lostUpdates()] : [],
   });
+}
+
+async function run(WAYS: string, isWatched = true) {
+  const world = counters(WAYS, isWatched);
   const { findings, hash, counts } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
   expect(counts.operationsOk).toBeGreaterThan(0);
   return {
@@ -96,6 +101,11 @@ test('finds lost updates in Redis and in files', async () => {
   expect(found).toEqual(
     ['key', 'hash.n', 'unwatched', '/data/n/n.json.n'].map((key) => `lost-updates: ${key}`),
   );
+});
+
+test('a lost update of a file is placed in the service, and not at its client', async () => {
+  const { findings, story } = await inMacrotask(() => runSeed(counters('file'), 1));
+  expect(placesOf({ finding: findings[0]!, story, servers: 2 })[0]).toMatch(/counters\.ts:13$/);
 });
 
 test('accuses no guarded update, and changes nothing in the run', async () => {

@@ -73,7 +73,7 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
       ({ number }) => `The repro of finding ${number} is missing, so no run can call it gone.`,
     ),
     ...findings
-      .filter(({ finding }) => finding.hasNoStack === true)
+      .filter(({ kinds }) => kinds.some(({ told }) => told.finding.hasNoStack === true))
       .map(
         ({ number }) =>
           `Finding ${number} may hide other errors of its route, because the log has no stack of it. Log such errors with their stack.`,

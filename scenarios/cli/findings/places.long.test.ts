@@ -13,8 +13,8 @@ test('a 500 is placed at its throw or its failed statement, and each caller of a
   const places = listed(folder, 'errors --seeds 1').sort();
   expect(places).toEqual(['new price', 'new rename', 'new required', 'new required']);
   const shown = [1, 2, 3, 4].map((number) => stormglass(folder, `show ${number}`).out).join();
-  expect(shown).toMatch(/> \d+ \| export const owner =/);
-  expect(shown).toMatch(/> \d+ \| export const seller =/);
+  expect(shown).toMatch(/> \d+ \| .*required\(owner\)/);
+  expect(shown).toMatch(/> \d+ \| .*required\(seller\)/);
 });
 
 test('two mistakes in one route are two entries, and the accepted one does not hide the other', () => {
@@ -25,10 +25,10 @@ test('two mistakes in one route are two entries, and the accepted one does not h
   expect(listed(folder, 'labels --seed 2')).toEqual([second, first!.replace('new', 'known')]);
 });
 
-test('accept says if a 500 may hide others, and a replay names its line', () => {
+test('without stacks in the log, 500s have their lines, and accept says that they may hide others', () => {
   const folder = folderWith({});
-  expect(listed(folder, 'silent --seeds 1')).toEqual(['new price']);
-  expect(stormglass(folder, 'accept').out).toContain('Finding 1 may hide other errors of its route');
+  expect(listed(folder, 'silent --seeds 1').sort()).toEqual(['new price', 'new stock', 'new tax']);
+  expect(stormglass(folder, 'accept').out.match(/may hide other errors of its route/g)).toHaveLength(3);
   expect(stormglass(folder, 'replay stormglass-out/silent-1.json').out).toMatch(
     /\n {2}place +\S*services\.mjs:\d+\n/,
   );

@@ -132,8 +132,8 @@ export class ExperimentRunner {
     if (key === undefined) return true;
     const own = log.filter(({ strand }) => strand?.key === key);
     // A 5xx during the start is no violation, but the call has failed all the same.
-    if (this.finding.rule === 'server-error' && own.some(({ request }) => (request?.status ?? 0) >= 500))
-      return false;
+    const has5xx = own.some(({ request }) => request?.above.length === 0 && (request.status ?? 0) >= 500);
+    if (has5xx && this.finding.rule === 'server-error') return false;
     return own.some(({ kind, isBad }) => kind === 'result' && isBad !== true);
   }
 }

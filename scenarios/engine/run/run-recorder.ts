@@ -69,8 +69,6 @@ export class RunRecorder {
   wantsStacks = true;
   /** @internal */
   skipsLines = false;
-  /** From now on it only keeps who has asked for the requests that it has. @internal */
-  isClosed = false;
   /** Follows the source map of a line. @internal */
   inSource: ((place: string) => string) | undefined;
   readonly #hosts: number;
@@ -103,6 +101,8 @@ export class RunRecorder {
   #frequent = 0;
   #events = 0;
   #untilUs = 0;
+  /** Null until it is closed. */
+  #tracedLate: Set<string> | null = null;
 
   /**
    * @param hosts number of servers and clients
@@ -129,9 +129,11 @@ export class RunRecorder {
 
   /** Serves as the `observe` option of a world. */
   observe(observation: Observation, { seq, at, node, group }: Envelope): void {
-    if (this.isClosed) {
-      const step = this.#steps.seq.length - 1;
-      if (observation.kind === 'requestTraced') this.#observations.push({ step, group, observation });
+    if (this.#tracedLate !== null) {
+      const note = observation as KnownObservation;
+      if (note.kind !== 'requestTraced') return;
+      this.#tracedLate.add(note.request);
+      this.#observations.push({ step: this.#steps.seq.length - 1, group, observation });
       return;
     }
     if (worldWide.has(observation.kind)) {
@@ -156,7 +158,7 @@ export class RunRecorder {
     copies,
     message,
   }: Omit<SentMessage, 'delayUs'> & Partial<SentMessage>): void {
-    if (this.isClosed) return;
+    if (this.#tracedLate !== null) return;
     const { step, to: tos, number: numbers, copies: all, label: labels } = this.#messages;
     (this.#links[from * this.#hosts + to] ??= []).push(step.length);
     step.push(this.#stepOf(seq, at, from));
@@ -180,7 +182,7 @@ export class RunRecorder {
 
   /** Serves as the `onEvent` option of a world. */
   event({ seq, at, host, kind, text }: RecordedEvent, delivered: DeliveredMessage | null): void {
-    if (this.isClosed) return;
+    if (this.#tracedLate !== null) return;
     this.#events = seq;
     this.#untilUs = at;
     const { seq: seqs, kind: kinds, message } = this.#steps;
@@ -201,6 +203,14 @@ export class RunRecorder {
     if (first === undefined) return;
     if (this.#arrived.has(first)) this.#messages.label[place] = repeated;
     else this.#arrived.add(first);
+  }
+
+  /**
+   * From now on, it records only the stacks of requests that come late. @internal
+   * @returns those requests; the set grows
+   */
+  close(): ReadonlySet<string> {
+    return (this.#tracedLate ??= new Set());
   }
 
   /** @param run the hosts, or only the number of servers */

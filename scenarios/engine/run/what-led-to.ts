@@ -2,7 +2,7 @@
  * Finds what led to a violation by repeating the run with a recorder. Recording costs more than running, and
  * most runs hold.
  */
-import type { Finding } from '../../../properties/finding.ts';
+import { requestsIn, type Finding } from '../../../properties/finding.ts';
 import { callsOfStory, type StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
 import type { Story } from '../../../reports/story/step.ts';
 import { buildStory } from '../../../reports/story/story.ts';
@@ -24,7 +24,7 @@ import { programStory } from '../../../reports/story/programs/program-story.ts';
 /** Number of last events shown for each host involved. */
 const LAST_EVENTS = 6;
 /** The time that a timeline waits for the response to its last request. */
-const RESPONSE_US = 200_000;
+const RESPONSE_US = 2_000_000;
 const ignore = (): void => {};
 /** Steps between two progress reports. */
 export const STEPS_PER_SIGN = 4_096;
@@ -91,11 +91,11 @@ export function whatLedTo(
     if (events % STEPS_PER_SIGN === 0) options.onProgress?.(nowUs);
   };
   while (!reached && world.step()) onStep(world);
+  const traced = recorder.close();
+  const write = lastWriteOf(finding);
+  const givesUpUs = world.nowUs + RESPONSE_US;
   // A driver with a pool or a queue shows who has asked only when it reads the response.
-  recorder.isClosed = true;
-  const endsAtWrite = finding.racing !== undefined || finding.trial !== undefined;
-  const respondedUs = world.nowUs + RESPONSE_US;
-  while (endsAtWrite && world.nowUs <= respondedUs && world.step()) onStep(world);
+  while (write !== undefined && !traced.has(write) && world.nowUs <= givesUpUs && world.step()) onStep(world);
   // The story is built before the tracing ends, and needs the lines that threw.
   completeErrors();
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
@@ -116,6 +116,13 @@ export function whatLedTo(
     calls: log === null ? undefined : callsOfStory(record, log, finding),
     ...(isolation !== null && { isolation }),
   };
+}
+
+/** The request with which the timeline of a race or a half-done request ends. */
+function lastWriteOf(finding: Finding): string | undefined {
+  const last = requestsIn(finding).at(-1)?.observation?.['request'];
+  const endsAtWrite = finding.racing !== undefined || finding.trial !== undefined;
+  return endsAtWrite && typeof last === 'string' ? last : undefined;
 }
 
 /** When the finding happened. For a finding made after the run, that is its last evidence. */

@@ -26,6 +26,7 @@ export function notePrintedError(guest: Guest, printed: string): void {
     cause: currentRequest(guest),
     place: placeIn(thrown) || placeIn(frames),
     within: withinIn(thrown),
+    thrownAt: thrown.flatMap(({ owner, line }) => (owner === '' ? line : [])).slice(0, 2),
   });
 }
 

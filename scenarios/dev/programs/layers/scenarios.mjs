@@ -31,7 +31,7 @@ export const updates = shop('updates', 'count visit', {
   faults: production(),
   properties: [lostUpdates(), ...healthy({ leaks: false })],
 });
-export const errors = shop('errors', 'price owner seller rename look', {
+export const errors = shop('errors', 'price parties rename look', {
   durationMs: 8_000,
   properties: healthy({ leaks: false }),
 });
@@ -42,7 +42,7 @@ export const labels = shop('labels', 'label look', {
 // With this setting, Express logs no errors.
 export const silent = shop(
   'silent',
-  'price look',
+  'price stock tax look',
   { durationMs: 8_000, properties: healthy({ leaks: false }) },
   { shop: { run: './server.mjs', ready: true, env: { NODE_ENV: 'test' } } },
 );

@@ -60,6 +60,11 @@ export async function price(name) {
 
 export async function label(name) {
   const [title, unit] = await send('MGET', `title:${name}`, `unit:${name}`);
+  try {
+    JSON.parse(name);
+  } catch {
+    // This error is harmless.
+  }
   if (name.at(-1) % 2 === 0) return title.trim(); // title
   return unit.trim(); // unit
 }
@@ -69,8 +74,24 @@ function required(value) {
   return value;
 }
 
-export const owner = async (name) => required(await send('GET', `owner:${name}`));
-export const seller = async (name) => required(await send('GET', `seller:${name}`));
+export async function parties(name) {
+  const [owner, seller] = await send('MGET', `owner:${name}`, `seller:${name}`);
+  if (name.at(-1) % 2 === 0) return required(owner);
+  return required(seller);
+}
+
+function fail(message) {
+  console.error(`ERROR ${message}`);
+  return 500;
+}
+
+export async function stock(name) {
+  return (await send('GET', `stock:${name}`)) ?? fail('no stock'); // stock
+}
+
+export async function tax(name) {
+  return (await send('GET', `tax:${name}`)) ?? fail('no tax'); // tax
+}
 
 export async function rename(name) {
   await send('GET', `name:${name}`);
