@@ -15,13 +15,14 @@ export function askingLinesOf(
 ): Pick<Draft, 'place' | 'within'> {
   const stack = request?.stack ?? [];
   const decidesAt = decidingLineOf(finding, request?.id);
-  const asker = stack.find(({ line }) => line === decidesAt) ?? plumbingOf(record).askerOf(stack);
+  const plumbing = plumbingOf(record);
+  const asker = stack.find(({ line }) => line === decidesAt) ?? plumbing.askerOf(stack);
   const innermost = stack.find(isOwn);
   const own =
     asker !== undefined && isOwn(asker) && !TIMEOUT_RULES.includes(finding?.rule ?? '') ? asker : innermost;
   const line = own?.line ?? (place === undefined ? undefined : inSource(record, place));
-  // The line of a driver says nothing beside the line that has asked it.
-  const inPackage = asker === undefined ? within : isOwn(asker) ? undefined : asker.line;
+  const isPlumbing = stack.some((frame) => frame.line === within && plumbing.isWider(frame, asker ?? frame));
+  const inPackage = asker !== undefined && !isOwn(asker) ? asker.line : isPlumbing ? undefined : within;
   return {
     ...(line !== undefined && { place: line }),
     ...(inPackage !== undefined && { within: inPackage }),
