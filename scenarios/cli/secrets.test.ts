@@ -108,6 +108,9 @@ test('a repro with a mask in its plan replays the same run, and traces and dumps
   );
 });
 
+test('show masks them, also in the code and the whole timeline', () =>
+  expectMasked(stormglass('show 1'), 'a bug with ${PAY_KEY}'));
+
 test('expectHolds masks them', () => {
   expectMasked(runNode(folder, ['test.mjs']), 'a bug with ${PAY_KEY}');
 });

@@ -32,13 +32,9 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
   const lines = all.flatMap((one, i) => {
     const head = `${String(one.number).padStart(widths[0])}  ${wordOf(one).padEnd(7)}  ${places[i]!.padEnd(widths[1])}  `;
     const line = head + shortened(messages[i]!, lineMax - head.length - 2);
-    const callers = one.status === 'warning' ? [] : callersOf(one);
-    const more =
-      callers.length < 2
-        ? []
-        : [
-            `${' '.repeat(widths[0] + 13)}${oneLine(`reached by ${callers.join(', ')}`, lineMax - widths[0] - 13)}`,
-          ];
+    const more = remarksOn(one, places.indexOf(places[i]!) !== places.lastIndexOf(places[i]!)).map(
+      (text) => ' '.repeat(widths[0] + 13) + oneLine(text, lineMax - widths[0] - 13),
+    );
     if (one.status === 'known') return [style.faint(`· ${line}`)];
     return [`${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`, ...more];
   });
@@ -65,6 +61,17 @@ export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): stri
       .map(({ place, check, message }) => `${mark} ${oneLine(`${place || check}: ${message}`, lineMax - 2)}`);
     return lines.length === 0 ? [] : [heading, ...lines, ''];
   });
+}
+
+/** @param sharesPlace another entry has the same line, as for two callers of one helper */
+function remarksOn(listed: ListedFinding, sharesPlace: boolean): readonly string[] {
+  if (listed.status === 'warning') return [];
+  const callers = callersOf(listed);
+  const caller = listed.finding.rule === 'server-error' && sharesPlace ? listed.places[1] : undefined;
+  return [
+    ...(caller === undefined ? [] : [`called at ${formatPlace(caller)}`]),
+    ...(callers.length < 2 ? [] : [`reached by ${callers.join(', ')}`]),
+  ];
 }
 
 function countsOf(all: readonly ListedFinding[]): string {

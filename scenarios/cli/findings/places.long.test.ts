@@ -12,6 +12,7 @@ test('a 500 is placed at its throw or its failed statement, and each caller of a
   const folder = folderWith({});
   const places = listed(folder, 'errors --seeds 1').sort();
   expect(places).toEqual(['new price', 'new rename', 'new required', 'new required']);
+  expect(new Set(stormglass(folder, 'show').out.match(/called at \S+/g)).size).toBe(2);
   const shown = [1, 2, 3, 4].map((number) => stormglass(folder, `show ${number}`).out).join();
   expect(shown).toMatch(/> \d+ \| .*required\(owner\)/);
   expect(shown).toMatch(/> \d+ \| .*required\(seller\)/);
