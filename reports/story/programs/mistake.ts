@@ -20,7 +20,7 @@ export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | 
   );
   const found =
     rule === 'server-error'
-      ? ofServerError(record, ofCall)
+      ? ofServerError(record, ofCall, finding.topic ?? '')
       : rule === 'never-ends'
         ? ofHang(record, ofCall)
         : undefined;
@@ -49,15 +49,15 @@ function ofLostUpdate(record: RunRecord, racing: NonNullable<Finding['racing']>)
   return { places: [...new Set([handler ?? second, second, first])], lines, data: [data], way, caller };
 }
 
-/** A gateway only passes an error on, so the innermost one counts. */
-function ofServerError(record: RunRecord, ofCall: readonly Request[]): Lines | undefined {
+/** A gateway only passes an error on, so the innermost one counts. @param called the client's function */
+function ofServerError(record: RunRecord, ofCall: readonly Request[], called: string): Lines | undefined {
   const failed = ofCall.filter(({ status = 0 }) => status >= SERVER_ERROR);
   const origin = failed.find(({ id }) => !failed.some(({ cause }) => cause === id));
   if (origin === undefined) return undefined;
   const last = ofCall.findLast(
     ({ cause, facts, taken }) => cause === origin.id && taken <= origin.answered && facts.isControl !== true,
   );
-  const thrown = errorOf(record, origin);
+  const thrown = errorOf(record, origin, called);
   const isOfStep = last !== undefined && (last.answer === null || last.answerFacts?.error !== undefined);
   if (thrown !== undefined && (!isOfStep || thrown.isOwn)) return thrown.found;
   // A stub has no lines, so the line that has asked it counts.
@@ -75,7 +75,7 @@ interface Thrown {
 }
 
 /** The last error of a request before its response. Without one, an error whose stack it has printed. */
-function errorOf(record: RunRecord, { id, answered, facts }: Request): Thrown | undefined {
+function errorOf(record: RunRecord, { id, answered }: Request, called: string): Thrown | undefined {
   const isOfRequest = ({ cause, step }: { cause: string; step: number }): boolean =>
     cause === id && step <= answered;
   const seen = notedIn(record, 'errorSeen').filter(isOfRequest);
@@ -97,8 +97,9 @@ function errorOf(record: RunRecord, { id, answered, facts }: Request): Thrown | 
     [...new Set(lines)].filter((one) => one !== '').map((one) => inSource(record, one));
   // A helper throws on purpose, or gets an error from a package, when its caller has made a mistake.
   const places = inSources(line, isOwn ? '' : caller);
-  // The errors of many routes reach one handler of errors, or leave a package at one line.
-  const route = place === '' ? [facts.shape] : [];
+  // The errors of many routes reach one handler of errors, or leave a package at one line. A path may
+  // have values, so the function stands for its route.
+  const route = place === '' ? [called] : [];
   const wrapped = original === last ? [] : inSources(last?.thrown.place ?? '');
   return { found: { places, lines: [...places, ...wrapped, ...route], way: [] }, isOwn };
 }
