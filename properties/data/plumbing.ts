@@ -3,6 +3,7 @@
  * helper such as `query()`, and a router. Few pass the line that decides what is sent.
  */
 import type { CallStack, RequestFacts } from '../../core/observe-requests.ts';
+import { madeAt } from '../map-entries.ts';
 
 export type Frame = CallStack[number];
 
@@ -32,8 +33,8 @@ export class Plumbing {
       const shape = coarseShapeOf(facts);
       this.#shapes.add(shape);
       for (const [i, frame] of stack.entries()) {
-        addTo(this.#shapesAt, frame.line, shape);
-        if (i > 0) addTo(this.#calleesAt, callOf(frame), stack[i - 1]!.start);
+        madeAt(this.#shapesAt, frame.line, () => new Set()).add(shape);
+        if (i > 0) madeAt(this.#calleesAt, callOf(frame), () => new Set()).add(stack[i - 1]!.start);
       }
     }
   }
@@ -87,10 +88,6 @@ export class Plumbing {
   #countAt({ line }: Frame): number {
     return this.#shapesAt.get(line)?.size ?? 0;
   }
-}
-
-function addTo(sets: Map<string, Set<string>>, key: string, value: string): void {
-  sets.set(key, (sets.get(key) ?? new Set<string>()).add(value));
 }
 
 function callOf({ line, column }: Frame): string {

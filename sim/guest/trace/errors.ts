@@ -8,7 +8,7 @@ import type { Guest } from '../program/guest.ts';
 import { noteReturn } from './call-stacks.ts';
 import { noteHandler } from './handler-lines.ts';
 import type { Frame } from './lines.ts';
-import { currentStack, frameAt, placeIn, wholeStack, withinIn } from './lines.ts';
+import { currentStack, frameAt, ownLinesIn, placeIn, wholeStack, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
 import { askingStack, hasLines, note, toldCause } from './tracing.ts';
 
@@ -85,7 +85,7 @@ export function completeErrors(): void {
   for (const [error, { guest, thrown }] of known) {
     if (typeof error !== 'object' || error === null || isProxy(error)) continue;
     const frames = framesOf(guest, error);
-    const [place = '', caller = ''] = frames.flatMap(({ owner, line }) => (owner === '' ? line : []));
+    const [place = '', caller = ''] = ownLinesIn(frames);
     Object.assign(thrown, { place, within: withinIn(frames), caller });
   }
   known.clear();

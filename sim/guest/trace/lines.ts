@@ -148,6 +148,11 @@ export function placeIn(frames: readonly Frame[]): string {
   return frames.find(({ owner }) => owner === '')?.line ?? '';
 }
 
+/** The lines in the program's own files, the innermost first. */
+export function ownLinesIn(frames: readonly Frame[]): readonly string[] {
+  return frames.flatMap(({ owner, line }) => (owner === '' ? line : []));
+}
+
 /** The innermost line of the package that the program has called, or else of the one with the most frames. */
 export function withinIn(frames: readonly Frame[]): string {
   const own = frames.findIndex(({ owner }) => owner === '');

@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Guest } from '../program/guest.ts';
 import { framesInText } from './errors.ts';
-import { currentStack, placeIn, withinIn } from './lines.ts';
+import { currentStack, ownLinesIn, placeIn, withinIn } from './lines.ts';
 import { currentRequest, isBuiltIn, isTraced, note } from './tracing.ts';
 
 const TEXT_MAX = 200;
@@ -26,7 +26,7 @@ export function notePrintedError(guest: Guest, printed: string): void {
     cause: currentRequest(guest),
     place: placeIn(thrown) || placeIn(frames),
     within: withinIn(thrown),
-    thrownAt: thrown.flatMap(({ owner, line }) => (owner === '' ? line : [])).slice(0, 2),
+    thrownAt: ownLinesIn(thrown).slice(0, 2),
   });
 }
 
