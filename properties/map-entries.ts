@@ -1,6 +1,10 @@
 /** Entries of maps that are created when they are needed first. */
 
-export function madeAt<K, V>(map: Map<K, V>, key: K, make: () => V): V {
+export function madeAt<K, V>(
+  map: { get(key: K): V | undefined; has(key: K): boolean; set(key: K, value: V): unknown },
+  key: K,
+  make: () => V,
+): V {
   let value = map.get(key);
   if (value === undefined) map.set(key, (value = make()));
   return value;

@@ -33,6 +33,8 @@ export interface ServiceFacts {
   readonly graceMs?: number;
   /** The first file of a user's program, from the folder of its project: `src/shop.ts`. @internal */
   readonly entry?: string;
+  /** A job of the set-up runs this program until it listens. @internal */
+  readonly isInSetUp?: boolean;
 }
 
 /** The facts and tools for drawing the episodes of a fault class. */

@@ -26,6 +26,27 @@ export interface Traffic {
   readonly data: Uint8Array;
 }
 
+/** A timer that a program has set outside any request, or that repeats. */
+export interface OwnTimer {
+  readonly host: number;
+  /** The same for each round of a loop, on each replica, and in each world. */
+  readonly key: string;
+  /** The line that started its loop, and the caller of that line. */
+  readonly lines: readonly string[];
+  /** False: those are lines of a package. */
+  readonly hasOwnLine: boolean;
+  readonly ms: number;
+  readonly repeats: boolean;
+  /** Null: it will not come due again. */
+  leftMs(): number | null;
+}
+
+export interface TimerWatch {
+  set(timer: OwnTimer): void;
+  /** Called when it is due. @returns true if the script will call `resume` later, between two events */
+  holds(timer: OwnTimer, resume: () => void): boolean;
+}
+
 /** The script's side. The world and its programs call these members. */
 export interface Probe extends Detail {
   /** Called after each event, and at the times of `lookAt`. */
@@ -33,6 +54,9 @@ export interface Probe extends Detail {
   traffic(traffic: Traffic): void;
   /** Decides whether a stub refuses this request. In a steered world, stubs have no failures of their own. */
   stubFails(request: string): boolean;
+  /** These hosts start only when the script says so. */
+  readonly keptDown?: readonly number[];
+  readonly timers?: TimerWatch | undefined;
 }
 
 /** How much a told run notes right now. */
@@ -79,6 +103,36 @@ export class Steering {
   delay(connection: string, on: boolean): void {
     if (on) this.#unobserved.hold(connection, () => {});
     else this.#unobserved.release(connection);
+  }
+
+  /** Each message between two hosts takes this much longer. A negative time undoes that. */
+  slowNetwork(delayUs: number): void {
+    const { hosts, network } = this.#effects;
+    for (const from of hosts)
+      for (const to of hosts) if (from !== to) network.addWeather(from.id, to.id, { delayUs });
+  }
+
+  /** Moves all clocks forward. Each timer that is then overdue runs once. */
+  skipTime(us: number): void {
+    const { hosts, life } = this.#effects;
+    for (const { clock, timers } of hosts) {
+      clock.skip(us);
+      timers.aimAll(life.nowUs());
+    }
+  }
+
+  /** @param host one of `Probe.keptDown` */
+  start(host: number): void {
+    this.#effects.life.bringUp(this.#effects.host(host));
+  }
+
+  wallUs(host: number): number {
+    return this.#effects.host(host).clock.wallAt(this.#effects.life.nowUs());
+  }
+
+  /** The ports on which a host's programs listen. */
+  portsOf(host: number): readonly number[] {
+    return this.#effects.host(host).supervisor.listening();
   }
 
   /**

@@ -41,6 +41,8 @@ export interface Store {
   moveSequences?(first: number, apart: number): void;
   /** Its unique indexes. Listing does not change the run. There must be no obstacle. */
   uniqueKeys?(): readonly UniqueKey[];
+  /** The numbers by which it knows its connections, if a statement can store them. */
+  sessions?(): readonly number[];
 }
 
 /**
@@ -107,6 +109,7 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
     obstacle,
     isReplica: () => store.isReplica?.() ?? false,
     uniqueKeys: () => store.uniqueKeys?.() ?? [],
+    sessions: () => store.sessions?.() ?? [],
     moveSequences(first, apart) {
       refuse('changed', obstacle());
       store.moveSequences?.(first, apart);

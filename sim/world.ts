@@ -290,7 +290,7 @@ export class World {
     });
     this.steering =
       spec.probe === undefined ? null : new Steering(this.effects, this.scheduler, this.streams);
-    for (const host of this.hosts) this.bringUp(host);
+    for (const host of this.hosts) if (spec.probe?.keptDown?.includes(host.id) !== true) this.bringUp(host);
     this.episodes = new Episodes(
       plan,
       spec.faults,

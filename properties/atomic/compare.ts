@@ -2,13 +2,14 @@
 import { countAt } from '../map-entries.ts';
 import { isAmong } from './areas.ts';
 import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
-import type { Item } from './items.ts';
+import type { Field, Item } from './items.ts';
 import { isShortLived } from './items.ts';
 import type { Run, Runs } from './noise.ts';
 import type { Outcome, Side } from './outcome.ts';
 import { causedSteps, hasSucceeded } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import { areasIn, withAll } from './steps.ts';
+import { isTime } from './tokens.ts';
 import type { View } from './view.ts';
 
 /** `unread`: only data differs that no request reads. */
@@ -40,7 +41,10 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
       )
       .map((item) => (ignoresPayloads && item.kind === 'request' ? { ...item, fields: [] } : item)),
   })) as [Shown, Shown];
-  const levelled = { ...own, items: withVersionsOf(other.items, own.items) };
+  const levelled = {
+    ...own,
+    items: withVersionsOf(other.items, own.items, rewrittenAreas(together.outcome, reference.outcome)),
+  };
   const isEqual = (select: (shown: Shown) => readonly Item[]): boolean =>
     levelled.view.canonical(select(levelled)) === other.view.canonical(select(other));
   if (hasStaleEntry(comparison, reference, counts)) return 'read';
@@ -55,28 +59,87 @@ interface Shown {
 
 /** Decides which items count when the run together is compared with this one. */
 export function countsIn(
-  { roles, together, orders }: Comparison,
+  comparison: Comparison,
   reference: Run,
   notMade: readonly Side[],
 ): (item: Item) => boolean {
+  const exemptions = exemptionsOf(comparison, reference, notMade);
+  return (item) => !exemptions.some(({ covers }) => covers(item));
+}
+
+interface Exemption {
+  /** The rest of a sentence about an area. */
+  readonly why: string;
+  readonly covers: (item: Item) => boolean;
+}
+
+/** The items that may differ from this reference, with the evidence for that. */
+export function exemptionsOf(
+  { roles, together, orders }: Comparison,
+  reference: Run,
+  notMade: readonly Side[],
+): readonly Exemption[] {
   const outcomes = [together.outcome, reference.outcome] as const;
-  const leftOut = [
-    ...roles.queues,
-    ...strayAreas(outcomes),
+  const inAreas = (
+    why: string,
+    areas: readonly string[],
+    isMeant = (_: Item): boolean => true,
+  ): Exemption => ({
+    why,
+    covers: (item) => areas.includes(item.area) && isMeant(item),
+  });
+  const isNew = ({ action }: Item): boolean => action === 'added';
+  const amounts = new Set(together.items.filter((item) => hasOtherAmount(item, reference)).map(identityOf));
+  const handled = handledAreas(
+    together.outcome,
+    [reference, ...orders].map(({ outcome }) => outcome),
+  );
+  const always = [
+    inAreas('it is the bookkeeping of a queue', roles.queues),
+    inAreas('background work wrote it meanwhile', strayAreas(outcomes)),
     // An order takes longer, so a key may count as short-lived there and not in the run together.
-    ...outcomes.flatMap(({ changes }) => changes.filter(isShortLived).map(({ area }) => area)),
-    ...handledAreas(
-      together.outcome,
-      [reference, ...orders].map(({ outcome }) => outcome),
+    inAreas(
+      'it expires within a minute',
+      outcomes.flatMap(({ changes }) => changes.filter(isShortLived).map(({ area }) => area)),
     ),
-    ...notMade.flatMap((side) => [
-      ...roles.incidental,
-      ...undoneAreas(together.outcome, side),
-      ...areasOfRefusals(orders),
-    ]),
+    inAreas(
+      'a statement that no order has wrote it, as a refund does',
+      handled,
+      (item) => !amounts.has(identityOf(item)),
+    ),
   ];
-  return ({ area, isTemporary }) =>
-    !leftOut.includes(area) && !(isTemporary && notMade.length > 0 && !roles.caches.includes(area));
+  if (notMade.length === 0) return always;
+  const undone = notMade.flatMap((side) => undoneAreas(together.outcome, side));
+  return [
+    ...always,
+    inAreas('requests write it whatever becomes of them', roles.incidental),
+    inAreas(
+      'a refused request has undone or marked its write',
+      undone,
+      (item) => !amounts.has(identityOf(item)),
+    ),
+    inAreas('a refused request adds to it in an order, too', areasOfRefusals(orders), isNew),
+    {
+      why: 'it is a temporary key of a refused request',
+      covers: ({ area, isTemporary }) => isTemporary && !roles.caches.includes(area),
+    },
+  ];
+}
+
+/** Whether both runs have changed one amount of this row or key, but to different values. */
+function hasOtherAmount(item: Item, reference: Run): boolean {
+  const other = reference.items.find(
+    (one) => one.action === 'changed' && identityOf(one) === identityOf(item),
+  );
+  const isAmount = ({ path, after }: Field): boolean =>
+    /^-?[\d.]+$/.test(String(after)) && !isTime(String(after)) && !VERSION.test(path);
+  return (
+    item.action === 'changed' &&
+    item.fields.some((field) => {
+      const theirs = other?.fields.find(({ path }) => path === field.path);
+      return theirs !== undefined && isAmount(field) && isAmount(theirs) && field.after !== theirs.after;
+    })
+  );
 }
 
 /**
@@ -132,9 +195,24 @@ function countersOf(
   return { identities: counters.map(({ identity }) => identity), issued: counters.flatMap(numbersOf) };
 }
 
-/** A version that is higher than in the order hides no write. So it takes the value of the order. */
-function withVersionsOf(reference: readonly Item[], items: readonly Item[]): readonly Item[] {
+/** The areas that the run together has written more often than the reference. */
+function rewrittenAreas(together: Outcome, reference: Outcome): readonly string[] {
+  const writesIn = ({ steps }: Outcome, area: string): number =>
+    steps.filter(({ hasResult, writes, commits }) => hasResult && [...writes, ...commits].includes(area))
+      .length;
+  return areasIn(together.steps, 'commits').filter(
+    (area) => writesIn(together, area) > writesIn(reference, area),
+  );
+}
+
+/** A version that a further write has raised hides no write. So it takes the value of the order. */
+function withVersionsOf(
+  reference: readonly Item[],
+  items: readonly Item[],
+  rewritten: readonly string[],
+): readonly Item[] {
   return items.map((item) => {
+    if (!rewritten.includes(item.area)) return item;
     const other = reference.find((one) => one.action === 'changed' && identityOf(one) === identityOf(item));
     const fields = item.fields.map((field) => {
       const theirs = other?.fields.find(({ path }) => path === field.path);

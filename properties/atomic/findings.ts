@@ -1,4 +1,4 @@
-/** Puts races and half-done requests into words. */
+/** Puts the findings of trials into words. */
 import { dataOfKey } from '../../core/text/shapes.ts';
 import { assert } from '../assert.ts';
 import { decidingLines, type Deciding } from '../data/deciding-lines.ts';
@@ -14,7 +14,7 @@ import { causedSteps, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Race } from './race.ts';
 import { racingSteps } from './racing-steps.ts';
 import { isWrite, type Step } from './steps.ts';
-import { isLoss } from './table.ts';
+import { isLoss, type Row } from './table.ts';
 
 /** A request, for people. */
 export interface Shown {
@@ -41,6 +41,16 @@ interface RaceWords {
   readonly users: Users;
   readonly queues: readonly string[];
   readonly isDriver: IsDriver;
+  /** For parties that are not just two requests, or another rule. */
+  readonly own?: OwnWords;
+}
+
+interface OwnWords {
+  readonly rule: string;
+  readonly name: string;
+  readonly message: string;
+  /** By side: what it is, if it is no request. */
+  readonly nouns?: readonly (string | undefined)[];
 }
 
 const userWords = { one: 'by the same user', two: 'by another user', none: 'also without a login' };
@@ -63,25 +73,26 @@ export function describeRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  { onTwo, users, queues, isDriver }: RaceWords,
+  { onTwo, users, queues, isDriver, own }: RaceWords,
 ): Described {
-  const name = nameOfPair(a.route, b.route);
+  const name = own?.name ?? nameOfPair(a.route, b.route);
   const steps = racingSteps(together, race.orders, queues);
   const deciding = steps === null ? NOWHERE : decidingOf(...steps, together.steps);
   const { first: readAt, second: writeAt, handler = handlerOf(together, deciding) } = deciding;
   const data = race.differing.length > 0 ? race.differing.map((row) => row.data) : writtenBy(steps?.[1]);
   const mistake = { ...mistakeOf(deciding, data, name), caller: a.route };
-  const responseOf = (side: number): string =>
-    `${together.responses[side]?.status} ${together.responses[side]?.body}`.trim();
+  const partyOf = (side: number): Pick<TrialReport['requests'][number], 'noun' | 'response'> => {
+    const noun = own?.nouns?.[side];
+    return noun === undefined ? { response: responseIn(together, side) } : { noun };
+  };
+  const remarks = [
+    ...(own?.nouns === undefined ? [userWords[users]] : []),
+    ...(onTwo ? ['on another replica'] : []),
+  ];
   const trial: TrialReport = {
     requests: [
-      { name: 'A', remark: '', text: a.text, response: responseOf(0) },
-      {
-        name: 'B',
-        remark: `${userWords[users]}${onTwo ? ', on another replica' : ''}`,
-        text: b.text,
-        response: responseOf(1),
-      },
+      { name: 'A', remark: '', text: a.text, ...partyOf(0) },
+      { name: 'B', remark: remarks.join(', '), text: b.text, ...partyOf(1) },
     ],
     steps: steps === null ? [] : stepsOfRace(...steps, deciding),
     way: deciding.way,
@@ -93,20 +104,24 @@ export function describeRace(
   return {
     name,
     violation: {
-      rule: 'race',
+      rule: own?.rule ?? 'race',
       subject: `${name} ${keyOfMistake(mistake)}`,
       mistake,
-      former: formerOfRace(name, together, queues, isDriver),
+      ...(own === undefined && { former: formerOfRace(name, together, queues, isDriver) }),
       ...(place !== undefined && { place }),
       ...(earlierPlace !== undefined && { earlierPlace }),
       ...(!race.differing.some(isLoss) && { isMinor: true }),
       cause: `Fails when ${overlapOf(readAt, writeAt)}. Passes when B runs before or after A.`,
-      message: messageOfRace(a, b, race, together),
+      message: own?.message ?? messageOfRace(a, b, race, together),
       evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
       trial,
       details: shortLinesOf(trial),
     },
   };
+}
+
+export function responseIn({ responses }: Outcome, side: number): string {
+  return `${responses[side]?.status} ${responses[side]?.body}`.trim();
 }
 
 function messageOfRace(a: Shown, b: Shown, { differs }: Race, together: Outcome): string {
@@ -197,6 +212,90 @@ export function describeHalfDone(
       about: { function: request.call },
       message: `If ${fault}, ${request.route} ${what}.${excuse}`,
       evidence: [evidenceOf(done)],
+      trial,
+      details: shortLinesOf(trial),
+    },
+  };
+}
+
+/** The facts of a finding that two steps explain. */
+export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
+  readonly rule: string;
+  readonly name: string;
+  readonly route: string;
+  readonly message: string;
+  /** Gets the lines of the steps, each as ` at shop.ts:14` or empty. */
+  readonly cause: (first: string, second: string) => string;
+  /** Each with the words before its line. The finding points at the first, by default. Empty: no step is known. */
+  readonly steps: readonly [] | readonly [Told, Told];
+  readonly pointsAtSecond?: boolean;
+  /** Steps that only the reader needs. They stand between the two. */
+  readonly between?: readonly Told[];
+  /** The two are of different requests, so their stacks need not meet. */
+  readonly areApart?: boolean;
+  /** Only the first step tells the mistake from others. Then they count as apart. */
+  readonly isKnownByFirst?: boolean;
+  /** The line to point at if no step has one. */
+  readonly place?: string | undefined;
+  readonly outcome: Outcome;
+  readonly rows: readonly Row[];
+}
+
+type Told = readonly [what: string, step: Step];
+
+export function describeTwoSteps(facts: TwoSteps): Described {
+  const { rule, name, route, message, requests, runs, rows, outcome, between = [] } = facts;
+  const [first, second] = facts.steps;
+  const lineOf = (step: Step): Deciding => decidingOf(step, step, outcome.steps);
+  const decide = ([, one]: Told, [, other]: Told): Deciding => {
+    if (facts.areApart !== true && facts.isKnownByFirst !== true)
+      return decidingOf(one, other, outcome.steps);
+    const { first: line, way, lines } = lineOf(one);
+    const more = lineOf(other);
+    return {
+      first: line,
+      second: more.first,
+      way,
+      lines: facts.isKnownByFirst === true ? lines : [...new Set([...lines, ...more.lines])].sort(),
+    };
+  };
+  const deciding = first === undefined || second === undefined ? NOWHERE : decide(first, second);
+  const data = rows.flatMap((row) => (row.data === '' ? [] : [row.data]));
+  const mistake = { ...mistakeOf(deciding, data, name), caller: route };
+  const told =
+    first === undefined || second === undefined
+      ? []
+      : [
+          stepOf(first[0], deciding.first, first[1]),
+          ...between.map(([what, step]) => stepOf(what, lineOf(step).first, step)),
+          stepOf(second[0], deciding.second, second[1]),
+        ];
+  const trial: TrialReport = {
+    requests,
+    steps: told,
+    way: [],
+    runs,
+    rows: rows.map(({ label, cells }) => ({ label, cells })),
+    notes: [],
+  };
+  const both = [deciding.first, deciding.second];
+  const lines = [
+    ...(facts.pointsAtSecond === true ? both.toReversed() : both),
+    facts.place ?? handlerOf(outcome, deciding),
+  ];
+  const [place, earlierPlace] = new Set(lines.filter((line) => line !== ''));
+  const at = (line: string): string => (line === '' ? '' : ` at ${line}`);
+  return {
+    name,
+    violation: {
+      rule,
+      subject: `${name} ${keyOfMistake(mistake)}`,
+      mistake,
+      ...(place !== undefined && { place }),
+      ...(earlierPlace !== undefined && { earlierPlace }),
+      cause: facts.cause(at(deciding.first), at(deciding.second)),
+      message,
+      evidence: facts.steps.map(([, step]) => evidenceOf(step)).sort((a, b) => a.at - b.at),
       trial,
       details: shortLinesOf(trial),
     },

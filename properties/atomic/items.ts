@@ -31,8 +31,6 @@ export type IsExcepted = (name: string) => boolean;
 
 /** Locks and the windows of rate limiters are gone before anybody could miss them. */
 const SHORT_LIVED_MS = 60_000;
-/** The length of a request differs with every interleaving. */
-const DURATION = /duration|elapsed|latency|took|response_?time/i;
 
 export function isShortLived({ expiresInMs = Infinity }: DataChange): boolean {
   return expiresInMs <= SHORT_LIVED_MS;
@@ -48,7 +46,7 @@ export function itemsOf(changes: readonly DataChange[], isExcepted: IsExcepted):
     const isNamed = action === 'removed' && (key !== undefined || kind === 'key');
     const all = isNamed ? [] : action === 'removed' ? fieldsOf(undefined, before) : fieldsOf(before, after);
     const isLeftOut = ({ path }: Field): boolean =>
-      DURATION.test(path) || [path, ...path.split('.', 1)].some((column) => isExcepted(`${table}.${column}`));
+      [path, ...path.split('.', 1)].some((column) => isExcepted(`${table}.${column}`));
     const fields = all.filter((field) => !isLeftOut(field));
     if (action === 'changed' && fields.length === 0) return [];
     return [{ kind, area, name, key, action, fields, isTemporary: expiresInMs < Infinity, change }];

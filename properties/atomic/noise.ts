@@ -9,7 +9,7 @@ import type { IsExcepted, Item } from './items.ts';
 import { itemsOf } from './items.ts';
 import type { Outcome } from './outcome.ts';
 import type { Token } from './tokens.ts';
-import { looksGenerated, tokensOf } from './tokens.ts';
+import { looksGenerated, mayBeDrawn, tokensOf } from './tokens.ts';
 import { fieldName, View, Vocabulary } from './view.ts';
 
 /** One run, ready to be compared. */
@@ -19,6 +19,7 @@ export interface Run {
   readonly vocabulary: Vocabulary;
 }
 
+const DRAWN_SPARE = 8;
 const ID_FIELD = /(^|[._])(id|no|ref|code|token)$|Id$|[nN]umber$|[rR]eference$/;
 
 /** The runs from one state. */
@@ -61,8 +62,11 @@ export class Runs {
     const repeat = this.#repeats.get(run);
     const others = this.#all.filter((other) => other !== run);
     const handedOut = idsOfOutside(run);
+    // Further numbers differ in a repeat.
+    const drawnMax = run.outcome.steps.length + run.outcome.changes.length + DRAWN_SPARE;
     const isGenerated = ({ type, text }: Token): boolean => {
-      if (type === 'serial' || (!/^\d+$/.test(text) && handedOut.includes(text))) return true;
+      if (type === 'serial' && mayBeDrawn(text, drawnMax)) return true;
+      if (!/^\d+$/.test(text) && handedOut.includes(text)) return true;
       if (this.#old.has(text)) return false;
       if (repeat !== undefined) return !repeat.vocabulary.texts.has(text);
       return (
@@ -70,7 +74,12 @@ export class Runs {
       );
     };
     const numbers = new Set([...issued, ...handedOut.map(Number).filter(Number.isInteger)]);
-    return new View(run.vocabulary, { isGenerated, issued: numbers, randomFields: this.#randomFields });
+    return new View(run.vocabulary, { isGenerated, issued: numbers, randomFields: this.randomFields });
+  }
+
+  /** By `fieldName`: those that differ between repeats, and those that name a connection. */
+  get randomFields(): ReadonlySet<string> {
+    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all)]);
   }
 
   #runOf(outcome: Outcome): Run {
@@ -94,6 +103,23 @@ function shortValuesOf({ items, vocabulary }: Run): ReadonlyMap<string, string> 
         addAt(values, fieldName(item, field), token.text);
     }
   return new Map([...values].map(([field, texts]) => [field, texts.sort().join()]));
+}
+
+/** It is chance which connection of a pool serves a request. These fields name one in every run. */
+function sessionFieldsOf(runs: readonly Run[]): readonly string[] {
+  const verdicts = new Map<string, boolean>();
+  for (const { items, outcome } of runs)
+    for (const item of items)
+      for (const field of item.kind === 'record' ? item.fields : []) {
+        const isAmount =
+          item.action === 'changed' &&
+          !outcome.sessions?.includes(Number(field.before)) &&
+          field.before !== null;
+        const isSession = !isAmount && outcome.sessions?.includes(Number(field.after)) === true;
+        const name = fieldName(item, field);
+        verdicts.set(name, isSession && verdicts.get(name) !== false);
+      }
+  return [...verdicts].flatMap(([name, isSession]) => (isSession ? [name] : []));
 }
 
 /** How many items each area has gained and lost. Values do not count. */

@@ -28,6 +28,8 @@ export type Owner = Side | 'job' | 'stray';
 
 export interface OwnedStep extends Step {
   readonly owner: Owner;
+  /** Names the data that carried it, so that a later trial can delay that on its way. */
+  readonly sent?: StepName | undefined;
 }
 
 export interface Outcome {
@@ -43,6 +45,10 @@ export interface Outcome {
   readonly hitUntilUs: number;
   /** The first lines of the handlers of the requests, if the run records stack traces. */
   readonly handlers?: readonly string[];
+  /** The numbers by which the servers know their connections. */
+  readonly sessions?: readonly number[];
+  /** Set if requests hold all connections of a pool and wait for one more: how many it has. */
+  readonly starvedPool?: number | undefined;
 }
 
 /** Names a step across trials: the nth one with this name, from 1. */

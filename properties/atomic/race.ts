@@ -10,6 +10,7 @@ import { common, isAmong, isLog } from './areas.ts';
 import type { Comparison, Difference } from './compare.ts';
 import { countsIn, differenceOf, readAmong } from './compare.ts';
 import type { IsExcepted } from './items.ts';
+import { leftOutOf, type LeftOut } from './left-out.ts';
 import type { Run } from './noise.ts';
 import { Runs, shapeOf } from './noise.ts';
 import type { Outcome, Response, Side } from './outcome.ts';
@@ -51,6 +52,8 @@ export interface RaceFacts {
   readonly repeats: number;
   /** Data that no request reads does not count. That saves the repeats which it would need. */
   readonly ignoresUnread?: boolean;
+  /** Told of the differences that did not count, if an order explains the outcome. */
+  readonly onLeftOut?: ((leftOut: LeftOut) => void) | undefined;
 }
 
 export interface Race {
@@ -132,7 +135,12 @@ export function* judgeRace(
     references.filter(({ run }) => responsesFit(outcome, run.outcome));
   const differences = (some: readonly Reference[]): readonly Difference[] =>
     some.map(({ run, notMade }) => differenceOf(comparison, run, notMade));
-  const isExplained = (): boolean => differences(fitting()).some((one) => isNone(one, facts));
+  const isExplained = (): boolean => {
+    const found = fitting().find(({ run, notMade }) => isNone(differenceOf(comparison, run, notMade), facts));
+    if (found !== undefined && facts.onLeftOut !== undefined)
+      leftOutOf(comparison, found.run, found.notMade).forEach(facts.onLeftOut);
+    return found !== undefined;
+  };
 
   if (isExplained()) return null;
   // A request that was refused or has failed may count as not made.

@@ -64,6 +64,7 @@ function twinOf(step: Step, own: readonly Step[], other: readonly Step[]): Step 
   return other.filter(({ name }) => name === step.name)[nameIn(own, step).nth - 1];
 }
 
-function gistOf(step: Step | undefined): string {
+/** What a step has found. */
+export function gistOf(step: Step | undefined): string {
   return JSON.stringify([step?.hasResult, step?.rows, step?.keys.map(({ before }) => before)]);
 }

@@ -27,6 +27,10 @@ export interface Step {
   /** Infinity: it has no response. */
   answeredUs: number;
   status: number | null;
+  /** The server's message, if it has answered with an error. */
+  error?: string;
+  /** The transaction of its connection goes on after it. */
+  inTransaction?: boolean;
   /** It waits for data, or it only reads. */
   readonly blocks: boolean;
   readonly isLookup: boolean;
@@ -184,6 +188,7 @@ export class StepLog {
     step.reads = withAll(step.canStop ? named : named.filter((area) => !added.includes(area)), hidden);
     step.writes = withAll(areasOf(result.writes.map(({ target }) => target)), hidden);
     step.rows = rows;
+    step.inTransaction = request.inTransaction && facts.hasConnectionTransactions === true;
     step.hasResult = !result.isEmpty && facts.isControl !== true;
     request.changedAreas = [...changed, ...hidden];
     step.commits = [...new Set(request.committed.flatMap((one) => one.changedAreas))];
@@ -206,6 +211,7 @@ export class StepLog {
     if (facts?.isExpected === true) return undefined;
     step.answeredUs = atUs;
     step.status = request.status;
+    if (facts?.error !== undefined) step.error = facts.error;
     step.hasResult ||= facts?.hasTaken === true;
     if (step.to === 'outside' && (step.status ?? 0) < 300) step.commits = step.writes;
     this.answered.push(step);

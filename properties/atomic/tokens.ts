@@ -2,7 +2,7 @@
 
 export interface Token {
   readonly text: string;
-  /** `serial`: a number of a sequence that the trial has moved. `gap`: spaces and punctuation. */
+  /** `serial`: it may be from a sequence that the trial has moved. `gap`: spaces and punctuation. */
   readonly type: 'time' | 'serial' | 'word' | 'gap';
 }
 
@@ -55,6 +55,15 @@ function wordsOf(text: string, ids: readonly string[]): Token[] {
       ...wordsOf(piece.slice(at + id.length), ids),
     ];
   });
+}
+
+/**
+ * Whether a moved sequence can have given this number. A repeat starts halfway to the next sequence.
+ * @param most how many numbers the run can have drawn
+ */
+export function mayBeDrawn(serial: string, most: number): boolean {
+  const nth = (Number(serial) - FIRST_SERIAL) % (SERIALS_APART / 2);
+  return nth > 0 && nth <= most;
 }
 
 /** Whether a word has the form of a random id, a token or a hash. */

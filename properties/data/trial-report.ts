@@ -5,6 +5,8 @@ export interface TrialReport {
   readonly requests: readonly {
     /** `A`. Empty: the trial has only this request. */
     readonly name: string;
+    /** `Timer`. Default: it is a request. */
+    readonly noun?: string;
     /** `by the same user, on another replica` */
     readonly remark: string;
     /** The method, the target and the body. */

@@ -107,6 +107,7 @@ function failures(
 
 function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
   return (
+    Number(isLeak(b.finding)) - Number(isLeak(a.finding)) ||
     harms.indexOf(a.harm) - harms.indexOf(b.harm) ||
     Number(a.finding.isMinor ?? false) - Number(b.finding.isMinor ?? false) ||
     Number(tellsLess(a.finding)) - Number(tellsLess(b.finding)) ||
@@ -114,6 +115,11 @@ function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
     a.finding.seq - b.finding.seq ||
     ascending(kindOfViolation(a.finding), kindOfViolation(b.finding))
   );
+}
+
+/** One user has got the data of another. */
+function isLeak({ property, rule }: Finding): boolean {
+  return property === 'atomic-calls' && rule === 'other-users';
 }
 
 /** A trial of `atomicCalls()` knows the cause of a race at once, but has no timeline for a crash. */

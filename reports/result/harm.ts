@@ -14,6 +14,8 @@ const byRule = new Map<string | undefined, Harm>([
   ['failed-start', 'defence'],
   ['could-not-run', 'hang'],
   ['no-end', 'hang'],
+  ['starved-pool', 'hang'],
+  ['lock-order', 'error'],
 ]);
 
 const byProperty = new Map<string, Harm>([

@@ -8,7 +8,7 @@ import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines, uncheckedLines } from './service-lines.ts';
 import { pairLines, unsweptLines } from './sweep-lines.ts';
-import { trialLines, unfinishedLines, untriedLines } from './trial-lines.ts';
+import { guessLines, leftOutLines, trialLines, unfinishedLines, untriedLines } from './trial-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
 export type SummaryLine = readonly [label: string, text: string];
@@ -23,6 +23,8 @@ const formats: { readonly [section: string]: Format } = {
   'atomic-pairs': trialLines,
   'atomic-unfinished': unfinishedLines,
   'atomic-untried': untriedLines,
+  'atomic-left-out': leftOutLines,
+  'atomic-guessed': guessLines,
   recorded: (counts) => Object.keys(counts).map((text) => ['recorded', text]),
   'recorded-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 400)]),
   calls: callLines,

@@ -59,6 +59,25 @@ export function untriedLines(counts: Counts): readonly Line[] {
       ];
 }
 
+/** @param counts by sentences */
+export function leftOutLines(counts: Counts): readonly Line[] {
+  const sentences = Object.keys(counts).sort();
+  const heading: Line = ['left out', 'atomicCalls() did not count these:'];
+  return sentences.length === 0
+    ? []
+    : [heading, ...sentences.map((text): Line => ['', `· ${oneLine(text)}`])];
+}
+
+/** @param counts by sentences */
+export function guessLines(counts: Counts): readonly Line[] {
+  const sentences = Object.keys(counts)
+    .sort()
+    .map((text) => `${oneLine(text)}.`);
+  const heading =
+    'Two requests at once left what no order leaves, and atomicCalls() guessed that it does no harm.';
+  return sentences.length === 0 ? [] : [['warning', [heading, ...sentences].join(' ')]];
+}
+
 function listed(texts: readonly string[], section: string): readonly Line[] {
   const more = texts.length - LISTED_MAX;
   return [

@@ -64,6 +64,7 @@ function restoringAsProgram(store: Store, { machine, program }: Guest): Store {
     obstacle: () => store.obstacle(),
     isReplica: () => store.isReplica?.() ?? false,
     uniqueKeys: () => store.uniqueKeys?.() ?? [],
+    sessions: () => store.sessions?.() ?? [],
     moveSequences: (first, apart) => store.moveSequences?.(first, apart),
     save() {
       const state = store.save();

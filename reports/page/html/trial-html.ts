@@ -26,14 +26,14 @@ export function trialHtml(trial: PageTrial): Html {
 
 /** @param steps null: this is the request that runs in between */
 function requestHtml(
-  { name, remark, text, response }: TrialReport['requests'][number],
+  { name, noun = 'Request', remark, text, response }: TrialReport['requests'][number],
   steps: TrialReport['steps'] | null,
 ): Html {
   const stepHtml = ({ what, place, inner, text: statement }: TrialReport['steps'][number]): Html =>
     html`<p>${what}${place === '' ? null : html` at <code>${withInner(place, inner)}</code>`}</p>
       <pre>${cut(statement, textMax)}</pre>`;
   return html`<div class="request">
-    <h2>Request ${name}${remark === '' ? '' : `, ${remark}`}</h2>
+    <h2>${noun} ${name}${remark === '' ? '' : `, ${remark}`}</h2>
     <pre>${cut(text, textMax)}</pre>
     ${steps?.map(stepHtml)}
     ${

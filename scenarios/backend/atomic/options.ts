@@ -7,6 +7,21 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Request } from './trial.ts';
 
+const KIND_NAMES = [
+  'race',
+  'half-done',
+  'own-work',
+  'timers',
+  'start-ups',
+  'stale-reads',
+  'other-users',
+  'pools',
+  'bursts',
+  'deadlocks',
+] as const;
+
+export type KindName = NonNullable<AtomicCallsOptions['skip']>[number];
+
 /** Options of `atomicCalls()`. In their texts, `*` stands for any text. */
 export interface AtomicCallsOptions {
   /**
@@ -20,6 +35,19 @@ export interface AtomicCallsOptions {
   readonly bodies?: boolean | readonly string[];
   /** Makes warnings violations: all, or those of these routes, functions and pairs. */
   readonly rule?: boolean | readonly string[];
+  /** Kinds of trials that are not made. Default: none. */
+  readonly skip?: readonly (
+    | 'race'
+    | 'half-done'
+    | 'own-work'
+    | 'timers'
+    | 'start-ups'
+    | 'stale-reads'
+    | 'other-users'
+    | 'pools'
+    | 'bursts'
+    | 'deadlocks'
+  )[];
 }
 
 export interface Settings {
@@ -29,6 +57,7 @@ export interface Settings {
   readonly exceptsSingle: (route: string, call: string, areas: readonly string[]) => boolean;
   readonly exceptsData: (name: string) => boolean;
   readonly comparesBody: (request: Request) => boolean;
+  readonly skips: (kind: KindName) => boolean;
   readonly hasRules: boolean;
   /** @param names of a warning, and of its routes */
   readonly isRule: (names: readonly string[]) => boolean;
@@ -36,8 +65,14 @@ export interface Settings {
 
 /** @throws ScenarioError */
 export function checkOptions(options: AtomicCallsOptions): void {
-  checkNames('options of atomicCalls()', options, { except: true, bodies: true, rule: true });
-  for (const [name, value] of Object.entries(options) as [string, unknown][]) {
+  checkNames('options of atomicCalls()', options, { except: true, bodies: true, rule: true, skip: true });
+  const { skip = [], ...texts } = options;
+  if (!Array.isArray(skip) || skip.some((one: KindName) => !KIND_NAMES.includes(one)))
+    throw new ScenarioError(
+      `skip of atomicCalls() takes a list of these kinds: ${KIND_NAMES.join(', ')}; got ${inspect(skip)}.`,
+      "Write skip: ['start-ups'].",
+    );
+  for (const [name, value] of Object.entries(texts) as [string, unknown][]) {
     const isTexts = Array.isArray(value) && value.every((one) => typeof one === 'string');
     const takesBoolean = name !== 'except';
     if (value === undefined || isTexts || (takesBoolean && typeof value === 'boolean')) continue;
@@ -50,7 +85,7 @@ export function checkOptions(options: AtomicCallsOptions): void {
 
 /** @param halfDone the exceptions of the suspicion `halfDone`, which also hold here */
 export function settingsOf(
-  { except = [], bodies = false, rule = false }: AtomicCallsOptions,
+  { except = [], bodies = false, rule = false, skip = [] }: AtomicCallsOptions,
   halfDone: readonly string[],
 ): Settings {
   const isPair = (text: string): boolean => text.includes(' + ');
@@ -68,6 +103,7 @@ export function settingsOf(
       exceptsSingle(nameOfSingle(route)) || [call, ...areas.map(shownArea)].some(isExempt),
     exceptsData: excepts,
     comparesBody: ({ route, call }) => hasBody(route) || hasBody(call),
+    skips: (kind) => skip.includes(kind),
     hasRules: rule !== false,
     isRule: (names) => names.some(isRule),
   };

@@ -11,10 +11,11 @@ import { climb } from './survey/ladders.ts';
 import { findLimits, type Limit } from './survey/limits.ts';
 import { survey } from './survey/survey.ts';
 import { taskOf, type Task } from './task.ts';
+import type { Case } from './trial.ts';
 import { tryFresh } from './trials/fresh-world.ts';
 import { searchAll } from './trials/search-world.ts';
 import { Hosts } from './world/hosts.ts';
-import { Lab, type Script } from './world/lab.ts';
+import { Lab, type Needs, type Script } from './world/lab.ts';
 import { Obstacle } from './world/starts.ts';
 import { walkTo } from './world/walk.ts';
 
@@ -24,8 +25,27 @@ export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
 
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
-  const isTold = task.type === 'trial' && task.isTold;
-  return new Lab(hostsOf(scenario, plan), world, isTold, (lab) => guarded(lab, task, settings, scenario));
+  const hosts = hostsOf(scenario, plan);
+  return new Lab(hosts, world, needsOf(task, hosts), (lab) => guarded(lab, task, settings, scenario));
+}
+
+function needsOf(task: Task, hosts: Hosts): Needs {
+  const holdsTimers = ({ heldTimers }: Case): boolean => heldTimers !== undefined;
+  if (task.type === 'trial') {
+    const { keptDown } = task.trial.case;
+    // Without a walk, clients would only log in.
+    const clients = Array.from({ length: hosts.clients }, (_, client) => hosts.ofClient(client));
+    return {
+      isTold: task.isTold,
+      watchesTimers: holdsTimers(task.trial.case),
+      keptDown: keptDown === undefined ? [] : [...keptDown, ...clients],
+    };
+  }
+  const watchesTimers =
+    task.type === 'subjects'
+      ? task.subjects.some(({ cases }) => cases.some(holdsTimers))
+      : task.type === 'survey';
+  return { isTold: false, watchesTimers, keptDown: [] };
 }
 
 /** After an obstacle, the result is what the script has set so far. */
@@ -41,7 +61,7 @@ function* guarded(lab: Lab, task: Task, settings: Settings, scenario: Scenario):
     return yield* scriptOf(lab, task, settings, scenario);
   } catch (error) {
     if (!(error instanceof Obstacle)) throw error;
-    if (task.type !== 'survey') return lab.result;
+    if (task.type !== 'survey' || lab.result !== undefined) return lab.result;
     const why = `no trial was made, because Stormglass cannot put back the data of ${error.message}`;
     return withoutTrials(task.walk, why);
   }

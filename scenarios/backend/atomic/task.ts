@@ -66,7 +66,9 @@ export function quietPlan({ world, clients }: ScenarioPlan): ScenarioPlan {
 }
 
 export function withTask(plan: ScenarioPlan, task: Task): ScenarioPlan {
-  const { world, configuration, clients, harmlessRefusals } = plan;
+  const { world, clients, harmlessRefusals } = plan;
+  const isBeforeSetUp = task.type === 'trial' && task.trial.case.isBeforeSetUp === true;
+  const configuration = { restartMs: RESTART_MS, ...(isBeforeSetUp && { isBeforeSetUp }) };
   return { world, configuration, clients, ...(harmlessRefusals && { harmlessRefusals }), trials: task };
 }
 

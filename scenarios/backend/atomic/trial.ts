@@ -54,6 +54,20 @@ export interface Case<Party = unknown> {
   readonly quickUs?: number;
   readonly hasJobs: boolean;
   readonly links: readonly Link[];
+  /** As in `Traits`, of a party. */
+  readonly hasOwnWork?: boolean;
+  /** Repeats have a slower network, so that durations differ. Repros of earlier releases lack it. */
+  readonly hasSlowRepeats?: true;
+  /** Sequences move only to short numbers, because the program cuts or refuses long ones. */
+  readonly hasShortSerials?: true;
+  /** The keys of timers that run only when a move lets them. */
+  readonly heldTimers?: readonly string[];
+  /** All clocks have moved forward by at least so much since the walk. Cases without it come first. */
+  readonly ageMs?: number;
+  /** These hosts start only when a move starts them. There is no walk then. */
+  readonly keptDown?: readonly number[];
+  /** The data is that from before the job of the set-up that runs the program itself. */
+  readonly isBeforeSetUp?: true;
 }
 
 /** One run of a case. */
@@ -94,7 +108,8 @@ export interface Subject<C extends Case = Case> {
 
 export function keyOfTrial(trial: Trial): string {
   const { case: given, schedule, isOnOne, repeat, isQuick = false } = trial;
-  return JSON.stringify([given.start, given.parties, schedule, isOnOne, repeat, isQuick]);
+  const state = [given.start, given.ageMs, given.hasShortSerials];
+  return JSON.stringify([trial.kind, state, given.parties, schedule, isOnOne, repeat, isQuick]);
 }
 
 export function isBefore(a: Position, b: Position): boolean {

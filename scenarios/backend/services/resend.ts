@@ -12,6 +12,8 @@ export interface Resend {
     readonly hostName: string;
     readonly port: number;
     readonly isTls: boolean;
+    /** The body of the result begins with the cookies that the response sets. */
+    readonly wantsCookies?: true;
   };
 }
 
@@ -63,11 +65,13 @@ function sendHttp1(
       const chunks: Buffer[] = [];
       const status = response.statusCode ?? 0;
       const redirect = status >= 300 && status < 400 ? response.headers.location : undefined;
+      const cookies =
+        request.wantsCookies === true ? `${String(response.headers['set-cookie'] ?? '')}\n` : '';
       const finish = (): void =>
         end({
           status,
           grpcStatus: null,
-          body: redirect ?? String(Buffer.concat(chunks)),
+          body: cookies + (redirect ?? String(Buffer.concat(chunks))),
           ...cookiesOf(request, response.headers),
         });
       response

@@ -88,9 +88,15 @@ export function services(
   for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
   noteGivenSecrets(programs);
   const setUp = setUpOf(options.setup, hosts, from);
+  const replicated = programs.filter(({ name }) => all.every((service) => service.name !== name));
+  // Replicas that start at once may migrate what that job has migrated alone.
+  const serverJob = setUp?.serverJobOf(replicated);
+  const earlier =
+    serverJob === undefined ? null : setUpOf(options.setup?.slice(0, serverJob.index), hosts, from);
   const prepare = (): void => {
     prepareServers(kinds);
     setUp?.ensure();
+    earlier?.ensure();
   };
   const system: System = {
     name: 'services',
@@ -112,13 +118,25 @@ export function services(
       const fixed = hasFixedAddress(kind, kinds) && { hasFixedAddress: true };
       const entry = kind === 'program' && { entry: inItsProject(programs[own[0]!]!.entry) };
       const grace = graceMs !== undefined && { graceMs };
-      return { name, hosts: own, kind, versions: [run, ...versions], ...fixed, ...entry, ...grace };
+      const inSetUp = serverJob?.entry === programs[own[0]!]!.entry && { isInSetUp: true };
+      return {
+        name,
+        hosts: own,
+        kind,
+        versions: [run, ...versions],
+        ...fixed,
+        ...entry,
+        ...grace,
+        ...inSetUp,
+      };
     }),
     folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],
     codec: machineCodec(protocols),
     process(ports, configuration) {
       const program = configured(programs[ports.node]!, configuration);
-      return new Kernel(ports, knowing(ports, { ...program, setUp: setUp?.dataOf(program.name) }));
+      const { isBeforeSetUp = false } = (configuration ?? {}) as { readonly isBeforeSetUp?: boolean };
+      const data = (isBeforeSetUp ? earlier : setUp)?.dataOf(program.name);
+      return new Kernel(ports, knowing(ports, { ...program, setUp: data }));
     },
     ...clientsOf(options, all, hosts, from),
   };

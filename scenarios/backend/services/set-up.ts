@@ -67,6 +67,15 @@ export class SetUp {
     return this.#order.jobs.flatMap(({ addons = [] }) => addons);
   }
 
+  /** The first job that runs one of these programs as a server, with its place in the list. */
+  serverJobOf(programs: readonly Program[]): { readonly index: number; readonly entry: string } | undefined {
+    const { jobs } = this.#order;
+    const index = jobs.findIndex(
+      ({ entry, ready }) => ready === true && programs.some((one) => one.entry === entry),
+    );
+    return index < 0 ? undefined : { index, entry: jobs[index]!.entry };
+  }
+
   /** Call it before each run. Only the first call does any work. @throws CannotRun */
   ensure(): void {
     if (this.#data === null) {

@@ -5,6 +5,7 @@ import type { Guest } from '../program/guest.ts';
 import { noteCancel, noteTimerSet } from '../trace/cancelled-timers.ts';
 import { censusOf } from '../trace/census.ts';
 import { rememberTimer } from '../trace/kept-alive.ts';
+import { watchedTimer } from '../trace/own-timers.ts';
 import { serve } from '../trace/requests.ts';
 import { currentSetter, tracedTimer } from '../trace/timers.ts';
 import { hasLines, isTraced, sends, sendsMore } from '../trace/tracing.ts';
@@ -71,7 +72,10 @@ function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
   exports.Timeout = class Timeout extends Plain {
     constructor(callback: Callback, ms: unknown, args: unknown, repeats: boolean, hasRef: boolean) {
       const set = hasLines(guest) ? currentSetter(guest) : null;
-      super(tracedTimer(guest, callback, ms, repeats, set), ms, args, repeats, hasRef);
+      const afterMs = typeof ms === 'number' && ms >= 1 ? ms : 1;
+      const watched = watchedTimer(guest, callback, afterMs, repeats);
+      super(tracedTimer(guest, callback, afterMs, repeats, set, watched), ms, args, repeats, hasRef);
+      watched?.made(this);
       if (set !== null) noteTimerSet(guest, this, set);
       censusOf(guest)?.timer(guest, this);
       rememberTimer(guest, this, ms, repeats);

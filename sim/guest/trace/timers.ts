@@ -3,6 +3,7 @@ import { idOfCause, isBoot } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { placeIn, withinIn } from './lines.ts';
 import { loopOfTimer, noteRound } from './loops.ts';
+import type { WatchedTimer } from './own-timers.ts';
 import { currentLines } from './package-lines.ts';
 import { isMonitorLine } from './protocols.ts';
 import { contexts, note, numberOf, toldCause } from './tracing.ts';
@@ -34,35 +35,39 @@ export function currentTimer(): RunningTimer | undefined {
 export function tracedTimer(
   guest: Guest,
   callback: Callback,
-  after: unknown,
+  ms: number,
   repeats: boolean,
   set: Setter | null,
+  watched: WatchedTimer | null,
 ): Callback {
-  const ms = typeof after === 'number' && after >= 1 ? after : 1;
   const isRoutine = set?.place === '' && isMonitorLine(set.within ?? '');
   const loop = loopOfTimer(guest, repeats);
   return function (this: unknown, ...args) {
     const store = contexts.getStore();
     const request = store?.request ?? idOfCause({ kind: 'timer', id: numberOf(guest) });
     const isOwnWork = store?.request === undefined && (store?.cause === undefined || isBoot(store.cause));
-    if (set !== null)
-      note(guest, {
-        kind: 'timerRan',
-        ...set,
-        repeats,
-        ms,
-        ...(isOwnWork && { work: request }),
-        ...(isRoutine && { isRoutine }),
-      });
-    if (loop !== '') noteRound(guest, loop, request);
     const run = (): void => Reflect.apply(callback, this, args);
-    running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
-    try {
-      if (store?.request !== undefined) run();
-      else contexts.run(isOwnWork ? { request } : { ...store, request }, run);
-    } finally {
-      running = undefined;
-    }
+    const round = (): void => {
+      if (set !== null)
+        note(guest, {
+          kind: 'timerRan',
+          ...set,
+          repeats,
+          ms,
+          ...(isOwnWork && { work: request }),
+          ...(isRoutine && { isRoutine }),
+        });
+      if (loop !== '') noteRound(guest, loop, request);
+      running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
+      try {
+        if (store?.request !== undefined && store === contexts.getStore()) run();
+        else contexts.run(isOwnWork ? { request } : { ...store, request }, run);
+      } finally {
+        running = undefined;
+      }
+    };
+    if (watched === null) round();
+    else watched.run(request, round);
   };
 }
 

@@ -52,8 +52,11 @@ export const halfDone: TrialKind<SingleTrial> = {
   list: (survey, settings) => survey.operations.flatMap((one) => listed(one, survey, settings)),
 
   *search({ cases: all }, judge, progress) {
-    for (const given of all) {
-      const trial = { kind: halfDone.id, case: given, isOnOne: true, repeat: 0 };
+    for (const listedCase of all) {
+      const plain = { kind: halfDone.id, case: listedCase, isOnOne: true, repeat: 0 };
+      const breaksSerials = cases.breaksSerials(listedCase, yield { ...plain, schedule: WHOLE });
+      const given: SingleCase = breaksSerials ? { ...listedCase, hasShortSerials: true } : listedCase;
+      const trial = { ...plain, case: given };
       const whole = yield { ...trial, schedule: WHOLE };
       if (!cases.isAsExpected(given, whole)) continue;
       for (const { fault, at } of faultsOf(whole, judge.roles)) {
@@ -69,7 +72,7 @@ export const halfDone: TrialKind<SingleTrial> = {
         });
       }
       progress.hasVerdict = true;
-      progress.left.delete(given);
+      progress.left.delete(listedCase);
     }
   },
 

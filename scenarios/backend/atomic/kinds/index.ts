@@ -1,9 +1,28 @@
 import assert from 'node:assert';
+import { bursts } from './bursts.ts';
+import { deadlocks } from './deadlocks.ts';
 import { halfDone } from './half-done.ts';
 import type { TrialKind } from './kind.ts';
+import { otherUsers } from './other-users.ts';
+import { ownWork } from './own-work.ts';
+import { pools } from './pools.ts';
 import { race } from './race.ts';
+import { staleReads } from './stale-reads.ts';
+import { startUps } from './start-ups.ts';
+import { timers } from './timers.ts';
 
-export const trialKinds: readonly TrialKind[] = [race, halfDone];
+export const trialKinds: readonly TrialKind[] = [
+  race,
+  halfDone,
+  ownWork,
+  timers,
+  startUps,
+  staleReads,
+  otherUsers,
+  pools,
+  bursts,
+  deadlocks,
+];
 
 export function kindOf({ kind }: { readonly kind: string }): TrialKind {
   const found = trialKinds.find(({ id }) => id === kind);

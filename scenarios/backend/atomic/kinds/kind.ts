@@ -1,8 +1,9 @@
 /** A kind of trial says what to try and what is correct. The worlds restore data, and confirm. */
 import type { Described } from '../../../../properties/atomic/findings.ts';
+import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import type { Outcome, StepName } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import type { Settings } from '../options.ts';
+import type { KindName, Settings } from '../options.ts';
 import type { Survey } from '../requests/operations.ts';
 import type { Case, Depth, PlannedCall, Subject, Trial } from '../trial.ts';
 import type { Hosts } from '../world/hosts.ts';
@@ -11,13 +12,13 @@ import type { Bench, Move } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 
 export interface TrialKind<T extends Trial = Trial> {
-  readonly id: string;
+  readonly id: KindName;
   /** The section of the counters that lists its subjects. */
   readonly counter: string;
   /** Its cases, by subject. */
   list(survey: Survey, settings: Settings): readonly Listed<T['case']>[];
   /** Asks for the trials of a subject, and adds to `progress`. */
-  search(subject: Subject<T['case']>, judge: Judge, progress: Progress<T>): Asking<T, void>;
+  search(subject: Subject<T['case']>, judge: Judge, progress: Progress<T>): Asking<Trial, void>;
   /** Its schedules: how a world carries out a trial. */
   moves(trial: T, hosts: Hosts): readonly Move[];
   /** Asks for the references of a trial, which count as correct, and compares. */
@@ -29,6 +30,10 @@ export interface TrialKind<T extends Trial = Trial> {
   isAccepted(trial: T, settings: Settings): boolean;
   /** The step at which it holds a party, or hits it. Null: it needs none. */
   aimOf(trial: T): StepName | null;
+  /** Runs before the data of a trial is put in place, or saved. */
+  beforeData?(trial: T, bench: Bench): Script;
+  /** Its trial may leave a program stuck, so each reference needs a world of its own. */
+  readonly hasFreshReferences?: true;
   /** In a fresh world, a trial may have to act during the walk. Null: its moves follow the walk. */
   duringWalk?(trial: T, bench: Bench, walk: readonly PlannedCall[]): Script<FirstRun | null> | null;
 }
@@ -66,6 +71,10 @@ export interface Progress<T extends Trial = Trial> {
   readonly left: Set<T['case']>;
   /** Whether some trial has had a verdict. */
   hasVerdict: boolean;
+  /** By their texts. */
+  readonly leftOut: Map<string, LeftOut>;
+  /** Sentences about what its trials could not reach. */
+  readonly untried: Set<string>;
 }
 
 /** A trial that seems to break the rule. Only a fresh run can tell. */
@@ -88,5 +97,5 @@ export interface FirstRun {
 }
 
 export function progressOf<T extends Trial>({ cases }: Subject<T['case']>): Progress<T> {
-  return { suspects: [], left: new Set(cases), hasVerdict: false };
+  return { suspects: [], left: new Set(cases), hasVerdict: false, leftOut: new Map(), untried: new Set() };
 }

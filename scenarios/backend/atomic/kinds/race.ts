@@ -3,7 +3,9 @@ import { describeRace, nameOfPair } from '../../../../properties/atomic/findings
 import { Runs } from '../../../../properties/atomic/noise.ts';
 import { causedSteps, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
 import type { Order, Race, RaceFacts } from '../../../../properties/atomic/race.ts';
-import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, judgeRace } from '../../../../properties/atomic/race.ts';
+import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful } from '../../../../properties/atomic/race.ts';
+import { isOfTicks } from '../../../../properties/atomic/doubled-ticks.ts';
+import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { conflictOf, type Conflict } from '../list/conflicts.ts';
 import type { Settings } from '../options.ts';
@@ -12,21 +14,23 @@ import { asksAgain, fieldsOf, putsSameTarget, textOf, usersOf } from '../request
 import { callOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, partnersOfOtherOperation, partnersOfSameOperation } from '../requests/partners.ts';
 import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
+import {
+  aimOfPair,
+  compareWithOrders,
+  hasTwoReplicas,
+  movesOfRequests,
+  plainFacts,
+  UNSURE,
+  variantOfPair,
+} from '../trials/pairs.ts';
+import type { PairSchedule, PairTrial } from '../trials/pairs.ts';
 import { keyOfTrial, type Case, type Request, type Subject, type Trial } from '../trial.ts';
-import type { Hosts } from '../world/hosts.ts';
-import type { Hold, Move } from '../world/moves.ts';
+import type { Hold } from '../world/moves.ts';
 import { withSidesSwapped } from '../world/trial-run.ts';
 import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
+import { goesWrongAlone } from './own-work.ts';
 
 type PairCase = Case<Request>;
-
-type Schedule =
-  /** The references. */
-  | { readonly type: 'order'; readonly order: Order }
-  /** One request is held while the other runs. Without a hold, both are sent at the same moment. */
-  | { readonly type: 'overlap'; readonly first: Side; readonly hold: Hold | null };
-
-type PairTrial = Trial<PairCase, Schedule>;
 
 interface Candidate {
   readonly given: PairCase;
@@ -51,16 +55,13 @@ interface Search {
   readonly seen: Set<string>;
 }
 
-/**
- * Repeats tell random values from others. One may draw the same values again, and in fresh worlds it is dear.
- */
-const REPEATS = { restoring: 3, fresh: 1 };
 /** The first pass looks at so many cases, and holds a request of a likely pair at so many steps. */
 const FIRST_CASES_MAX = 4;
 const FIRST_HOLDS_MAX = 2;
 /** A case has two orders, and a few holds on one replica and on two. */
 const TRIALS_PER_CASE = 5;
-const VARIANTS_MAX = 100;
+/** The repeats of an older repro cannot show that a field holds a duration. So its name still says that. */
+const FORMER_DURATION = /\..*(duration|elapsed|latency|took|response_?time)/i;
 
 export const race: TrialKind<PairTrial> = {
   id: 'race',
@@ -92,35 +93,12 @@ export const race: TrialKind<PairTrial> = {
     if (!isWhole) progress.left.clear();
   },
 
-  moves(trial, hosts) {
-    const { schedule } = trial;
-    const send = (side: Side): Move => ({ type: 'send', side, request: placed(trial, side, hosts) });
-    const overlap = (first: Side, at: Hold | 'job'): readonly Move[] => [
-      { type: 'hold', at },
-      send(first),
-      { type: 'await-hold' },
-      send(1 - first),
-      { type: 'await-overtaking' },
-      { type: 'release' },
-    ];
-    if (schedule.type === 'overlap') {
-      const { first, hold } = schedule;
-      return hold === null ? [send(first), send(1 - first)] : overlap(first, hold);
-    }
-    const [first, second] = schedule.order.sides;
-    if (first === undefined) return [];
-    if (schedule.order.isJobLate === true) return overlap(first, 'job');
-    return second === undefined ? [send(first)] : [send(first), { type: 'settle' }, send(second)];
-  },
+  moves: movesOfRequests,
 
   *verdict(trial, outcome, judge) {
     const given = trial.case;
-    const found = yield* compare(trial, outcome, judge, false);
-    if (found === 'unsure')
-      return {
-        state: 'undecided',
-        why: 'repeats of one run leave different rows, so runs cannot be compared',
-      };
+    const found = yield* compare(trial, outcome, factsOf(trial, judge), judge);
+    if (found === 'unsure') return UNSURE;
     if (found === null) return cases.passedIfWorking(given, yield inOrder(trial, A_THEN_B, judge));
     const requests = [
       cases.shown(cases.requestOf(given, 0)),
@@ -140,16 +118,9 @@ export const race: TrialKind<PairTrial> = {
     };
   },
 
-  variantOf({ schedule, repeat }) {
-    if (schedule.type === 'overlap') return 3 * repeat;
-    const { sides, isJobLate } = schedule.order;
-    // Orders that begin alike must still draw other ids, or those would seem to mean something.
-    const form = isJobLate === true ? 2 : Number(sides.length === 1);
-    return 1 + (sides[0] ?? 0) + 3 * repeat + VARIANTS_MAX * form;
-  },
-
+  variantOf: variantOfPair,
   namesOf: (trial) => cases.namesOfRequests(trial.case),
-  aimOf: ({ schedule }) => (schedule.type === 'overlap' ? schedule.hold : null),
+  aimOf: aimOfPair,
 
   isAccepted: ({ case: given }, settings) =>
     given.parties.some(({ route, call }) => settings.exceptsRoute(route, call)) ||
@@ -195,7 +166,7 @@ function listed(one: Operation, other: Operation, conflict: Conflict, survey: Su
 /* The schedules. */
 
 /** @returns false if the state is not the expected one */
-function* searchCase(given: PairCase, search: Search): Asking<PairTrial, boolean> {
+function* searchCase(given: PairCase, search: Search): Asking<Trial, boolean> {
   const { subject, judge, seen } = search;
   const trial = {
     kind: race.id,
@@ -205,6 +176,8 @@ function* searchCase(given: PairCase, search: Search): Asking<PairTrial, boolean
     isQuick: judge.isRestoring,
   };
   const forwards = yield inOrder(trial, A_THEN_B, judge);
+  if (cases.breaksSerials(given, forwards))
+    return yield* searchCase({ ...given, hasShortSerials: true }, search);
   if (!cases.isAsExpected(given, forwards)) return false;
   if (subject.depth === 'best' && acts(forwards, 1)) {
     for (const overlap of overlapsOf(given, 0, [forwards], search))
@@ -266,7 +239,7 @@ function* tryOverlap(
   { hold, isOnOne }: Overlap,
   orders: readonly Outcome[],
   { subject, judge, progress }: Search,
-): Asking<PairTrial, boolean> {
+): Asking<Trial, boolean> {
   const [forwards, backwards] = orders;
   const isSwapped = first === 1 && backwards !== undefined;
   // A finding calls the held request A.
@@ -279,15 +252,20 @@ function* tryOverlap(
   };
   if (subject.cleared?.includes(keyOfTrial(trial)) === true) return false;
   const wantsWarning = subject.depth === 'all' && progress.suspects.length === 0;
+  let together: Outcome | undefined;
   function* tryOnce(isQuick: boolean): Asking<PairTrial, Race | 'unsure' | null> {
     const own = { ...trial, isQuick };
     const outcome = yield own;
+    together = outcome;
     // Most pairs commute, so the other order is seldom needed.
     const fits =
       backwards === undefined &&
       forwards !== undefined &&
-      fitsOrder(outcome, forwards, factsOf(own, judge, true));
-    const found = fits ? null : yield* compare(own, outcome, judge, !wantsWarning);
+      fitsOrder(outcome, forwards, { ...factsOf(own, judge), ignoresUnread: true });
+    const onLeftOut = (one: LeftOut): unknown => progress.leftOut.set(one.text, one);
+    const facts = { ...factsOf(own, judge), ignoresUnread: !wantsWarning, onLeftOut };
+    const found = fits ? null : yield* compare(own, outcome, facts, judge);
+    if (typeof found === 'object' && found !== null && isOfTicks(found, outcome)) return null;
     // A trial says nothing if its requests have not overlapped, or if both were turned away.
     const hasOverlapped = outcome.hit !== null || hold === null;
     return (
@@ -302,6 +280,7 @@ function* tryOverlap(
   if (found === 'unsure') return false;
   progress.hasVerdict = true;
   if (found === null || (!isHarmful(found) && !wantsWarning)) return false;
+  if (together !== undefined && (yield* goesWrongAlone(trial.case, together, found, judge))) return false;
   progress.suspects.push({ trial, isHarmful: isHarmful(found), unread: found.unread?.join() });
   return isHarmful(found);
 }
@@ -346,7 +325,7 @@ function swapped(given: PairCase, backwards: Outcome): PairCase {
 
 /** Asks for the trials of a swapped case as trials of the given one, so that the two share their orders. */
 function* asUnswapped<Result>(asking: Asking<PairTrial, Result>, given: PairCase): Asking<PairTrial, Result> {
-  const unswapped = (schedule: Schedule): Schedule =>
+  const unswapped = (schedule: PairSchedule): PairSchedule =>
     schedule.type === 'order'
       ? { ...schedule, order: { ...schedule.order, sides: schedule.order.sides.map((side) => 1 - side) } }
       : { ...schedule, first: 1 - schedule.first };
@@ -358,26 +337,6 @@ function* asUnswapped<Result>(asking: Asking<PairTrial, Result>, given: PairCase
   return next.value;
 }
 
-function hasTwoReplicas({ parties: [a, b] }: PairCase, hosts: Hosts): boolean {
-  if (a?.http === undefined || b?.http === undefined) return false;
-  const replicas = hosts.replicasOf(a.http.host);
-  return replicas.length > 1 && replicas.includes(b.http.host);
-}
-
-/** The request of one side, for the client and the replica that the trial wants. */
-function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: Hosts): Request {
-  const a = cases.requestOf(given, 0);
-  const b = cases.requestOf(given, 1);
-  if (side === 0) return a;
-  // A client's module may rely on making one call at a time.
-  if (b.http === undefined)
-    return b.client === a.client ? { ...b, client: (b.client + 1) % hosts.clients } : b;
-  if (a.http === undefined || !hasTwoReplicas(given, hosts)) return b;
-  const { host } = a.http;
-  const other = isOnOne ? undefined : hosts.replicasOf(host).find((one) => one !== host);
-  return { ...b, http: { ...b.http, host: other ?? host } };
-}
-
 /* The references. */
 
 /** A search on restored data uses one run of each order for both placements. */
@@ -386,35 +345,30 @@ function inOrder(trial: Omit<PairTrial, 'schedule'>, order: Order, { hosts }: Ju
   return { ...trial, isOnOne, schedule: { type: 'order', order } };
 }
 
-function* compare(
+function compare(
   trial: PairTrial,
   outcome: Outcome,
+  facts: RaceFacts,
   judge: Judge,
-  ignoresUnread: boolean,
 ): Asking<PairTrial, Race | 'unsure' | null> {
-  const judging = judgeRace(outcome, factsOf(trial, judge, ignoresUnread));
-  let next = judging.next();
-  while (next.done !== true) {
-    const { order, repeat } = next.value;
-    next = judging.next(
-      yield order === null ? { ...trial, repeat } : inOrder({ ...trial, repeat }, order, judge),
-    );
-  }
-  return next.value;
+  return compareWithOrders(outcome, facts, function* (schedule, repeat) {
+    return yield schedule === null
+      ? { ...trial, repeat }
+      : inOrder({ ...trial, repeat }, schedule.order, judge);
+  });
 }
 
-function factsOf({ case: given }: PairTrial, judge: Judge, ignoresUnread: boolean): RaceFacts {
+function factsOf({ case: given }: PairTrial, judge: Judge): RaceFacts {
   const a = cases.requestOf(given, 0);
   const b = cases.requestOf(given, 1);
+  const { exceptsData } = judge.settings;
   return {
-    roles: judge.roles,
-    isExcepted: judge.settings.exceptsData,
-    requests: [a, b].flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]),
+    ...plainFacts(judge),
+    isExcepted: (name) => exceptsData(name) || (given.hasSlowRepeats !== true && FORMER_DURATION.test(name)),
+    requests: cases.textsOf([a, b]),
     isIdempotent: asksAgain(a, b),
     isRepeat: usersOf(a, b) === 'one' && textOf(a) === textOf(b),
     isOverwrite: putsSameTarget(a, b),
     hasJobs: given.hasJobs,
-    repeats: judge.isRestoring ? REPEATS.restoring : REPEATS.fresh,
-    ignoresUnread,
   };
 }

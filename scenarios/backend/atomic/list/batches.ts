@@ -35,9 +35,9 @@ const TRIALS_OF_BEST = 3;
 export function rankedSubjects(survey: Survey, settings: Settings): readonly Ranked[] {
   const byRank = (a: Ranked, b: Ranked): number =>
     a.rank - b.rank || Number(a.usesMemory) - Number(b.usesMemory);
-  const all = trialKinds.flatMap((kind) =>
-    kind.list(survey, settings).map((one) => ({ ...one, kind: kind.id })),
-  );
+  const all = trialKinds
+    .filter(({ id }) => !settings.skips(id))
+    .flatMap((kind) => kind.list(survey, settings).map((one) => ({ ...one, kind: kind.id })));
   const seen = new Set<string>();
   return all
     .sort(byRank)

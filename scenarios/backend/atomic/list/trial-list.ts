@@ -5,7 +5,7 @@ import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts'
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
-import { trialKinds } from '../kinds/index.ts';
+import { kindOf, trialKinds } from '../kinds/index.ts';
 import type { AtomicCallsOptions, Settings } from '../options.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
 import { Surveyor } from '../survey/learn-survey.ts';
@@ -95,15 +95,15 @@ class TrialList {
     const { operations, failing, untried } = this.#survey;
     const zeros = (names: readonly string[]): Counters[string] =>
       Object.fromEntries(names.map((name) => [name, 0]));
-    const namesOf = (id: string): readonly string[] =>
-      this.#subjects.flatMap(({ kind, name }) => (kind === id ? [name] : []));
+    const namesOf = (counter: string): readonly string[] =>
+      this.#subjects.flatMap((one) => (kindOf(one).counter === counter ? [one.name] : []));
     const isOnlyRead = (name: string): boolean =>
       operations.some((one) => one.name === name && !mayWrite(one));
     const refused = [...failing].flatMap(([name, why]) =>
       isOnlyRead(name) ? [] : [`${name} never succeeded in the survey (${why})`],
     );
     return {
-      ...Object.fromEntries(trialKinds.map(({ id, counter }) => [counter, zeros(namesOf(id))])),
+      ...Object.fromEntries(trialKinds.map(({ counter }) => [counter, zeros(namesOf(counter))])),
       'atomic-untried': zeros([...refused, ...untried]),
       judged: zeros([`${ID} trials`]),
     };

@@ -1,13 +1,15 @@
 /** Helpers for the kinds of trials whose parties are requests. */
 import assert from 'node:assert';
 import type { Shown } from '../../../../properties/atomic/findings.ts';
-import type { Outcome, Response, Side } from '../../../../properties/atomic/outcome.ts';
+import { textsIn } from '../../../../properties/atomic/items.ts';
+import type { DataChange, Outcome, Response, Side } from '../../../../properties/atomic/outcome.ts';
+import { FIRST_SERIAL } from '../../../../properties/atomic/tokens.ts';
 import { definitions } from '../../../../sim/servers/index.ts';
 import type { Verdict } from '../kinds/kind.ts';
 import { stepsOfFirst } from '../trials/holds.ts';
 import type { Case, Request } from '../trial.ts';
 import { linksOf } from '../world/starts.ts';
-import { textOf } from './fields.ts';
+import { fieldsOf, textOf } from './fields.ts';
 import type { Operation, Sample, Survey } from './operations.ts';
 
 /** Restoring the data, and the idle second between two trials, cost as much as so many events. */
@@ -27,6 +29,8 @@ export function caseOf(
     quietUs: Math.max(...operations.map(({ quietUs }) => quietUs)),
     quickUs: Math.max(...operations.map(({ quickUs }) => quickUs)),
     hasJobs: operations.some(({ hasJobs }) => hasJobs),
+    hasOwnWork: operations.some(({ traits }) => traits?.hasOwnWork),
+    hasSlowRepeats: true,
     links: linksOf([...start.then, ...parties], ids, start.call + 1),
   };
 }
@@ -51,6 +55,44 @@ export function isAsExpected({ expected }: Case, outcome: Outcome): boolean {
     (expected.status === '' ? result === 'succeeded' : status === expected.status) &&
     (hasWritten || !expected.writes)
   );
+}
+
+/**
+ * Whether the program cannot use the long numbers of moved sequences: it has cut one, or a server has refused
+ * a step that succeeded in the survey.
+ */
+export function breaksSerials(given: Case, outcome: Outcome): boolean {
+  const cut = new RegExp(String.raw`(?<![\d.])${String(FIRST_SERIAL).slice(0, 4)}\d{0,3}(?![\d.])`);
+  const isCut = ({ before, after }: DataChange): boolean =>
+    before === undefined && textsIn(after).some((text) => cut.test(text));
+  const hasError = outcome.steps.some(({ error }) => error !== undefined);
+  return (
+    given.hasShortSerials !== true &&
+    (outcome.changes.some(isCut) || (hasError && !isAsExpected(given, outcome)))
+  );
+}
+
+/** The values of requests. They are no noise. */
+export function textsOf(requests: readonly Request[]): readonly string[] {
+  return requests.flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]);
+}
+
+/** An operation that only reads has no samples. Any of its successes will do. */
+export function anySampleOf({ samples: [sample], instances }: Operation): Sample | undefined {
+  const one = instances.find(({ hasSucceeded }) => hasSucceeded);
+  return (
+    sample ??
+    (one && {
+      start: { ...one.position, then: [] },
+      request: one.request,
+      expected: { status: '', writes: false },
+    })
+  );
+}
+
+/** A request for another replica. */
+export function sentTo(request: Request, host: number): Request {
+  return request.http === undefined ? request : { ...request, http: { ...request.http, host } };
 }
 
 /**

@@ -2,7 +2,10 @@
 import assert from 'node:assert';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { OwnTimer } from '../../../../sim/steering.ts';
+import type { Traits } from '../survey/traits.ts';
 import type { SeenId } from '../world/gate.ts';
+import type { Ticking } from '../world/ticks.ts';
 import type { Fields } from './fields.ts';
 import type { Case, PlannedCall, Position, Request, Start } from '../trial.ts';
 
@@ -12,6 +15,29 @@ export interface Instance {
   readonly position: Position;
   readonly fields: Fields;
   readonly hasSucceeded: boolean;
+  /** The beginning of its response, with the headers. */
+  readonly got?: string;
+  /** The values of its first steps, which mostly look up who asks. */
+  readonly asker?: readonly string[];
+}
+
+/** A timer or a cron job whose ticks send steps. */
+export interface Timer extends Ticking, Pick<OwnTimer, 'lines' | 'hasOwnLine' | 'host'> {
+  /** The least time between two trials of it. */
+  readonly periodMs: number;
+  /** The names of the steps of one tick, and the areas that they use. */
+  readonly names: readonly string[];
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+}
+
+/** A service whose program writes while it starts. */
+export interface StartUp {
+  readonly service: string;
+  readonly hosts: readonly number[];
+  readonly writes: readonly string[];
+  /** A job of the set-up runs this program, too. */
+  readonly isInSetUp: boolean;
 }
 
 /** A request in a state in which it succeeds. */
@@ -54,12 +80,19 @@ export interface Operation {
   readonly hasJobs: boolean;
   /** It behaves differently after its data was put back. */
   readonly usesMemory: boolean;
+  readonly traits?: Traits;
+  /** It only reads, and a repeat no longer asks for these areas. `all`: the repeat asks for none. */
+  readonly remembered?: readonly string[] | 'all';
 }
 
 export interface Survey {
   readonly walk: readonly PlannedCall[];
   readonly roles: Roles;
   readonly operations: readonly Operation[];
+  readonly timers?: readonly Timer[];
+  readonly startUps?: readonly StartUp[];
+  /** The hosts of each service. */
+  readonly replicas?: readonly (readonly number[])[];
   readonly ids: readonly SeenId[];
   /** The events of the start and of the walk. */
   readonly walkEvents: number;

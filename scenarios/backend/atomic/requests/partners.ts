@@ -6,6 +6,7 @@ import { areNamedAlike, fieldsOf, labelOf, USER, withFields } from './fields.ts'
 import { exampleOf, type Instance, type Operation, type Sample } from './operations.ts';
 import type { Position, Request } from '../trial.ts';
 import { isBefore } from '../trial.ts';
+import { areOfOneKind, mirrorOfUsers } from './users.ts';
 
 const OF_SAME_OPERATION_MAX = 7;
 const OF_OTHER_OPERATION_MAX = 5;
@@ -52,22 +53,6 @@ export function partnersOfSameOperation(
         .map((value) => withFields(again, new Map([[name, value]]))),
     )
     .slice(0, VARIED_FIELDS_MAX);
-  const swapped = chosen.flatMap(([one, value], i) =>
-    chosen
-      .slice(i + 1)
-      .filter(
-        ([other, otherValue]) => value !== otherValue && mayShare(operation, one, operation, other, all),
-      )
-      .map(([other, otherValue]) =>
-        withFields(
-          again,
-          new Map([
-            [one, otherValue],
-            [other, value],
-          ]),
-        ),
-      ),
-  );
   // The row of the next request may be there already, while earlier requests have used theirs up.
   const next = operation.instances.filter(({ position }) => isBefore(start, position)).slice(0, 1);
   const others = [
@@ -77,7 +62,7 @@ export function partnersOfSameOperation(
   const partners = [
     ...(refused === undefined ? [] : [refused]),
     // Swapped roles meet the same rows as a repeat, and also show cycles and deadlocks.
-    ...swapped.slice(0, 1),
+    ...mirrorsOf(sample, operation, all).slice(0, 2),
     again,
     ...others.slice(0, 1),
     ...varied,
@@ -86,6 +71,55 @@ export function partnersOfSameOperation(
   const distinct = withoutAlike(partners, operation).slice(0, OF_SAME_OPERATION_MAX - 1);
   if (again === request || sample !== operation.samples[0]) return distinct;
   return operation.checksUnique ? [request, ...distinct] : [...distinct, request];
+}
+
+/** The request with its roles swapped: those of two users, or of two arguments of one kind. */
+export function mirrorsOf(
+  { request, start }: Sample,
+  operation: Operation,
+  all: readonly Operation[],
+): readonly Request[] {
+  const again = renewed(request, operation, PARTNER_NUMBER);
+  const chosen = [...fieldsOf(request)]
+    .filter(([name]) => !operation.unique.includes(name))
+    .sort(([a], [b]) => rankOf(a) - rankOf(b));
+  const swaps = chosen.flatMap(([one, value], i) =>
+    chosen
+      .slice(i + 1)
+      .filter(([, otherValue]) => value !== otherValue)
+      .map(([other, otherValue]) => ({ one, value, other, otherValue })),
+  );
+  const swap =
+    swaps.find(({ one, other }) => mayShare(operation, one, operation, other, all)) ??
+    swaps.find(
+      ({ one, value, other, otherValue }) =>
+        ![one, other].includes(USER) && areOfOneKind(value, otherValue, all),
+    );
+  const swapped =
+    swap &&
+    withFields(
+      again,
+      new Map([
+        [swap.one, swap.otherValue],
+        [swap.other, swap.value],
+      ]),
+    );
+  return [mirrorOfUsers(again, start, all), swapped].flatMap((one) => one ?? []);
+}
+
+/** The request with other values for the same row: a second edit. */
+export function otherEditOf(
+  { request, start }: Sample,
+  operation: Operation,
+  all: readonly Operation[],
+): Request {
+  const values = [...fieldsOf(request)]
+    .filter(([name]) => name.startsWith('body') && rankOf(name) === 2 && !operation.unique.includes(name))
+    .map(([name, value]): [string, Value] => [
+      name,
+      otherValues(name, value, start, operation, all)[0] ?? (typeof value === 'number' ? value + 1 : value),
+    ]);
+  return withFields(renewed(request, operation, PARTNER_NUMBER), new Map(values));
 }
 
 /**

@@ -1,14 +1,14 @@
 /** Sends requests of the walk again, each from the state before it. */
 import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import type { Background } from '../../../../properties/atomic/roles.ts';
-import type { Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { responseIn } from '../requests/cases.ts';
-import type { Sample } from '../requests/operations.ts';
+import type { Operation, Sample } from '../requests/operations.ts';
 import type { Request } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore } from '../world/starts.ts';
-import { TrialRun } from '../world/trial-run.ts';
+import { sendAlone, TrialRun } from '../world/trial-run.ts';
 import { jobsOf, QUIET_US } from './pace.ts';
 import type { Logged } from './walk-log.ts';
 
@@ -72,6 +72,24 @@ export class Prober {
       mayHaveJobs ? yield* this.#run(one.sample.request, one.saved, true) : one.outcome,
     ];
     return { probed, outcomes, jobs: jobsOf(outcomes, this.#background) };
+  }
+
+  /** The areas that a request of this operation keeps in memory. @see Operation.remembered */
+  *remembered(logged: readonly Logged[]): Script<NonNullable<Operation['remembered']>> {
+    const one = logged.find(({ saved, hasSucceeded }) => saved !== null && hasSucceeded);
+    if (one?.saved == null) return [];
+    const lab = this.#lab;
+    yield* restore(lab, one.saved);
+    const readsOf = (steps: readonly Step[]): readonly string[] => areasIn(steps, 'reads');
+    const asked = [readsOf(one.walked.steps.filter(({ root }) => root.kind === 'call'))];
+    // The first repeat may fill a cache that a later write of the walk has emptied.
+    for (let repeats = 0; repeats < 2; repeats += 1) {
+      const outcome = (yield* sendAlone(lab, this.#background, one.request, 0)).outcome([]);
+      if (responseIn(outcome, 0).result !== 'succeeded') return [];
+      asked.push(readsOf(ownStepsIn(outcome)));
+      if (asked.at(-1)?.length === 0) return 'all';
+    }
+    return withAll([], asked.flat()).filter((area) => asked.at(-1)?.includes(area) === false);
   }
 
   /** Earlier calls may have used up what a request needs. So it is sent before all of them. */

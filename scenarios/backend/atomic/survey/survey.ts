@@ -6,17 +6,26 @@
 import { isAmong, isLog } from '../../../../properties/atomic/areas.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
-import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import { responseIn } from '../requests/cases.ts';
-import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
+import {
+  exampleOf,
+  isSafe,
+  type Operation,
+  type StartUp,
+  type Survey,
+  type Timer,
+} from '../requests/operations.ts';
 import type { PlannedCall, Request } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { walk } from '../world/walk.ts';
 import { hazardsIn, type UniqueKeys } from './hazards.ts';
 import { pollPeriodUs, quickUsOf, quietUsOf } from './pace.ts';
 import { ownStepsIn, Prober, type Probed, type Probes } from './prober.ts';
+import { findTimers } from './timers.ts';
+import { traitsOf } from './traits.ts';
 import { uniqueFields, WalkLog, type Logged } from './walk-log.ts';
 
 /** Longer than the period of most timers that programs have. */
@@ -51,6 +60,7 @@ export function* survey(
 ): Script<Survey> {
   const log = new WalkLog(lab);
   yield* walk(lab, calls, log);
+  const startUps = startUpsOf(lab, log.all[0]?.walked.fromUs ?? 0);
   const walkEvents = lab.events;
   const uniqueKeys = lab.data.obstacle() === null ? lab.data.uniqueKeys() : new Map();
   yield* lab.settle({ ...AFTER_WALK, isWork: ({ commits }) => commits.length > 0 });
@@ -97,7 +107,14 @@ export function* survey(
     background,
   );
   const system = { roles, uniqueKeys, periodUs, hasMail: lab.hosts.hasMail, comparesBody };
-  const operations = drafts.map((draft) => operationOf(draft, system));
+  const operations: Operation[] = [];
+  for (const draft of drafts) {
+    const operation = operationOf(draft, system);
+    const isReader = operation.samples.length === 0 && isSafe(exampleOf(operation));
+    operations.push(
+      isReader ? { ...operation, remembered: yield* prober.remembered(draft.logged) } : operation,
+    );
+  }
   const obstacle = operations.some(({ samples }) => samples.length > 0) ? null : log.obstacle;
   if (obstacle !== null) untried.push(`the data of ${obstacle.replace(': ', ' could not be saved: ')}`);
   const failing = new Map(byOperation.flatMap(([name, logged]) => failureOf(name, logged, operations)));
@@ -106,7 +123,41 @@ export function* survey(
     for (const one of operations)
       if (one.samples.length === 0 && !isSafe(exampleOf(one)) && !failing.has(one.name))
         untried.push(`${one.name} never succeeded when the survey sent it again`);
-  return { walk: calls, roles, operations, ids: lab.gate.ids, walkEvents, working, failing, untried };
+  const timers: Timer[] = [];
+  const replicas = lab.hosts.services.map(({ hosts }) => hosts);
+  const parties = { operations, timers, startUps, replicas };
+  const surveyed = {
+    walk: calls,
+    roles,
+    ...parties,
+    ids: lab.gate.ids,
+    walkEvents,
+    working,
+    failing,
+    untried,
+  };
+  // A program may not stand the jumps of its clock. The rest of the survey holds even then.
+  lab.result = surveyed;
+  if (log.first !== null && operations.some(({ samples }) => samples.length > 0))
+    yield* findTimers(lab, timers);
+  return surveyed;
+}
+
+/** @param untilUs the time of the first call */
+function startUpsOf({ hosts, steps }: Lab, untilUs: number): readonly StartUp[] {
+  const early = steps.answered.filter(
+    ({ takenUs, root, sender }) =>
+      takenUs < untilUs && (root.kind === 'timer' || (root.kind === 'boot' && root.host === sender)),
+  );
+  return hosts.services.flatMap(({ name, kind, hosts: own, isInSetUp = false }) => {
+    const writes = withAll(
+      [],
+      early.flatMap((step) => (own.includes(step.sender) ? lastingCommits(step) : [])),
+    );
+    return kind === 'program' && (writes.length > 0 || isInSetUp)
+      ? [{ service: name, hosts: own, writes, isInSetUp }]
+      : [];
+  });
 }
 
 function ownSteps({ walked }: Logged, background: Background): readonly Step[] {
@@ -172,11 +223,13 @@ function operationOf(draft: Draft, system: System): Operation {
   const unique = uniqueFields(logged);
   return {
     name,
-    instances: logged.map(({ request: own, position, fields, hasSucceeded }) => ({
+    instances: logged.map(({ request: own, position, fields, hasSucceeded, got = '', asker = [] }) => ({
       request: { ...own, route: name },
       position,
       fields,
       hasSucceeded,
+      got,
+      asker,
     })),
     unique,
     samples: (counts ? probed.filter(isUsable) : []).map(({ sample }) => ({
@@ -207,6 +260,11 @@ function operationOf(draft: Draft, system: System): Operation {
     quickUs: hasJobs ? quietUs : quickUsOf(outcomes, system.hasMail),
     hasJobs,
     usesMemory: probed.some(({ isAsInWalk }) => !isAsInWalk),
+    traits: traitsOf(
+      seen.map((one) => one.steps),
+      hasJobs,
+      roles,
+    ),
   };
 }
 

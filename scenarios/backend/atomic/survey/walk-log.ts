@@ -1,5 +1,6 @@
 /** Keeps the requests of the survey's walk, and the states before those that may become samples. */
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
+import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
@@ -24,6 +25,8 @@ export interface Logged extends Instance {
 /** A saved state of a database takes megabytes. Each route may still keep its first one. */
 const STATES_MAX = 64;
 const PATHS_MAX = 2;
+/** A session, and its user. */
+const ASKING_STEPS = 2;
 
 export class WalkLog implements Visitor {
   readonly all: Logged[] = [];
@@ -59,6 +62,8 @@ export class WalkLog implements Visitor {
       position: walked.position,
       fields,
       hasSucceeded: walked.status > 0 && walked.status < 400,
+      got: walked.http === null ? '' : this.#lab.gate.response,
+      asker: askerOf(walked),
       walked,
       hasWritten: walked.steps.some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer'),
       novel: [...fields].flatMap(([name, value]) =>
@@ -124,6 +129,17 @@ function choiceOf(
 function drop(logged: Logged): void {
   logged.saved?.release();
   logged.saved = null;
+}
+
+function askerOf({ steps, call }: Walked): readonly string[] {
+  const own = steps.filter(({ root, to }) => root.kind === 'call' && root.id === call && to !== 'service');
+  return own
+    .slice(0, ASKING_STEPS)
+    .flatMap(({ name, rows, keys }) =>
+      [rows.length === 1 ? rows[0] : undefined, keys[0]?.before ?? undefined].flatMap((value) =>
+        [...leavesOf(value)].map(([path, leaf]) => `${name} ${path}=${String(leaf)}`),
+      ),
+    );
 }
 
 function keyOf({ request: { route, call } }: Logged): string {

@@ -13,7 +13,7 @@ import type { Bench, Performed } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, restore, withOwnIds } from '../world/starts.ts';
 import { waitForPrograms, walkTo } from '../world/walk.ts';
-import { awaitNextSecond, performTrial, undo } from './restored-trial.ts';
+import { awaitNextSecond, beginTrial, performTrial, undo } from './restored-trial.ts';
 
 /** The result of the lab. It is set as soon as the trial has its outcome. */
 export interface FreshResult {
@@ -54,6 +54,7 @@ function* afterWalk(bench: Bench, { walk, trial }: TaskOf<'trial'>, late: LateWo
   const { lab, roles, comparesBody } = bench;
   yield* walkTo(lab, walk, trial.case.start);
   const own = { ...trial, case: withOwnIds(trial.case, lab) };
+  yield* beginTrial(bench, own);
   const variant = kindOf(trial).variantOf(trial);
   yield* lab.sleep(((variant % CLOCKS_MAX) + 1) * VARIANTS_APART_US);
   const saved = yield* prepare(lab, roles, own.case, trial.repeat > 0);
@@ -127,9 +128,10 @@ class References {
     const { lab, comparesBody } = this.#bench;
     const saved = this.#saved;
     yield* waitForPrograms(lab, this.#programs);
+    yield* beginTrial(this.#bench, trial);
     yield* awaitNextSecond(lab);
     yield* restore(lab, saved);
-    if (trial.repeat > 0) lab.data.moveSequences(true);
+    if (trial.repeat > 0) lab.data.moveSequences(trial.case, true);
     lab.isInTrial = trial.needsStacks === true;
     const performed = yield* performTrial(this.#bench, trial, saved);
     lab.isInTrial = false;

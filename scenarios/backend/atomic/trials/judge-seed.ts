@@ -1,7 +1,8 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
 import { keyOfMistake } from '../../../../properties/atomic/findings.ts';
+import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
-import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
+import { addCounters, type Counters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Judging, SteeredRun } from '../../../engine/run/steerer.ts';
@@ -41,6 +42,9 @@ export class SeedJudge {
   readonly #undecided = new Set<string>();
   /** The functions whose requests have succeeded in a trial. */
   readonly #succeeded = new Set<string>();
+  /** By their texts. */
+  readonly #leftOut = new Map<string, LeftOut>();
+  readonly #untried = new Set<string>();
   #trials = 0;
 
   constructor(
@@ -112,7 +116,10 @@ export class SeedJudge {
   }
 
   /** Confirms the suspects. @returns nothing if the subject has a violation, or no case is left */
-  #restOf(subject: Subject, { suspects, left, hasVerdict }: Progress, walks?: Searched['walks']): Subject[] {
+  #restOf(subject: Subject, progress: Progress, walks?: Searched['walks']): Subject[] {
+    const { suspects, left, hasVerdict, leftOut, untried } = progress;
+    for (const [text, one] of leftOut) this.#leftOut.set(text, one);
+    for (const text of untried) this.#untried.add(text);
     if (this.#finished.has(subject.name)) return [];
     const ordered = [
       ...suspects.filter(({ isHarmful }) => isHarmful),
@@ -157,12 +164,9 @@ export class SeedJudge {
   /**
    * A short walk may lack a call that matters. So only the whole walk clears a suspect, or blames a crash.
    */
-  #confirm(
-    suspect: Suspect,
-    { usesMemory }: Subject,
-    shortWalk: readonly PlannedCall[] | undefined,
-  ): Confirmation {
+  #confirm(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): Confirmation {
     const { trial } = suspect;
+    const usesMemory = subject.usesMemory || kindOf(trial).hasFreshReferences === true;
     if (shortWalk !== undefined && shortWalk.length <= trial.case.start.call) {
       const short = new FreshRuns(this.#plan, shortWalk, this.#fresh.judge, this.#judging.run);
       const confirmation = short.confirm(trial, usesMemory);
@@ -193,14 +197,27 @@ export class SeedJudge {
     const runs = [...this.#violations.values()];
     const isTried = ({ name }: Subject): boolean =>
       this.#finished.has(name) && this.#judged.has(name) && !this.#undecided.has(name);
+    const once = (texts: readonly string[]): Counts => Object.fromEntries(texts.map((text) => [text, 1]));
     const ones = (isWanted: (subject: Subject) => boolean): Counts =>
-      Object.fromEntries(subjects.filter(isWanted).map(({ name }) => [name, 1]));
+      once(subjects.filter(isWanted).map(({ name }) => name));
+    const leftOutIn = (section: string, areGuesses: boolean): Counters => {
+      const texts = [...this.#leftOut.values()].flatMap(({ text, isGuess }) =>
+        isGuess === areGuesses ? [text] : [],
+      );
+      return texts.length === 0 ? {} : { [section]: once(texts) };
+    };
     const counters = {
       ...Object.fromEntries(
-        trialKinds.map(({ id, counter }) => [counter, ones((one) => one.kind === id && isTried(one))]),
+        trialKinds.map(({ counter }) => [
+          counter,
+          ones((one) => kindOf(one).counter === counter && isTried(one)),
+        ]),
       ),
       'atomic-begun': ones(({ name }) => this.#judged.has(name)),
       'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
+      ...(this.#untried.size > 0 && { 'atomic-untried': once([...this.#untried]) }),
+      ...leftOutIn('atomic-left-out', false),
+      ...leftOutIn('atomic-guessed', true),
       // The walk may end before the first call of a function does.
       calls: Object.fromEntries(
         [...this.#succeeded].flatMap((name) =>

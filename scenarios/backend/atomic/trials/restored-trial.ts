@@ -8,6 +8,8 @@ import type { SavedData } from '../world/server-data.ts';
 import { waitOrThrow } from '../world/starts.ts';
 
 const SECOND_US = 1_000_000;
+/** Each message of a repeat takes so much longer. A duration in milliseconds then differs, and shows as noise. */
+const SLOWER_US = 2_000;
 
 /** Times in whole seconds must differ between trials, or they would seem to mean something. */
 export function* awaitNextSecond(lab: Lab): Script {
@@ -15,10 +17,27 @@ export function* awaitNextSecond(lab: Lab): Script {
 }
 
 /** @param saved the data that is in place */
-export function performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {
-  const { parties, quietUs, quickUs = quietUs } = trial.case;
-  const moves = kindOf(trial).moves(trial, bench.lab.hosts);
-  return perform(bench, moves, { parties, quietUs: trial.isQuick === true ? quickUs : quietUs }, saved);
+export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {
+  const { hosts, steering } = bench.lab;
+  const { parties, quietUs, quickUs = quietUs, hasSlowRepeats } = trial.case;
+  const moves = kindOf(trial).moves(trial, hosts);
+  const slowerUs = hasSlowRepeats === true ? trial.repeat * SLOWER_US : 0;
+  if (slowerUs > 0) steering.slowNetwork(slowerUs);
+  const performed = yield* perform(
+    bench,
+    moves,
+    { parties, quietUs: trial.isQuick === true ? quickUs : quietUs },
+    saved,
+  );
+  if (slowerUs > 0) steering.slowNetwork(-slowerUs);
+  return performed;
+}
+
+/** Call it before the data of a trial is put in place. */
+export function* beginTrial(bench: Bench, trial: Trial): Script {
+  bench.lab.timers?.close(trial.case.heldTimers ?? []);
+  const script = kindOf(trial).beforeData?.(trial, bench);
+  if (script !== undefined) yield* script;
 }
 
 /** Lists the changes of a trial, and puts the data back. @throws Obstacle */

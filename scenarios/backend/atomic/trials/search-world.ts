@@ -1,5 +1,6 @@
 /** The script of a seed: it makes the walk once, and then puts only the data back for each trial. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { TracedCall } from '../../services/needed-calls.ts';
 import { kindOf } from '../kinds/index.ts';
@@ -18,7 +19,7 @@ import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { Obstacle, prepare, restore, statesAt } from '../world/starts.ts';
 import { waitForPrograms, type Walked } from '../world/walk.ts';
-import { awaitNextSecond, performTrial, undo } from './restored-trial.ts';
+import { awaitNextSecond, beginTrial, performTrial, undo } from './restored-trial.ts';
 import { shortWalk, tracedCalls } from './short-walk.ts';
 
 /** The progress of a world. It is the result of its lab from the start, because it may end at any time. */
@@ -49,23 +50,43 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
   const walked: Walked[] = [];
   const trials = new RestoredTrials(bench, yield* statesAt(lab, task.walk, starts, walked), searched);
   let calls: readonly TracedCall[] | undefined;
-  for (const [i, [subject, progress]] of [...searched.progress].entries()) {
-    showProgress(`${i + 1} of ${subjects.length}`);
+  const turns = turnsOf(searched.progress);
+  for (const [i, { subject, progress, cases }] of turns.entries()) {
+    const isHarmful = (): boolean => progress.suspects.some((one) => one.isHarmful);
+    if (isHarmful()) continue;
+    showProgress(`${i + 1} of ${turns.length}`);
     searched.current = subject;
-    const asking = kindOf(subject).search(subject, judge, progress);
+    const asking = kindOf(subject).search({ ...subject, cases }, judge, progress);
     for (let next = asking.next(); next.done !== true;)
       next = asking.next(yield* trials.outcomeOf(next.value));
     searched.current = undefined;
-    for (const suspect of progress.suspects) {
+    for (const suspect of progress.suspects.filter((one) => !searched.walks.has(one))) {
       calls ??= tracedCalls(task.walk, walked, lab.gate);
       searched.walks.set(
         suspect,
         shortWalk(task.walk, calls, suspect.trial.case, trials.outcomesFrom(suspect.trial.case)),
       );
     }
-    if (task.stopsAtSuspect === true && progress.suspects.some(({ isHarmful }) => isHarmful)) return;
-    if (!subjects.slice(i + 1).some(({ name }) => name === subject.name)) trials.forget(subject);
+    if (task.stopsAtSuspect === true && isHarmful()) return;
+    if (!turns.slice(i + 1).some((turn) => turn.subject.name === subject.name)) trials.forget(subject);
   }
+}
+
+interface Turn {
+  readonly subject: Subject;
+  readonly progress: Progress;
+  readonly cases: readonly Case[];
+}
+
+/** Clocks only move forward. So a subject has a turn for each age of its cases, and the old ones come last. */
+function turnsOf(all: Searched['progress']): readonly Turn[] {
+  const ageOf = ({ cases: [first] }: Turn): number => first?.ageMs ?? -1;
+  return [...all]
+    .flatMap(([subject, progress]) => {
+      const groups = [...groupBy(subject.cases, ({ ageMs }) => ageMs).values()];
+      return (groups.length > 0 ? groups : [[]]).map((cases) => ({ subject, progress, cases }));
+    })
+    .sort((a, b) => ageOf(a) - ageOf(b));
 }
 
 class RestoredTrials {
@@ -92,9 +113,10 @@ class RestoredTrials {
     const known = this.#known.get(key);
     if (known !== undefined) return known.outcome;
     yield* waitForPrograms(lab, this.#programs);
+    yield* beginTrial(this.#bench, trial);
     yield* awaitNextSecond(lab);
     const saved = yield* this.#enter(trial.case);
-    if (trial.repeat > 0) lab.data.moveSequences(true);
+    if (trial.repeat > 0) lab.data.moveSequences(trial.case, true);
     const outcome = yield* undo(this.#bench, yield* performTrial(this.#bench, trial, saved), saved);
     this.#known.set(key, { trial, outcome });
     this.#searched.trials += 1;
@@ -115,7 +137,7 @@ class RestoredTrials {
   /** Puts the data of a case's start in place. */
   *#enter(given: Case): Script<SavedData> {
     const { lab, roles } = this.#bench;
-    const key = JSON.stringify(given.start);
+    const key = JSON.stringify([given.start, given.hasShortSerials]);
     const known = this.#prepared.get(key);
     const from = known ?? this.#walked.get(keyOfPosition(given.start));
     if (from === undefined) throw new Obstacle('the walk has not reached this state');

@@ -26,6 +26,7 @@ export interface SeenId {
   readonly isOfResponse: boolean;
 }
 
+const RESPONSE_MAX = 6_000;
 const NAME = /"(?:\w*(?:_id|Id|ID)|id|slug|code|token|key|name)"\s*:\s*"([\w-]+)"/g;
 /** Both cases, but not as in `camelCase`: a short link such as `aMFqxq`. */
 const RANDOM_LETTERS = /:\s*"((?=\w*[a-z])(?=\w*[A-Z](?![a-z]{2}))\w+)"/g;
@@ -39,6 +40,8 @@ export class Gate {
   readonly names = new Set<string>();
   /** Where a balancer has last sent a request. */
   forwarded: Pick<HttpRequest, 'host' | 'port' | 'isTls'> | null = null;
+  /** The beginning of the response to the request that has passed last. */
+  response = '';
   readonly #hosts: Hosts;
   readonly #delay: (connection: string, on: boolean) => void;
   readonly #readers = new Map<string, WholeRequests>();
@@ -74,6 +77,7 @@ export class Gate {
 
   pass({ connection, requests }: Waiting): void {
     this.forwarded = null;
+    this.response = '';
     for (const request of requests)
       this.#learn([request.target, ...request.headers.flat(), request.body].join(' '), []);
     this.#delay(connection, false);
@@ -105,6 +109,7 @@ export class Gate {
   }
 
   #learnResponse(text: string): void {
+    this.response = (this.response + text).slice(0, RESPONSE_MAX);
     const names = namesIn(text);
     for (const name of names) if (!this.words.has(name)) this.names.add(name);
     this.#learn(text, names, true);

@@ -49,6 +49,11 @@ export class Hosts {
     return host >= this.#world.servers;
   }
 
+  /** Whether it runs a program of the user's. */
+  isProgram(host: number): boolean {
+    return serviceAt(this.services, host)?.kind === 'program';
+  }
+
   isProxy(host: number): boolean {
     return definitionOf(serviceAt(this.services, host)?.kind ?? '')?.isProxy === true;
   }

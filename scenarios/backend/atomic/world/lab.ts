@@ -10,14 +10,15 @@ import { StepLog } from '../../../../properties/atomic/steps.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { Probe, Steering, Traffic } from '../../../../sim/steering.ts';
-import { supervisorOf } from '../../../../sim/supervisor.ts';
 import type { World } from '../../../../sim/world.ts';
 import type { Caller } from '../../../engine/run/afterwards.ts';
 import type { SteeredWorld } from '../../../engine/run/steerer.ts';
 import { AFTERWARDS_TIMER } from '../../../engine/runtimes/load-timer.ts';
 import { Gate } from './gate.ts';
 import type { Hosts } from './hosts.ts';
+import { Sends } from './sends.ts';
 import { ServerData } from './server-data.ts';
+import { Timers } from './timers.ts';
 
 interface Wait {
   readonly untilUs: number;
@@ -41,6 +42,13 @@ export interface StepListener {
   stubFails?(step: Step): boolean;
 }
 
+/** What a script needs from the start of its world. */
+export interface Needs {
+  readonly isTold: boolean;
+  readonly watchesTimers: boolean;
+  readonly keptDown: readonly number[];
+}
+
 export interface Settling {
   readonly quietUs: number;
   readonly maxUs: number;
@@ -62,6 +70,9 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   readonly steps: StepLog;
   readonly gate: Gate;
   readonly data: ServerData;
+  readonly sends: Sends;
+  readonly timers: Timers | undefined;
+  readonly keptDown: readonly number[];
   readonly isTold: boolean;
   /** The value that the script has returned. A script may also set it earlier. */
   result: Result | undefined;
@@ -79,14 +90,17 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   #lastCall: Call | null = null;
   /** Called at each crash of a program, until a request of HTTP has succeeded. */
   #onCrash: (() => void) | null = null;
-  #timers: { readonly atUs: number; readonly work: () => void }[] = [];
+  #delayed: { readonly atUs: number; readonly work: () => void }[] = [];
 
-  constructor(hosts: Hosts, world: () => World, isTold: boolean, script: (lab: Lab) => Script<Result>) {
+  constructor(hosts: Hosts, world: () => World, needs: Needs, script: (lab: Lab) => Script<Result>) {
     this.hosts = hosts;
-    this.isTold = isTold;
+    this.isTold = needs.isTold;
+    this.keptDown = needs.keptDown;
+    this.timers = needs.watchesTimers ? new Timers() : undefined;
     this.#world = world;
     this.steps = new StepLog((host) => hosts.roleOf(host));
     this.gate = new Gate(hosts, (connection, on) => this.steering.delay(connection, on));
+    this.sends = new Sends((connection, on) => this.steering.delay(connection, on));
     this.data = new ServerData(hosts, world);
     this.#script = script(this);
   }
@@ -113,7 +127,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   }
 
   get wallMs(): number {
-    return this.#callerOf(this.hosts.ofClient(0)).ports.clock.wallUs() / 1_000;
+    return this.steering.wallUs(this.hosts.ofClient(0)) / 1_000;
   }
 
   get steering(): Steering {
@@ -143,8 +157,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
 
   /** The ports on which a host's programs listen. */
   portsOf(host: number): readonly number[] {
-    const caller = this.#callers.values().next().value;
-    return (caller && supervisorOf(caller.ports)?.fleet.of(host).listening()) ?? [];
+    return this.steering.portsOf(host);
   }
 
   /* Called by the script. */
@@ -172,7 +185,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     this.#onCrash = () => {
       crashes += 1;
       if (crashes < CRASHES_MAX) return;
-      this.result = result;
+      this.result ??= result;
       this.#world().stop();
     };
   }
@@ -200,7 +213,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   }
 
   later(us: number, work: () => void): void {
-    this.#timers.push({ atUs: this.nowUs + us, work });
+    this.#delayed.push({ atUs: this.nowUs + us, work });
     this.steering.lookAt(this.nowUs + us);
   }
 
@@ -219,9 +232,9 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
 
   look(): void {
     const { nowUs } = this;
-    if (this.#timers.some(({ atUs }) => atUs <= nowUs)) {
-      const due = this.#timers.filter(({ atUs }) => atUs <= nowUs);
-      this.#timers = this.#timers.filter((timer) => !due.includes(timer));
+    if (this.#delayed.some(({ atUs }) => atUs <= nowUs)) {
+      const due = this.#delayed.filter(({ atUs }) => atUs <= nowUs);
+      this.#delayed = this.#delayed.filter((timer) => !due.includes(timer));
       for (const { work } of due) work();
     }
     while (!this.#world().isStopped && (nowUs >= this.#wait.untilUs || this.#wait.isOver())) {
@@ -238,6 +251,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
 
   traffic(traffic: Traffic): void {
     this.gate.hear(traffic);
+    if (traffic.isSent && this.hosts.isProgram(traffic.host)) this.sends.hear(traffic, this.nowUs);
   }
 
   stubFails(request: string): boolean {

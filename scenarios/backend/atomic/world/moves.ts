@@ -27,7 +27,7 @@ export interface Hold extends StepName {
 export type StepFault = 'crash' | 'lost-answer' | 'stub-error';
 
 export type Move =
-  /** Starts a party that is a request. Another sort of party needs a move of its own. */
+  /** Starts a party that is a request. */
   | { readonly type: 'send'; readonly side: Side; readonly request: Request }
   /** Waits until all parties so far have ended, with their jobs. */
   | { readonly type: 'settle' }
@@ -42,7 +42,9 @@ export type Move =
   | { readonly type: 'await-restart' }
   | { readonly type: 'release' }
   /** The outcome of the trial is that of this moment. */
-  | { readonly type: 'look' };
+  | { readonly type: 'look' }
+  /** A move that only one kind needs, such as the start of a party that is no request. */
+  | { readonly type: 'script'; readonly script: (run: TrialRun, bench: Bench) => Script };
 
 export interface Performed {
   /** It has settled. */
@@ -60,11 +62,12 @@ const JOB_US_MAX = 4_000_000;
 const AT_ONCE_US = 20_000;
 
 export function* perform(
-  { lab, roles }: Bench,
+  bench: Bench,
   moves: readonly Move[],
   { parties, quietUs }: Pick<Case, 'parties' | 'quietUs'>,
   saved: SavedData,
 ): Script<Performed> {
+  const { lab, roles } = bench;
   const run = new TrialRun(lab, roles, parties.length);
   let release = (): void => {};
   let looked: Outcome | null = null;
@@ -98,6 +101,9 @@ export function* perform(
       case 'release':
         release();
         break;
+      case 'script':
+        yield* move.script(run, bench);
+        break;
       case 'look':
         yield* lab.sleep(AT_ONCE_US);
         looked = run.outcome(saved.changes(run.answeredMs));
@@ -116,6 +122,10 @@ function* awaitHold(lab: Lab, run: TrialRun, quietUs: number): Script {
 
 function* awaitOvertaking(lab: Lab, run: TrialRun, quietUs: number): Script {
   if (run.hit === null) return;
+  if (run.latestOwn !== null) {
+    const { overtakesUs } = run.latestOwn;
+    return yield* run.settle(overtakesUs / STALLS_MAX, { maxUs: overtakesUs });
+  }
   for (let stalls = 0; stalls < STALLS_MAX; stalls += 1) {
     const seen = lab.steps.answered.length;
     if (yield* lab.until(() => run.hasLatestEnded, STALLED_US)) break;

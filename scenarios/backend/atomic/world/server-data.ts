@@ -8,6 +8,7 @@ import type { ServiceFacts } from '../../../../sim/faults.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
 import type { Change, SavedState, Store } from '../../../../sim/store.ts';
 import type { World } from '../../../../sim/world.ts';
+import type { Case } from '../trial.ts';
 import type { Hosts } from './hosts.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
 import type { UniqueKeys } from '../survey/hazards.ts';
@@ -27,6 +28,9 @@ interface Server {
   readonly service: ServiceFacts;
   readonly store: Store;
 }
+
+/** Four digits fit most padded numbers. Other data may have them too, so only a repeat shows them as ids. */
+const SHORT_SERIALS = { first: 1_300, apart: 40 };
 
 export class ServerData {
   readonly #hosts: Hosts;
@@ -68,9 +72,15 @@ export class ServerData {
   }
 
   /** Lets sequences go on with numbers that no other data has. A repeat gets other ones. */
-  moveSequences(isRepeat: boolean): void {
-    for (const { store } of this.#servers())
-      store.moveSequences?.(FIRST_SERIAL + (isRepeat ? SERIALS_APART / 2 : 0), SERIALS_APART);
+  moveSequences({ hasShortSerials }: Case, isRepeat: boolean): void {
+    const { first, apart } =
+      hasShortSerials === true ? SHORT_SERIALS : { first: FIRST_SERIAL, apart: SERIALS_APART };
+    for (const { store } of this.#servers()) store.moveSequences?.(first + (isRepeat ? apart / 2 : 0), apart);
+  }
+
+  /** As in `Outcome`. */
+  sessions(): readonly number[] {
+    return this.#servers().flatMap(({ store }) => store.sessions?.() ?? []);
   }
 
   #servers(): readonly Server[] {

@@ -38,14 +38,15 @@ export function* sendAll(
 export function* prepare(
   lab: Lab,
   background: Background,
-  { start, quietUs }: Case,
+  given: Case,
   isRepeat: boolean,
 ): Script<SavedData> {
+  const { start, quietUs } = given;
   // Jobs of the walk may still wait in their queue.
   if (background.jobs.length > 0) yield* new TrialRun(lab, background).settle(quietUs);
   yield* sendAll(lab, background, start.then, quietUs);
   yield* waitOrThrow(lab, () => lab.data.obstacle());
-  lab.data.moveSequences(isRepeat);
+  lab.data.moveSequences(given, isRepeat);
   return lab.data.save();
 }
 

@@ -27,12 +27,30 @@ interface Made {
   readonly call: Call;
 }
 
+/** A party that is no request, but a program's own work. */
+export interface OwnParty {
+  readonly side: Side;
+  /** Asked for each step from the party's start on, unless a request of the trial has caused it. */
+  owns(step: Step): boolean;
+  /** Absent: the side keeps the response of an earlier party. @param steps all of its side */
+  responseTo?(steps: readonly Step[]): Response;
+  /** The longest time for which another party is held while this one works. */
+  readonly overtakesUs: number;
+}
+
 export class TrialRun {
   /** The step that was aimed at, once it has come. */
   hit: Step | null = null;
   #hitUntilUs = Infinity;
   /** The wall time at which the last response came. */
   answeredMs: number;
+  /** As in `Outcome`. */
+  starvedPool: number | undefined;
+  /** Changes each request before it is sent, as a new login does. */
+  renew = (request: Request): Request => request;
+  /** The party that was started last, unless that is a request. */
+  latestOwn: OwnParty | null = null;
+  readonly #own: { readonly party: OwnParty; readonly fromUs: number }[] = [];
   readonly #lab: Lab;
   readonly #background: Background;
   readonly #from: number;
@@ -47,10 +65,17 @@ export class TrialRun {
     this.#from = lab.steps.answered.length;
     this.answeredMs = lab.wallMs;
     lab.listener = {};
+    lab.sends.clear();
+  }
+
+  begin(party: OwnParty): void {
+    this.latestOwn = party;
+    this.#own.push({ party, fromUs: this.#lab.nowUs });
   }
 
   send(side: Side, request: Request): Call {
-    const call = this.#lab.call(request.client, opOf(request, this.#lab.hosts));
+    const call = this.#lab.call(request.client, opOf(this.renew(request), this.#lab.hosts));
+    this.latestOwn = null;
     this.#made.push({ side, request, call });
     return call;
   }
@@ -69,7 +94,7 @@ export class TrialRun {
 
   /** Whether the party that was started last has ended. */
   get hasLatestEnded(): boolean {
-    return this.#made.at(-1)?.call.end != null;
+    return this.latestOwn !== null || this.#made.at(-1)?.call.end != null;
   }
 
   *waitForResponses(): Script {
@@ -101,7 +126,12 @@ export class TrialRun {
       fromUs: call.fromUs,
       toUs: call.end?.atUs ?? Infinity,
     }));
-    return ownerOf(step, sent, this.#background);
+    const { root, takenUs } = step;
+    const isOfRequest = root.kind === 'call' && sent.some(({ call }) => call === root.id);
+    const own = isOfRequest
+      ? undefined
+      : this.#own.findLast(({ party, fromUs }) => fromUs <= takenUs && party.owns(step));
+    return own?.party.side ?? ownerOf(step, sent, this.#background);
   }
 
   /** A stateful matcher: call it once for each step. It is true at the nth step with that name. */
@@ -137,9 +167,29 @@ export class TrialRun {
     };
   }
 
+  /** Ends the delay of a step on its way. That step is then the one that was hit. */
+  *releaseSend(): Script {
+    const lab = this.#lab;
+    const { delayed } = lab.sends;
+    const { nowUs } = lab;
+    lab.sends.release();
+    if (delayed === null) return;
+    this.#hitUntilUs = nowUs;
+    const found = (): Step | undefined =>
+      lab.steps.answered
+        .slice(this.#from)
+        .find(({ connection, takenUs }) => connection === delayed && takenUs >= nowUs);
+    yield* lab.until(() => found() !== undefined, RESPONSE_US_MAX);
+    this.hit = found() ?? null;
+  }
+
   get steps(): readonly OwnedStep[] {
-    const all = this.#lab.steps.answered.slice(this.#from);
-    return all.flatMap((step) => (this.counts(step) ? [{ ...step, owner: this.ownerOf(step) }] : []));
+    const { steps, sends } = this.#lab;
+    return steps.answered
+      .slice(this.#from)
+      .flatMap((step) =>
+        this.counts(step) ? [{ ...step, owner: this.ownerOf(step), sent: sends.nameOf(step) }] : [],
+      );
   }
 
   /** @param comparesBody whether the body of a response is a part of the outcome */
@@ -158,6 +208,9 @@ export class TrialRun {
       if (response.result === 'succeeded' && comparesBody(request))
         bodies.push(bodyChange(side, response.body));
     }
+    for (const { party } of this.#own)
+      if (party.responseTo !== undefined)
+        responses[party.side] = party.responseTo(steps.filter(({ owner }) => owner === party.side));
     const hit = steps.find(({ request }) => request === this.hit?.request) ?? null;
     const log = this.#lab.steps;
     const handlers = log.answered.slice(this.#from).flatMap(({ request }) => log.handlerOf(request) || []);
@@ -168,6 +221,8 @@ export class TrialRun {
       hit,
       hitUntilUs: this.#hitUntilUs,
       handlers,
+      sessions: this.#lab.data.sessions(),
+      starvedPool: this.starvedPool,
     };
   }
 
@@ -210,7 +265,7 @@ function bodyChange(side: Side, body: string): DataChange {
   return { kind: 'response', area: `client/body ${side}`, name: `body for ${letter}`, after: body };
 }
 
-function opOf(request: Request, hosts: Hosts): unknown {
+export function opOf(request: Request, hosts: Hosts): unknown {
   if (request.http === undefined) return request.op;
   // Reports show the start of a call's argument.
   const { target, body, host, ...rest } = request.http;

@@ -128,6 +128,10 @@ export class SavedPages implements Store {
     return databases.flatMap((database) => this.#apart(database, uniqueKeysIn));
   }
 
+  sessions(): readonly number[] {
+    return [...this.#cluster.processes.keys()];
+  }
+
   /** Call it when the program of the server has ended. */
   releaseAll(): void {
     for (const state of this.#states) this.#release(state);

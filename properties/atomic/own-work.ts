@@ -1,0 +1,130 @@
+/**
+ * The rule for one request and the work that it starts: a slow step must not change what remains in the end.
+ * That work is its jobs, the callbacks that it causes, and its own branches.
+ */
+import { common, isAmong, isExternalService } from './areas.ts';
+import { countsIn, readAmong, type Comparison } from './compare.ts';
+import type { Field, IsExcepted, Item } from './items.ts';
+import { Runs, type Run } from './noise.ts';
+import type { Outcome, OwnedStep, StepName } from './outcome.ts';
+import type { Roles } from './roles.ts';
+import { areasIn, type Step } from './steps.ts';
+import { dataRows, type Column, type Row } from './table.ts';
+
+export interface OwnWorkFacts {
+  readonly roles: Roles;
+  readonly isExcepted: IsExcepted;
+  /** The text of the request, and its values. */
+  readonly requests: readonly string[];
+  /** False: other runs tell which differences are noise. */
+  readonly needsRepeats: boolean;
+}
+
+/** A retry leaves these behind. They count unless the slow run has made a further attempt. */
+const OF_ATTEMPTS = /attempt|retr(y|ies)|tries|error|fail|deliver(y|ies)_?count/i;
+
+/**
+ * Here every step counts as the request's own or as its job's, unless the idle system sends it too. A job that
+ * has lost its race in the survey has steps that the survey has not seen.
+ */
+export function withAllJobs(outcome: Outcome, { routine, idle, queues }: Roles): Outcome {
+  const senders = outcome.steps.flatMap(({ root, sender }) => (root.kind === 'call' ? [sender] : []));
+  // A step without a known cause seems to be that of the open request.
+  const isOfWorker = ({ root, sender }: Step): boolean =>
+    root.kind !== 'call' && senders.length > 0 && (queues.length > 0 || !senders.includes(sender));
+  const steps = outcome.steps.flatMap((step): OwnedStep[] => {
+    if (step.owner !== 'stray') return [isOfWorker(step) ? { ...step, owner: 'job' } : step];
+    return routine.includes(step.name) || idle.includes(step.name) ? [] : [{ ...step, owner: 'job' }];
+  });
+  return { ...outcome, steps };
+}
+
+/** The later steps that meet the data of this one. Two steps of jobs are no race of the request. */
+export function laterRivalsOf(
+  step: OwnedStep,
+  steps: readonly OwnedStep[],
+  { queues }: Roles,
+): readonly OwnedStep[] {
+  const changed = ({ writes, commits }: Step): readonly string[] => [...writes, ...commits];
+  const meets = (other: Step): boolean =>
+    [
+      ...common(changed(step), [...other.reads, ...changed(other)]),
+      ...common(changed(other), step.reads),
+    ].some((area) => !queues.includes(area) && !isExternalService(area));
+  const isInSameTransaction = (other: Step): boolean =>
+    step.inTransaction === true && other.connection === step.connection;
+  return steps.filter(
+    (other) =>
+      other !== step &&
+      other.answeredUs > step.takenUs &&
+      (step.owner === 0 || other.owner === 0) &&
+      !isInSameTransaction(other) &&
+      meets(other),
+  );
+}
+
+export function stepAt<S extends Step>(steps: readonly S[], at: StepName | undefined): S | undefined {
+  return steps.filter(({ name }) => name === at?.name)[(at?.nth ?? 0) - 1];
+}
+
+/** Of two steps with one name, the earlier one has the lower number. So either may be first. */
+export function isBeforeIn(
+  steps: readonly Step[],
+  first: StepName | undefined,
+  second: StepName | undefined,
+): boolean {
+  const one = stepAt(steps, first);
+  const other = stepAt(steps, second);
+  return (
+    one !== undefined && other !== undefined && (one.name === other.name || one.answeredUs < other.answeredUs)
+  );
+}
+
+/**
+ * Asks for repeats if it needs them.
+ * @param whole the run in which the step is in time
+ * @returns rows whose columns are the slow run and that one. Null: they cannot be compared
+ */
+export function* judgeOwnWork(
+  delayed: Outcome,
+  whole: Outcome,
+  { roles, isExcepted, requests, needsRepeats }: OwnWorkFacts,
+): Generator<'slow' | 'usual', readonly Row[] | null, Outcome> {
+  const runs = new Runs(requests, isExcepted);
+  const slow = runs.add(delayed);
+  const usual = runs.add(whole);
+  const written = areasIn(whole.steps, 'commits');
+  const isOfWork = ({ kind, area }: Item): boolean => kind === 'mail' || isAmong(area, written);
+  // A sweep or a further statement may finish the work, and then the data is the same.
+  const comparison: Comparison = { runs, roles, together: withoutSteps(slow), orders: [] };
+  const isCompared = countsIn(comparison, withoutSteps(usual), []);
+  const hasRetried = delayed.steps.length > whole.steps.length;
+  const counts = (item: Item): boolean =>
+    isOfWork(item) && isCompared(item) && !item.isTemporary && !roles.caches.includes(item.area);
+  const fieldCounts = ({ path }: Field): boolean => !hasRetried || !OF_ATTEMPTS.test(path);
+  const columnOf = (run: Run): Column => {
+    const view = runs.viewOf(run);
+    const items = run.items
+      .filter(counts)
+      .map((item) => ({ ...item, fields: item.fields.filter(fieldCounts) }));
+    return {
+      view,
+      items: [...readAmong(items, view, roles), ...items.filter(({ kind }) => kind === 'mail')],
+    };
+  };
+  const isSame = (): boolean =>
+    new Set([slow, usual].map(columnOf).map(({ view, items }) => view.canonical(items))).size === 1;
+  if (isSame()) return [];
+  for (const [name, run] of needsRepeats
+    ? ([
+        ['usual', usual],
+        ['slow', slow],
+      ] as const)
+    : [])
+    if (!runs.addRepeat(run, yield name, counts)) return null;
+  return isSame() ? [] : dataRows([slow, usual].map(columnOf));
+}
+
+function withoutSteps(run: Run): Run {
+  return { ...run, outcome: { ...run.outcome, steps: [] } };
+}

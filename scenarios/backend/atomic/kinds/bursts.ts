@@ -1,0 +1,158 @@
+/** A few equal requests at once on one replica must all be counted, as by a rate limiter. */
+import { common } from '../../../../properties/atomic/areas.ts';
+import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import { lostCounts } from '../../../../properties/atomic/lost-counts.ts';
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Row } from '../../../../properties/atomic/table.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import * as cases from '../requests/cases.ts';
+import { textOf } from '../requests/fields.ts';
+import { exampleOf, isSafe } from '../requests/operations.ts';
+import { renewed } from '../requests/partners.ts';
+import { isExcepted } from '../trials/pairs.ts';
+import type { Case, Request, Trial } from '../trial.ts';
+import type { Move } from '../world/moves.ts';
+import type { Asking, Judge, TrialKind } from './kind.ts';
+
+/** Each run begins with the first party, which makes the counter. */
+type BurstTrial = Trial<Case<Request>, 'one' | 'serial' | 'burst'>;
+
+/** After the likely pairs of requests. */
+const RANK = 4.7;
+/** Below the limits that programs have for logins. */
+const BURST = 3;
+const GATHER_US = 30_000;
+
+const nameOf = (route: string): string => nameOfPair(route, 'a burst');
+
+export const bursts: TrialKind<BurstTrial> = {
+  id: 'bursts',
+  counter: 'atomic-pairs',
+
+  list(survey, settings) {
+    const counting = survey.operations
+      .filter(
+        (one) =>
+          one.traits?.counter !== undefined && !isExcepted(nameOf(one.name), [exampleOf(one)], settings),
+      )
+      .sort((a, b) => Number(isSafe(exampleOf(b))) - Number(isSafe(exampleOf(a))));
+    // Middleware counts for many routes. A read can be repeated best.
+    return firstOfEach(counting, (one) => one.traits?.counter).flatMap((operation) => {
+      const sample = cases.anySampleOf(operation);
+      if (sample?.request.http === undefined) return [];
+      const others = Array.from({ length: BURST }, (_, i) => renewed(sample.request, operation, i + 1));
+      const own = [cases.caseOf(sample, others, [operation], survey)];
+      const events = BURST * operation.events + cases.TRIAL_EVENTS;
+      return [
+        {
+          name: nameOf(operation.name),
+          cases: own,
+          firstCases: own,
+          usesMemory: false,
+          rank: RANK,
+          depth: 'all',
+          events,
+          trialsPerCase: 3,
+        },
+      ];
+    });
+  },
+
+  *search(subject, judge, progress) {
+    for (const given of subject.cases) {
+      const trial: BurstTrial = { kind: bursts.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
+      if ((yield* compare(trial, yield trial, judge)).length > 0)
+        progress.suspects.push({ trial, isHarmful: true });
+      progress.hasVerdict = true;
+      progress.left.delete(given);
+    }
+  },
+
+  moves({ case: { parties }, schedule }) {
+    const sends = parties.map((request, side): Move => ({ type: 'send', side, request }));
+    const wait: Move = { type: 'script', script: (run) => run.waitForResponses() };
+    if (schedule !== 'burst')
+      return sends.slice(0, schedule === 'one' ? 1 : undefined).flatMap((send) => [send, wait]);
+    // The connection of the counter stands still until all requests have asked it.
+    const gather: Move = {
+      type: 'script',
+      *script(run, { lab }) {
+        const connections = new Set(
+          run.steps.flatMap(({ owner, keys, connection }) =>
+            owner === 0 && keys.length > 0 ? [connection] : [],
+          ),
+        );
+        for (const connection of connections) lab.steering.delay(connection, true);
+        for (const [side, request] of parties.entries()) if (side > 0) run.send(side, request);
+        yield* lab.sleep(GATHER_US);
+        for (const connection of connections) lab.steering.delay(connection, false);
+      },
+    };
+    return [...sends.slice(0, 1), wait, gather];
+  },
+
+  *verdict(trial, outcome, judge) {
+    const rows = yield* compare(trial, outcome, judge);
+    if (rows.length === 0) return { state: 'passed' };
+    const request = cases.requestOf(trial.case, 0);
+    const areas = rows.map(({ area }) => area);
+    const write = outcome.steps.findLast(
+      ({ owner, commits }) => owner !== 'stray' && common(commits, areas).length > 0,
+    );
+    const read = outcome.steps.findLast(
+      ({ owner, commits, reads, takenUs }) =>
+        owner === write?.owner &&
+        commits.length === 0 &&
+        takenUs <= write.takenUs &&
+        common(reads, areas).length > 0,
+    );
+    const described = describeTwoSteps({
+      rule: bursts.id,
+      name: nameOf(request.route),
+      route: request.route,
+      message: `${BURST} requests ${request.route} at once on one replica all succeed, but a counter misses some of them.`,
+      cause: (first) =>
+        `Fails when they read the counter${first} before one has written it. Passes when they come one by one.`,
+      requests: [{ name: '', remark: '', text: textOf(request) }],
+      steps:
+        write === undefined
+          ? []
+          : [
+              ['Each reads', read ?? write],
+              ['Then each writes', write],
+            ],
+      pointsAtSecond: true,
+      outcome,
+      runs: ['at once', 'one by one', 'before'],
+      rows,
+    });
+    return { state: 'found', described, isHarmful: true };
+  },
+
+  variantOf: ({ schedule, repeat }) => ['burst', 'serial', 'one'].indexOf(schedule) + 3 * repeat,
+  aimOf: () => null,
+  namesOf: (trial) => cases.namesOfRequests(trial.case),
+  isAccepted: ({ case: given }, settings) =>
+    isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
+};
+
+/** A count that depends on time or on chance differs in a repeat. */
+function* compare(
+  trial: BurstTrial,
+  burst: Outcome,
+  { settings }: Judge,
+): Asking<BurstTrial, readonly Row[]> {
+  const one = yield { ...trial, schedule: 'one' };
+  const rows = lostCounts(
+    { one, serial: yield { ...trial, schedule: 'serial' }, burst },
+    settings.exceptsData,
+  );
+  if (rows.length === 0) return rows;
+  const again = lostCounts(
+    { one, serial: yield { ...trial, schedule: 'serial', repeat: 1 }, burst },
+    settings.exceptsData,
+  );
+  return rows.filter(({ label, cells }) =>
+    again.some((row) => row.label === label && row.cells.join() === cells.join()),
+  );
+}

@@ -1,0 +1,347 @@
+/** A request races with the work that it starts: its jobs, its callbacks, and its own branches. */
+import { common } from '../../../../properties/atomic/areas.ts';
+import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/atomic/findings.ts';
+import {
+  nameIn,
+  type Outcome,
+  type OwnedStep,
+  type StepName,
+} from '../../../../properties/atomic/outcome.ts';
+import {
+  isBeforeIn,
+  judgeOwnWork,
+  laterRivalsOf,
+  stepAt,
+  withAllJobs,
+} from '../../../../properties/atomic/own-work.ts';
+import type { Race } from '../../../../properties/atomic/race.ts';
+import type { Row } from '../../../../properties/atomic/table.ts';
+import * as cases from '../requests/cases.ts';
+import { textOf } from '../requests/fields.ts';
+import { isExcepted, UNSURE } from '../trials/pairs.ts';
+import { keyOfTrial, type Case, type Request, type Trial } from '../trial.ts';
+import type { Script } from '../world/lab.ts';
+import type { Bench, Move } from '../world/moves.ts';
+import type { TrialRun } from '../world/trial-run.ts';
+import type { Asking, Judge, TrialKind } from './kind.ts';
+
+/** A step is delayed on its way (`sent`), or the response before it is late (`hold`). */
+type Delay = { readonly step: StepName } & ({ readonly sent: StepName } | { readonly hold: StepName });
+
+/**
+ * The reference of a trial delays the `rival` instead, which is the step that has overtaken the slow one.
+ * Without that, the two would come in either order by chance. Without `slow`, the request is undisturbed.
+ */
+interface Schedule {
+  readonly slow?: Delay | undefined;
+  readonly rival?: Delay | undefined;
+  readonly isReference?: true;
+}
+
+type OwnTrial = Trial<Case<Request>, Schedule>;
+
+/** After the requests that race with themselves. */
+const RANK = 2.5;
+const SLOW_STEPS_MAX = 8;
+const REPEATS_MAX = 3;
+/** A slow step must stay below usual timeouts and leases. */
+const SLOW_US_MAX = 4_000_000;
+const MINUTE_US = 60_000_000;
+/** Retries and sweeps get so many minutes. A busy system gets fewer, but at least two. */
+const RETRIES = { minutes: 6, leastMinutes: 2, eventsMax: 6_000 };
+
+const nameOf = (route: string): string => nameOfPair(route, 'its own work');
+
+export const ownWork: TrialKind<OwnTrial> = {
+  id: 'own-work',
+  counter: 'atomic-pairs',
+
+  list: (survey, settings) =>
+    survey.operations.flatMap((operation) => {
+      const name = nameOf(operation.name);
+      const own = operation.samples
+        .slice(0, 2)
+        .map((sample) => cases.caseOf(sample, [], [operation], survey));
+      const [first] = own;
+      if (
+        operation.traits?.hasOwnWork !== true ||
+        first === undefined ||
+        isExcepted(name, first.parties, settings)
+      )
+        return [];
+      const { usesMemory, events } = operation;
+      return [
+        {
+          name,
+          cases: own,
+          firstCases: own,
+          usesMemory,
+          rank: RANK,
+          depth: 'all',
+          events: events + cases.TRIAL_EVENTS,
+          trialsPerCase: 3,
+        },
+      ];
+    }),
+
+  *search(subject, judge, progress) {
+    const seen = new Set<string>();
+    for (const given of subject.cases) {
+      const plain = plainTrial(given);
+      const whole = withAllJobs(yield plain, judge.roles);
+      if (!cases.isAsExpected(given, whole)) continue;
+      progress.hasVerdict = true;
+      for (const slow of delaysIn(whole, judge).filter((one) => !seen.has(JSON.stringify(one)))) {
+        seen.add(JSON.stringify(slow));
+        const found = yield* tryDelay(plain, slow, whole, judge);
+        if (found === null) continue;
+        const trial: OwnTrial = { ...found.trial, isQuick: false };
+        if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
+        const rows = yield* rowsAtEnd(trial, yield trial, judge);
+        if (rows === null || rows.length === 0) continue;
+        progress.suspects.push({ trial, isHarmful: true });
+        return;
+      }
+      progress.left.delete(given);
+    }
+  },
+
+  moves({ case: given, schedule, isQuick }) {
+    const delay = schedule.isReference === true ? schedule.rival : schedule.slow;
+    const send: Move = { type: 'send', side: 0, request: cases.requestOf(given, 0) };
+    const end: readonly Move[] =
+      isQuick === true ? [] : [{ type: 'settle' }, { type: 'script', script: awaitRetries }];
+    if (delay === undefined) return [send, ...end];
+    if ('sent' in delay)
+      return [
+        { type: 'script', script: (run, bench) => sendWithDelay(run, bench, given, delay.sent) },
+        ...end,
+      ];
+    const quiet: Move = {
+      type: 'script',
+      script: (run) => run.settle(given.quietUs, { maxUs: SLOW_US_MAX }),
+    };
+    return [
+      { type: 'hold', at: delay.hold },
+      send,
+      { type: 'await-hold' },
+      quiet,
+      { type: 'release' },
+      ...end,
+    ];
+  },
+
+  *verdict(trial, outcome, judge) {
+    const rows = yield* rowsAtEnd(trial, outcome, judge);
+    if (rows === null) return UNSURE;
+    const described =
+      rows.length === 0 ? null : describe(trial, withAllJobs(outcome, judge.roles), rows, judge);
+    if (described === null) return cases.passedIfWorking(trial.case, yield referenceOf(trial));
+    return { state: 'found', described, isHarmful: true };
+  },
+
+  variantOf: ({ schedule, repeat, isQuick }) =>
+    Number(schedule.isReference === true) + 2 * Number(isQuick === true) + 4 * repeat,
+  namesOf: (trial) => cases.namesOfRequests(trial.case),
+  aimOf: ({ schedule }) => schedule.slow?.step ?? null,
+  isAccepted: ({ case: given }, settings) =>
+    isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
+};
+
+/**
+ * Whether a request of a pair spoils the same data without the other one, and its own work has overtaken it
+ * in their run together, too.
+ */
+export function* goesWrongAlone(
+  pair: Case<Request>,
+  together: Outcome,
+  { differing }: Race,
+  judge: Judge,
+): Asking<Trial, boolean> {
+  const areasOf = (rows: readonly Row[]): readonly string[] => rows.map(({ area }) => area);
+  for (const [side, request] of pair.hasOwnWork === true ? pair.parties.entries() : []) {
+    const plain = plainTrial({ ...pair, parties: [request] });
+    const whole = withAllJobs(yield plain, judge.roles);
+    const own = withAllJobs(together, judge.roles).steps.filter(
+      ({ owner }) => owner === side || owner === 'job',
+    );
+    for (const slow of delaysIn(whole, judge)) {
+      const found = yield* tryDelay(plain, slow, whole, judge);
+      const { slow: late, rival } = found?.trial.schedule ?? {};
+      const hasOvertaken = isBeforeIn(own, rival?.step, late?.step);
+      if (hasOvertaken && common(areasOf(found?.rows ?? []), areasOf(differing)).length > 0) return true;
+    }
+  }
+  return false;
+}
+
+function plainTrial(given: Case<Request>): OwnTrial {
+  return { kind: ownWork.id, case: given, schedule: {}, isOnOne: true, repeat: 0, isQuick: true };
+}
+
+function referenceOf(trial: OwnTrial): OwnTrial {
+  return { ...trial, schedule: { rival: trial.schedule.rival, isReference: true } };
+}
+
+/* The schedules. */
+
+/** The ways to delay each step whose data a later step meets. Commits come first. */
+function delaysIn({ steps }: Outcome, { roles }: Judge): readonly Delay[] {
+  return steps
+    .filter((step) => laterRivalsOf(step, steps, roles).length > 0)
+    .toSorted((a, b) => Number(b.commits.length > 0) - Number(a.commits.length > 0))
+    .flatMap((step) => delaysOf(step, steps))
+    .slice(0, SLOW_STEPS_MAX);
+}
+
+function delaysOf(step: OwnedStep, steps: readonly OwnedStep[]): readonly Delay[] {
+  const name = nameIn(steps, step);
+  // A callback cannot overtake a step that waits on the connection which both use.
+  const before = steps
+    .slice(0, steps.indexOf(step))
+    .findLast(({ answeredUs, sender }) => sender === step.sender && answeredUs <= step.takenUs);
+  return [
+    ...(before?.owner === 0 && step.owner === 0 && before.to !== 'database'
+      ? [{ step: name, hold: nameIn(steps, before) }]
+      : []),
+    ...(step.sent === undefined ? [] : [{ step: name, sent: step.sent }]),
+  ];
+}
+
+/** @returns null unless a step overtakes the slow one, and other data remains at once */
+function* tryDelay(
+  plain: OwnTrial,
+  slow: Delay,
+  whole: Outcome,
+  judge: Judge,
+): Asking<OwnTrial, { readonly trial: OwnTrial; readonly rows: readonly Row[] } | null> {
+  const { steps } = withAllJobs(yield { ...plain, schedule: { slow } }, judge.roles);
+  const step = stepAt(whole.steps, slow.step);
+  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, judge.roles)).find((one) =>
+    isBeforeIn(steps, nameIn(whole.steps, one), slow.step),
+  );
+  const rival = overtaker && delaysOf(overtaker, whole.steps).at(-1);
+  if (rival === undefined) return null;
+  // A finding calls the step of the request slow.
+  const schedule = step?.owner === 'job' ? { slow: rival, rival: slow } : { slow, rival };
+  const trial = { ...plain, schedule };
+  const rows = yield* rowsOf(trial, yield trial, judge);
+  return rows === null || rows.length === 0 ? null : { trial, rows };
+}
+
+function* sendWithDelay(run: TrialRun, { lab }: Bench, given: Case<Request>, sent: StepName): Script {
+  const isOver = (): boolean => lab.sends.delayed !== null;
+  lab.sends.aim(sent);
+  run.send(0, cases.requestOf(given, 0));
+  yield* lab.until(() => isOver() || run.hasLatestEnded, MINUTE_US);
+  yield* run.settle(given.quietUs, { isOver });
+  if (isOver()) yield* run.settle(given.quietUs, { maxUs: SLOW_US_MAX });
+  yield* run.releaseSend();
+}
+
+function* awaitRetries(_: TrialRun, { lab }: Bench): Script {
+  const { events } = lab;
+  const isSpent = (minutes: number): boolean =>
+    minutes >= RETRIES.leastMinutes && lab.events - events > RETRIES.eventsMax;
+  for (let minutes = 0; minutes < RETRIES.minutes && !isSpent(minutes); minutes += 1)
+    yield* lab.sleep(MINUTE_US);
+}
+
+/* The references. */
+
+/** Timers may change other data while retries get their time. So only what differs at once can count. */
+function* rowsAtEnd(
+  trial: OwnTrial,
+  outcome: Outcome,
+  judge: Judge,
+): Asking<OwnTrial, readonly Row[] | null> {
+  const late = yield* rowsOf(trial, outcome, judge);
+  if (late === null || late.length === 0) return late;
+  const quick = { ...trial, isQuick: true };
+  const early = yield* rowsOf(quick, yield quick, judge);
+  return early && late.filter(({ data }) => early.some((row) => row.data === data));
+}
+
+/** Null: the runs cannot be compared. */
+function* rowsOf(
+  trial: OwnTrial,
+  outcome: Outcome,
+  { roles, settings }: Judge,
+): Asking<OwnTrial, readonly Row[] | null> {
+  const reference = referenceOf(trial);
+  const usual = withAllJobs(yield reference, roles);
+  // A request that has failed may count as not made.
+  if (cases.responseIn(outcome, 0).result !== cases.responseIn(usual, 0).result) return [];
+  const facts = {
+    roles,
+    isExcepted: settings.exceptsData,
+    requests: cases.textsOf(trial.case.parties),
+    needsRepeats: trial.isQuick === true,
+  };
+  const judging = judgeOwnWork(withAllJobs(outcome, roles), usual, facts);
+  let next = judging.next();
+  while (next.done !== true)
+    next = judging.next(
+      yield* next.value === 'usual' ? repeatOf(reference, usual) : repeatOf(trial, outcome),
+    );
+  return next.value;
+}
+
+/** It is chance which replica takes a job or a callback, and one may be unable to overtake. */
+function* repeatOf(trial: OwnTrial, first: Outcome): Asking<OwnTrial, Outcome> {
+  const namesIn = ({ steps }: Outcome): string =>
+    steps
+      .flatMap(({ name, commits }) => (commits.length > 0 ? [name] : []))
+      .sort()
+      .join();
+  for (let repeat = 1; ; repeat += 1) {
+    const again = yield { ...trial, repeat };
+    if (repeat === REPEATS_MAX || namesIn(again) === namesIn(first)) return again;
+  }
+}
+
+/** Null: no step has overtaken the slow one. */
+function describe(
+  { case: given, schedule }: OwnTrial,
+  outcome: Outcome,
+  rows: readonly Row[],
+  { roles, hosts }: Judge,
+): Described | null {
+  const request = cases.requestOf(given, 0);
+  const { steps } = outcome;
+  const areTwins = schedule.slow?.step.name === schedule.rival?.step.name;
+  const slow = stepAt(steps, (areTwins ? schedule.rival : schedule.slow)?.step);
+  const rival = stepAt(steps, (areTwins ? schedule.slow : schedule.rival)?.step);
+  if (slow === undefined || rival === undefined) return null;
+  const replicas = hosts.replicasOf(request.http?.host ?? -1);
+  const isCallback = steps.some(
+    ({ server, takenUs }) => replicas.includes(server) && takenUs < rival.takenUs,
+  );
+  const work = rival.owner === 'job' ? 'job' : isCallback ? 'callback' : 'other branch';
+  const earlier = steps.filter(
+    ({ owner, sender, takenUs }) => owner === 0 && sender === slow.sender && takenUs < rival.takenUs,
+  );
+  const starter = {
+    job:
+      earlier.findLast(({ commits }) => common(commits, roles.queues).length > 0) ??
+      earlier.findLast(({ commits }) => commits.length > 0),
+    callback: earlier.findLast(({ to }) => to !== 'database'),
+    'other branch': undefined,
+  }[work];
+  const overtakes = [`Its ${work} comes first`, rival] as const;
+  const late = ['Its own step comes late', slow] as const;
+  return describeTwoSteps({
+    rule: ownWork.id,
+    name: nameOf(request.route),
+    route: request.route,
+    message: `${request.route} races with its own ${starter === undefined && rival.owner === 0 ? 'branches' : work}. If one step is slow, other data remains in the end.`,
+    cause: (_, second) => `Fails when the step${second} is slow. Passes when it comes before the ${work}.`,
+    requests: [{ name: '', remark: '', text: textOf(request) }],
+    ...(starter === undefined
+      ? { steps: [overtakes, late], areApart: true }
+      : { steps: [[`It starts its ${work}`, starter], late], between: [overtakes] }),
+    outcome,
+    runs: ['slow', 'in time'],
+    rows,
+  });
+}

@@ -1,0 +1,175 @@
+/** Requests that hold one connection of a pool and ask for another must not use up that pool. */
+import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import * as cases from '../requests/cases.ts';
+import { textOf } from '../requests/fields.ts';
+import { exampleOf } from '../requests/operations.ts';
+import { renewed } from '../requests/partners.ts';
+import { isExcepted } from '../trials/pairs.ts';
+import type { Case, Request, Trial } from '../trial.ts';
+import type { Call, Script } from '../world/lab.ts';
+import type { Bench, Move } from '../world/moves.ts';
+import { restart } from '../world/programs.ts';
+import type { TrialRun } from '../world/trial-run.ts';
+import type { TrialKind } from './kind.ts';
+
+/** `holder` and `asker` are as in `Traits`, and `unique` as in `Operation`. */
+interface PoolCase extends Case<Request> {
+  readonly holder: string;
+  readonly asker: string;
+  readonly unique: readonly string[];
+}
+
+type PoolTrial = Trial<PoolCase, 'alone' | 'burst'>;
+
+/** After the likely pairs of requests. */
+const RANK = 4.6;
+/** PostgreSQL takes no more connections by default. */
+const REQUESTS_MAX = 100;
+const REFUSALS_MAX = 3;
+/** A request that has not got its connection after so long waits for the pool. */
+const WAIT_US = 300_000;
+/** Below the usual time limits of pools, after which they give up. */
+const STALL_US = 800_000;
+
+const nameOf = (route: string): string => nameOfPair(route, 'a full pool');
+
+export const pools: TrialKind<PoolTrial> = {
+  id: 'pools',
+  counter: 'atomic-pairs',
+  hasFreshReferences: true,
+
+  list: (survey, settings) =>
+    survey.operations.flatMap((operation) => {
+      const { unique, traits } = operation;
+      const name = nameOf(operation.name);
+      const sample = cases.anySampleOf(operation);
+      if (
+        traits?.secondConnection === undefined ||
+        sample?.request.http === undefined ||
+        isExcepted(name, [exampleOf(operation)], settings)
+      )
+        return [];
+      const own = [{ ...cases.caseOf(sample, [], [operation], survey), ...traits.secondConnection, unique }];
+      const events = 10 * operation.events + cases.TRIAL_EVENTS;
+      return [
+        {
+          name,
+          cases: own,
+          firstCases: own,
+          usesMemory: false,
+          rank: RANK,
+          depth: 'all',
+          events,
+          trialsPerCase: 1,
+          statements: traits.secondConnection.asker,
+        },
+      ];
+    }),
+
+  *search(subject, judge, progress) {
+    for (const given of subject.cases) {
+      const trial: PoolTrial = { kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
+      const outcome = yield { ...trial, isQuick: judge.isRestoring };
+      if (outcome.starvedPool !== undefined) progress.suspects.push({ trial, isHarmful: true });
+      progress.hasVerdict = true;
+      progress.left.delete(given);
+    }
+  },
+
+  moves({ case: given, schedule, isQuick }) {
+    if (schedule === 'alone') return [{ type: 'send', side: 0, request: cases.requestOf(given, 0) }];
+    // The next trial needs a program that is not stuck.
+    const unstick: Move = {
+      type: 'script',
+      *script({ starvedPool }, { lab }) {
+        if (starvedPool !== undefined)
+          yield* restart(
+            lab,
+            lab.hosts.services.flatMap(({ hosts }) => hosts).filter((host) => lab.hosts.isProgram(host)),
+          );
+      },
+    };
+    return [
+      { type: 'script', script: (run, bench) => fillPool(run, bench, given) },
+      { type: 'look' },
+      ...(isQuick === true ? [unstick] : []),
+    ];
+  },
+
+  *verdict(trial, { starvedPool }) {
+    if (starvedPool === undefined) return { state: 'passed' };
+    const given = trial.case;
+    const request = cases.requestOf(given, 0);
+    const alone = yield { ...trial, schedule: 'alone', needsStacks: true };
+    const holder = alone.steps.find(({ name }) => name === given.holder);
+    const asker = alone.steps.find(
+      ({ name, takenUs, connection }) =>
+        name === given.asker && takenUs > (holder?.takenUs ?? 0) && connection !== holder?.connection,
+    );
+    const described = describeTwoSteps({
+      rule: 'starved-pool',
+      name: nameOf(request.route),
+      route: request.route,
+      message: `${starvedPool} requests ${request.route} at once hold all connections of a pool, and wait for another one. None of them can go on.`,
+      cause: (_, second) =>
+        `Fails when each connection is taken before a request asks for its second one${second}. Passes with fewer requests.`,
+      requests: [{ name: '', remark: '', text: textOf(request) }],
+      steps:
+        holder === undefined || asker === undefined
+          ? []
+          : [
+              ['Each holds a connection', holder],
+              ['Then each needs another', asker],
+            ],
+      pointsAtSecond: true,
+      outcome: alone,
+      runs: [],
+      rows: [],
+    });
+    return { state: 'found', described, isHarmful: true };
+  },
+
+  variantOf: ({ schedule }) => Number(schedule === 'alone'),
+  aimOf: () => null,
+  namesOf: (trial) => cases.namesOfRequests(trial.case),
+  isAccepted: ({ case: given }, settings) =>
+    isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
+};
+
+/** Holds each request as soon as it has its connection, until one gets none. Then all go on. */
+function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
+  const held = new Map<string, Call>();
+  let latest: Call | undefined;
+  const hasConnection = (): boolean => [...held.values()].some((call) => call === latest);
+  lab.listener = {
+    answered(step) {
+      if (latest === undefined || step.name !== given.holder || !run.isWork(step) || hasConnection()) return;
+      held.set(step.connection, latest);
+      lab.steering.delay(step.connection, true);
+    },
+  };
+  let isFull = false;
+  for (let sent = 0; !isFull && sent < REQUESTS_MAX && sent - held.size < REFUSALS_MAX; sent += 1) {
+    const request = cases.requestOf(given, 0);
+    const call = run.send(sent, sent === 0 ? request : renewed(request, given, sent));
+    latest = call;
+    const isOver = (): boolean => hasConnection() || call.end !== null;
+    yield* run.settle(Math.max(WAIT_US, given.quickUs ?? 0), { isOver });
+    isFull = !isOver();
+  }
+  lab.listener = {};
+  const from = lab.steps.answered.length;
+  for (const connection of held.keys()) lab.steering.delay(connection, false);
+  const hasProgress = (): boolean => [...held.values()].some(({ end }) => end !== null);
+  // A request that waits for a row of another one keeps its connection, too.
+  const stallUs = Math.max(STALL_US, 2 * (given.quickUs ?? 0));
+  let seen = -1;
+  const ownSteps = (): readonly Step[] => lab.steps.answered.slice(from).filter((step) => run.isWork(step));
+  while (!hasProgress() && (seen < ownSteps().length || lab.hasOpenStep('outside'))) {
+    seen = ownSteps().length;
+    yield* lab.until(hasProgress, stallUs);
+  }
+  const gotSecond = ownSteps().some(({ name, connection }) => name === given.asker && !held.has(connection));
+  if (isFull && held.size > 0 && !hasProgress() && !gotSecond) run.starvedPool = held.size;
+}

@@ -1,0 +1,264 @@
+/** After two requests at once, a read must show on each replica what it shows after some order of the two. */
+import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { common } from '../../../../properties/atomic/areas.ts';
+import { describeTwoSteps, nameOfPair, responseIn } from '../../../../properties/atomic/findings.ts';
+import { nameIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Race } from '../../../../properties/atomic/race.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import * as cases from '../requests/cases.ts';
+import { textOf } from '../requests/fields.ts';
+import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
+import { distanceOf, otherEditOf, partnersOfOtherOperation } from '../requests/partners.ts';
+import * as pairs from '../trials/pairs.ts';
+import { keyOfTrial, type Case, type Request, type Trial } from '../trial.ts';
+import type { Hosts } from '../world/hosts.ts';
+import type { Move } from '../world/moves.ts';
+import { restart } from '../world/programs.ts';
+import type { Asking, Judge, Listed, TrialKind } from './kind.ts';
+
+/** Its parties are A, B, and the read that follows them. A is that read too, or another write. */
+interface ReadCase extends Case<Request> {
+  readonly name: string;
+}
+
+/**
+ * A quick trial meets the memory that earlier ones have left. `flush` sends the write alone before it, so that
+ * the program drops its entry. Any other trial starts the replicas anew.
+ */
+type Schedule =
+  | (pairs.PairSchedule & { readonly waits: boolean })
+  | { readonly type: 'flush'; readonly nth: number };
+type ReadTrial = Trial<ReadCase, Schedule>;
+type Compared = Race | 'unsure' | null;
+
+/** After the likely pairs of requests. */
+const RANK = 4.4;
+const READERS_MAX = 2;
+const HOLDS_MAX = 2;
+/** A cache may be stale for so long. */
+const STALE_US = 60_000_000;
+/** The side of the read on the first replica. */
+const READ = 2;
+
+export const staleReads: TrialKind<ReadTrial> = {
+  id: 'stale-reads',
+  counter: 'atomic-pairs',
+
+  list: (survey, settings) =>
+    survey.operations
+      .flatMap((writer) => (isSafe(exampleOf(writer)) ? [] : listed(writer, survey)))
+      .filter(({ name, cases: [first] }) => !pairs.isExcepted(name, first?.parties ?? [], settings)),
+
+  *search(subject, judge, progress) {
+    let flushes = 0;
+    function* run(trial: ReadTrial): Asking<ReadTrial, Outcome> {
+      flushes += 1;
+      if (trial.isQuick === true) yield { ...trial, repeat: 0, schedule: { type: 'flush', nth: flushes } };
+      return yield trial;
+    }
+    for (const given of subject.cases) {
+      const plain = { kind: staleReads.id, case: given, isOnOne: true, repeat: 0 };
+      const quick = { ...plain, isQuick: judge.isRestoring };
+      const forwards = yield* run({ ...quick, schedule: { ...pairs.ordered(0, 1), waits: false } });
+      const placements = pairs.hasTwoReplicas(given, judge.hosts) ? [true, false] : [true];
+      for (const hold of holdsIn(forwards, given, judge))
+        for (const isOnOne of placements) {
+          const schedule = { type: 'overlap', first: 0, hold, waits: true } as const;
+          const trial: ReadTrial = { ...plain, isOnOne, schedule };
+          if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
+          const isStale = function* (waits: boolean): Asking<ReadTrial, boolean> {
+            const own = { ...quick, isOnOne, schedule: { ...schedule, waits } };
+            const found = yield* compare(own, yield* run(own), judge, run);
+            return found !== null && found !== 'unsure';
+          };
+          if (!(yield* isStale(false)) || !(yield* isStale(true))) continue;
+          progress.hasVerdict = true;
+          progress.suspects.push({ trial, isHarmful: true });
+          return;
+        }
+      progress.hasVerdict ||= cases.responseIn(forwards, 1).result === 'succeeded';
+      progress.left.delete(given);
+    }
+  },
+
+  moves(trial, hosts) {
+    const { case: given, schedule, isQuick } = trial;
+    const read = cases.requestOf(given, READ);
+    const replicas = replicasOf(given, hosts);
+    if (schedule.type === 'flush')
+      return pairs.movesOfRequests({ ...trial, isOnOne: true, schedule: pairs.ordered(1) }, hosts);
+    const anew: Move = { type: 'script', script: (_, { lab }) => restart(lab, replicas) };
+    const wait: Move = { type: 'script', script: (_, { lab }) => lab.sleep(STALE_US) };
+    return [
+      ...(isQuick === true ? [] : [anew]),
+      ...pairs.movesOfRequests({ ...trial, schedule }, hosts),
+      { type: 'settle' },
+      ...(schedule.waits ? [wait] : []),
+      ...replicas.map((host, i): Move => ({
+        type: 'send',
+        side: READ + i,
+        request: cases.sentTo(read, host),
+      })),
+    ];
+  },
+
+  *verdict(trial, outcome, judge) {
+    const found = yield* compare(trial, outcome, judge, function* (one) {
+      return yield one;
+    });
+    if (found === 'unsure') return pairs.UNSURE;
+    if (found === null) return { state: 'passed' };
+    const given = trial.case;
+    const [a, b, read] = given.parties as readonly [Request, Request, Request];
+    const both = a.route === b.route ? `two requests ${a.route}` : `${a.route} and ${b.route}`;
+    const message = `After ${both} at once, ${read.route} stays stale. A minute later it shows what it shows after neither order of the two.`;
+    const onTwo = !trial.isOnOne && pairs.hasTwoReplicas(given, judge.hosts);
+    const { hit } = outcome;
+    const write = outcome.steps.findLast((step) => step.owner === 1 && partsOf(step, judge.roles).length > 0);
+    const described = describeTwoSteps({
+      rule: staleReads.id,
+      name: given.name,
+      route: read.route,
+      message,
+      cause: (first) =>
+        `Fails when B runs while A waits for the response${first}. Passes when B runs before or after A.`,
+      requests: [a, b].map((request, side) => ({
+        name: side === 0 ? 'A' : 'B',
+        remark: side === 1 && onTwo ? 'on another replica' : '',
+        text: textOf(request),
+        response: responseIn(outcome, side),
+      })),
+      steps:
+        hit === null
+          ? []
+          : [
+              [`A ${hit.isLookup ? 'reads' : 'writes'}`, hit],
+              ['Before A goes on, B writes', write ?? hit],
+            ],
+      isKnownByFirst: true,
+      outcome,
+      runs: ['together', 'A then B', 'B then A'],
+      rows: found.rows.filter(({ area }) => area.startsWith('client/')).map((row) => ({ ...row, data: '' })),
+    });
+    return { state: 'found', described, isHarmful: true };
+  },
+
+  variantOf: (trial) =>
+    trial.schedule.type === 'flush' ? 0 : pairs.variantOfPair({ ...trial, schedule: trial.schedule }),
+  aimOf: ({ schedule }) => (schedule.type === 'overlap' ? schedule.hold : null),
+  namesOf: (trial) => cases.namesOfRequests(trial.case),
+  isAccepted: ({ case: given }, settings) => pairs.isExcepted(given.name, given.parties, settings),
+};
+
+function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] {
+  const { operations } = survey;
+  const [sample] = writer.samples;
+  if (sample === undefined) return [];
+  const readers = operations
+    .filter((reader) => mayRemember(reader, writer))
+    .flatMap((reader) =>
+      partnersOfOtherOperation(sample, writer, reader, operations)
+        .slice(0, 1)
+        .map((read) => ({ reader, read })),
+    )
+    .sort(
+      (a, b) => distanceOf(sample.request, a.read, a.reader) - distanceOf(sample.request, b.read, b.reader),
+    );
+  const edit = otherEditOf(sample, writer, operations);
+  return readers.slice(0, READERS_MAX).map(({ reader, read }) => {
+    const name = `${nameOfPair(reader.name, writer.name)}, then a read`;
+    const { request } = sample;
+    const own = [read, ...(textOf(edit) === textOf(request) ? [] : [edit])].map((first) => ({
+      ...cases.caseOf({ ...sample, request: first }, [request, read], [writer], survey),
+      name,
+    }));
+    const events = 2 * (writer.events + cases.TRIAL_EVENTS);
+    return {
+      name,
+      cases: own,
+      firstCases: own,
+      usesMemory: false,
+      rank: RANK,
+      depth: 'all',
+      events,
+      trialsPerCase: 4,
+    };
+  });
+}
+
+/** A read that never asks a server may still have the data of a write to its path. */
+function mayRemember({ remembered = [], reads, name }: Operation, writer: Operation): boolean {
+  const pathOf = (route: string): string => route.split(' ')[1] ?? '';
+  if (remembered !== 'all') return common(remembered, writer.writes).length > 0;
+  return (
+    common(reads, writer.writes).length > 0 ||
+    (reads.length === 0 && writer.writes.length > 0 && pathOf(name) === pathOf(writer.name))
+  );
+}
+
+function replicasOf(given: ReadCase, hosts: Hosts): readonly number[] {
+  return hosts.replicasOf(cases.requestOf(given, READ).http?.host ?? -1);
+}
+
+/** A read is held after it has read what B changes. A write is held after its change, before it fills a cache. */
+function holdsIn(
+  { steps }: Outcome,
+  given: ReadCase,
+  { roles }: Judge,
+): readonly ReturnType<typeof nameIn>[] {
+  const own = steps.filter(({ owner }) => owner === 0);
+  const written = steps.flatMap((step) => (step.owner === 1 ? partsOf(step, roles) : []));
+  const isRead = isSafe(cases.requestOf(given, 0));
+  const meets = ({ reads, commits }: Step): boolean => common(isRead ? reads : commits, written).length > 0;
+  return own
+    .filter(meets)
+    .slice(-HOLDS_MAX)
+    .map((step) => nameIn(own, step));
+}
+
+function withoutReads(outcome: Outcome): Outcome {
+  const steps = outcome.steps.filter(({ owner }) => typeof owner !== 'number' || owner < READ);
+  return { ...outcome, responses: outcome.responses.slice(0, READ), steps };
+}
+
+/** Each replica may fit another order. If the data itself fits none, the pair has a race of its own. */
+function* compare(
+  trial: ReadTrial,
+  outcome: Outcome,
+  judge: Judge,
+  run: (trial: ReadTrial) => Asking<ReadTrial, Outcome>,
+): Asking<ReadTrial, Compared> {
+  const { case: given, schedule } = trial;
+  if (schedule.type === 'flush' || outcome.hit === null) return null;
+  const hasWritingRead = outcome.steps.some(
+    (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, judge.roles).length > 0,
+  );
+  if (hasWritingRead) return null;
+  const facts = { ...pairs.plainFacts(judge), requests: cases.textsOf(given.parties), ignoresUnread: true };
+  const known = new Map<string, Outcome>();
+  const judged = (shown: (one: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
+    pairs.compareWithOrders<ReadTrial>(shown(outcome), facts, function* (order, repeat) {
+      const wanted = { ...trial, repeat, schedule: { ...(order ?? schedule), waits: schedule.waits } };
+      const reference = known.get(keyOfTrial(wanted)) ?? (yield* run(wanted));
+      known.set(keyOfTrial(wanted), reference);
+      return shown(reference);
+    });
+  const ofData = yield* judged(withoutReads);
+  if (ofData !== null) return ofData === 'unsure' ? ofData : null;
+  for (const side of replicasOf(given, judge.hosts).keys()) {
+    const withRead = (one: Outcome): Outcome => {
+      const { status = '', body = '', result } = one.responses[READ + side] ?? {};
+      const name = cases.requestOf(given, READ).route;
+      const read: DataChange = {
+        kind: 'response',
+        area: `client/${name}`,
+        name,
+        after: result === 'succeeded' ? body : status,
+      };
+      return { ...withoutReads(one), changes: [read, ...one.changes] };
+    };
+    const found = yield* judged(withRead);
+    if (found !== null) return found;
+  }
+  return null;
+}

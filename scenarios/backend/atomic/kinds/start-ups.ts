@@ -1,0 +1,228 @@
+/** Two programs that start at once must leave the data that they leave one after the other. */
+import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
+import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import { nameIn, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
+import { doubledOrLost } from '../../../../properties/atomic/start-ups.ts';
+import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
+import type { Row } from '../../../../properties/atomic/table.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import type { StartUp, Survey } from '../requests/operations.ts';
+import * as pairs from '../trials/pairs.ts';
+import { keyOfTrial, type Case } from '../trial.ts';
+import type { Script } from '../world/lab.ts';
+import { perform, type Bench, type Hold, type Move } from '../world/moves.ts';
+import { waitOrThrow } from '../world/starts.ts';
+import type { TrialRun } from '../world/trial-run.ts';
+import type { Asking, FirstRun, Judge, Listed, TrialKind } from './kind.ts';
+
+interface Start {
+  readonly service: string;
+  readonly host: number;
+}
+
+interface StartCase extends Case<Start> {
+  readonly name: string;
+}
+
+type StartTrial = pairs.PairTrial<StartCase>;
+
+/** Late, because each run starts the programs anew. */
+const RANK = 900;
+const HOLDS_MAX = 3;
+/** A program that has crashed comes back after a second. */
+const QUIET_US = 3_000_000;
+const OVERTAKES_US = 4_500_000;
+const SERVERS_US = 2_000_000;
+/** Times in whole seconds differ between two runs. */
+const SECOND_US = 1_100_000;
+
+export const startUps: TrialKind<StartTrial> = {
+  id: 'start-ups',
+  counter: 'atomic-pairs',
+
+  list(survey, settings) {
+    const { startUps: all = [], roles } = survey;
+    const dataOf = ({ writes }: StartUp): readonly string[] =>
+      writes.filter((area) => !roles.queues.includes(area));
+    return all
+      .flatMap((one, i) => [
+        ...(dataOf(one).length > 0 ? listed(one, one, survey, false) : []),
+        ...(one.isInSetUp ? listed(one, one, survey, true) : []),
+        ...all
+          .slice(i + 1)
+          .flatMap((other) =>
+            common(dataOf(one), dataOf(other)).length > 0 ? listed(one, other, survey, false) : [],
+          ),
+      ])
+      .filter(({ name }) => !pairs.isExcepted(name, [], settings));
+  },
+
+  *search(subject, judge, progress) {
+    for (const given of subject.cases) {
+      const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
+      const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
+      for (const hold of [null, ...holdsIn(serial, judge)]) {
+        const trial: StartTrial = { ...plain, schedule: { type: 'overlap', first: 0, hold } };
+        if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
+        const rows = yield* compare(trial, yield trial, judge);
+        if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, judge) });
+        if (isHarmful(rows, judge)) break;
+      }
+      progress.hasVerdict = true;
+      progress.left.delete(given);
+    }
+  },
+
+  moves({ case: given, schedule }) {
+    const start = (side: Side): Move => ({
+      type: 'script',
+      script: (run, bench) => startProgram(run, bench, given, side),
+    });
+    return pairs.pairMoves(schedule, start);
+  },
+
+  *duringWalk(trial, bench): Script<FirstRun> {
+    const { lab } = bench;
+    yield* lab.sleep(SERVERS_US + pairs.variantOfPair(trial) * SECOND_US);
+    yield* waitOrThrow(lab, () => lab.data.obstacle());
+    const saved = lab.data.save();
+    lab.steering.reseed(pairs.variantOfPair(trial));
+    lab.isInTrial = lab.isTold;
+    const { run } = yield* perform(bench, startUps.moves(trial, lab.hosts), trial.case, saved);
+    return { outcome: run.outcome(saved.changes(lab.wallMs)), saved };
+  },
+
+  *verdict(trial, outcome, judge) {
+    const rows = yield* compare(trial, outcome, judge);
+    if (rows.length === 0) return { state: 'passed' };
+    const { name, parties, isBeforeSetUp } = trial.case;
+    const [a = '', b = ''] = parties.map(({ service }) => service);
+    const who = a === b ? `Two replicas of ${a}` : `${a} and ${b}`;
+    const areas = rows.map(({ area }) => area);
+    const writesOf = (side: Side): readonly Step[] =>
+      outcome.steps.filter(({ owner, writes }) => owner === side && common(writes, areas).length > 0);
+    const [write] = writesOf(0).length > 0 ? writesOf(0) : writesOf(1);
+    const check = outcome.steps.findLast(
+      (step) => step.sender === write?.sender && isCheckBefore(write, step),
+    );
+    const described = describeTwoSteps({
+      rule: startUps.id,
+      name,
+      route: `start of ${a}`,
+      message: `${who} that start at once double or lose data.${isHarmful(rows, judge) ? '' : ' No request reads that data.'}`,
+      cause: (first) =>
+        `Fails when both have passed the check${first} before one writes. Passes when one starts after the other.`,
+      requests: [
+        {
+          name: 'A',
+          noun: 'Start',
+          remark: '',
+          text: `${a} starts${isBeforeSetUp === true ? ', with the data from before its job in the set-up' : ''}`,
+        },
+        { name: 'B', noun: 'Start', remark: a === b ? 'on another replica' : '', text: `${b} starts` },
+      ],
+      steps:
+        write === undefined
+          ? []
+          : [
+              ['Each reads', check ?? write],
+              ['Then each writes', write],
+            ],
+      pointsAtSecond: true,
+      outcome,
+      runs: ['together', 'A then B'],
+      rows,
+    });
+    return { state: 'found', described, isHarmful: isHarmful(rows, judge) };
+  },
+
+  variantOf: pairs.variantOfPair,
+  aimOf: pairs.aimOfPair,
+  namesOf: () => [],
+  isAccepted: (trial, settings) => pairs.isExcepted(trial.case.name, [], settings),
+};
+
+function listed(
+  one: StartUp,
+  other: StartUp,
+  survey: Survey,
+  isBeforeSetUp: boolean,
+): readonly Listed<StartCase>[] {
+  const [first] = one.hosts;
+  const second = other.hosts.find((host) => host !== first);
+  if (first === undefined || second === undefined) return [];
+  const name = `${nameOfPair(`start of ${one.service}`, `start of ${other.service}`)}${isBeforeSetUp ? ', before the set-up' : ''}`;
+  const given: StartCase = {
+    name,
+    start: { call: -1, request: 0, then: [] },
+    parties: [
+      { service: one.service, host: first },
+      { service: other.service, host: second },
+    ],
+    expected: { status: '', writes: false },
+    quietUs: QUIET_US,
+    hasJobs: false,
+    links: [],
+    keptDown: (survey.startUps ?? []).flatMap(({ hosts }) => hosts),
+    ...(isBeforeSetUp && { isBeforeSetUp }),
+  };
+  return [
+    {
+      name,
+      cases: [given],
+      firstCases: [given],
+      usesMemory: true,
+      rank: RANK,
+      depth: 'all',
+      events: 0,
+      trialsPerCase: 1,
+    },
+  ];
+}
+
+/** After each check that a write follows. Those before data that requests read come first. */
+function holdsIn({ steps }: Outcome, { roles }: Judge): readonly Hold[] {
+  const own = steps.filter(({ owner }) => owner === 0);
+  const matters = ({ writes }: Step): number => Number(writes.some((area) => isAmong(area, roles.read)));
+  const checks = own
+    .filter((step) => isWrite(step) && step.hasResult)
+    .toSorted((a, b) => matters(b) - matters(a))
+    .flatMap((write) => own.findLast((step) => isCheckBefore(write, step)) ?? []);
+  return firstOfEach(checks, (step) => step)
+    .slice(0, HOLDS_MAX)
+    .map((step) => nameIn(own, step));
+}
+
+function isCheckBefore(write: Step, { isLookup, facts, answeredUs }: Step): boolean {
+  return isLookup && facts.isControl !== true && answeredUs <= write.takenUs;
+}
+
+function* startProgram(run: TrialRun, { lab }: Bench, { parties }: StartCase, side: Side): Script {
+  const { host } = parties[side] as Start;
+  run.begin({ side, owns: ({ sender }) => sender === host, overtakesUs: OVERTAKES_US });
+  lab.steering.start(host);
+}
+
+function* compare(
+  trial: StartTrial,
+  together: Outcome,
+  { roles, settings }: Judge,
+): Asking<StartTrial, readonly Row[]> {
+  const references: Outcome[] = [];
+  let rows: readonly Row[] = [];
+  const [a, b] = trial.case.parties;
+  // If one start alone leaves another amount than two, each start adds to it, and so does a restart.
+  for (const schedule of [
+    pairs.ordered(0, 1),
+    a?.service === b?.service ? pairs.ordered(0) : pairs.ordered(1, 0),
+  ]) {
+    references.push(yield { ...trial, schedule });
+    rows = doubledOrLost({ together, references }, roles, settings.exceptsData);
+    if (rows.length === 0) break;
+  }
+  return rows;
+}
+
+function isHarmful(rows: readonly Row[], { roles }: Judge): boolean {
+  return rows.some(({ area }) => isExternalService(area) || isAmong(area, roles.read));
+}

@@ -1,0 +1,127 @@
+/** Finds the timers and cron jobs that send steps, and learns when they tick. It moves the clocks far. */
+import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import type { OwnTimer } from '../../../../sim/steering.ts';
+import { showProgress } from '../../../engine/schedule/phases.ts';
+import type { Timer } from '../requests/operations.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import { AFTER_SKIP_US, skip, timersOf } from '../world/programs.ts';
+import * as ticks from '../world/ticks.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS } from '../world/ticks.ts';
+
+const TIMERS_MAX = 80;
+/** A cron job with one of these periods also ticks at each longer one. */
+const PERIODS_MS = [MINUTE_MS, HOUR_MS, DAY_MS, 7 * DAY_MS, MONTH_MS];
+/** A cron job drops a tick that is so late. */
+const LATE_MS = 2_500;
+/** A package may wake up at short intervals, and look at the clock. So clocks go to full minutes and hours. */
+const FULL_TIMES = [
+  { everyMs: MINUTE_MS, times: 15 },
+  { everyMs: HOUR_MS, times: 24 },
+  { everyMs: DAY_MS, times: 31 },
+];
+/** A loop with shorter rounds would count millions of missed ones in a month. */
+const ROUND_MS_FOR_DAYS = 10_000;
+const TICK = { quietUs: 100_000, maxUs: 3_000_000 };
+
+/** @param found gets each timer at once, because a failure of a program may end the world */
+export function* findTimers(lab: Lab, found: Timer[]): Script {
+  const { hosts } = lab;
+  const timers = timersOf(lab);
+  const waiting = timers.waiting.filter(({ host }) => hosts.isProgram(host));
+  timers.close(waiting.map(({ key }) => key));
+  // Short loops come first, while they have missed few rounds.
+  const loops = firstOfEach(waiting, ({ host, key }) => `${hosts.roleOf(host).service} ${key}`)
+    .sort((a, b) => Number(b.hasOwnLine) - Number(a.hasOwnLine))
+    .slice(0, TIMERS_MAX)
+    .sort((a, b) => a.ms - b.ms);
+  const silent: OwnTimer[] = [];
+  for (const [i, loop] of loops.entries()) {
+    showProgress(`timer ${i + 1} of ${loops.length}`);
+    const timer = yield* learn(lab, loop, atDueTimes(lab, loop, loop.repeats ? 1 : 2));
+    if (timer !== null) found.push(timer);
+    else if (loop.hasOwnLine && !loop.repeats) silent.push(loop);
+  }
+  for (const loop of silent) {
+    const isWaking = (timers.latest(loop.host, loop.key)?.ms ?? 0) <= MINUTE_MS;
+    const timer = yield* learn(lab, loop, isWaking ? atFullTimes(lab, loop) : atDueTimes(lab, loop, 31));
+    if (timer !== null) found.push(timer);
+  }
+}
+
+/** @param waits each gives the time until the loop may tick */
+function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer | null> {
+  for (const ms of waits) {
+    yield* skipInAll(lab, ms);
+    const atMs = Math.floor((lab.wallMs + 100) / 1_000) * 1_000;
+    const steps = yield* stepsOfRound(lab, loop);
+    if (steps.length === 0) continue;
+    const slots = yield* slotsOf(lab, loop, atMs);
+    if (slots === undefined) return null;
+    const { key, lines, hasOwnLine, host } = loop;
+    const roundMs = timersOf(lab).latest(host, key)?.ms ?? loop.ms;
+    return {
+      key,
+      slots,
+      lines,
+      hasOwnLine,
+      host,
+      periodMs: slots?.everyMs ?? roundMs,
+      names: withAll(
+        [],
+        steps.map(({ name }) => name),
+      ),
+      reads: areasIn(steps, 'reads'),
+      writes: areasIn(steps, 'writes'),
+    };
+  }
+  return null;
+}
+
+function* atDueTimes(lab: Lab, { host, key }: OwnTimer, times: number): Iterable<number> {
+  for (let i = 0; i < times; i += 1) yield timersOf(lab).leftMs(host, key);
+}
+
+function* atFullTimes(lab: Lab, { ms }: OwnTimer): Iterable<number> {
+  for (const { everyMs, times } of FULL_TIMES)
+    for (let i = 0; i < times && (everyMs < DAY_MS || ms >= ROUND_MS_FOR_DAYS); i += 1)
+      yield ticks.nextSlotMs({ atMs: 0, everyMs }, lab.wallMs + 1_000) + 20 - lab.wallMs;
+}
+
+function* skipInAll(lab: Lab, ms: number): Script {
+  if (ms > 0) yield* skip(lab, ms - AFTER_SKIP_US / 1_000);
+}
+
+/** Null: it ticks whenever it runs. Undefined: it has not ticked again. */
+function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<ticks.Slots | null | undefined> {
+  const { host, key } = loop;
+  const timers = timersOf(lab);
+  if (loop.repeats) return null;
+  yield* skip(lab, timers.leftMs(host, key) + LATE_MS);
+  if ((yield* stepsOfRound(lab, loop)).length > 0) {
+    yield* skip(lab, timers.leftMs(host, key) + LATE_MS);
+    if ((yield* stepsOfRound(lab, loop)).length > 0) return null;
+  }
+  for (const everyMs of loop.hasOwnLine ? PERIODS_MS : PERIODS_MS.slice(0, 2)) {
+    const ticking = { key, slots: { atMs, everyMs } };
+    let times = 0;
+    for (; times < 2; times += 1) {
+      yield* ticks.approach(lab, ticking, [host], 0);
+      yield* ticks.awaitSlot(lab, ticking);
+      if ((yield* stepsOfRound(lab, loop)).length === 0) break;
+    }
+    if (times === 2) return ticking.slots;
+  }
+  return undefined;
+}
+
+/** All other timers are held, and polls have just returned. So the steps of its host are its own. */
+function* stepsOfRound(lab: Lab, { host, key }: OwnTimer): Script<readonly Step[]> {
+  const { nowUs: fromUs } = lab;
+  const from = lab.steps.answered.length;
+  const isOwn = ({ sender, blocks, takenUs }: Step): boolean =>
+    sender === host && !blocks && takenUs > fromUs;
+  if (!(yield* ticks.runRound(lab, key, host, isOwn))) return [];
+  yield* lab.settle({ ...TICK, isWork: isOwn });
+  return lab.steps.answered.slice(from).filter(isOwn);
+}

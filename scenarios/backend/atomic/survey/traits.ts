@@ -1,0 +1,108 @@
+/** Reads from the steps of an operation which further kinds of trials it needs. */
+import { pairs } from 'd3-array';
+import { common } from '../../../../properties/atomic/areas.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
+
+export interface Traits {
+  /** Something may run beside its own steps: a job, a callback, or another branch. */
+  readonly hasOwnWork: boolean;
+  /** The areas in which a transaction locks rows, in that order. */
+  readonly locks: readonly string[];
+  /** Two such requests may take their locks in different orders. */
+  readonly mayDeadlock: boolean;
+  /** The names of the step that takes a connection, and of one that needs another meanwhile. */
+  readonly secondConnection?: { readonly holder: string; readonly asker: string } | undefined;
+  /** The names of the steps that read a key and then write it, if pairs would not show a lost count. */
+  readonly counter?: string | undefined;
+}
+
+/** A request that sends nothing for so long waits for a timer, or for a callback. */
+const PAUSE_US = 20_000;
+
+/** @param runs the own steps of each request @param hasJobs whether jobs change more than a log */
+export function traitsOf(runs: readonly (readonly Step[])[], hasJobs: boolean, roles: Roles): Traits {
+  const [locking = []] = runs.map(lockingSteps).sort((a, b) => b.length - a.length);
+  const locks = locking.flatMap((step) => (isInsert(step) ? [] : lockedBy(step).slice(0, 1)));
+  return {
+    hasOwnWork: hasJobs || runs.some((steps) => steps.some(isWrite) && hasBranches(steps)),
+    locks,
+    mayDeadlock:
+      locksTwice(locking) ||
+      locking.some((step, i) => step.facts.locks !== undefined && locking.slice(0, i).some(isInsert)),
+    secondConnection: runs.map(secondConnectionIn).find((one) => one !== undefined),
+    counter: runs.map((steps) => counterIn(steps, roles)).find((one) => one !== undefined),
+  };
+}
+
+/** The statements of transactions that keep a lock. An insert locks the rows that it refers to. */
+export function lockingSteps<S extends Step>(steps: readonly S[]): readonly S[] {
+  return steps.filter(
+    (step) => step.inTransaction === true && (step.writes.length > 0 || step.facts.locks !== undefined),
+  );
+}
+
+function lockedBy({ writes, reads }: Step): readonly string[] {
+  return writes.length > 0 ? writes : reads;
+}
+
+function isInsert({ writes, reads }: Step): boolean {
+  return writes.length > 0 && common(writes, reads).length === 0;
+}
+
+/** Whether one statement locks two rows of a table, each in a step of its own. */
+function locksTwice(locking: readonly Step[]): boolean {
+  const own = locking.filter((step) => !isInsert(step));
+  return own.some((step, i) =>
+    own
+      .slice(0, i)
+      .some(
+        (earlier) =>
+          common(lockedBy(earlier), lockedBy(step)).length > 0 && isWrite(earlier) === isWrite(step),
+      ),
+  );
+}
+
+function hasBranches(steps: readonly Step[]): boolean {
+  const sent = steps.toSorted((a, b) => a.takenUs - b.takenUs);
+  return pairs(sent).some(
+    ([one, next]) => next.takenUs < one.answeredUs || next.takenUs - one.answeredUs > PAUSE_US,
+  );
+}
+
+function secondConnectionIn(steps: readonly Step[]): Traits['secondConnection'] {
+  const holders = steps.filter(
+    (step) => step.inTransaction === true || /advisory_lock\b/.test(step.facts.shape),
+  );
+  for (const holder of holders) {
+    const later = steps.filter(
+      ({ sender, server, takenUs }) =>
+        sender === holder.sender && server === holder.server && takenUs > holder.answeredUs,
+    );
+    const next = later.find(({ connection }) => connection === holder.connection);
+    const asker = later.find(
+      ({ connection, answeredUs }) => connection !== holder.connection && answeredUs < (next?.takenUs ?? 0),
+    );
+    const first = holders.find(({ connection }) => connection === holder.connection) ?? holder;
+    if (asker !== undefined) return { holder: first.name, asker: asker.name };
+  }
+  return undefined;
+}
+
+/** Pairs leave out keys that expire soon. And a `WATCH` fails only if requests share its connection. */
+function counterIn(steps: readonly Step[], { caches, queues }: Roles): string | undefined {
+  const hasWatch = steps.some(({ facts }) => facts.bindsConnection === true && facts.blocks !== true);
+  for (const [i, read] of steps.entries())
+    for (const { key, area } of read.isLookup ? read.keys : []) {
+      const write = steps
+        .slice(i + 1)
+        .find(({ keys }) =>
+          keys.some(
+            (one) => one.key === key && one.isChanged && one.isThere && (one.isTemporary || hasWatch),
+          ),
+        );
+      if (write !== undefined && !caches.includes(area) && !queues.includes(area))
+        return `${read.name}; ${write.name}`;
+    }
+  return undefined;
+}

@@ -1,0 +1,125 @@
+/** What the kinds of trials with two parties share: their schedules, and their references. */
+import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
+import { judgeRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
+import type { Asking, Judge } from '../kinds/kind.ts';
+import type { Settings } from '../options.ts';
+import { requestOf, sentTo } from '../requests/cases.ts';
+import type { Case, Request, Trial } from '../trial.ts';
+import type { Hosts } from '../world/hosts.ts';
+import type { Hold, Move } from '../world/moves.ts';
+
+export type PairSchedule =
+  /** The references. */
+  | { readonly type: 'order'; readonly order: Order }
+  /** One party is held while the other runs. Without a hold, both start at the same moment. */
+  | { readonly type: 'overlap'; readonly first: Side; readonly hold: Hold | null };
+
+export type PairTrial<C extends Case = Case<Request>> = Trial<C, PairSchedule>;
+
+/**
+ * Repeats tell random values from others. One may draw the same values again, and in fresh worlds it is dear.
+ */
+const REPEATS = { restoring: 3, fresh: 1 };
+const VARIANTS_MAX = 100;
+
+/** @param between the move between the parties of an order */
+export function pairMoves(
+  schedule: PairSchedule,
+  start: (side: Side) => Move,
+  between: Move = { type: 'settle' },
+): readonly Move[] {
+  const overlap = (first: Side, at: Hold | 'job'): readonly Move[] => [
+    { type: 'hold', at },
+    start(first),
+    { type: 'await-hold' },
+    start(1 - first),
+    { type: 'await-overtaking' },
+    { type: 'release' },
+  ];
+  if (schedule.type === 'overlap') {
+    const { first, hold } = schedule;
+    return hold === null ? [start(first), start(1 - first)] : overlap(first, hold);
+  }
+  const [first, second] = schedule.order.sides;
+  if (first === undefined) return [];
+  if (schedule.order.isJobLate === true) return overlap(first, 'job');
+  return second === undefined ? [start(first)] : [start(first), between, start(second)];
+}
+
+export function movesOfRequests(trial: PairTrial, hosts: Hosts): readonly Move[] {
+  return pairMoves(trial.schedule, (side) => ({ type: 'send', side, request: placed(trial, side, hosts) }));
+}
+
+export function variantOfPair({ schedule, repeat }: PairTrial<Case>): number {
+  if (schedule.type === 'overlap') return 3 * repeat;
+  const { sides, isJobLate } = schedule.order;
+  // Orders that begin alike must still draw other ids, or those would seem to mean something.
+  const form = isJobLate === true ? 2 : Number(sides.length === 1);
+  return 1 + (sides[0] ?? 0) + 3 * repeat + VARIANTS_MAX * form;
+}
+
+export function aimOfPair({ schedule }: PairTrial<Case>): Hold | null {
+  return schedule.type === 'overlap' ? schedule.hold : null;
+}
+
+export function ordered(...sides: readonly Side[]): PairSchedule {
+  return { type: 'order', order: { sides } };
+}
+
+export function hasTwoReplicas({ parties: [a, b] }: Case<Request>, hosts: Hosts): boolean {
+  if (a?.http === undefined || b?.http === undefined) return false;
+  const replicas = hosts.replicasOf(a.http.host);
+  return replicas.length > 1 && replicas.includes(b.http.host);
+}
+
+/** The request of one side, for the client and the replica that the trial wants. */
+function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: Hosts): Request {
+  const a = requestOf(given, 0);
+  const b = requestOf(given, 1);
+  if (side === 0) return a;
+  // A client's module may rely on making one call at a time.
+  if (b.http === undefined)
+    return b.client === a.client ? { ...b, client: (b.client + 1) % hosts.clients } : b;
+  if (a.http === undefined || !hasTwoReplicas(given, hosts)) return b;
+  const { host } = a.http;
+  const other = isOnOne ? undefined : hosts.replicasOf(host).find((one) => one !== host);
+  return sentTo(b, other ?? host);
+}
+
+/** The facts of the rule that do not depend on the parties. */
+export function plainFacts({ roles, settings, isRestoring }: Judge): Omit<RaceFacts, 'requests'> {
+  const repeats = isRestoring ? REPEATS.restoring : REPEATS.fresh;
+  return { roles, isExcepted: settings.exceptsData, isIdempotent: false, hasJobs: false, repeats };
+}
+
+/**
+ * Asks for the references that the rule wants.
+ * @param run asks for one of them. Without a schedule, it is a repeat of the trial
+ */
+export function* compareWithOrders<T extends Trial>(
+  outcome: Outcome,
+  facts: RaceFacts,
+  run: (schedule: (PairSchedule & { readonly type: 'order' }) | null, repeat: number) => Asking<T, Outcome>,
+): Asking<T, Race | 'unsure' | null> {
+  const judging = judgeRace(outcome, facts);
+  let next = judging.next();
+  while (next.done !== true) {
+    const { order, repeat } = next.value;
+    next = judging.next(yield* run(order && { type: 'order', order }, repeat));
+  }
+  return next.value;
+}
+
+/** Whether `except` has the name of a pair, or one of its routes. */
+export function isExcepted(name: string, requests: readonly Request[], settings: Settings): boolean {
+  const [one = '', ...rest] = name.split(' + ');
+  return (
+    requests.some(({ route, call }) => settings.exceptsRoute(route, call)) ||
+    settings.exceptsPair(one, rest.join(' + '))
+  );
+}
+
+export const UNSURE = {
+  state: 'undecided',
+  why: 'repeats of one run leave different rows, so runs cannot be compared',
+} as const;

@@ -1,0 +1,63 @@
+/**
+ * Lets a trial delay a step before its server has it. Only the server knows what a step is, so the sender's
+ * data gets a name of its own: its beginning, without the words that have digits.
+ */
+import type { StepName } from '../../../../properties/atomic/outcome.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { addAt, countAt } from '../../../../properties/map-entries.ts';
+import type { Traffic } from '../../../../sim/steering.ts';
+
+const BYTES_MAX = 200;
+const WORDS_MAX = 8;
+
+export class Sends {
+  /** The connection that is delayed, once its data has come. */
+  delayed: string | null = null;
+  readonly #delay: (connection: string, on: boolean) => void;
+  readonly #byConnection = new Map<string, { readonly atUs: number; readonly sent: StepName }[]>();
+  readonly #counts = new Map<string, number>();
+  #wanted: StepName | null = null;
+
+  constructor(delay: (connection: string, on: boolean) => void) {
+    this.#delay = delay;
+  }
+
+  /** A new trial begins. */
+  clear(): void {
+    this.#byConnection.clear();
+    this.#counts.clear();
+    this.delayed = null;
+  }
+
+  aim(wanted: StepName): void {
+    this.#wanted = wanted;
+  }
+
+  release(): void {
+    this.#wanted = null;
+    if (this.delayed !== null) this.#delay(this.delayed, false);
+  }
+
+  nameOf({ connection, takenUs }: Step): StepName | undefined {
+    return this.#byConnection.get(connection)?.findLast(({ atUs }) => atUs <= takenUs)?.sent;
+  }
+
+  hear({ connection, data }: Traffic, atUs: number): void {
+    // A driver may write one request in several pieces.
+    if (this.#byConnection.get(connection)?.at(-1)?.atUs === atUs) return;
+    const words =
+      Buffer.from(data.subarray(0, BYTES_MAX))
+        .toString('latin1')
+        .match(/[\w-]{3,}/g) ?? [];
+    const name = words
+      .filter((word) => !/\d/.test(word))
+      .slice(0, WORDS_MAX)
+      .join(' ');
+    countAt(this.#counts, name);
+    const sent = { name, nth: this.#counts.get(name) ?? 1 };
+    addAt(this.#byConnection, connection, { atUs, sent });
+    if (sent.name !== this.#wanted?.name || sent.nth !== this.#wanted.nth) return;
+    this.delayed = connection;
+    this.#delay(connection, true);
+  }
+}

@@ -1,0 +1,103 @@
+/** Makes a timer or a cron job tick when a trial wants it to. Its key must be closed. */
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { Lab, Script } from './lab.ts';
+import { AFTER_SKIP_US, restart, skip, timersOf } from './programs.ts';
+
+/** A cron job acts only at certain times. Any other timer acts whenever it runs. */
+export interface Slots {
+  /** The wall time of one tick. */
+  readonly atMs: number;
+  /** It also ticks at each multiple of this from then on. `MONTH_MS` stands for a month of the calendar. */
+  readonly everyMs: number;
+}
+
+/** A loop of timers that sends steps. */
+export interface Ticking {
+  readonly key: string;
+  readonly slots: Slots | null;
+}
+
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
+export const MONTH_MS = 31 * DAY_MS;
+/** Packages for cron jobs drop a tick that is a second late. */
+const LATE_MS_MAX = 800;
+/** The clocks of two hosts differ by a few milliseconds. */
+const AFTER_SLOT_MS = 20;
+/** A longer wait is skipped. */
+const SLEEP_MS_MAX = 30_000;
+/** Those packages count the ticks that they have missed, one by one. A restart spares them that. */
+const MISSED_MAX = 5_000;
+const FIRST_STEP_US = 500_000;
+
+export function nextSlotMs({ atMs, everyMs }: Slots, fromMs: number): number {
+  if (everyMs !== MONTH_MS) return atMs + Math.ceil((fromMs - atMs) / everyMs) * everyMs;
+  const date = new Date(atMs);
+  while (date.getTime() < fromMs) date.setUTCMonth(date.getUTCMonth() + 1);
+  return date.getTime();
+}
+
+/** Moves the clocks until the data is old enough. No missed tick is made up. */
+export function* age(lab: Lab, { key, slots }: Ticking, hosts: readonly number[], ageMs: number): Script {
+  const timers = timersOf(lab);
+  const ms = Math.max(0, ageMs - timers.skippedMs);
+  const hasMissedMany = (host: number): boolean => {
+    const missedMs = timers.missedMs(host, key) + ms;
+    const roundMs = Math.max(1_000, timers.latest(host, key)?.ms ?? 0);
+    return slots !== null && missedMs > 2 * slots.everyMs && missedMs / roundMs > MISSED_MAX;
+  };
+  if (hosts.some(hasMissedMany)) yield* restart(lab, hosts, skip(lab, ms));
+  else if (ms > 0) yield* skip(lab, ms);
+}
+
+/** Afterwards a tick can come on each of these hosts, and that of a cron job in `leadMs`. */
+export function* approach(
+  lab: Lab,
+  { key, slots }: Ticking,
+  hosts: readonly number[],
+  leadMs: number,
+): Script {
+  if (slots === null) {
+    const leftMs = Math.max(...hosts.map((host) => timersOf(lab).leftMs(host, key)));
+    if (leftMs > 0) yield* skip(lab, leftMs);
+    return;
+  }
+  const fromMs = lab.wallMs + leadMs + AFTER_SKIP_US / 1_000;
+  yield* skip(lab, nextSlotMs(slots, fromMs) - fromMs);
+}
+
+/** Whether a tick can come without a skip of time. */
+export function isNear(lab: Lab, { key, slots }: Ticking, host: number): boolean {
+  if (slots === null) return timersOf(lab).leftMs(host, key) === 0;
+  return nextSlotMs(slots, lab.wallMs - LATE_MS_MAX) - lab.wallMs <= SLEEP_MS_MAX;
+}
+
+/** Waits for the time of the tick. It must be near. */
+export function* awaitSlot(lab: Lab, { slots }: Ticking): Script {
+  const leftMs =
+    slots === null ? 0 : nextSlotMs(slots, lab.wallMs - LATE_MS_MAX) + AFTER_SLOT_MS - lab.wallMs;
+  if (leftMs > 0) yield* lab.sleep(Math.ceil(leftMs * 1_000));
+}
+
+/**
+ * Lets the loop run until it has sent a step.
+ * @returns whether it has
+ */
+export function* runRound(
+  lab: Lab,
+  key: string,
+  host: number,
+  isOwn: (step: Step) => boolean,
+): Script<boolean> {
+  const timers = timersOf(lab);
+  const { answered, open } = lab.steps;
+  const { nowUs: fromUs } = lab;
+  const from = answered.length;
+  const hasStep = (): boolean =>
+    [...open.values(), ...answered.slice(from)].some((step) => step.takenUs > fromUs && isOwn(step));
+  timers.open(host, key);
+  const hasCome = yield* lab.until(hasStep, FIRST_STEP_US);
+  timers.closeAgain();
+  return hasCome;
+}

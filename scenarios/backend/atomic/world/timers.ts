@@ -1,0 +1,64 @@
+/** Knows the timers that programs have set by themselves, and keeps chosen ones from running. */
+import type { OwnTimer, TimerWatch } from '../../../../sim/steering.ts';
+
+const nameOf = (host: number, key: string): string => `${host} ${key}`;
+
+export class Timers implements TimerWatch {
+  /** How far the script has moved all clocks forward. */
+  skippedMs = 0;
+  /** By host and key: the latest timer of each loop, and `skippedMs` when its loop last ran. */
+  readonly #latest = new Map<string, { readonly timer: OwnTimer; readonly skippedMs: number }>();
+  readonly #closed = new Set<string>();
+  /** The one loop on one host that runs although its key is closed. */
+  #open = '';
+  /** Those that are due. An interval is here once, however many rounds it has missed. */
+  readonly #held = new Map<OwnTimer, () => void>();
+
+  set(timer: OwnTimer): void {
+    this.#latest.set(nameOf(timer.host, timer.key), { timer, skippedMs: this.skippedMs });
+  }
+
+  holds(timer: OwnTimer, resume: () => void): boolean {
+    const isHeld = this.#closed.has(timer.key) && nameOf(timer.host, timer.key) !== this.#open;
+    if (isHeld) this.#held.set(timer, resume);
+    return isHeld;
+  }
+
+  /** Those that will come due. */
+  get waiting(): readonly OwnTimer[] {
+    return [...this.#latest.values()].flatMap(({ timer }) => (timer.leftMs() === null ? [] : [timer]));
+  }
+
+  latest(host: number, key: string): OwnTimer | undefined {
+    return this.#latest.get(nameOf(host, key))?.timer;
+  }
+
+  /** How much time its loop has not seen. */
+  missedMs(host: number, key: string): number {
+    return this.skippedMs - (this.#latest.get(nameOf(host, key))?.skippedMs ?? this.skippedMs);
+  }
+
+  /** 0: it is due, or it will never be. */
+  leftMs(host: number, key: string): number {
+    const timer = this.latest(host, key);
+    return timer === undefined || this.#held.has(timer) ? 0 : Math.max(0, timer.leftMs() ?? 0);
+  }
+
+  close(keys: readonly string[]): void {
+    for (const key of keys) this.#closed.add(key);
+  }
+
+  /** Lets one loop run on one host, until `closeAgain`. */
+  open(host: number, key: string): void {
+    this.#open = nameOf(host, key);
+    for (const [timer, resume] of this.#held) {
+      if (nameOf(timer.host, timer.key) !== this.#open) continue;
+      this.#held.delete(timer);
+      resume();
+    }
+  }
+
+  closeAgain(): void {
+    this.#open = '';
+  }
+}
