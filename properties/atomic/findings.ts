@@ -233,8 +233,8 @@ export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
   readonly between?: readonly Told[];
   /** The two are of different requests, so their stacks need not meet. */
   readonly areApart?: boolean;
-  /** Only the first step tells the mistake from others. Then they count as apart. */
-  readonly isKnownByFirst?: boolean;
+  /** Only this step tells the mistake from others. The two then count as apart. */
+  readonly isKnownBy?: 'first' | 'second';
   /** The line to point at if no step has one. */
   readonly place?: string | undefined;
   readonly outcome: Outcome;
@@ -248,7 +248,7 @@ export function describeTwoSteps(facts: TwoSteps): Described {
   const [first, second] = facts.steps;
   const lineOf = (step: Step): Deciding => decidingOf(step, step, outcome.steps);
   const decide = ([, one]: Told, [, other]: Told): Deciding => {
-    if (facts.areApart !== true && facts.isKnownByFirst !== true)
+    if (facts.areApart !== true && facts.isKnownBy === undefined)
       return decidingOf(one, other, outcome.steps);
     const { first: line, way, lines } = lineOf(one);
     const more = lineOf(other);
@@ -256,7 +256,9 @@ export function describeTwoSteps(facts: TwoSteps): Described {
       first: line,
       second: more.first,
       way,
-      lines: facts.isKnownByFirst === true ? lines : [...new Set([...lines, ...more.lines])].sort(),
+      lines: { first: lines, second: more.lines, both: [...new Set([...lines, ...more.lines])].sort() }[
+        facts.isKnownBy ?? 'both'
+      ],
     };
   };
   const deciding = first === undefined || second === undefined ? NOWHERE : decide(first, second);

@@ -1,6 +1,7 @@
 /** The rule for two users on one replica: neither may get the data or the rights of the other. */
 import { opened, valuesIn } from './items.ts';
 import type { Outcome, Side } from './outcome.ts';
+import type { Step } from './steps.ts';
 import { tokensOf } from './tokens.ts';
 
 export interface UserFacts {
@@ -65,6 +66,44 @@ export function leakIn(
         theirs.has(value) && !own.has(value) && !(hasWrites && PLAIN.test(value)) && !/^\d$/.test(value),
     );
     if (values.length > 0) return { side, values: [...new Set(values)] };
+  }
+  return null;
+}
+
+/**
+ * A write with a value that only the steps of the other request have in both orders. Its own request has not
+ * read that value, so it has come through the memory of the program.
+ */
+export function foreignWriteIn(
+  together: Outcome,
+  orders: readonly Outcome[],
+): (Leak & { readonly write: Step }) | null {
+  const valuesOf = ({ text, values }: Step): readonly string[] =>
+    [text, ...values].flatMap((one) => one.match(/[\w@.-]+/g) ?? []);
+  const readBy = ({ rows, keys }: Step): readonly string[] =>
+    [...rows.flatMap(valuesIn), ...keys.map(({ before }) => before ?? '')].flatMap(
+      (one) => one.match(/[\w@.-]+/g) ?? [],
+    );
+  const stepsOf = ({ steps }: Outcome, side: Side): readonly Step[] =>
+    steps.filter(({ owner }) => owner === side);
+  const usedIn = (outcome: Outcome, side: Side): ReadonlySet<string> =>
+    new Set(stepsOf(outcome, side).flatMap((step) => [...valuesOf(step), ...readBy(step)]));
+  for (const side of [0, 1]) {
+    const theirs = orders.map((order) => usedIn(order, 1 - side));
+    const own = [
+      ...orders.map((order) => usedIn(order, side)),
+      new Set(stepsOf(together, side).flatMap(readBy)),
+    ];
+    const isUsual = ({ name }: Step): boolean =>
+      orders.some((order) => stepsOf(order, side).some((step) => step.name === name));
+    for (const write of stepsOf(together, side).filter(
+      (step) => step.writes.length > 0 && step.hasResult && isUsual(step),
+    )) {
+      const values = valuesOf(write).filter(
+        (value) => theirs.every((used) => used.has(value)) && !own.some((used) => used.has(value)),
+      );
+      if (values.length > 0) return { side, values, write };
+    }
   }
   return null;
 }

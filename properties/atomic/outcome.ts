@@ -30,6 +30,7 @@ export interface OwnedStep extends Step {
   readonly owner: Owner;
   /** Names the data that carried it, so that a later trial can delay that on its way. */
   readonly sent?: StepName | undefined;
+  readonly sentUs?: number | undefined;
 }
 
 export interface Outcome {

@@ -8,8 +8,8 @@ import type { Field, IsExcepted, Item } from './items.ts';
 import { Runs, type Run } from './noise.ts';
 import type { Outcome, OwnedStep, StepName } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { areasIn, type Step } from './steps.ts';
-import { dataRows, type Column, type Row } from './table.ts';
+import { areasIn, isWrite, type Step } from './steps.ts';
+import { dataRows, swappedRows, type Column, type Row } from './table.ts';
 
 export interface OwnWorkFacts {
   readonly roles: Roles;
@@ -39,7 +39,9 @@ export function withAllJobs(outcome: Outcome, { routine, idle, queues }: Roles):
   return { ...outcome, steps };
 }
 
-/** The later steps that meet the data of this one. Two steps of jobs are no race of the request. */
+/**
+ * The later steps that meet the data of this one, or that are in flight beside it. Two steps of jobs are no race of the request.
+ */
 export function laterRivalsOf(
   step: OwnedStep,
   steps: readonly OwnedStep[],
@@ -51,15 +53,32 @@ export function laterRivalsOf(
       ...common(changed(step), [...other.reads, ...changed(other)]),
       ...common(changed(other), step.reads),
     ].some((area) => !queues.includes(area) && !isExternalService(area));
+  // The request may use their results in the order in which they come.
+  const isBeside = (other: OwnedStep): boolean =>
+    areInFlightAtOnce(step, other) &&
+    steps.indexOf(other) > steps.indexOf(step) &&
+    steps.some((later) => later.takenUs > other.answeredUs && later.owner === 0 && isWrite(later));
   const isInSameTransaction = (other: Step): boolean =>
     step.inTransaction === true && other.connection === step.connection;
   return steps.filter(
     (other) =>
       other !== step &&
-      other.answeredUs > step.takenUs &&
+      other.answeredUs >= step.takenUs &&
       (step.owner === 0 || other.owner === 0) &&
       !isInSameTransaction(other) &&
-      meets(other),
+      (meets(other) || isBeside(other)),
+  );
+}
+
+/** Steps on one connection get their responses in a fixed order, so those do not count. */
+export function areInFlightAtOnce(one: OwnedStep, other: OwnedStep): boolean {
+  const beginOf = ({ sentUs, takenUs }: OwnedStep): number => sentUs ?? takenUs;
+  const areOwn = one.owner === 0 && other.owner === 0 && one.sender === other.sender;
+  return (
+    areOwn &&
+    one.connection !== other.connection &&
+    beginOf(one) <= other.answeredUs &&
+    beginOf(other) <= one.answeredUs
   );
 }
 
@@ -122,7 +141,9 @@ export function* judgeOwnWork(
       ] as const)
     : [])
     if (!runs.addRepeat(run, yield name, counts)) return null;
-  return isSame() ? [] : dataRows([slow, usual].map(columnOf));
+  if (isSame()) return [];
+  const rows = dataRows([slow, usual].map(columnOf));
+  return rows.length > 0 ? rows : swappedRows(columnOf(slow), columnOf(usual));
 }
 
 function withoutSteps(run: Run): Run {

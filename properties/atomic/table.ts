@@ -121,6 +121,34 @@ export function dataRows(columns: readonly Column[]): readonly Row[] {
   return [...differing.filter(isUnique), ...differing.filter((row) => !isUnique(row))];
 }
 
+/**
+ * For two runs whose columns have the same values, but in other rows: the fields in which a row of the first
+ * differs from the most alike row of the second.
+ */
+export function swappedRows(one: Column, other: Column): readonly Row[] {
+  const cellsOf = ({ view }: Column, item: Item): ReadonlyMap<string, string> =>
+    new Map(view.fieldsOf(item).map((field) => [field.path, view.valueOf(item, field)]));
+  const usual = new Set(other.items.map((item) => other.view.lineOf(item)));
+  const item = one.items.find((own) => !usual.has(one.view.lineOf(own)));
+  if (item === undefined) return [];
+  const { area, name } = item;
+  const candidates = other.items
+    .filter((theirs) => theirs.area === area)
+    .map((theirs) => {
+      const cells = cellsOf(other, theirs);
+      return [...cellsOf(one, item)]
+        .map(([path, cell]) => ({
+          label: `${name}: ${path}`,
+          cells: [cell, cells.get(path) ?? NOT_THERE],
+          area,
+          data: shownArea(area),
+          counts: false,
+        }))
+        .filter(differs);
+    });
+  return candidates.sort((a, b) => a.length - b.length)[0] ?? [];
+}
+
 /** @param columns their items have one title. There are several if their keys are generated */
 function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] {
   const [sample] = columns.flatMap(({ items }) => items) as [Item];

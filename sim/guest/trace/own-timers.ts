@@ -30,11 +30,14 @@ interface Loop extends Pick<OwnTimer, 'key' | 'lines' | 'hasOwnLine'> {
 export interface WatchedTimer {
   /** Call it as soon as Node has made the timer. */
   made(timeout: object): void;
-  /** Runs a round now, or when the script allows it. @param cause of the work that it does */
-  run(cause: string, round: () => void): void;
+  /** Runs a round now, or when the script allows it. */
+  run(round: () => void): void;
+  /** For the context of a round. */
+  readonly loop: object;
 }
 
-const loopsOf = perBoot(() => ({ byCause: new Map<string, Loop>(), byKey: new Map<string, Loop>() }));
+/** By their keys. */
+const loopsOf = perBoot(() => new Map<string, Loop>());
 
 /** A timer is being set. Null: no script watches it, or it is a part of a request. */
 export function watchedTimer(
@@ -59,8 +62,8 @@ export function watchedTimer(
       loop.isWaiting = () => isHeld || leftMs() !== null;
       watch.set(timer);
     },
-    run(cause, round) {
-      if (causeWithId(cause).kind === 'timer') loops.byCause.set(cause, loop);
+    loop,
+    run(round) {
       const resume = (): void => {
         guest.timer(0, () => {
           isHeld = false;
@@ -76,14 +79,14 @@ export function watchedTimer(
 }
 
 function loopOf(guest: Guest, callback: Callback, repeats: boolean): Loop | null {
-  const cause = contexts.getStore()?.request;
+  const { request: cause, loop: running } = contexts.getStore() ?? {};
   const isOfRequest = cause !== undefined && !['boot', 'timer'].includes(causeWithId(cause).kind);
   // After a reconnect, a program may set its interval again in the context of any request.
   const frames = isOfRequest && !repeats ? [] : callersOf(guest);
   const site = frames[0]?.line;
   if (site === undefined) return null;
-  const { byCause, byKey } = loopsOf(guest);
-  const outer = cause === undefined || repeats ? undefined : byCause.get(cause);
+  const byKey = loopsOf(guest);
+  const outer = repeats ? undefined : (running as Loop | undefined);
   if (outer !== undefined && (outer.site === site || outer.callback === callback)) return outer;
   const own = frames.filter(({ owner }) => owner === '');
   const lines = namingLines(own.length > 0 ? own : frames);

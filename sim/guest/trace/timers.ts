@@ -60,14 +60,16 @@ export function tracedTimer(
       if (loop !== '') noteRound(guest, loop, request);
       running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
       try {
-        if (store?.request !== undefined && store === contexts.getStore()) run();
-        else contexts.run(isOwnWork ? { request } : { ...store, request }, run);
+        const work = isOwnWork ? { request } : { ...store, request };
+        if (watched !== null) contexts.run({ ...work, loop: watched.loop }, run);
+        else if (store?.request !== undefined) run();
+        else contexts.run(work, run);
       } finally {
         running = undefined;
       }
     };
     if (watched === null) round();
-    else watched.run(request, round);
+    else watched.run(round);
   };
 }
 

@@ -33,6 +33,8 @@ export interface Work {
   readonly stack?: CallStack | undefined;
   /** The callback reads an answer. A package may go on there with the work of another request. */
   readonly isShared?: boolean;
+  /** The loop of timers whose round this is, if a script watches those. */
+  readonly loop?: object;
   /** Told of each promise that a package settles for that answer. */
   readonly onSettled?: (promise: Made) => void;
 }

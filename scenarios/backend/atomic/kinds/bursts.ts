@@ -28,6 +28,7 @@ const nameOf = (route: string): string => nameOfPair(route, 'a burst');
 export const bursts: TrialKind<BurstTrial> = {
   id: 'bursts',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list(survey, settings) {
     const counting = survey.operations

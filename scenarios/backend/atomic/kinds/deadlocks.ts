@@ -25,6 +25,7 @@ const nameOf = ([a, b]: readonly Request[]): string =>
 export const deadlocks: TrialKind<pairs.PairTrial> = {
   id: 'deadlocks',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations

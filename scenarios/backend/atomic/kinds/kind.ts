@@ -30,6 +30,8 @@ export interface TrialKind<T extends Trial = Trial> {
   isAccepted(trial: T, settings: Settings): boolean;
   /** The step at which it holds a party, or hits it. Null: it needs none. */
   aimOf(trial: T): StepName | null;
+  /** It lists only subjects that show a sign of its mistake, and few of them. So the first seed takes them. */
+  readonly isUrgent?: true;
   /** Runs before the data of a trial is put in place, or saved. */
   beforeData?(trial: T, bench: Bench): Script;
   /** Its trial may leave a program stuck, so each reference needs a world of its own. */

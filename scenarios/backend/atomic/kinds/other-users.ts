@@ -1,7 +1,21 @@
 /** Two users ask one replica at once. Neither may get the data or the rights of the other. */
-import { describeTwoSteps, nameOfPair, responseIn } from '../../../../properties/atomic/findings.ts';
-import { isDenied, leakIn, valuesOfBody, type Leak } from '../../../../properties/atomic/other-users.ts';
+import {
+  describeTwoSteps,
+  nameOfPair,
+  responseIn,
+  type Described,
+} from '../../../../properties/atomic/findings.ts';
+import {
+  foreignWriteIn,
+  isDenied,
+  leakIn,
+  valuesOfBody,
+  type Leak,
+  type UserFacts,
+} from '../../../../properties/atomic/other-users.ts';
 import { nameIn, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { Row } from '../../../../properties/atomic/table.ts';
 import * as cases from '../requests/cases.ts';
 import { fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
 import { exampleOf, type Instance, type Operation, type Survey } from '../requests/operations.ts';
@@ -9,7 +23,7 @@ import { renewed } from '../requests/partners.ts';
 import { bodyOf, userOf } from '../requests/users.ts';
 import * as pairs from '../trials/pairs.ts';
 import { isBefore, keyOfTrial, type Case, type Request } from '../trial.ts';
-import type { Asking, Listed, TrialKind } from './kind.ts';
+import type { Asking, Judge, Listed, TrialKind } from './kind.ts';
 
 interface UsersCase extends Case<Request> {
   /** As in `UserFacts`. Only those that the other user has, too. */
@@ -18,10 +32,16 @@ interface UsersCase extends Case<Request> {
 
 type UsersTrial = pairs.PairTrial<UsersCase>;
 
+interface Found extends Leak {
+  /** Set if the value has gone into a write, and not into a response. */
+  readonly write?: Step;
+  readonly rows: readonly Row[];
+}
+
 /** After the likely pairs of requests. */
 const RANK = 4.2;
-/** The first pass holds a request only after the steps that look up its user. */
-const HOLDS_MAX = { first: 2, all: 5 };
+const HOLDS_MAX = 5;
+const LETTERS = ['A', 'B'];
 const PARTNER_NUMBER = 998;
 
 const nameOf = (route: string): string => `${nameOfPair(route, route)} by another user`;
@@ -29,39 +49,30 @@ const nameOf = (route: string): string => `${nameOfPair(route, route)} by anothe
 export const otherUsers: TrialKind<UsersTrial> = {
   id: 'other-users',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations.flatMap((one) =>
       pairs.isExcepted(nameOf(one.name), [exampleOf(one)], settings) ? [] : listed(one, survey),
     ),
 
-  *search(subject, _, progress) {
+  *search(subject, judge, progress) {
     const isWhole = subject.depth === 'all';
     for (const given of subject.cases) {
       const plain = { kind: otherUsers.id, case: given, isOnOne: true, repeat: 0 };
       const quick = { ...plain, isQuick: true };
       const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
-      const firsts = isWhole || isDenied(forwards, 0) ? [0, 1] : [0];
-      const schedules = firsts.flatMap((first) => {
-        const own = forwards.steps.filter(({ owner }) => owner === first);
-        const holds = own
-          .slice(0, isWhole ? HOLDS_MAX.all : HOLDS_MAX.first)
-          .map((step) => nameIn(own, step));
-        return [...holds, ...(first === firsts.at(-1) && (isWhole || own.length === 0) ? [null] : [])].map(
-          (hold) => ({ type: 'overlap', first, hold }) as const,
-        );
-      });
       progress.hasVerdict ||= forwards.responses.some((one) => one?.result === 'succeeded');
-      for (const schedule of schedules) {
+      for (const schedule of schedulesOf(forwards, isWhole)) {
         const trial: UsersTrial = { ...plain, schedule };
         if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
         const own = { ...quick, schedule };
         const outcome = yield own;
-        // Mostly one order has the same bodies, and the other is not needed.
-        const sameBodies = outcome.responses.every(
-          (one, side) => one?.body === forwards.responses[side]?.body,
-        );
-        if (sameBodies || (yield* compare(own, outcome)) === null) continue;
+        // A second order can only explain more, so it is seldom needed.
+        const isPlain =
+          leakIn(outcome, [forwards], factsOf(given)) === null &&
+          foreignWriteIn(outcome, [forwards]) === null;
+        if (isPlain || (yield* compare(own, outcome, judge)) === null) continue;
         progress.suspects.push({ trial, isHarmful: true });
         return;
       }
@@ -71,55 +82,11 @@ export const otherUsers: TrialKind<UsersTrial> = {
 
   moves: pairs.movesOfRequests,
 
-  *verdict(trial, outcome) {
-    const found = yield* compare(trial, outcome);
-    if (found === null) return { state: 'passed' };
-    const { leak, orders } = found;
-    const { route } = cases.requestOf(trial.case, 0);
-    const [own, other] = leak.side === 0 ? ['A', 'B'] : ['B', 'A'];
-    const hasValues = leak.values.length > 0;
-    const cellOf = ({ responses }: Outcome): string =>
-      (hasValues ? responses[leak.side]?.body : responses[leak.side]?.status) ?? '';
-    const held = outcome.hit?.owner === 1 ? 'B' : 'A';
-    const next = outcome.steps.find(
-      ({ owner, takenUs }) => owner === outcome.hit?.owner && takenUs >= outcome.hitUntilUs,
-    );
-    const described = describeTwoSteps({
-      rule: otherUsers.id,
-      name: nameOf(route),
-      route,
-      message: hasValues
-        ? `Two users send ${route} at once, and ${own} gets data of ${other}: ${JSON.stringify(leak.values[0])}. Neither order of the two gives that to ${own}.`
-        : `Two users send ${route} at once, and ${own} succeeds. Both orders of the two refuse ${own}.`,
-      cause: (first) =>
-        `Fails when both run on one replica${first === '' ? '' : `, while ${held} waits${first}`}. Passes when one runs after the other.`,
-      requests: trial.case.parties.map((request, side) => ({
-        name: side === 0 ? 'A' : 'B',
-        remark: side === 0 ? '' : 'by another user, on the same replica',
-        text: textOf(request),
-        response: responseIn(outcome, side),
-      })),
-      steps:
-        outcome.hit === null
-          ? []
-          : [
-              [`${held} waits`, outcome.hit],
-              [`The other runs, then ${held} goes on`, next ?? outcome.hit],
-            ],
-      isKnownByFirst: true,
-      outcome,
-      runs: ['together', 'A then B', 'B then A'],
-      rows: [
-        {
-          label: `response to ${own}`,
-          cells: [outcome, ...orders].map(cellOf),
-          area: '',
-          data: '',
-          counts: false,
-        },
-      ],
-    });
-    return { state: 'found', described, isHarmful: true };
+  *verdict(trial, outcome, judge) {
+    const found = yield* compare(trial, outcome, judge);
+    return found === null
+      ? { state: 'passed' }
+      : { state: 'found', described: describe(trial, outcome, found), isHarmful: true };
   },
 
   variantOf: pairs.variantOfPair,
@@ -185,14 +152,103 @@ function sentBy(request: Request): readonly string[] {
   );
 }
 
-function* compare(
-  trial: UsersTrial,
-  outcome: Outcome,
-): Asking<UsersTrial, { readonly leak: Leak; readonly orders: readonly Outcome[] } | null> {
+/**
+ * Shared state is set before a step, and used after it. So the most promising holds are at the first step, and
+ * before the last write or the last read.
+ */
+function schedulesOf(forwards: Outcome, isWhole: boolean): readonly pairs.PairSchedule[] {
+  const firsts = isWhole || isDenied(forwards, 0) ? [0, 1] : [0];
+  const held = firsts.flatMap((first) => {
+    const own = forwards.steps.filter(({ owner }) => owner === first);
+    const lastWrite = own.findLastIndex(({ writes }) => writes.length > 0);
+    const late = lastWrite < 0 ? own.slice(-2) : own.slice(Math.max(0, lastWrite - 1), lastWrite);
+    const steps = [...new Set([...own.slice(0, 1), ...late, ...(isWhole ? own : [])])];
+    return steps
+      .slice(0, HOLDS_MAX)
+      .map((step) => ({ type: 'overlap', first, hold: nameIn(own, step) }) as const);
+  });
+  return isWhole || held.length === 0 ? [...held, { type: 'overlap', first: 0, hold: null }] : held;
+}
+
+function factsOf({ parties, known }: UsersCase): UserFacts {
+  return { sent: parties.map(sentBy), known };
+}
+
+function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<UsersTrial, Found | null> {
   const orders = [
     yield { ...trial, schedule: pairs.ordered(0, 1) },
     yield { ...trial, schedule: pairs.ordered(1, 0) },
   ];
-  const leak = leakIn(outcome, orders, { sent: trial.case.parties.map(sentBy), known: trial.case.known });
-  return leak && { leak, orders };
+  const leak = leakIn(outcome, orders, factsOf(trial.case));
+  if (leak !== null) {
+    const cellOf = ({ responses }: Outcome): string =>
+      responses[leak.side]?.[leak.values.length > 0 ? 'body' : 'status'] ?? '';
+    const row = {
+      label: `response to ${LETTERS[leak.side]}`,
+      cells: [outcome, ...orders].map(cellOf),
+      area: '',
+      data: '',
+      counts: false,
+    };
+    return { ...leak, rows: [row] };
+  }
+  const foreign = foreignWriteIn(outcome, orders);
+  if (foreign === null) return null;
+  // A request may write the rows of others in one batch. Then the data is that of an order.
+  const facts = { ...pairs.plainFacts(judge), requests: cases.textsOf(trial.case.parties) };
+  const race = yield* pairs.compareWithOrders<UsersTrial>(outcome, facts, function* (schedule, repeat) {
+    return yield { ...trial, repeat, ...(schedule !== null && { schedule }) };
+  });
+  const rows =
+    race === null || race === 'unsure'
+      ? []
+      : race.rows.filter(({ area }) => foreign.write.writes.includes(area));
+  return rows.length === 0 ? null : { ...foreign, rows: rows.map((row) => ({ ...row, data: '' })) };
+}
+
+function describe(
+  { case: given }: UsersTrial,
+  outcome: Outcome,
+  { side, values, write, rows }: Found,
+): Described {
+  const { route } = cases.requestOf(given, 0);
+  const own = LETTERS[side];
+  const data = `data of ${LETTERS[1 - side]}: ${JSON.stringify(values[0])}`;
+  const what =
+    write !== undefined
+      ? `writes ${data}. It does so in neither order of the two`
+      : values.length > 0
+        ? `gets ${data}. Neither order of the two gives that to ${own}`
+        : `succeeds. Both orders of the two refuse ${own}`;
+  const { hit, hitUntilUs } = outcome;
+  const held = LETTERS[hit?.owner === 1 ? 1 : 0];
+  const next =
+    write ?? outcome.steps.find(({ owner, takenUs }) => owner === hit?.owner && takenUs >= hitUntilUs);
+  const goesOn = write === undefined ? `${held} goes on` : `${own} writes`;
+  return describeTwoSteps({
+    rule: otherUsers.id,
+    name: nameOf(route),
+    route,
+    message: `Two users send ${route} at once, and ${own} ${what}.`,
+    cause: (first) =>
+      `Fails when both run on one replica${first === '' ? '' : `, while ${held} waits${first}`}. Passes when one runs after the other.`,
+    requests: given.parties.map((request, i) => ({
+      name: LETTERS[i] ?? '',
+      remark: i === 0 ? '' : 'by another user, on the same replica',
+      text: textOf(request),
+      response: responseIn(outcome, i),
+    })),
+    steps:
+      hit === null
+        ? []
+        : [
+            [`${held} waits`, hit],
+            [`The other runs, then ${goesOn}`, next ?? hit],
+          ],
+    // The line of a write has the shared state at hand. A response has none.
+    ...(write === undefined ? { isKnownBy: 'first' } : { isKnownBy: 'second', pointsAtSecond: true }),
+    outcome,
+    runs: ['together', 'A then B', 'B then A'],
+    rows,
+  });
 }

@@ -1,4 +1,5 @@
 /** A request races with the work that it starts: its jobs, its callbacks, and its own branches. */
+import { ascending } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/atomic/findings.ts';
 import {
@@ -8,6 +9,7 @@ import {
   type StepName,
 } from '../../../../properties/atomic/outcome.ts';
 import {
+  areInFlightAtOnce,
   isBeforeIn,
   judgeOwnWork,
   laterRivalsOf,
@@ -15,7 +17,9 @@ import {
   withAllJobs,
 } from '../../../../properties/atomic/own-work.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
+import { wholeText } from '../../../../properties/run/requests.ts';
 import * as cases from '../requests/cases.ts';
 import { textOf } from '../requests/fields.ts';
 import { isExcepted, UNSURE } from '../trials/pairs.ts';
@@ -25,8 +29,15 @@ import type { Bench, Move } from '../world/moves.ts';
 import type { TrialRun } from '../world/trial-run.ts';
 import type { Asking, Judge, TrialKind } from './kind.ts';
 
-/** A step is delayed on its way (`sent`), or the response before it is late (`hold`). */
-type Delay = { readonly step: StepName } & ({ readonly sent: StepName } | { readonly hold: StepName });
+/**
+ * A step is delayed on its way (`sent`), or the response before it is late (`hold`). Or so many `twins` with its
+ * name are in flight at once, and their responses come in the order of their texts, or in the reverse one.
+ */
+type Delay = { readonly step: StepName } & (
+  | { readonly sent: StepName }
+  | { readonly hold: StepName }
+  | { readonly twins: number; readonly isReversed: boolean }
+);
 
 /**
  * The reference of a trial delays the `rival` instead, which is the step that has overtaken the slow one.
@@ -46,6 +57,8 @@ const SLOW_STEPS_MAX = 8;
 const REPEATS_MAX = 3;
 /** A slow step must stay below usual timeouts and leases. */
 const SLOW_US_MAX = 4_000_000;
+/** Longer than the longest callback of a simulated program. */
+const TWINS_APART_US = 15_000;
 const MINUTE_US = 60_000_000;
 /** Retries and sweeps get so many minutes. A busy system gets fewer, but at least two. */
 const RETRIES = { minutes: 6, leastMinutes: 2, eventsMax: 6_000 };
@@ -55,6 +68,7 @@ const nameOf = (route: string): string => nameOfPair(route, 'its own work');
 export const ownWork: TrialKind<OwnTrial> = {
   id: 'own-work',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations.flatMap((operation) => {
@@ -117,6 +131,8 @@ export const ownWork: TrialKind<OwnTrial> = {
         { type: 'script', script: (run, bench) => sendWithDelay(run, bench, given, delay.sent) },
         ...end,
       ];
+    if ('twins' in delay)
+      return [{ type: 'script', script: (run, bench) => sendWithTwins(run, bench, given, delay) }, ...end];
     const quiet: Move = {
       type: 'script',
       script: (run) => run.settle(given.quietUs, { maxUs: SLOW_US_MAX }),
@@ -169,7 +185,9 @@ export function* goesWrongAlone(
       const found = yield* tryDelay(plain, slow, whole, judge);
       const { slow: late, rival } = found?.trial.schedule ?? {};
       const hasOvertaken = isBeforeIn(own, rival?.step, late?.step);
-      if (hasOvertaken && common(areasOf(found?.rows ?? []), areasOf(differing)).length > 0) return true;
+      const isSameData =
+        differing.length === 0 || common(areasOf(found?.rows ?? []), areasOf(differing)).length > 0;
+      if (hasOvertaken && isSameData) return true;
     }
   }
   return false;
@@ -196,11 +214,17 @@ function delaysIn({ steps }: Outcome, { roles }: Judge): readonly Delay[] {
 
 function delaysOf(step: OwnedStep, steps: readonly OwnedStep[]): readonly Delay[] {
   const name = nameIn(steps, step);
+  const twins = steps.filter(
+    (other) => other.name === step.name && (other === step || areInFlightAtOnce(step, other)),
+  );
+  const ofTwins =
+    twins.length > 1 && twins[0] === step ? [{ step: name, twins: twins.length, isReversed: true }] : [];
   // A callback cannot overtake a step that waits on the connection which both use.
   const before = steps
     .slice(0, steps.indexOf(step))
     .findLast(({ answeredUs, sender }) => sender === step.sender && answeredUs <= step.takenUs);
   return [
+    ...ofTwins,
     ...(before?.owner === 0 && step.owner === 0 && before.to !== 'database'
       ? [{ step: name, hold: nameIn(steps, before) }]
       : []),
@@ -220,7 +244,8 @@ function* tryDelay(
   const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, judge.roles)).find((one) =>
     isBeforeIn(steps, nameIn(whole.steps, one), slow.step),
   );
-  const rival = overtaker && delaysOf(overtaker, whole.steps).at(-1);
+  const rival =
+    'twins' in slow ? { ...slow, isReversed: false } : overtaker && delaysOf(overtaker, whole.steps).at(-1);
   if (rival === undefined) return null;
   // A finding calls the step of the request slow.
   const schedule = step?.owner === 'job' ? { slow: rival, rival: slow } : { slow, rival };
@@ -237,6 +262,33 @@ function* sendWithDelay(run: TrialRun, { lab }: Bench, given: Case<Request>, sen
   yield* run.settle(given.quietUs, { isOver });
   if (isOver()) yield* run.settle(given.quietUs, { maxUs: SLOW_US_MAX });
   yield* run.releaseSend();
+}
+
+function* sendWithTwins(
+  run: TrialRun,
+  { lab }: Bench,
+  given: Case<Request>,
+  { step, twins, isReversed }: Extract<Delay, { twins: number }>,
+): Script {
+  const held: Step[] = [];
+  let seen = 0;
+  lab.listener = {
+    answered(one) {
+      seen += Number(one.name === step.name && run.isWork(one));
+      if (one.name !== step.name || !run.isWork(one) || seen < step.nth || held.length === twins) return;
+      held.push(one);
+      lab.steering.delay(one.connection, true);
+    },
+  };
+  run.send(0, cases.requestOf(given, 0));
+  yield* run.settle(given.quietUs, { isOver: () => held.length === twins, maxUs: SLOW_US_MAX });
+  lab.listener = {};
+  const sorted = held.toSorted((a, b) => ascending(wholeText(a), wholeText(b)));
+  run.hit = sorted[0] ?? null;
+  for (const { connection } of isReversed ? sorted.toReversed() : sorted) {
+    lab.steering.delay(connection, false);
+    yield* lab.sleep(TWINS_APART_US);
+  }
 }
 
 function* awaitRetries(_: TrialRun, { lab }: Bench): Script {

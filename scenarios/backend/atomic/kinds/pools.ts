@@ -37,21 +37,28 @@ const nameOf = (route: string): string => nameOfPair(route, 'a full pool');
 export const pools: TrialKind<PoolTrial> = {
   id: 'pools',
   counter: 'atomic-pairs',
+  isUrgent: true,
   hasFreshReferences: true,
 
-  list: (survey, settings) =>
-    survey.operations.flatMap((operation) => {
+  list(survey, settings) {
+    const others = survey.operations
+      .map(({ traits }) => traits?.otherConnection)
+      .filter((one) => one !== undefined);
+    const changing = others.filter((one) => one !== null).length;
+    const takesTurns = changing > 1 && 2 * changing > others.length;
+    return survey.operations.flatMap((operation) => {
       const { unique, traits } = operation;
+      const steps = traits?.secondConnection ?? (takesTurns ? null : traits?.otherConnection);
       const name = nameOf(operation.name);
       const sample = cases.anySampleOf(operation);
       if (
-        traits?.secondConnection === undefined ||
+        steps == null ||
         sample?.request.http === undefined ||
         isExcepted(name, [exampleOf(operation)], settings)
       )
         return [];
-      const own = [{ ...cases.caseOf(sample, [], [operation], survey), ...traits.secondConnection, unique }];
-      const events = 10 * operation.events + cases.TRIAL_EVENTS;
+      const own = [{ ...cases.caseOf(sample, [], [operation], survey), ...steps, unique }];
+      const events = operation.events + 10 * operation.steps + cases.TRIAL_EVENTS;
       return [
         {
           name,
@@ -61,11 +68,12 @@ export const pools: TrialKind<PoolTrial> = {
           rank: RANK,
           depth: 'all',
           events,
-          trialsPerCase: 1,
-          statements: traits.secondConnection.asker,
+          trialsPerCase: 2,
+          statements: steps.asker,
         },
       ];
-    }),
+    });
+  },
 
   *search(subject, judge, progress) {
     for (const given of subject.cases) {

@@ -43,6 +43,7 @@ const READ = 2;
 export const staleReads: TrialKind<ReadTrial> = {
   id: 'stale-reads',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations
@@ -135,7 +136,7 @@ export const staleReads: TrialKind<ReadTrial> = {
               [`A ${hit.isLookup ? 'reads' : 'writes'}`, hit],
               ['Before A goes on, B writes', write ?? hit],
             ],
-      isKnownByFirst: true,
+      isKnownBy: 'first',
       outcome,
       runs: ['together', 'A then B', 'B then A'],
       rows: found.rows.filter(({ area }) => area.startsWith('client/')).map((row) => ({ ...row, data: '' })),

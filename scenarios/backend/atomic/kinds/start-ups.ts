@@ -22,6 +22,8 @@ interface Start {
 
 interface StartCase extends Case<Start> {
   readonly name: string;
+  /** The areas that timers read. */
+  readonly polled: readonly string[];
 }
 
 type StartTrial = pairs.PairTrial<StartCase>;
@@ -39,6 +41,7 @@ const SECOND_US = 1_100_000;
 export const startUps: TrialKind<StartTrial> = {
   id: 'start-ups',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list(survey, settings) {
     const { startUps: all = [], roles } = survey;
@@ -65,8 +68,8 @@ export const startUps: TrialKind<StartTrial> = {
         const trial: StartTrial = { ...plain, schedule: { type: 'overlap', first: 0, hold } };
         if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
         const rows = yield* compare(trial, yield trial, judge);
-        if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, judge) });
-        if (isHarmful(rows, judge)) break;
+        if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, trial.case, judge) });
+        if (isHarmful(rows, trial.case, judge)) break;
       }
       progress.hasVerdict = true;
       progress.left.delete(given);
@@ -109,7 +112,7 @@ export const startUps: TrialKind<StartTrial> = {
       rule: startUps.id,
       name,
       route: `start of ${a}`,
-      message: `${who} that start at once double or lose data.${isHarmful(rows, judge) ? '' : ' No request reads that data.'}`,
+      message: `${who} that start at once double or lose data.${isHarmful(rows, trial.case, judge) ? '' : ' No request reads that data.'}`,
       cause: (first) =>
         `Fails when both have passed the check${first} before one writes. Passes when one starts after the other.`,
       requests: [
@@ -133,7 +136,7 @@ export const startUps: TrialKind<StartTrial> = {
       runs: ['together', 'A then B'],
       rows,
     });
-    return { state: 'found', described, isHarmful: isHarmful(rows, judge) };
+    return { state: 'found', described, isHarmful: isHarmful(rows, trial.case, judge) };
   },
 
   variantOf: pairs.variantOfPair,
@@ -163,6 +166,7 @@ function listed(
     quietUs: QUIET_US,
     hasJobs: false,
     links: [],
+    polled: (survey.timers ?? []).flatMap(({ reads }) => reads),
     keptDown: (survey.startUps ?? []).flatMap(({ hosts }) => hosts),
     ...(isBeforeSetUp && { isBeforeSetUp }),
   };
@@ -223,6 +227,9 @@ function* compare(
   return rows;
 }
 
-function isHarmful(rows: readonly Row[], { roles }: Judge): boolean {
-  return rows.some(({ area }) => isExternalService(area) || isAmong(area, roles.read));
+/** A second entry in the list of migrations does no harm by itself. */
+function isHarmful(rows: readonly Row[], { polled }: StartCase, { roles }: Judge): boolean {
+  return rows.some(
+    ({ area, counts }) => !counts || isExternalService(area) || isAmong(area, [...roles.read, ...polled]),
+  );
 }

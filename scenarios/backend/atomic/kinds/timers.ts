@@ -49,8 +49,10 @@ interface TimerCase extends Case<Tick | Request> {
 
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
+const YEAR_MS = 366 * DAY_MS;
 /** Most ticks act only on old rows. */
-const AGES_MS = [0, HOUR_MS, DAY_MS, MONTH_MS, 366 * DAY_MS].map((ms) => ms && ms + MINUTE_MS);
+const AGES_MS = [0, HOUR_MS, DAY_MS, MONTH_MS, YEAR_MS].map((ms) => ms && ms + MINUTE_MS);
+const DATES_AHEAD_MS_MAX = 20 * YEAR_MS;
 /** After all pairs of requests. */
 const RANK = 9;
 const STATES_MAX = 4;
@@ -67,6 +69,7 @@ const LATER = 'later';
 export const timers: TrialKind<TimerTrial> = {
   id: 'timers',
   counter: 'atomic-pairs',
+  isUrgent: true,
 
   list: (survey, settings) =>
     (survey.timers ?? [])
@@ -188,11 +191,11 @@ export const timers: TrialKind<TimerTrial> = {
 
 /* The cases. */
 
-/** The timers of a queue's package only keep its books. */
-function usesData({ reads, writes, hasOwnLine }: Timer, { roles, operations }: Survey): boolean {
-  const used = [...reads, ...writes].filter((area) => hasOwnLine || !roles.queues.includes(area));
+/** A package may be the product itself. But the timers of a queue's package only keep its books. */
+function usesData({ reads, writes, lookups, hasOwnLine }: Timer, { roles, operations }: Survey): boolean {
+  if (!hasOwnLine) return common(lookups, roles.read).length > 0;
   const ofRequests = [...roles.read, ...operations.flatMap((one) => one.writes)];
-  return common(used, ofRequests).length > 0 || (hasOwnLine && writes.some(isExternalService));
+  return common([...reads, ...writes], ofRequests).length > 0 || writes.some(isExternalService);
 }
 
 /** A request that only adds to a queue has no conflict with the timer that empties it. */
@@ -274,14 +277,10 @@ function otherReplica(host: number, { replicas = [] }: Survey, usual = host): nu
   return own?.find((one) => one !== host) ?? usual;
 }
 
-function listed(
-  { periodMs, names }: Timer,
-  young: readonly TimerCase[],
-  { timers: all = [] }: Survey,
-): Listed<TimerCase> {
+function listed({ periodMs, names }: Timer, young: readonly TimerCase[], survey: Survey): Listed<TimerCase> {
   // Each trial moves the clocks by one period.
-  const ages = AGES_MS.filter((ms) => ms + MINUTE_MS * 2 >= Math.min(periodMs, MONTH_MS));
-  const heldTimers = all.map(({ key }) => key);
+  const ages = agesOf(survey).filter((ms) => ms + MINUTE_MS * 2 >= Math.min(periodMs, MONTH_MS));
+  const heldTimers = (survey.timers ?? []).map(({ key }) => key);
   const own = ages.flatMap((ageMs) => young.map((given) => ({ ...given, ageMs, heldTimers })));
   const events = 2 * cases.TRIAL_EVENTS + 6 * names.length;
   return {
@@ -294,6 +293,25 @@ function listed(
     events,
     trialsPerCase: 2,
   };
+}
+
+/** A recording has the dates of its day, which may be years after the clock of a run. */
+function agesOf({ operations, wallMs = 0 }: Survey): readonly number[] {
+  const values = operations.flatMap(({ instances }) =>
+    instances.flatMap(({ fields }) => [...fields.values()]),
+  );
+  const aheadMs = values
+    .flatMap((value) =>
+      /^\d{4}-\d\d-\d\d($|T[\d:.]+Z$)/.test(String(value)) ? [Date.parse(String(value)) - wallMs] : [],
+    )
+    .filter((ms) => ms > YEAR_MS - MONTH_MS && ms < DATES_AHEAD_MS_MAX);
+  if (aheadMs.length === 0) return AGES_MS;
+  return [
+    ...new Set([
+      ...AGES_MS,
+      ...[Math.min(...aheadMs), Math.max(...aheadMs)].map((ms) => Math.ceil(ms + 2 * MONTH_MS)),
+    ]),
+  ];
 }
 
 function isTick(party: Tick | Request): party is Tick {

@@ -4,7 +4,7 @@
  */
 import { sum } from 'd3-array';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
-import { trialKinds } from '../kinds/index.ts';
+import { kindOf, trialKinds } from '../kinds/index.ts';
 import type { Listed } from '../kinds/kind.ts';
 import type { Settings } from '../options.ts';
 import type { Survey } from '../requests/operations.ts';
@@ -27,6 +27,8 @@ export interface Entry {
 const START_EVENTS = 3_000;
 /** A seed makes the walk once, and should spend little of its events on that. */
 const WALKS_PER_SEED = 6;
+/** The first seed takes urgent subjects besides its batch, as many as would fill so many more. */
+const URGENT_BATCHES = 3;
 /** Later than every rank that a kind gives to its subjects of the same sort. */
 const LATE = { repeated: 100, usesMemory: 200 };
 /** An order and an overlap; now and then a case in which the second request is refused. */
@@ -65,10 +67,20 @@ export function batchesOf(
       events: trials * (events + (usesMemory ? START_EVENTS + walkEvents : 0)),
     };
   };
-  const wide = subjects.map((one) => entryOf(one, one.depth, false));
+  const entries = new Map(subjects.map((one) => [one, entryOf(one, one.depth, false)]));
+  const wide = [...entries.values()];
   const deep = subjects.filter(({ depth }) => depth !== 'all').map((one) => entryOf(one, 'all', true));
   const eventsMax = Math.max(SEED_EVENTS, WALKS_PER_SEED * walkEvents);
-  const first = cut(wide, eventsMax);
+  const urgent = cheapest(
+    [...entries].flatMap(([one, entry]) => (kindOf(one).isUrgent === true ? [entry] : [])),
+    URGENT_BATCHES * eventsMax,
+  );
+  const [opening = [], ...later] = cut(
+    wide.filter((one) => !urgent.includes(one)),
+    eventsMax,
+  );
+  const first =
+    wide.length === 0 ? [] : [wide.filter((one) => urgent.includes(one) || opening.includes(one)), ...later];
   const second = cut(deep, eventsMax);
   // The trials of the first pass are among those of the second. So a small system needs one seed for both.
   return first.length === 1 && second.length <= 1 ? [[...wide, ...deep]] : [...first, ...second];
@@ -76,6 +88,11 @@ export function batchesOf(
 
 export function eventsOf(batch: readonly Entry[]): number {
   return sum(batch, ({ events }) => events);
+}
+
+function cheapest(entries: readonly Entry[], eventsMax: number): readonly Entry[] {
+  const sorted = entries.toSorted((a, b) => a.events - b.events);
+  return sorted.filter((_, i) => eventsOf(sorted.slice(0, i + 1)) <= eventsMax);
 }
 
 function cut(entries: readonly Entry[], eventsMax: number): readonly (readonly Entry[])[] {

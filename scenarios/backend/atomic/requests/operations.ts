@@ -27,6 +27,7 @@ export interface Timer extends Ticking, Pick<OwnTimer, 'lines' | 'hasOwnLine' | 
   readonly periodMs: number;
   /** The names of the steps of one tick, and the areas that they use. */
   readonly names: readonly string[];
+  readonly lookups: readonly string[];
   readonly reads: readonly string[];
   readonly writes: readonly string[];
 }
@@ -91,6 +92,8 @@ export interface Survey {
   readonly operations: readonly Operation[];
   readonly timers?: readonly Timer[];
   readonly startUps?: readonly StartUp[];
+  /** The wall time at the end of the walk. */
+  readonly wallMs?: number;
   /** The hosts of each service. */
   readonly replicas?: readonly (readonly number[])[];
   readonly ids: readonly SeenId[];

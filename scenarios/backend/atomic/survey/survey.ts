@@ -61,7 +61,7 @@ export function* survey(
   const log = new WalkLog(lab);
   yield* walk(lab, calls, log);
   const startUps = startUpsOf(lab, log.all[0]?.walked.fromUs ?? 0);
-  const walkEvents = lab.events;
+  const { events: walkEvents, wallMs } = lab;
   const uniqueKeys = lab.data.obstacle() === null ? lab.data.uniqueKeys() : new Map();
   yield* lab.settle({ ...AFTER_WALK, isWork: ({ commits }) => commits.length > 0 });
   const idle = (yield* lab.stepsDuring(IDLE_US)).filter(({ to }) => to !== 'service');
@@ -125,7 +125,7 @@ export function* survey(
         untried.push(`${one.name} never succeeded when the survey sent it again`);
   const timers: Timer[] = [];
   const replicas = lab.hosts.services.map(({ hosts }) => hosts);
-  const parties = { operations, timers, startUps, replicas };
+  const parties = { operations, timers, startUps, replicas, wallMs };
   const surveyed = {
     walk: calls,
     roles,

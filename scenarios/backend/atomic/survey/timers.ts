@@ -71,6 +71,10 @@ function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer
         [],
         steps.map(({ name }) => name),
       ),
+      lookups: areasIn(
+        steps.filter(({ isLookup, facts }) => isLookup && facts.action !== 'script'),
+        'reads',
+      ),
       reads: areasIn(steps, 'reads'),
       writes: areasIn(steps, 'writes'),
     };

@@ -13,6 +13,11 @@ export interface Traits {
   readonly mayDeadlock: boolean;
   /** The names of the step that takes a connection, and of one that needs another meanwhile. */
   readonly secondConnection?: { readonly holder: string; readonly asker: string } | undefined;
+  /**
+   * The same, if each request changes its connection between two steps. A pool that takes turns does that, too.
+   * Null: it has such steps, and keeps its connection.
+   */
+  readonly otherConnection?: Traits['secondConnection'] | null;
   /** The names of the steps that read a key and then write it, if pairs would not show a lost count. */
   readonly counter?: string | undefined;
 }
@@ -22,7 +27,10 @@ const PAUSE_US = 20_000;
 
 /** @param runs the own steps of each request @param hasJobs whether jobs change more than a log */
 export function traitsOf(runs: readonly (readonly Step[])[], hasJobs: boolean, roles: Roles): Traits {
-  const [locking = []] = runs.map(lockingSteps).sort((a, b) => b.length - a.length);
+  const isOfQueue = ({ writes }: Step): boolean => common(writes, roles.queues).length > 0;
+  const [locking = []] = runs
+    .map((steps) => lockingSteps(steps).filter((step) => !isOfQueue(step)))
+    .sort((a, b) => b.length - a.length);
   const locks = locking.flatMap((step) => (isInsert(step) ? [] : lockedBy(step).slice(0, 1)));
   return {
     hasOwnWork: hasJobs || runs.some((steps) => steps.some(isWrite) && hasBranches(steps)),
@@ -31,6 +39,7 @@ export function traitsOf(runs: readonly (readonly Step[])[], hasJobs: boolean, r
       locksTwice(locking) ||
       locking.some((step, i) => step.facts.locks !== undefined && locking.slice(0, i).some(isInsert)),
     secondConnection: runs.map(secondConnectionIn).find((one) => one !== undefined),
+    otherConnection: otherConnectionIn(runs),
     counter: runs.map((steps) => counterIn(steps, roles)).find((one) => one !== undefined),
   };
 }
@@ -87,6 +96,23 @@ function secondConnectionIn(steps: readonly Step[]): Traits['secondConnection'] 
     if (asker !== undefined) return { holder: first.name, asker: asker.name };
   }
   return undefined;
+}
+
+function otherConnectionIn(runs: readonly (readonly Step[])[]): Traits['otherConnection'] {
+  const inTurn = runs
+    .map((steps) =>
+      pairs(steps.filter(({ facts }) => facts.hasConnectionTransactions === true)).filter(
+        ([one, next]) =>
+          one.sender === next.sender && one.server === next.server && one.answeredUs < next.takenUs,
+      ),
+    )
+    .filter(({ length }) => length > 0);
+  const changes = inTurn.map((all) => all.find(([one, next]) => one.connection !== next.connection));
+  const [[holder, asker] = []] = changes;
+  if (inTurn.length === 0) return undefined;
+  return holder === undefined || asker === undefined || changes.includes(undefined)
+    ? null
+    : { holder: holder.name, asker: asker.name };
 }
 
 /** Pairs leave out keys that expire soon. And a `WATCH` fails only if requests share its connection. */

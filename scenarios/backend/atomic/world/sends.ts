@@ -2,7 +2,7 @@
  * Lets a trial delay a step before its server has it. Only the server knows what a step is, so the sender's
  * data gets a name of its own: its beginning, without the words that have digits.
  */
-import type { StepName } from '../../../../properties/atomic/outcome.ts';
+import type { OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { addAt, countAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';
@@ -38,8 +38,10 @@ export class Sends {
     if (this.delayed !== null) this.#delay(this.delayed, false);
   }
 
-  nameOf({ connection, takenUs }: Step): StepName | undefined {
-    return this.#byConnection.get(connection)?.findLast(({ atUs }) => atUs <= takenUs)?.sent;
+  /** The data that has carried a step. */
+  of({ connection, takenUs }: Step): Pick<OwnedStep, 'sent' | 'sentUs'> {
+    const found = this.#byConnection.get(connection)?.findLast(({ atUs }) => atUs <= takenUs);
+    return { sent: found?.sent, sentUs: found?.atUs };
   }
 
   hear({ connection, data }: Traffic, atUs: number): void {

@@ -188,7 +188,7 @@ export class TrialRun {
     return steps.answered
       .slice(this.#from)
       .flatMap((step) =>
-        this.counts(step) ? [{ ...step, owner: this.ownerOf(step), sent: sends.nameOf(step) }] : [],
+        this.counts(step) ? [{ ...step, owner: this.ownerOf(step), ...sends.of(step) }] : [],
       );
   }
 
