@@ -1,13 +1,16 @@
 /** The rule for two programs that start at once: no data may be doubled or lost. */
 import { dataOfKey } from '../../core/text/shapes.ts';
-import { shownArea } from './areas.ts';
+import { isAmong, shownArea } from './areas.ts';
 import { itemsOf, valuesIn, type IsExcepted } from './items.ts';
 import type { Outcome } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Row } from './table.ts';
 import { isTime } from './tokens.ts';
 
-type Amounts = ReadonlyMap<string, Omit<Row, 'cells'> & { readonly value: number }>;
+type Amount = Omit<Row, 'cells'> & { readonly value: number };
+type Amounts = ReadonlyMap<string, Amount>;
+
+const ID = /(^|_)(id|by)$|[a-z](Id|By)$/;
 
 export interface StartRuns {
   readonly together: Outcome;
@@ -25,7 +28,7 @@ export function doubledOrLost(
     amountsOf(one, roles, isExcepted),
   );
   const all: Amounts = new Map([own, ...others].flatMap((amounts) => [...amounts]));
-  return [...all.values()].flatMap(({ value: _, ...row }) => {
+  const rows = [...all.values()].flatMap(({ value: _, ...row }) => {
     const cellIn = (amounts: Amounts): string => {
       const value = amounts.get(row.label)?.value;
       return row.counts
@@ -37,28 +40,42 @@ export function doubledOrLost(
       ? []
       : [{ ...row, cells: [cellIn(own), wanted] }];
   });
+  // Further rows also change the sums of their table.
+  return rows.filter(
+    ({ area, counts }) => counts || !rows.some((other) => other.counts && other.area === area),
+  );
 }
 
-/** How many rows each area has gained, and the new numbers in old rows. Ids and their gaps play no part. */
-function amountsOf({ changes }: Outcome, { queues }: Roles, isExcepted: IsExcepted): Amounts {
-  const amounts = new Map<string, Omit<Row, 'cells'> & { value: number }>();
+/** How many rows each area has gained, and the numbers in its rows. Ids and their gaps play no part. */
+function amountsOf({ changes }: Outcome, { queues, read }: Roles, isExcepted: IsExcepted): Amounts {
+  const amounts = new Map<string, Amount>();
+  const add = (row: Omit<Row, 'cells'>, more: number): void => {
+    amounts.set(row.label, { ...row, value: (amounts.get(row.label)?.value ?? 0) + more });
+  };
   for (const { kind, area, name, key, action, fields, isTemporary } of itemsOf(changes, isExcepted)) {
     if (isTemporary || queues.includes(area)) continue;
     const data = kind === 'key' ? dataOfKey(name) : shownArea(area);
-    if (action !== 'changed') {
-      const label = kind === 'request' ? name : data;
-      const value = (amounts.get(label)?.value ?? 0) + (action === 'added' ? 1 : -1);
-      amounts.set(label, { label, area, data, counts: true, value });
-    }
-    for (const { path, after } of action === 'changed' ? fields : []) {
-      const label = `${[name, ...valuesIn(key ?? null)].join(' ')}${path === '' ? '' : `: ${path}`}`;
+    if (action !== 'changed')
+      add({ label: kind === 'request' ? name : data, area, data, counts: true }, action === 'added' ? 1 : -1);
+    // One migration may add rows, and the next one change them.
+    const isSummed = action === 'added' && isAmong(area, read);
+    for (const { path, after } of action === 'changed' || isSummed ? fields : []) {
       const value = Array.isArray(after)
         ? after.length
         : /^-?[\d.]+$/.test(String(after))
           ? Number(after)
           : NaN;
-      if (!Number.isNaN(value) && !isTime(String(after)))
-        amounts.set(label, { label, area, data: `${data} ${path}`.trim(), counts: false, value });
+      if (Number.isNaN(value) || isTime(String(after)) || ID.test(path)) continue;
+      const title = isSummed ? `sum of ${data}` : [name, ...valuesIn(key ?? null)].join(' ');
+      add(
+        {
+          label: path === '' ? title : `${title}: ${path}`,
+          area,
+          data: `${data} ${path}`.trim(),
+          counts: false,
+        },
+        value,
+      );
     }
   }
   return amounts;

@@ -60,8 +60,9 @@ const SLOW_US_MAX = 4_000_000;
 /** Longer than the longest callback of a simulated program. */
 const TWINS_APART_US = 15_000;
 const MINUTE_US = 60_000_000;
-/** Retries and sweeps get so many minutes. A busy system gets fewer, but at least two. */
-const RETRIES = { minutes: 6, leastMinutes: 2, eventsMax: 6_000 };
+/** Retries and sweeps get so long. */
+const RETRY_MINUTES = 7;
+const AROUND_MINUTE_US = 2_000_000;
 
 const nameOf = (route: string): string => nameOfPair(route, 'its own work');
 
@@ -291,12 +292,18 @@ function* sendWithTwins(
   }
 }
 
+/** Polls make idle minutes dear. So most of each later minute is skipped, but not the moment of a cron job. */
 function* awaitRetries(_: TrialRun, { lab }: Bench): Script {
-  const { events } = lab;
-  const isSpent = (minutes: number): boolean =>
-    minutes >= RETRIES.leastMinutes && lab.events - events > RETRIES.eventsMax;
-  for (let minutes = 0; minutes < RETRIES.minutes && !isSpent(minutes); minutes += 1)
-    yield* lab.sleep(MINUTE_US);
+  const { isInTrial } = lab;
+  lab.isInTrial = false;
+  yield* lab.sleep(MINUTE_US + AROUND_MINUTE_US);
+  for (let minute = 1; minute < RETRY_MINUTES; minute += 1) {
+    const leftUs = MINUTE_US - (Math.floor(lab.wallMs * 1_000) % MINUTE_US) - AROUND_MINUTE_US;
+    if (leftUs > 0 && !lab.hasOpenStep()) lab.steering.skipTime(leftUs);
+    else yield* lab.sleep(Math.max(0, leftUs));
+    yield* lab.sleep(2 * AROUND_MINUTE_US);
+  }
+  lab.isInTrial = isInTrial;
 }
 
 /* The references. */

@@ -30,7 +30,7 @@ type StartTrial = pairs.PairTrial<StartCase>;
 
 /** Late, because each run starts the programs anew. */
 const RANK = 900;
-const HOLDS_MAX = 3;
+const HOLDS_MAX = 4;
 /** A program that has crashed comes back after a second. */
 const QUIET_US = 3_000_000;
 const OVERTAKES_US = 4_500_000;
@@ -184,15 +184,19 @@ function listed(
   ];
 }
 
-/** After each check that a write follows. Those before data that requests read come first. */
+/** After each read of data that the start then writes, such as its list of migrations. Then after other checks. */
 function holdsIn({ steps }: Outcome, { roles }: Judge): readonly Hold[] {
   const own = steps.filter(({ owner }) => owner === 0);
   const matters = ({ writes }: Step): number => Number(writes.some((area) => isAmong(area, roles.read)));
-  const checks = own
+  const writes = own
     .filter((step) => isWrite(step) && step.hasResult)
-    .toSorted((a, b) => matters(b) - matters(a))
-    .flatMap((write) => own.findLast((step) => isCheckBefore(write, step)) ?? []);
-  return firstOfEach(checks, (step) => step)
+    .toSorted((a, b) => matters(b) - matters(a));
+  const checksOf = (write: Step): readonly Step[] => own.filter((step) => isCheckBefore(write, step));
+  // A program adds a row for work that it has done. It changes the row of a lock.
+  const ofSameData = writes
+    .filter((write) => common(write.writes, write.reads).length === 0)
+    .flatMap((write) => checksOf(write).filter(({ reads }) => common(reads, write.writes).length > 0));
+  return firstOfEach([...ofSameData, ...writes.flatMap((write) => checksOf(write).slice(-1))], (step) => step)
     .slice(0, HOLDS_MAX)
     .map((step) => nameIn(own, step));
 }

@@ -193,8 +193,9 @@ export const timers: TrialKind<TimerTrial> = {
 
 /** A package may be the product itself. But the timers of a queue's package only keep its books. */
 function usesData({ reads, writes, lookups, hasOwnLine }: Timer, { roles, operations }: Survey): boolean {
-  if (!hasOwnLine) return common(lookups, roles.read).length > 0;
-  const ofRequests = [...roles.read, ...operations.flatMap((one) => one.writes)];
+  const written = operations.flatMap((one) => one.writes);
+  if (!hasOwnLine) return common(lookups, written).some((area) => !roles.queues.includes(area));
+  const ofRequests = [...roles.read, ...written];
   return common([...reads, ...writes], ofRequests).length > 0 || writes.some(isExternalService);
 }
 
