@@ -26,7 +26,7 @@ export interface Comparison {
 }
 
 /** Version fields. They rise even if a second write stores the same values. */
-const VERSION = /^_*(v|ver|version|rev|revision|lock_?version)$/i;
+export const VERSION = /^_*(v|ver|version|rev|revision|lock_?version)$/i;
 
 /** @param notMade the requests that `reference` lacks, because they were refused together */
 export function differenceOf(comparison: Comparison, reference: Run, notMade: readonly Side[]): Difference {

@@ -8,7 +8,7 @@ import type { Race } from './race.ts';
 import { gistOf } from './racing-steps.ts';
 import type { Roles } from './roles.ts';
 import type { Step } from './steps.ts';
-import type { Row } from './table.ts';
+import { dataRows, type Row } from './table.ts';
 
 /**
  * The mails, the POSTs and the new rows that two ticks leave twice.
@@ -57,4 +57,18 @@ export function isOfTicks({ differing, orders }: Race, together: Outcome): boole
     const writes = ticks.filter(({ commits }) => common(commits, areas).length > 0);
     return hasTwins(finds, (step) => `${step.name} ${gistOf(step)}`) && hasTwins(writes, ({ name }) => name);
   });
+}
+
+/**
+ * The two orders of two ticks differ only in who has done the work. Together the two may share it.
+ * @returns as `table.column`
+ */
+export function fieldsOfReplicas(orders: readonly Outcome[]): readonly string[] {
+  const runs = new Runs([], () => false);
+  const columns = orders
+    .map((outcome) => runs.add(outcome))
+    .map((run) => ({ view: runs.viewOf(run), items: run.items }));
+  return dataRows(columns).flatMap(({ counts, data }) =>
+    counts || !data.includes(' ') ? [] : [data.replace(' ', '.')],
+  );
 }

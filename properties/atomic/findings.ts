@@ -83,7 +83,7 @@ export function describeRace(
   const mistake = { ...mistakeOf(deciding, data, name), caller: a.route };
   const partyOf = (side: number): Pick<TrialReport['requests'][number], 'noun' | 'response'> => {
     const noun = own?.nouns?.[side];
-    return noun === undefined ? { response: responseIn(together, side) } : { noun };
+    return noun === undefined ? { response: responseText(together, side) } : { noun };
   };
   const remarks = [
     ...(own?.nouns === undefined ? [userWords[users]] : []),
@@ -120,7 +120,7 @@ export function describeRace(
   };
 }
 
-export function responseIn({ responses }: Outcome, side: number): string {
+export function responseText({ responses }: Outcome, side: number): string {
   return `${responses[side]?.status} ${responses[side]?.body}`.trim();
 }
 

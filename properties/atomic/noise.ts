@@ -19,6 +19,7 @@ export interface Run {
   readonly vocabulary: Vocabulary;
 }
 
+const DURATION = /duration|elapsed|latency|took|response_?time/i;
 const DRAWN_SPARE = 8;
 const ID_FIELD = /(^|[._])(id|no|ref|code|token)$|Id$|[nN]umber$|[rR]eference$/;
 
@@ -77,9 +78,9 @@ export class Runs {
     return new View(run.vocabulary, { isGenerated, issued: numbers, randomFields: this.randomFields });
   }
 
-  /** By `fieldName`: those that differ between repeats, and those that name a connection. */
+  /** By `fieldName`: those that differ between repeats, those that name a connection, and durations. */
   get randomFields(): ReadonlySet<string> {
-    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all)]);
+    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all), ...longerDurationsOf(this.#all)]);
   }
 
   #runOf(outcome: Outcome): Run {
@@ -120,6 +121,23 @@ function sessionFieldsOf(runs: readonly Run[]): readonly string[] {
         verdicts.set(name, isSession && verdicts.get(name) !== false);
       }
   return [...verdicts].flatMap(([name, isSession]) => (isSession ? [name] : []));
+}
+
+/**
+ * A held request takes longer. A slower repeat shows that only for milliseconds, so the name of a field must
+ * tell. A lost update makes a sum smaller, and still counts. @param runs the one with the hold comes first
+ */
+function longerDurationsOf(runs: readonly Run[]): readonly string[] {
+  const [held, ...others] = runs.map(({ items }) => {
+    const sums = new Map<string, number>();
+    for (const item of items)
+      for (const field of item.fields.filter(({ path }) => DURATION.test(path)))
+        sums.set(fieldName(item, field), (sums.get(fieldName(item, field)) ?? 0) + Number(field.after));
+    return sums;
+  });
+  return [...(held ?? [])].flatMap(([name, sum]) =>
+    others.length > 0 && others.every((sums) => sum > (sums.get(name) ?? 0)) ? [name] : [],
+  );
 }
 
 /** How many items each area has gained and lost. Values do not count. */

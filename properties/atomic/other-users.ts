@@ -1,4 +1,5 @@
 /** The rule for two users on one replica: neither may get the data or the rights of the other. */
+import { common } from './areas.ts';
 import { opened, valuesIn } from './items.ts';
 import type { Outcome, Side } from './outcome.ts';
 import type { Step } from './steps.ts';
@@ -60,10 +61,25 @@ export function leakIn(
       ...(sent[side] ?? []),
       ...(known[side] ?? []),
     ]);
+    // The other request may store a value for a moment, such as the holder of a lock.
+    const shown = together.steps
+      .filter(({ owner }) => owner === other)
+      .filter((write) =>
+        together.steps.some(
+          ({ owner, reads, answeredUs }) =>
+            owner === side && answeredUs >= write.answeredUs && common(reads, write.writes).length > 0,
+        ),
+      );
+    const isShown = (value: string): boolean =>
+      shown.some(({ text, values }) => [text, ...values].some((one) => one.includes(value)));
     const hasWrites = together.steps.some(({ owner, commits }) => owner !== 'stray' && commits.length > 0);
     const values = gotIn(together, side).filter(
       (value) =>
-        theirs.has(value) && !own.has(value) && !(hasWrites && PLAIN.test(value)) && !/^\d$/.test(value),
+        theirs.has(value) &&
+        !own.has(value) &&
+        !isShown(value) &&
+        !(hasWrites && PLAIN.test(value)) &&
+        !/^\d$/.test(value),
     );
     if (values.length > 0) return { side, values: [...new Set(values)] };
   }

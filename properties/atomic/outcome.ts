@@ -48,8 +48,8 @@ export interface Outcome {
   readonly handlers?: readonly string[];
   /** The numbers by which the servers know their connections. */
   readonly sessions?: readonly number[];
-  /** Set if requests hold all connections of a pool and wait for one more: how many it has. */
-  readonly starvedPool?: number | undefined;
+  /** Set if requests have taken all connections of a pool. `isStarved`: they then wait for one more. */
+  readonly pool?: { readonly size: number; readonly isStarved: boolean } | undefined;
 }
 
 /** Names a step across trials: the nth one with this name, from 1. */

@@ -3,13 +3,14 @@
  * That work is its jobs, the callbacks that it causes, and its own branches.
  */
 import { common, isAmong, isExternalService } from './areas.ts';
-import { countsIn, readAmong, type Comparison } from './compare.ts';
-import type { Field, IsExcepted, Item } from './items.ts';
+import { countsIn, readAmong, VERSION, type Comparison } from './compare.ts';
+import type { IsExcepted, Item } from './items.ts';
 import { Runs, type Run } from './noise.ts';
 import type { Outcome, OwnedStep, StepName } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import { areasIn, isWrite, type Step } from './steps.ts';
 import { dataRows, swappedRows, type Column, type Row } from './table.ts';
+import { fieldName } from './view.ts';
 
 export interface OwnWorkFacts {
   readonly roles: Roles;
@@ -19,9 +20,6 @@ export interface OwnWorkFacts {
   /** False: other runs tell which differences are noise. */
   readonly needsRepeats: boolean;
 }
-
-/** A retry leaves these behind. They count unless the slow run has made a further attempt. */
-const OF_ATTEMPTS = /attempt|retr(y|ies)|tries|error|fail|deliver(y|ies)_?count/i;
 
 /**
  * Here every step counts as the request's own or as its job's, unless the idle system sends it too. A job that
@@ -117,15 +115,21 @@ export function* judgeOwnWork(
   // A sweep or a further statement may finish the work, and then the data is the same.
   const comparison: Comparison = { runs, roles, together: withoutSteps(slow), orders: [] };
   const isCompared = countsIn(comparison, withoutSteps(usual), []);
-  const hasRetried = delayed.steps.length > whole.steps.length;
+  const attempts = attemptsIn(slow, usual);
   const counts = (item: Item): boolean =>
-    isOfWork(item) && isCompared(item) && !item.isTemporary && !roles.caches.includes(item.area);
-  const fieldCounts = ({ path }: Field): boolean => !hasRetried || !OF_ATTEMPTS.test(path);
+    isOfWork(item) &&
+    !attempts.has(item.area) &&
+    isCompared(item) &&
+    !item.isTemporary &&
+    !roles.caches.includes(item.area);
   const columnOf = (run: Run): Column => {
     const view = runs.viewOf(run);
-    const items = run.items
-      .filter(counts)
-      .map((item) => ({ ...item, fields: item.fields.filter(fieldCounts) }));
+    const items = run.items.filter(counts).map((item) => ({
+      ...item,
+      fields: item.fields.filter(
+        (field) => !VERSION.test(field.path) && !attempts.has(fieldName(item, field)),
+      ),
+    }));
     return {
       view,
       items: [...readAmong(items, view, roles), ...items.filter(({ kind }) => kind === 'mail')],
@@ -144,6 +148,40 @@ export function* judgeOwnWork(
   if (isSame()) return [];
   const rows = dataRows([slow, usual].map(columnOf));
   return rows.length > 0 ? rows : swappedRows(columnOf(slow), columnOf(usual));
+}
+
+/**
+ * What the further attempts of the slow run explain: tables with a row for each, counts that have risen with
+ * them, and fields that only a failure fills. @returns areas, and fields by `fieldName`
+ */
+function attemptsIn(slow: Run, usual: Run): ReadonlySet<string> {
+  const timesOf = ({ outcome }: Run, name: string): number =>
+    outcome.steps.filter((step) => step.name === name).length;
+  const further = Math.max(
+    0,
+    ...usual.outcome.steps.map(({ name }) => timesOf(slow, name) - timesOf(usual, name)),
+  );
+  const addedTo = ({ items }: Run, area: string): number =>
+    items.filter((item) => item.kind === 'record' && item.area === area && item.action === 'added').length;
+  const valuesOf = ({ items }: Run, name: string): readonly unknown[] =>
+    items.flatMap((item) =>
+      item.fields.flatMap((field) =>
+        fieldName(item, field) === name && field.after != null ? [field.after] : [],
+      ),
+    );
+  const isRisen = (more: number): boolean => more > 0 && more <= further;
+  const sumOf = (run: Run, name: string): number =>
+    valuesOf(run, name).reduce<number>((sum, value) => sum + Number(value), 0);
+  const isOfFailure = (item: Item, name: string): boolean =>
+    further > 0 && valuesOf(usual, name).length === 0 && usual.items.some(({ area }) => area === item.area);
+  return new Set(
+    slow.items.flatMap((item) => [
+      ...(isRisen(addedTo(slow, item.area) - addedTo(usual, item.area)) ? [item.area] : []),
+      ...item.fields
+        .map((field) => fieldName(item, field))
+        .filter((name) => isOfFailure(item, name) || isRisen(sumOf(slow, name) - sumOf(usual, name))),
+    ]),
+  );
 }
 
 function withoutSteps(run: Run): Run {

@@ -9,6 +9,7 @@ export interface Token {
 /** A trial moves all sequences to numbers from here on, which other data hardly has. */
 export const FIRST_SERIAL = 73_000_000;
 export const SERIALS_APART = 10_000;
+const SEQUENCES_MAX = 100;
 
 const alone = (pattern: string): string => String.raw`(?<![A-Za-z\d.])(?:${pattern})(?![A-Za-z\d])`;
 const TIME = [
@@ -64,6 +65,12 @@ function wordsOf(text: string, ids: readonly string[]): Token[] {
 export function mayBeDrawn(serial: string, most: number): boolean {
   const nth = (Number(serial) - FIRST_SERIAL) % (SERIALS_APART / 2);
   return nth > 0 && nth <= most;
+}
+
+/** Whether a moved sequence begins with these digits. */
+export function isBeginningOfSerial(digits: string): boolean {
+  const above = Number(digits.padEnd(String(FIRST_SERIAL).length, '0')) - FIRST_SERIAL;
+  return above >= 0 && above < SEQUENCES_MAX * SERIALS_APART && above % SERIALS_APART === 0;
 }
 
 /** Whether a word has the form of a random id, a token or a hash. */

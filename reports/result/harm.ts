@@ -14,8 +14,8 @@ const byRule = new Map<string | undefined, Harm>([
   ['failed-start', 'defence'],
   ['could-not-run', 'hang'],
   ['no-end', 'hang'],
-  ['starved-pool', 'hang'],
-  ['lock-order', 'error'],
+  ['pools', 'hang'],
+  ['deadlocks', 'error'],
 ]);
 
 const byProperty = new Map<string, Harm>([

@@ -151,6 +151,11 @@ test('an accepted pair is not tried, and a route that never succeeds is named', 
   });
 });
 
+test('a kind that is skipped lists nothing', async () => {
+  const { findings, counters } = await run(shop('seat', { skip: ['race'] }));
+  expect([findings, counters!['atomic-pairs']]).toEqual([[], {}]);
+});
+
 test('beside faults, the trials take the first seed, and come again with other arguments', async () => {
   const world = shop('safeSeat', {}, { faults: [pauses()] });
   const plans = await inMacrotask(() => [1, 2, 3, 4].map((seed) => world.plan(seed)));

@@ -17,6 +17,7 @@ import { SeedJudge } from './trials/judge-seed.ts';
  *
  * - Two requests at once must do what they do one after the other, in some order.
  * - A request that a crash, a lost response or a failing stub hits must do all or nothing.
+ * - Jobs, timers, start-ups, caches, users and pools must not race either. `skip` lists these kinds.
  *
  * A survey of the routes ranks the trials. Seed 1 makes the most promising ones, and later seeds take turns
  * with the faults. The first `plan()` of the scenario makes the survey, so it must not be called inside a
@@ -39,7 +40,7 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     acrossGroups: true,
     goesOn: true,
     watch: () => ({ on: {} }),
-    experiments: [trialExperiment(options.bodies, settingsFor)],
+    experiments: [trialExperiment({ bodies: options.bodies, skip: options.skip }, settingsFor)],
     steer: (scenario, plan, world) => labOf(scenario, plan, settingsFor(scenario), world),
     judge(scenario, plan, first, judging) {
       const task = taskOf(plan);

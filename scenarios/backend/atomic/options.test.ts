@@ -5,6 +5,7 @@ import { checkOptions, settingsOf } from './options.ts';
 test.each([
   [{ except: 'orders' }, "except of atomicCalls() takes a list of texts; got 'orders'."],
   [{ bodies: 1 }, 'bodies of atomicCalls() takes true, false or a list of texts; got 1.'],
+  [{ skip: ['crons'] }, 'skip of atomicCalls() takes a list of these kinds: race, half-done, own-work'],
   [{ exept: [] }, 'exept'],
 ])('%j is refused', (options, message) =>
   expect(() => checkOptions(options as AtomicCallsOptions)).toThrow(message),

@@ -20,7 +20,8 @@ const KIND_NAMES = [
   'deadlocks',
 ] as const;
 
-export type KindName = NonNullable<AtomicCallsOptions['skip']>[number];
+/** A kind of trial of `atomicCalls()`. */
+export type KindName = (typeof KIND_NAMES)[number];
 
 /** Options of `atomicCalls()`. In their texts, `*` stands for any text. */
 export interface AtomicCallsOptions {
@@ -36,19 +37,11 @@ export interface AtomicCallsOptions {
   /** Makes warnings violations: all, or those of these routes, functions and pairs. */
   readonly rule?: boolean | readonly string[];
   /** Kinds of trials that are not made. Default: none. */
-  readonly skip?: readonly (
-    | 'race'
-    | 'half-done'
-    | 'own-work'
-    | 'timers'
-    | 'start-ups'
-    | 'stale-reads'
-    | 'other-users'
-    | 'pools'
-    | 'bursts'
-    | 'deadlocks'
-  )[];
+  readonly skip?: readonly KindName[];
 }
+
+/** The options on which a survey depends. */
+export type SurveyOptions = { readonly [Name in 'bodies' | 'skip']: AtomicCallsOptions[Name] };
 
 export interface Settings {
   readonly exceptsRoute: (route: string, call: string) => boolean;

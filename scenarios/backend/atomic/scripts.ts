@@ -76,7 +76,7 @@ function* scriptOf(lab: Lab, task: Task, settings: Settings, { workload }: Scena
       return yield* explore(lab, workload, task.pass);
     case 'survey':
       lab.endAtCrashLoop(withoutTrials(task.walk));
-      return yield* survey(lab, task.walk, comparesBody);
+      return yield* survey(lab, task.walk, settings);
     case 'limits': {
       const found: Limit[] = [];
       lab.result = found;

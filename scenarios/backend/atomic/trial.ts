@@ -62,7 +62,10 @@ export interface Case<Party = unknown> {
   readonly hasShortSerials?: true;
   /** The keys of timers that run only when a move lets them. */
   readonly heldTimers?: readonly string[];
-  /** All clocks have moved forward by at least so much since the walk. Cases without it come first. */
+  /**
+   * All clocks have moved forward by at least so much since the walk. 0: its own trials take minutes. Logins
+   * may expire then, so cases without it come first.
+   */
   readonly ageMs?: number;
   /** These hosts start only when a move starts them. There is no walk then. */
   readonly keptDown?: readonly number[];

@@ -28,7 +28,6 @@ const nameOf = (route: string): string => nameOfPair(route, 'a burst');
 export const bursts: TrialKind<BurstTrial> = {
   id: 'bursts',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list(survey, settings) {
     const counting = survey.operations
@@ -51,6 +50,7 @@ export const bursts: TrialKind<BurstTrial> = {
           firstCases: own,
           usesMemory: false,
           rank: RANK,
+          isUrgent: true,
           depth: 'all',
           events,
           trialsPerCase: 3,
@@ -62,9 +62,11 @@ export const bursts: TrialKind<BurstTrial> = {
   *search(subject, judge, progress) {
     for (const given of subject.cases) {
       const trial: BurstTrial = { kind: bursts.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
-      if ((yield* compare(trial, yield trial, judge)).length > 0)
+      const outcome = yield trial;
+      if ((yield* compare(trial, outcome, judge)).length > 0)
         progress.suspects.push({ trial, isHarmful: true });
-      progress.hasVerdict = true;
+      progress.hasVerdict ||=
+        !cases.isLoggedOut(outcome) && cases.responseIn(outcome, 0).result === 'succeeded';
       progress.left.delete(given);
     }
   },
@@ -94,7 +96,7 @@ export const bursts: TrialKind<BurstTrial> = {
 
   *verdict(trial, outcome, judge) {
     const rows = yield* compare(trial, outcome, judge);
-    if (rows.length === 0) return { state: 'passed' };
+    if (rows.length === 0) return cases.passedIfLoggedIn(outcome);
     const request = cases.requestOf(trial.case, 0);
     const areas = rows.map(({ area }) => area);
     const write = outcome.steps.findLast(

@@ -1,11 +1,12 @@
 /** Two transactions that take their locks in different orders must not fail their callers. */
-import { describeTwoSteps, nameOfPair, responseIn } from '../../../../properties/atomic/findings.ts';
+import { describeTwoSteps, nameOfPair, responseText } from '../../../../properties/atomic/findings.ts';
 import { nameIn, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
+import type { Settings } from '../options.ts';
 import * as cases from '../requests/cases.ts';
 import { textOf } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
-import { mirrorsOf, partnersOfOtherOperation, renewed } from '../requests/partners.ts';
+import { mirrorsOf, PARTNER_NUMBER, partnersOfOtherOperation, renewed } from '../requests/partners.ts';
 import { lockingSteps } from '../survey/traits.ts';
 import * as pairs from '../trials/pairs.ts';
 import { keyOfTrial, type Case, type Request } from '../trial.ts';
@@ -15,7 +16,6 @@ import type { Listed, TrialKind } from './kind.ts';
 const RANK = 4.5;
 const CASES_MAX = 6;
 const HOLDS_MAX = 3;
-const PARTNER_NUMBER = 997;
 /** These tell the caller to try again. */
 const UNAVAILABLE = /^(503|gRPC 14)$/;
 
@@ -25,7 +25,6 @@ const nameOf = ([a, b]: readonly Request[]): string =>
 export const deadlocks: TrialKind<pairs.PairTrial> = {
   id: 'deadlocks',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations
@@ -59,7 +58,7 @@ export const deadlocks: TrialKind<pairs.PairTrial> = {
 
   *verdict({ case: given }, outcome) {
     const found = victimIn(outcome);
-    if (found === null) return { state: 'passed' };
+    if (found === null) return cases.passedIfLoggedIn(outcome);
     const { victim, status, isHarmful } = found;
     const waiting = outcome.steps.find(
       ({ owner, takenUs, answeredUs }) =>
@@ -72,7 +71,7 @@ export const deadlocks: TrialKind<pairs.PairTrial> = {
     const both = a.route === b.route ? `Two requests ${a.route}` : `${a.route} and ${b.route}`;
     const [loser, other] = victim.owner === 0 ? ['A', 'B'] : ['B', 'A'];
     const described = describeTwoSteps({
-      rule: 'lock-order',
+      rule: deadlocks.id,
       name: nameOf(given.parties),
       route: a.route,
       message: `${both} at once take their locks in different orders. They deadlock, and ${loser} gets ${status}.`,
@@ -82,7 +81,7 @@ export const deadlocks: TrialKind<pairs.PairTrial> = {
         name: side === 0 ? 'A' : 'B',
         remark: '',
         text: textOf(request),
-        response: responseIn(outcome, side),
+        response: responseText(outcome, side),
       })),
       steps: [
         [`${loser} waits for ${other}`, victim],
@@ -102,7 +101,7 @@ export const deadlocks: TrialKind<pairs.PairTrial> = {
   isAccepted: (trial, settings) => isAccepted(trial.case, settings),
 };
 
-function isAccepted({ parties }: Case<Request>, settings: Parameters<typeof pairs.isExcepted>[2]): boolean {
+function isAccepted({ parties }: Case<Request>, settings: Settings): boolean {
   return [parties, parties.toReversed()].some((both) => pairs.isExcepted(nameOf(both), both, settings));
 }
 
@@ -147,6 +146,7 @@ function listed(one: Operation, other: Operation, survey: Survey): readonly List
           firstCases: all,
           usesMemory: false,
           rank: RANK,
+          isUrgent: true,
           depth: 'all',
           events,
           trialsPerCase: 2,

@@ -30,8 +30,6 @@ export interface TrialKind<T extends Trial = Trial> {
   isAccepted(trial: T, settings: Settings): boolean;
   /** The step at which it holds a party, or hits it. Null: it needs none. */
   aimOf(trial: T): StepName | null;
-  /** It lists only subjects that show a sign of its mistake, and few of them. So the first seed takes them. */
-  readonly isUrgent?: true;
   /** Runs before the data of a trial is put in place, or saved. */
   beforeData?(trial: T, bench: Bench): Script;
   /** Its trial may leave a program stuck, so each reference needs a world of its own. */
@@ -51,6 +49,8 @@ export interface Listed<C extends Case = Case> extends Omit<Subject<C>, 'kind' |
   /** The events of one trial, and the trials of one case. */
   readonly events: number;
   readonly trialsPerCase: number;
+  /** Its kind has few subjects, which grow with the routes and not with their pairs. Seed 1 takes them all. */
+  readonly isUrgent?: boolean;
   /** Subjects with the same statements are likely to have the same findings. */
   readonly statements?: string;
 }
@@ -75,8 +75,6 @@ export interface Progress<T extends Trial = Trial> {
   hasVerdict: boolean;
   /** By their texts. */
   readonly leftOut: Map<string, LeftOut>;
-  /** Sentences about what its trials could not reach. */
-  readonly untried: Set<string>;
 }
 
 /** A trial that seems to break the rule. Only a fresh run can tell. */
@@ -99,5 +97,5 @@ export interface FirstRun {
 }
 
 export function progressOf<T extends Trial>({ cases }: Subject<T['case']>): Progress<T> {
-  return { suspects: [], left: new Set(cases), hasVerdict: false, leftOut: new Map(), untried: new Set() };
+  return { suspects: [], left: new Set(cases), hasVerdict: false, leftOut: new Map() };
 }

@@ -2,7 +2,7 @@
 import {
   describeTwoSteps,
   nameOfPair,
-  responseIn,
+  responseText,
   type Described,
 } from '../../../../properties/atomic/findings.ts';
 import {
@@ -19,8 +19,8 @@ import type { Row } from '../../../../properties/atomic/table.ts';
 import * as cases from '../requests/cases.ts';
 import { fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
 import { exampleOf, type Instance, type Operation, type Survey } from '../requests/operations.ts';
-import { renewed } from '../requests/partners.ts';
-import { bodyOf, userOf } from '../requests/users.ts';
+import { PARTNER_NUMBER, renewed } from '../requests/partners.ts';
+import { accountOf, bodyOf, isLoginOf, userOf } from '../requests/users.ts';
 import * as pairs from '../trials/pairs.ts';
 import { isBefore, keyOfTrial, type Case, type Request } from '../trial.ts';
 import type { Asking, Judge, Listed, TrialKind } from './kind.ts';
@@ -42,14 +42,12 @@ interface Found extends Leak {
 const RANK = 4.2;
 const HOLDS_MAX = 5;
 const LETTERS = ['A', 'B'];
-const PARTNER_NUMBER = 998;
 
 const nameOf = (route: string): string => `${nameOfPair(route, route)} by another user`;
 
 export const otherUsers: TrialKind<UsersTrial> = {
   id: 'other-users',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations.flatMap((one) =>
@@ -85,7 +83,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
   *verdict(trial, outcome, judge) {
     const found = yield* compare(trial, outcome, judge);
     return found === null
-      ? { state: 'passed' }
+      ? cases.passedIfLoggedIn(outcome)
       : { state: 'found', described: describe(trial, outcome, found), isHarmful: true };
   },
 
@@ -104,7 +102,7 @@ function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase
   const own = operation.instances.filter((one) => all.includes(one));
   const otherBefore = (instance: Instance, some: readonly Instance[]): Instance | undefined =>
     some
-      .filter((one) => userOf(one) !== userOf(instance) && isBefore(one.position, instance.position))
+      .filter((one) => accountOf(one) !== accountOf(instance) && isBefore(one.position, instance.position))
       .sort((a, b) => (isBefore(a.position, b.position) ? -1 : 1))
       .at(-1);
   const isUnlike = (one: Instance): boolean => bodyOf(otherBefore(one, own) ?? one) !== bodyOf(one);
@@ -118,7 +116,12 @@ function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase
     ...sentBy(one.request),
   ];
   const knownBy = (user: Instance, other: Instance): readonly string[] => {
-    const got = new Set(all.filter((one) => userOf(one) === userOf(user)).flatMap(valuesOf));
+    const got = new Set(
+      survey.operations
+        .flatMap(({ instances }) => instances)
+        .filter((one) => one.hasSucceeded && (accountOf(one) === accountOf(user) || isLoginOf(user, one)))
+        .flatMap(valuesOf),
+    );
     return [...new Set(valuesOf(other))].filter((value) => got.has(value));
   };
   const known = [knownBy(stranger, owner), knownBy(owner, stranger)];
@@ -139,6 +142,7 @@ function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase
       firstCases: both.slice(0, 1),
       usesMemory: false,
       rank: RANK,
+      isUrgent: true,
       depth: 'case',
       events,
       trialsPerCase: 4,
@@ -180,7 +184,12 @@ function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<Use
     yield { ...trial, schedule: pairs.ordered(1, 0) },
   ];
   const leak = leakIn(outcome, orders, factsOf(trial.case));
-  if (leak !== null) {
+  // A number may be the other user's by chance.
+  const isChance =
+    leak?.values.every((value) => /^\d+$/.test(value)) === true &&
+    leak.values.length > 0 &&
+    leakIn(yield { ...trial, repeat: 1 }, orders, factsOf(trial.case))?.values[0] !== leak.values[0];
+  if (leak !== null && !isChance) {
     const cellOf = ({ responses }: Outcome): string =>
       responses[leak.side]?.[leak.values.length > 0 ? 'body' : 'status'] ?? '';
     const row = {
@@ -236,7 +245,7 @@ function describe(
       name: LETTERS[i] ?? '',
       remark: i === 0 ? '' : 'by another user, on the same replica',
       text: textOf(request),
-      response: responseIn(outcome, i),
+      response: responseText(outcome, i),
     })),
     steps:
       hit === null

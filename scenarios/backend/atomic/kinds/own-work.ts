@@ -69,14 +69,13 @@ const nameOf = (route: string): string => nameOfPair(route, 'its own work');
 export const ownWork: TrialKind<OwnTrial> = {
   id: 'own-work',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations.flatMap((operation) => {
       const name = nameOf(operation.name);
       const own = operation.samples
         .slice(0, 2)
-        .map((sample) => cases.caseOf(sample, [], [operation], survey));
+        .map((sample) => ({ ...cases.caseOf(sample, [], [operation], survey), ageMs: 0 }));
       const [first] = own;
       if (
         operation.traits?.hasOwnWork !== true ||
@@ -92,6 +91,7 @@ export const ownWork: TrialKind<OwnTrial> = {
           firstCases: own,
           usesMemory,
           rank: RANK,
+          isUrgent: true,
           depth: 'all',
           events: events + cases.TRIAL_EVENTS,
           trialsPerCase: 3,
@@ -106,6 +106,7 @@ export const ownWork: TrialKind<OwnTrial> = {
       const whole = withAllJobs(yield plain, judge.roles);
       if (!cases.isAsExpected(given, whole)) continue;
       progress.hasVerdict = true;
+      let isSure = true;
       for (const slow of delaysIn(whole, judge).filter((one) => !seen.has(JSON.stringify(one)))) {
         seen.add(JSON.stringify(slow));
         const found = yield* tryDelay(plain, slow, whole, judge);
@@ -113,11 +114,12 @@ export const ownWork: TrialKind<OwnTrial> = {
         const trial: OwnTrial = { ...found.trial, isQuick: false };
         if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
         const rows = yield* rowsAtEnd(trial, yield trial, judge);
+        isSure &&= rows !== null;
         if (rows === null || rows.length === 0) continue;
         progress.suspects.push({ trial, isHarmful: true });
         return;
       }
-      progress.left.delete(given);
+      if (isSure) progress.left.delete(given);
     }
   },
 
@@ -397,8 +399,10 @@ function describe(
     cause: (_, second) => `Fails when the step${second} is slow. Passes when it comes before the ${work}.`,
     requests: [{ name: '', remark: '', text: textOf(request) }],
     ...(starter === undefined
-      ? { steps: [overtakes, late], areApart: true }
+      ? { steps: [overtakes, late] }
       : { steps: [[`It starts its ${work}`, starter], late], between: [overtakes] }),
+    // A commit is often in a helper. But the call to the outside is, too.
+    areApart: work !== 'callback',
     outcome,
     runs: ['slow', 'in time'],
     rows,

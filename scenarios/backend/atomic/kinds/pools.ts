@@ -7,7 +7,7 @@ import { exampleOf } from '../requests/operations.ts';
 import { renewed } from '../requests/partners.ts';
 import { isExcepted } from '../trials/pairs.ts';
 import type { Case, Request, Trial } from '../trial.ts';
-import type { Call, Script } from '../world/lab.ts';
+import type { Call, Lab, Script } from '../world/lab.ts';
 import type { Bench, Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
 import type { TrialRun } from '../world/trial-run.ts';
@@ -26,18 +26,22 @@ type PoolTrial = Trial<PoolCase, 'alone' | 'burst'>;
 const RANK = 4.6;
 /** PostgreSQL takes no more connections by default. */
 const REQUESTS_MAX = 100;
+/** If requests get so many, their pool counts as one without a limit. */
+const MANY_CONNECTIONS = 20;
 const REFUSALS_MAX = 3;
 /** A request that has not got its connection after so long waits for the pool. */
 const WAIT_US = 300_000;
 /** Below the usual time limits of pools, after which they give up. */
 const STALL_US = 800_000;
+const STALLS_MAX = 10;
+/** PostgreSQL ends a deadlock of rows within a second. */
+const DEADLOCK_US = 1_000_000;
 
 const nameOf = (route: string): string => nameOfPair(route, 'a full pool');
 
 export const pools: TrialKind<PoolTrial> = {
   id: 'pools',
   counter: 'atomic-pairs',
-  isUrgent: true,
   hasFreshReferences: true,
 
   list(survey, settings) {
@@ -66,6 +70,7 @@ export const pools: TrialKind<PoolTrial> = {
           firstCases: own,
           usesMemory: false,
           rank: RANK,
+          isUrgent: true,
           depth: 'all',
           events,
           trialsPerCase: 2,
@@ -79,8 +84,8 @@ export const pools: TrialKind<PoolTrial> = {
     for (const given of subject.cases) {
       const trial: PoolTrial = { kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
       const outcome = yield { ...trial, isQuick: judge.isRestoring };
-      if (outcome.starvedPool !== undefined) progress.suspects.push({ trial, isHarmful: true });
-      progress.hasVerdict = true;
+      if (outcome.pool?.isStarved === true) progress.suspects.push({ trial, isHarmful: true });
+      progress.hasVerdict ||= outcome.pool !== undefined;
       progress.left.delete(given);
     }
   },
@@ -90,8 +95,8 @@ export const pools: TrialKind<PoolTrial> = {
     // The next trial needs a program that is not stuck.
     const unstick: Move = {
       type: 'script',
-      *script({ starvedPool }, { lab }) {
-        if (starvedPool !== undefined)
+      *script({ pool }, { lab }) {
+        if (pool?.isStarved === true)
           yield* restart(
             lab,
             lab.hosts.services.flatMap(({ hosts }) => hosts).filter((host) => lab.hosts.isProgram(host)),
@@ -105,8 +110,9 @@ export const pools: TrialKind<PoolTrial> = {
     ];
   },
 
-  *verdict(trial, { starvedPool }) {
-    if (starvedPool === undefined) return { state: 'passed' };
+  *verdict(trial, outcome) {
+    const { pool } = outcome;
+    if (pool?.isStarved !== true) return cases.passedIfLoggedIn(outcome);
     const given = trial.case;
     const request = cases.requestOf(given, 0);
     const alone = yield { ...trial, schedule: 'alone', needsStacks: true };
@@ -116,10 +122,10 @@ export const pools: TrialKind<PoolTrial> = {
         name === given.asker && takenUs > (holder?.takenUs ?? 0) && connection !== holder?.connection,
     );
     const described = describeTwoSteps({
-      rule: 'starved-pool',
+      rule: pools.id,
       name: nameOf(request.route),
       route: request.route,
-      message: `${starvedPool} requests ${request.route} at once hold all connections of a pool, and wait for another one. None of them can go on.`,
+      message: `${pool.size} requests ${request.route} at once hold all connections of a pool, and wait for another one. None of them can go on.`,
       cause: (_, second) =>
         `Fails when each connection is taken before a request asks for its second one${second}. Passes with fewer requests.`,
       requests: [{ name: '', remark: '', text: textOf(request) }],
@@ -130,6 +136,7 @@ export const pools: TrialKind<PoolTrial> = {
               ['Each holds a connection', holder],
               ['Then each needs another', asker],
             ],
+      isKnownBy: 'second',
       pointsAtSecond: true,
       outcome: alone,
       runs: [],
@@ -167,17 +174,34 @@ function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
     isFull = !isOver();
   }
   lab.listener = {};
-  const from = lab.steps.answered.length;
   for (const connection of held.keys()) lab.steering.delay(connection, false);
-  const hasProgress = (): boolean => [...held.values()].some(({ end }) => end !== null);
-  // A request that waits for a row of another one keeps its connection, too.
-  const stallUs = Math.max(STALL_US, 2 * (given.quickUs ?? 0));
-  let seen = -1;
+  if (!isFull && held.size < MANY_CONNECTIONS) return;
+  run.pool = {
+    size: held.size,
+    isStarved: isFull && held.size > 0 && (yield* isStarved(run, lab, held, given)),
+  };
+}
+
+/** A request that waits for a row of another one keeps its connection, too. But one must wait for the pool. */
+function* isStarved(
+  run: TrialRun,
+  lab: Lab,
+  held: ReadonlyMap<string, Call>,
+  given: PoolCase,
+): Script<boolean> {
+  const from = lab.steps.answered.length;
   const ownSteps = (): readonly Step[] => lab.steps.answered.slice(from).filter((step) => run.isWork(step));
-  while (!hasProgress() && (seen < ownSteps().length || lab.hasOpenStep('outside'))) {
-    seen = ownSteps().length;
-    yield* lab.until(hasProgress, stallUs);
+  const hasProgress = (): boolean =>
+    [...held.values()].some(({ end }) => end !== null) ||
+    ownSteps().some(({ name, connection }) => name === given.asker && !held.has(connection));
+  const waitingForRows = (): number =>
+    [...lab.steps.open.values()].filter(({ connection }) => held.has(connection)).length;
+  const stallUs = Math.max(STALL_US, 2 * (given.quickUs ?? 0));
+  for (let stalls = 0; stalls < STALLS_MAX; stalls += 1) {
+    const seen = ownSteps().length;
+    if (yield* lab.until(hasProgress, stallUs)) return false;
+    if (waitingForRows() > 0 && (yield* lab.until(hasProgress, DEADLOCK_US))) return false;
+    if (ownSteps().length === seen && !lab.hasOpenStep('outside')) return waitingForRows() < held.size;
   }
-  const gotSecond = ownSteps().some(({ name, connection }) => name === given.asker && !held.has(connection));
-  if (isFull && held.size > 0 && !hasProgress() && !gotSecond) run.starvedPool = held.size;
+  return false;
 }

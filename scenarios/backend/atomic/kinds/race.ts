@@ -60,8 +60,6 @@ const FIRST_CASES_MAX = 4;
 const FIRST_HOLDS_MAX = 2;
 /** A case has two orders, and a few holds on one replica and on two. */
 const TRIALS_PER_CASE = 5;
-/** The repeats of an older repro cannot show that a field holds a duration. So its name still says that. */
-const FORMER_DURATION = /\..*(duration|elapsed|latency|took|response_?time)/i;
 
 export const race: TrialKind<PairTrial> = {
   id: 'race',
@@ -361,10 +359,8 @@ function compare(
 function factsOf({ case: given }: PairTrial, judge: Judge): RaceFacts {
   const a = cases.requestOf(given, 0);
   const b = cases.requestOf(given, 1);
-  const { exceptsData } = judge.settings;
   return {
     ...plainFacts(judge),
-    isExcepted: (name) => exceptsData(name) || (given.hasSlowRepeats !== true && FORMER_DURATION.test(name)),
     requests: cases.textsOf([a, b]),
     isIdempotent: asksAgain(a, b),
     isRepeat: usersOf(a, b) === 'one' && textOf(a) === textOf(b),

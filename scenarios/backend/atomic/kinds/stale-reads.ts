@@ -1,7 +1,7 @@
 /** After two requests at once, a read must show on each replica what it shows after some order of the two. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair, responseIn } from '../../../../properties/atomic/findings.ts';
+import { describeTwoSteps, nameOfPair, responseText } from '../../../../properties/atomic/findings.ts';
 import { nameIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
@@ -43,7 +43,6 @@ const READ = 2;
 export const staleReads: TrialKind<ReadTrial> = {
   id: 'stale-reads',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list: (survey, settings) =>
     survey.operations
@@ -77,7 +76,8 @@ export const staleReads: TrialKind<ReadTrial> = {
           progress.suspects.push({ trial, isHarmful: true });
           return;
         }
-      progress.hasVerdict ||= cases.responseIn(forwards, 1).result === 'succeeded';
+      progress.hasVerdict ||=
+        cases.responseIn(forwards, 1).result === 'succeeded' && !cases.isLoggedOut(forwards);
       progress.left.delete(given);
     }
   },
@@ -108,7 +108,7 @@ export const staleReads: TrialKind<ReadTrial> = {
       return yield one;
     });
     if (found === 'unsure') return pairs.UNSURE;
-    if (found === null) return { state: 'passed' };
+    if (found === null) return cases.passedIfLoggedIn(outcome);
     const given = trial.case;
     const [a, b, read] = given.parties as readonly [Request, Request, Request];
     const both = a.route === b.route ? `two requests ${a.route}` : `${a.route} and ${b.route}`;
@@ -127,7 +127,7 @@ export const staleReads: TrialKind<ReadTrial> = {
         name: side === 0 ? 'A' : 'B',
         remark: side === 1 && onTwo ? 'on another replica' : '',
         text: textOf(request),
-        response: responseIn(outcome, side),
+        response: responseText(outcome, side),
       })),
       steps:
         hit === null
@@ -172,6 +172,7 @@ function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] 
     const own = [read, ...(textOf(edit) === textOf(request) ? [] : [edit])].map((first) => ({
       ...cases.caseOf({ ...sample, request: first }, [request, read], [writer], survey),
       name,
+      ageMs: 0,
     }));
     const events = 2 * (writer.events + cases.TRIAL_EVENTS);
     return {
@@ -180,6 +181,7 @@ function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] 
       firstCases: own,
       usesMemory: false,
       rank: RANK,
+      isUrgent: true,
       depth: 'all',
       events,
       trialsPerCase: 4,

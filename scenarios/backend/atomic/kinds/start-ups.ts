@@ -34,6 +34,7 @@ const HOLDS_MAX = 4;
 /** A program that has crashed comes back after a second. */
 const QUIET_US = 3_000_000;
 const OVERTAKES_US = 4_500_000;
+const START_US_MAX = 30_000_000;
 const SERVERS_US = 2_000_000;
 /** Times in whole seconds differ between two runs. */
 const SECOND_US = 1_100_000;
@@ -41,7 +42,6 @@ const SECOND_US = 1_100_000;
 export const startUps: TrialKind<StartTrial> = {
   id: 'start-ups',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list(survey, settings) {
     const { startUps: all = [], roles } = survey;
@@ -64,7 +64,9 @@ export const startUps: TrialKind<StartTrial> = {
     for (const given of subject.cases) {
       const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
       const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
-      for (const hold of [null, ...holdsIn(serial, judge)]) {
+      // Without a write, the program leaves that work to its set-up.
+      const writes = serial.steps.some(({ owner, commits }) => owner === 0 && commits.length > 0);
+      for (const hold of writes ? [null, ...holdsIn(serial, judge)] : []) {
         const trial: StartTrial = { ...plain, schedule: { type: 'overlap', first: 0, hold } };
         if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
         const rows = yield* compare(trial, yield trial, judge);
@@ -81,7 +83,8 @@ export const startUps: TrialKind<StartTrial> = {
       type: 'script',
       script: (run, bench) => startProgram(run, bench, given, side),
     });
-    return pairs.pairMoves(schedule, start);
+    const listening: Move = { type: 'script', script: (run, bench) => awaitListening(run, bench, given) };
+    return [...pairs.pairMoves(schedule, start, listening), listening];
   },
 
   *duringWalk(trial, bench): Script<FirstRun> {
@@ -177,6 +180,7 @@ function listed(
       firstCases: [given],
       usesMemory: true,
       rank: RANK,
+      isUrgent: true,
       depth: 'all',
       events: 0,
       trialsPerCase: 1,
@@ -211,6 +215,13 @@ function* startProgram(run: TrialRun, { lab }: Bench, { parties }: StartCase, si
   lab.steering.start(host);
 }
 
+/** A program may wait for its turn. A worker never listens, and gets the whole time. */
+function* awaitListening(run: TrialRun, { lab }: Bench, { parties }: StartCase): Script {
+  const started = parties.filter((_, side) => run.hasBegun(side));
+  yield* lab.until(() => started.every(({ host }) => lab.portsOf(host).length > 0), START_US_MAX);
+  yield* run.settle(QUIET_US);
+}
+
 function* compare(
   trial: StartTrial,
   together: Outcome,
@@ -220,10 +231,8 @@ function* compare(
   let rows: readonly Row[] = [];
   const [a, b] = trial.case.parties;
   // If one start alone leaves another amount than two, each start adds to it, and so does a restart.
-  for (const schedule of [
-    pairs.ordered(0, 1),
-    a?.service === b?.service ? pairs.ordered(0) : pairs.ordered(1, 0),
-  ]) {
+  const alone = a?.service === b?.service ? [pairs.ordered(0)] : [];
+  for (const schedule of [pairs.ordered(0, 1), ...alone, pairs.ordered(1, 0)]) {
     references.push(yield { ...trial, schedule });
     rows = doubledOrLost({ together, references }, roles, settings.exceptsData);
     if (rows.length === 0) break;
@@ -233,7 +242,5 @@ function* compare(
 
 /** A second entry in the list of migrations does no harm by itself. */
 function isHarmful(rows: readonly Row[], { polled }: StartCase, { roles }: Judge): boolean {
-  return rows.some(
-    ({ area, counts }) => !counts || isExternalService(area) || isAmong(area, [...roles.read, ...polled]),
-  );
+  return rows.some(({ area }) => isExternalService(area) || isAmong(area, [...roles.read, ...polled]));
 }

@@ -1,7 +1,7 @@
 /** A tick of a timer or a cron job races with requests, and with the tick of another replica. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
-import { doubledByTicks } from '../../../../properties/atomic/doubled-ticks.ts';
+import { doubledByTicks, fieldsOfReplicas } from '../../../../properties/atomic/doubled-ticks.ts';
 import {
   describeRace,
   describeTwoSteps,
@@ -69,7 +69,6 @@ const LATER = 'later';
 export const timers: TrialKind<TimerTrial> = {
   id: 'timers',
   counter: 'atomic-pairs',
-  isUrgent: true,
 
   list: (survey, settings) =>
     (survey.timers ?? [])
@@ -104,7 +103,8 @@ export const timers: TrialKind<TimerTrial> = {
       // Two ticks do the same in each state in which one writes the same.
       const isNew = (work.length > 0 || getsWork) && (requestsOf(given).length > 0 || !seen.has(work.join()));
       seen.add(work.join());
-      if (isNew && !(yield* tryCase(plain, subject.cleared ?? [], judge, progress))) continue;
+      const hasTicked = alone.steps.some(({ owner }) => owner === side);
+      if (!hasTicked || (isNew && !(yield* tryCase(plain, subject.cleared ?? [], judge, progress)))) continue;
       if (progress.suspects.some((one) => one.isHarmful)) return;
       progress.left.delete(given);
       const isEnough = work.some(
@@ -278,7 +278,11 @@ function otherReplica(host: number, { replicas = [] }: Survey, usual = host): nu
   return own?.find((one) => one !== host) ?? usual;
 }
 
-function listed({ periodMs, names }: Timer, young: readonly TimerCase[], survey: Survey): Listed<TimerCase> {
+function listed(
+  { periodMs, names, hasOwnLine }: Timer,
+  young: readonly TimerCase[],
+  survey: Survey,
+): Listed<TimerCase> {
   // Each trial moves the clocks by one period.
   const ages = agesOf(survey).filter((ms) => ms + MINUTE_MS * 2 >= Math.min(periodMs, MONTH_MS));
   const heldTimers = (survey.timers ?? []).map(({ key }) => key);
@@ -290,6 +294,7 @@ function listed({ periodMs, names }: Timer, young: readonly TimerCase[], survey:
     firstCases: own,
     usesMemory: false,
     rank: RANK,
+    isUrgent: hasOwnLine,
     depth: 'all',
     events,
     trialsPerCase: 2,
@@ -350,7 +355,7 @@ function workIn({ steps, changes }: Outcome, side: Side, roles: Roles): readonly
   return [...new Set([...parts, ...(changes.some(({ kind }) => kind === 'mail') ? ['mail/'] : [])])].sort();
 }
 
-/** @returns false if the request does not work in this state, as after its login has expired */
+/** @returns false if no trial has had a verdict, as after a login has expired */
 function* tryCase(
   plain: Omit<TimerTrial, 'schedule'>,
   cleared: readonly string[],
@@ -385,10 +390,11 @@ function* tryCase(
       })),
   );
   // A tick with one step is atomic.
-  progress.hasVerdict ||= trials.length === 0;
+  let hasVerdict = trials.every((one) => cleared.includes(keyOfTrial(one)));
   for (const trial of trials.filter((one) => !cleared.includes(keyOfTrial(one)))) {
     const found = yield* compare(trial, yield trial, judge);
     if (found === 'unsure') continue;
+    hasVerdict = true;
     progress.hasVerdict = true;
     if (found === null) continue;
     progress.suspects.push({ trial, isHarmful: isHarmful(found), unread: found.unread?.join() });
@@ -397,7 +403,8 @@ function* tryCase(
   const serial: TimerTrial = { ...plain, schedule: pairs.ordered(0, 1) };
   if (isTwice && (yield* doubledIn(serial, forwards, judge)).length > 0)
     progress.suspects.unshift({ trial: serial, isHarmful: false });
-  return true;
+  progress.hasVerdict ||= hasVerdict;
+  return hasVerdict;
 }
 
 /** A login may have expired since the walk. */
@@ -410,7 +417,7 @@ function* approachTick(
 ): Script {
   const [, , login] = given.parties;
   const { labels } = given;
-  const logsIn = login !== undefined && !isTick(login) && labels !== undefined && given.ageMs !== 0;
+  const logsIn = login !== undefined && !isTick(login) && labels !== undefined;
   yield* ticks.approach(lab, tickAt(given), hosts, leadMs + (logsIn ? RESPONSE_MS_MAX : 0));
   if (!logsIn || login.http === undefined) return;
   const { nowUs } = lab;
@@ -419,7 +426,8 @@ function* approachTick(
   yield* lab.until(() => call.end !== null, LOGIN_US_MAX);
   const response = (call.end?.value as Resent | undefined)?.body ?? '';
   run.renew = (request) => withNewTokens(request, { labels }, response);
-  yield* lab.sleep(Math.max(0, nowUs + RESPONSE_MS_MAX * 1_000 - lab.nowUs));
+  if (tickAt(given).slots !== null)
+    yield* lab.sleep(Math.max(0, nowUs + RESPONSE_MS_MAX * 1_000 - lab.nowUs));
 }
 
 /** @param isAgain it follows the trial, and has no response of its own */
@@ -471,6 +479,14 @@ function* compare(
     roles: { ...judge.roles, read },
     requests: cases.textsOf(requestsOf(given)),
   };
+  if (isTwice) {
+    const orders = [
+      yield { ...trial, schedule: pairs.ordered(0, 1) },
+      yield { ...trial, schedule: pairs.ordered(1, 0) },
+    ];
+    const signed = fieldsOfReplicas(orders);
+    facts.isExcepted = (name) => signed.includes(name) || judge.settings.exceptsData(name);
+  }
   let hasLateOrder = false;
   const found = yield* pairs.compareWithOrders<TimerTrial>(
     ofTwo(outcome),

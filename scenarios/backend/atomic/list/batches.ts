@@ -4,7 +4,7 @@
  */
 import { sum } from 'd3-array';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
-import { kindOf, trialKinds } from '../kinds/index.ts';
+import { trialKinds } from '../kinds/index.ts';
 import type { Listed } from '../kinds/kind.ts';
 import type { Settings } from '../options.ts';
 import type { Survey } from '../requests/operations.ts';
@@ -72,7 +72,7 @@ export function batchesOf(
   const deep = subjects.filter(({ depth }) => depth !== 'all').map((one) => entryOf(one, 'all', true));
   const eventsMax = Math.max(SEED_EVENTS, WALKS_PER_SEED * walkEvents);
   const urgent = cheapest(
-    [...entries].flatMap(([one, entry]) => (kindOf(one).isUrgent === true ? [entry] : [])),
+    [...entries].flatMap(([one, entry]) => (one.isUrgent === true ? [entry] : [])),
     URGENT_BATCHES * eventsMax,
   );
   const [opening = [], ...later] = cut(

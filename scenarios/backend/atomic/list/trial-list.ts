@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
-import type { AtomicCallsOptions, Settings } from '../options.ts';
+import type { SurveyOptions, Settings } from '../options.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
 import { Surveyor } from '../survey/learn-survey.ts';
 import { withTask } from '../task.ts';
@@ -20,7 +20,7 @@ const HEAD_SUBJECTS = 5;
 const BATCHES_MAX = 3;
 
 export function trialExperiment(
-  bodies: AtomicCallsOptions['bodies'],
+  options: SurveyOptions,
   settingsFor: (scenario: Scenario) => Settings,
 ): Experiment {
   // The list of the first pass, and that of the latest other one.
@@ -29,7 +29,7 @@ export function trialExperiment(
     const { scenario } = context;
     const kept = lists[pass === 0 ? 0 : 1];
     const known = kept.get(scenario);
-    const list = known?.pass === pass ? known : new TrialList(context, pass, bodies, settingsFor(scenario));
+    const list = known?.pass === pass ? known : new TrialList(context, pass, options, settingsFor(scenario));
     kept.set(scenario, list);
     return list;
   };
@@ -51,10 +51,10 @@ class TrialList {
   readonly #batches: readonly (readonly Entry[])[];
   #withLimits: readonly Ranked[] | undefined;
 
-  constructor(context: PlanContext, pass: number, bodies: AtomicCallsOptions['bodies'], settings: Settings) {
+  constructor(context: PlanContext, pass: number, options: SurveyOptions, settings: Settings) {
     this.pass = pass;
     this.#settings = settings;
-    this.#surveyor = new Surveyor(context, workloadOf(context), pass, bodies);
+    this.#surveyor = new Surveyor(context, workloadOf(context), pass, options);
     const survey = this.#surveyor.survey();
     this.#survey = survey;
     const { working, failing } = survey;

@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import type { Shown } from '../../../../properties/atomic/findings.ts';
 import { textsIn } from '../../../../properties/atomic/items.ts';
 import type { DataChange, Outcome, Response, Side } from '../../../../properties/atomic/outcome.ts';
-import { FIRST_SERIAL } from '../../../../properties/atomic/tokens.ts';
+import { isBeginningOfSerial } from '../../../../properties/atomic/tokens.ts';
 import { definitions } from '../../../../sim/servers/index.ts';
 import type { Verdict } from '../kinds/kind.ts';
 import { stepsOfFirst } from '../trials/holds.ts';
@@ -61,10 +61,15 @@ export function isAsExpected({ expected }: Case, outcome: Outcome): boolean {
  * Whether the program cannot use the long numbers of moved sequences: it has cut one, or a server has refused
  * a step that succeeded in the survey.
  */
-export function breaksSerials(given: Case, outcome: Outcome): boolean {
-  const cut = new RegExp(String.raw`(?<![\d.])${String(FIRST_SERIAL).slice(0, 4)}\d{0,3}(?![\d.])`);
+export function breaksSerials(given: Case<Request>, outcome: Outcome): boolean {
+  const sent = textsOf(given.parties).join(' ');
   const isCut = ({ before, after }: DataChange): boolean =>
-    before === undefined && textsIn(after).some((text) => cut.test(text));
+    before === undefined &&
+    (
+      textsIn(after)
+        .join(' ')
+        .match(/(?<![\d.])\d{4,7}(?![\d.])/g) ?? []
+    ).some((digits) => isBeginningOfSerial(digits) && !sent.includes(digits));
   const hasError = outcome.steps.some(({ error }) => error !== undefined);
   return (
     given.hasShortSerials !== true &&
@@ -105,6 +110,19 @@ export function passedIfWorking(given: Case<Request>, reference: Outcome): Verdi
   return {
     state: 'undecided',
     why: `${requestOf(given, 0).route} now gets ${status}, even alone. Run the scenario again to choose new trials`,
+  };
+}
+
+/** Whether the login of some party has expired, so that the trial says nothing. */
+export function isLoggedOut({ responses }: Outcome): boolean {
+  return responses.some((one) => /^(401|gRPC 16)$/.test(one?.status ?? ''));
+}
+
+export function passedIfLoggedIn(outcome: Outcome): Verdict {
+  if (!isLoggedOut(outcome)) return { state: 'passed' };
+  return {
+    state: 'undecided',
+    why: 'a request of it now gets 401. Run the scenario again to choose new trials',
   };
 }
 

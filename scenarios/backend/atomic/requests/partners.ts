@@ -12,7 +12,7 @@ const OF_SAME_OPERATION_MAX = 7;
 const OF_OTHER_OPERATION_MAX = 5;
 const VARIED_FIELDS_MAX = 3;
 /** Ladders use lower numbers. */
-const PARTNER_NUMBER = 999;
+export const PARTNER_NUMBER = 999;
 
 /**
  * The request with new values in its unique fields. They keep their form, so they stay valid.

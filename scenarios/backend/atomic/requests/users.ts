@@ -26,6 +26,19 @@ export function userOf({ fields }: Pick<Instance, 'fields'>): string | undefined
   return fields.has(USER) ? String(fields.get(USER)) : undefined;
 }
 
+/** The same for two logins of one account, if a token or the lookup of a session tells. */
+export function accountOf(instance: Instance): string | undefined {
+  const user = userOf(instance);
+  if (user === undefined) return undefined;
+  const claim = claimsOf(user).find(([path]) => /^(sub|id|user_?id)$/i.test(path));
+  return claim?.join() ?? instance.asker?.find((text) => /user_?id=/i.test(text)) ?? user;
+}
+
+/** Whether its response has given this user a token. */
+export function isLoginOf(user: Instance, { got = '' }: Instance): boolean {
+  return tokensOf(userOf(user) ?? '[]').some((token) => got.includes(token));
+}
+
 export function bodyOf({ got = '' }: Instance): string {
   const body = got.slice(got.indexOf('\r\n\r\n') + 4);
   // A body in chunks has their sizes around it.

@@ -11,7 +11,7 @@ import { learn } from '../../../engine/run/learning.ts';
 import { probesIn } from '../../../engine/run/refusals.ts';
 import type { SteeredRun } from '../../../engine/run/steerer.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
-import type { AtomicCallsOptions } from '../options.ts';
+import type { SurveyOptions } from '../options.ts';
 import { withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
 import type { Explored } from '../routes/attempts.ts';
 import { quietPlan, withTask, type Task } from '../task.ts';
@@ -29,14 +29,13 @@ export class Surveyor {
   readonly #workload: Workload;
   readonly #drawn: ScenarioPlan;
   readonly #pass: number;
-  readonly #bodies: AtomicCallsOptions['bodies'];
+  readonly #options: SurveyOptions;
 
-  /** @param bodies as in the options */
-  constructor(context: PlanContext, workload: Workload, pass: number, bodies: AtomicCallsOptions['bodies']) {
+  constructor(context: PlanContext, workload: Workload, pass: number, options: SurveyOptions) {
     this.#context = context;
     this.#workload = workload;
     this.#pass = pass;
-    this.#bodies = bodies;
+    this.#options = options;
     this.#drawn = context.drawn(1 + pass);
     this.quiet = quietPlan(this.#drawn);
   }
@@ -51,7 +50,7 @@ export class Surveyor {
         : { walk: planWalk(this.#workload, this.#drawn, this.#pass), refused: new Map<string, string>() };
     const survey = this.#learn(
       'what each operation reads and writes',
-      () => [walk, this.#bodies],
+      () => [walk, this.#options],
       () => {
         const { result, steered } = this.#runWhole({ type: 'survey', walk });
         const surveyed = (steered as Lab<Survey>).result;

@@ -9,6 +9,7 @@ import { learnBackground, learnRoles, ownerOf } from '../../../../properties/ato
 import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
+import type { Settings } from '../options.ts';
 import { responseIn } from '../requests/cases.ts';
 import {
   exampleOf,
@@ -52,11 +53,11 @@ interface System {
   readonly comparesBody: (request: Request) => boolean;
 }
 
-/** @param comparesBody whether a request counts even if it only reads. @throws Obstacle */
+/** A request whose body is compared counts even if it only reads. @throws Obstacle */
 export function* survey(
   lab: Lab,
   calls: readonly PlannedCall[],
-  comparesBody: System['comparesBody'],
+  { comparesBody, skips }: Settings,
 ): Script<Survey> {
   const log = new WalkLog(lab);
   yield* walk(lab, calls, log);
@@ -138,8 +139,8 @@ export function* survey(
   };
   // A program may not stand the jumps of its clock. The rest of the survey holds even then.
   lab.result = surveyed;
-  if (log.first !== null && operations.some(({ samples }) => samples.length > 0))
-    yield* findTimers(lab, timers);
+  if (!skips('timers') && operations.some(({ samples }) => samples.length > 0))
+    yield* findTimers(lab, timers, untried);
   return surveyed;
 }
 

@@ -9,7 +9,8 @@ import { AFTER_SKIP_US, skip, timersOf } from '../world/programs.ts';
 import * as ticks from '../world/ticks.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS } from '../world/ticks.ts';
 
-const TIMERS_MAX = 80;
+const ENDED = 'timers may be missing, because a program failed when the survey moved its clock';
+const TIMERS_MAX = 200;
 /** A cron job with one of these periods also ticks at each longer one. */
 const PERIODS_MS = [MINUTE_MS, HOUR_MS, DAY_MS, 7 * DAY_MS, MONTH_MS];
 /** A cron job drops a tick that is so late. */
@@ -24,8 +25,9 @@ const FULL_TIMES = [
 const ROUND_MS_FOR_DAYS = 10_000;
 const TICK = { quietUs: 100_000, maxUs: 3_000_000 };
 
-/** @param found gets each timer at once, because a failure of a program may end the world */
-export function* findTimers(lab: Lab, found: Timer[]): Script {
+/** It adds to both lists at once, because a failure of a program may end the world. */
+export function* findTimers(lab: Lab, found: Timer[], untried: string[]): Script {
+  untried.push(ENDED);
   const { hosts } = lab;
   const timers = timersOf(lab);
   const waiting = timers.waiting.filter(({ host }) => hosts.isProgram(host));
@@ -35,29 +37,36 @@ export function* findTimers(lab: Lab, found: Timer[]): Script {
     .sort((a, b) => Number(b.hasOwnLine) - Number(a.hasOwnLine))
     .slice(0, TIMERS_MAX)
     .sort((a, b) => a.ms - b.ms);
+  function* tried(loop: OwnTimer, waits: Iterable<number>): Script<boolean> {
+    const timer = yield* learn(lab, loop, waits);
+    if (typeof timer === 'object') found.push(timer);
+    const goesOn = timers.latest(loop.host, loop.key) !== loop;
+    if (timer === 'irregular' && loop.hasOwnLine && goesOn)
+      untried.push(`timer ${loop.lines[0]} ticks at times that the survey could not learn`);
+    return timer !== 'silent';
+  }
   const silent: OwnTimer[] = [];
   for (const [i, loop] of loops.entries()) {
     showProgress(`timer ${i + 1} of ${loops.length}`);
-    const timer = yield* learn(lab, loop, atDueTimes(lab, loop, loop.repeats ? 1 : 2));
-    if (timer !== null) found.push(timer);
-    else if (loop.hasOwnLine && !loop.repeats) silent.push(loop);
+    const hasTicked = yield* tried(loop, atDueTimes(lab, loop, loop.repeats ? 1 : 2));
+    if (!hasTicked && loop.hasOwnLine && !loop.repeats) silent.push(loop);
   }
   for (const loop of silent) {
     const isWaking = (timers.latest(loop.host, loop.key)?.ms ?? 0) <= MINUTE_MS;
-    const timer = yield* learn(lab, loop, isWaking ? atFullTimes(lab, loop) : atDueTimes(lab, loop, 31));
-    if (timer !== null) found.push(timer);
+    yield* tried(loop, isWaking ? atFullTimes(lab, loop) : atDueTimes(lab, loop, 31));
   }
+  untried.splice(untried.indexOf(ENDED), 1);
 }
 
 /** @param waits each gives the time until the loop may tick */
-function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer | null> {
+function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer | 'silent' | 'irregular'> {
   for (const ms of waits) {
     yield* skipInAll(lab, ms);
     const atMs = Math.floor((lab.wallMs + 100) / 1_000) * 1_000;
     const steps = yield* stepsOfRound(lab, loop);
     if (steps.length === 0) continue;
     const slots = yield* slotsOf(lab, loop, atMs);
-    if (slots === undefined) return null;
+    if (slots === undefined) return 'irregular';
     const { key, lines, hasOwnLine, host } = loop;
     const roundMs = timersOf(lab).latest(host, key)?.ms ?? loop.ms;
     return {
@@ -79,7 +88,7 @@ function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer
       writes: areasIn(steps, 'writes'),
     };
   }
-  return null;
+  return 'silent';
 }
 
 function* atDueTimes(lab: Lab, { host, key }: OwnTimer, times: number): Iterable<number> {
@@ -106,15 +115,17 @@ function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<ticks.Slots | 
     yield* skip(lab, timers.leftMs(host, key) + LATE_MS);
     if ((yield* stepsOfRound(lab, loop)).length > 0) return null;
   }
+  function* ticksAt(slots: ticks.Slots): Script<boolean> {
+    yield* ticks.approach(lab, { key, slots }, [host], 0);
+    yield* ticks.awaitSlot(lab, { key, slots });
+    return (yield* stepsOfRound(lab, loop)).length > 0;
+  }
   for (const everyMs of loop.hasOwnLine ? PERIODS_MS : PERIODS_MS.slice(0, 2)) {
-    const ticking = { key, slots: { atMs, everyMs } };
-    let times = 0;
-    for (; times < 2; times += 1) {
-      yield* ticks.approach(lab, ticking, [host], 0);
-      yield* ticks.awaitSlot(lab, ticking);
-      if ((yield* stepsOfRound(lab, loop)).length === 0) break;
-    }
-    if (times === 2) return ticking.slots;
+    const armed = { atMs, everyMs, needsArming: true };
+    if (!(yield* ticksAt(armed)) || !(yield* ticksAt(armed))) continue;
+    // One due time passes unseen.
+    yield* skip(lab, everyMs + LATE_MS);
+    return { atMs, everyMs, needsArming: !(yield* ticksAt({ atMs, everyMs })) };
   }
   return undefined;
 }

@@ -5,7 +5,7 @@ import type { OwnRun } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Asking, Judge, Verdict } from '../kinds/kind.ts';
-import { withTask, type TaskOf } from '../task.ts';
+import { taskOf, withTask, type TaskOf } from '../task.ts';
 import { keyOfTrial, type PlannedCall, type Trial } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
 import type { FreshResult } from './fresh-world.ts';
@@ -81,7 +81,7 @@ export class FreshRuns {
   }
 
   #runOnce(plan: ScenarioPlan): SteeredRun {
-    const run = this.#run(plan);
+    const run = withoutFailedStart(plan, this.#run(plan));
     this.trials += 1 + (resultOf(run)?.references ?? 0);
     return run;
   }
@@ -94,6 +94,13 @@ export class FreshRuns {
     const walk = this.#walk.filter(({ index }, i) => (index ?? i) <= trial.case.start.call);
     return { type: 'trial', walk, roles: this.judge.roles, trial, isTold: trial.needsStacks === true };
   }
+}
+
+/** In a trial of start-ups, a program may lack its data or its peers. Only the data counts there. */
+function withoutFailedStart(plan: ScenarioPlan, run: SteeredRun): SteeredRun {
+  const task = taskOf(plan);
+  const isOfStart = task.type === 'trial' && task.trial.case.keptDown !== undefined;
+  return isOfStart ? { ...run, result: { ...run.result, findings: [] } } : run;
 }
 
 export function resultOf({ steered }: SteeredRun): FreshResult | undefined {

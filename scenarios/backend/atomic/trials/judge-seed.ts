@@ -44,7 +44,6 @@ export class SeedJudge {
   readonly #succeeded = new Set<string>();
   /** By their texts. */
   readonly #leftOut = new Map<string, LeftOut>();
-  readonly #untried = new Set<string>();
   #trials = 0;
 
   constructor(
@@ -94,7 +93,7 @@ export class SeedJudge {
       });
       left = rest.filter(({ name }) => !this.#finished.has(name));
       // A world that was meant to end early does not count.
-      if (searched?.current === undefined && !stopsAtSuspect) worlds += 1;
+      if (searched?.current === undefined && !stopsAtSuspect && searched?.hasStopped !== true) worlds += 1;
       stopsAtSuspect &&= run === this.#first && this.#violations.size === 0;
       if (left.length === 0 || worlds === WORLDS_MAX) return [...unfinished, ...left];
       run = this.#judging.run(
@@ -117,9 +116,8 @@ export class SeedJudge {
 
   /** Confirms the suspects. @returns nothing if the subject has a violation, or no case is left */
   #restOf(subject: Subject, progress: Progress, walks?: Searched['walks']): Subject[] {
-    const { suspects, left, hasVerdict, leftOut, untried } = progress;
+    const { suspects, left, hasVerdict, leftOut } = progress;
     for (const [text, one] of leftOut) this.#leftOut.set(text, one);
-    for (const text of untried) this.#untried.add(text);
     if (this.#finished.has(subject.name)) return [];
     const ordered = [
       ...suspects.filter(({ isHarmful }) => isHarmful),
@@ -215,7 +213,6 @@ export class SeedJudge {
       ),
       'atomic-begun': ones(({ name }) => this.#judged.has(name)),
       'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
-      ...(this.#untried.size > 0 && { 'atomic-untried': once([...this.#untried]) }),
       ...leftOutIn('atomic-left-out', false),
       ...leftOutIn('atomic-guessed', true),
       // The walk may end before the first call of a function does.

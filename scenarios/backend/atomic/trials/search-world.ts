@@ -28,12 +28,15 @@ export interface Searched {
   /** For each suspect, the calls of the walk that it seems to need. */
   readonly walks: Map<Suspect, readonly PlannedCall[]>;
   trials: number;
+  /** It has ended early, so that a suspect does not wait long. */
+  hasStopped?: boolean;
   /** The subject at which the world has ended by itself. */
   current?: Subject | undefined;
 }
 
 /** Each prepared state of a database takes megabytes. */
 const PREPARED_MAX = 8;
+const PATIENCE_EVENTS = 10_000;
 
 /** @throws Obstacle */
 export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge): Script {
@@ -50,6 +53,9 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
   const walked: Walked[] = [];
   const trials = new RestoredTrials(bench, yield* statesAt(lab, task.walk, starts, walked), searched);
   let calls: readonly TracedCall[] | undefined;
+  // A suspect is confirmed only when this world has ended, and the next one must make the walk again.
+  const patience = task.stopsAtSuspect === true ? 0 : Math.max(PATIENCE_EVENTS, 2 * lab.events);
+  let lastEvent = Infinity;
   const turns = turnsOf(searched.progress);
   for (const [i, { subject, progress, cases }] of turns.entries()) {
     const isHarmful = (): boolean => progress.suspects.some((one) => one.isHarmful);
@@ -67,7 +73,9 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
         shortWalk(task.walk, calls, suspect.trial.case, trials.outcomesFrom(suspect.trial.case)),
       );
     }
-    if (task.stopsAtSuspect === true && isHarmful()) return;
+    if (isHarmful()) lastEvent = Math.min(lastEvent, lab.events + patience);
+    searched.hasStopped = lab.events >= lastEvent && i < turns.length - 1;
+    if (searched.hasStopped) return;
     if (!turns.slice(i + 1).some((turn) => turn.subject.name === subject.name)) trials.forget(subject);
   }
 }

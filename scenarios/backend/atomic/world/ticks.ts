@@ -9,6 +9,8 @@ export interface Slots {
   readonly atMs: number;
   /** It also ticks at each multiple of this from then on. `MONTH_MS` stands for a month of the calendar. */
   readonly everyMs: number;
+  /** A round that is overdue never ticks, even at such a time. It only sets the next timer. */
+  readonly needsArming?: boolean;
 }
 
 /** A loop of timers that sends steps. */
@@ -29,6 +31,7 @@ const AFTER_SLOT_MS = 20;
 const SLEEP_MS_MAX = 30_000;
 /** Those packages count the ticks that they have missed, one by one. A restart spares them that. */
 const MISSED_MAX = 5_000;
+const ARMING_US = 10_000;
 const FIRST_STEP_US = 500_000;
 
 export function nextSlotMs({ atMs, everyMs }: Slots, fromMs: number): number {
@@ -63,8 +66,15 @@ export function* approach(
     if (leftMs > 0) yield* skip(lab, leftMs);
     return;
   }
-  const fromMs = lab.wallMs + leadMs + AFTER_SKIP_US / 1_000;
-  yield* skip(lab, nextSlotMs(slots, fromMs) - fromMs);
+  const armingUs = slots.needsArming === true ? (hosts.length + 1) * ARMING_US : 0;
+  const fromMs = lab.wallMs + leadMs + (AFTER_SKIP_US + armingUs) / 1_000;
+  const slotMs = nextSlotMs(slots, fromMs);
+  yield* skip(lab, slotMs - fromMs);
+  for (const host of slots.needsArming === true ? hosts : []) {
+    timersOf(lab).open(host, key);
+    yield* lab.sleep(ARMING_US);
+    timersOf(lab).closeAgain();
+  }
 }
 
 /** Whether a tick can come without a skip of time. */

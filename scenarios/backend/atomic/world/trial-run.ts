@@ -45,7 +45,7 @@ export class TrialRun {
   /** The wall time at which the last response came. */
   answeredMs: number;
   /** As in `Outcome`. */
-  starvedPool: number | undefined;
+  pool: Outcome['pool'];
   /** Changes each request before it is sent, as a new login does. */
   renew = (request: Request): Request => request;
   /** The party that was started last, unless that is a request. */
@@ -71,6 +71,10 @@ export class TrialRun {
   begin(party: OwnParty): void {
     this.latestOwn = party;
     this.#own.push({ party, fromUs: this.#lab.nowUs });
+  }
+
+  hasBegun(side: Side): boolean {
+    return this.#own.some(({ party }) => party.side === side);
   }
 
   send(side: Side, request: Request): Call {
@@ -222,7 +226,7 @@ export class TrialRun {
       hitUntilUs: this.#hitUntilUs,
       handlers,
       sessions: this.#lab.data.sessions(),
-      starvedPool: this.starvedPool,
+      pool: this.pool,
     };
   }
 

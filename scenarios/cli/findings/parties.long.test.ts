@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { expected, tried } from './parties.test-support.ts';
+
+test.each([
+  'seed',
+  'cache',
+  'branches',
+  'results',
+  'job',
+  'purge',
+  'report',
+  'migrate',
+  'migrate-in-set-up',
+  'rights',
+  'pool',
+  'limiter',
+  'transfer',
+  'transfer-503',
+  'admins',
+  'duration',
+  'budget',
+  'padded',
+] as const)('%s: the mistake is the only finding, and the mended program passes', (program) =>
+  expect(tried(program)).toEqual({
+    mistaken: [expect.stringMatching(expected[program])],
+    mended: [],
+    left: [],
+  }),
+);

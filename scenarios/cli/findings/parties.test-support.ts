@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import type { RunDocument } from '../../../reports/result/result.ts';
+import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { programOfCheckout, runNode } from '../installed-package.test-support.ts';
+
+/** By program: its one finding, with the file that it names. */
+export const expected = {
+  callback: /^new callback.mjs POST \/add\/\* races with its own callback/,
+  branches: /^new branches.mjs POST \/add\/\* races with its own branches/,
+  results: /^new \S+ POST \/add\/\* races with its own branches/,
+  job: /^new job.mjs POST \/add\/\* races with its own job/,
+  purge: /^new purge.mjs POST \/change\/\* and a tick of the timer \S*purge.mjs:8 at once/,
+  billing: /^new billing.mjs Two replicas that run a tick of the timer/,
+  report: /^warning \S+ Each replica runs the timer \S+ for one due time/,
+  seed: /^new seed.mjs Two replicas of api that start at once/,
+  migrate: /^new migrate.mjs Two replicas of api that start at once/,
+  'migrate-in-set-up': /^new migrate.mjs Two replicas of api that start at once/,
+  cache: /^new cache.mjs After GET \/look\/\* and POST \/change\/\* at once, GET \/look\/\* stays stale/,
+  users: /^new users.mjs Two users send GET \/look\/ at once, and . gets data of .: "the note of user/,
+  rights: /^new rights.mjs Two users send GET \/look\/ at once, and A succeeds/,
+  pool: /^new pool.mjs 10 requests POST \/add\/\* at once hold all connections/,
+  limiter: /^new limiter.mjs 3 requests GET \/look\/ at once .* a counter misses/,
+  transfer: /^new transfer.mjs .* They deadlock, and . gets 500/,
+  'transfer-503': /^warning transfer.mjs .* They deadlock, and . gets 503/,
+  admins: /^new admins.mjs Two requests POST \/change\/ at once both get 200/,
+  duration: /^new values.mjs Two requests POST \/add\/ at once leave data/,
+  budget: /^new values.mjs Two requests POST \/add\/ at once leave data/,
+  padded: /^new values.mjs Two requests POST \/add\/\* at once both get 200/,
+};
+
+/** Runs a program and its mended twin until all is tried. @returns the findings of each, and the pairs left */
+export function tried(program: keyof typeof expected): {
+  mistaken: string[];
+  mended: string[];
+  left: string[];
+} {
+  const scenario = join(import.meta.dirname, '../../dev/programs/parties/scenarios.mjs');
+  const words = ['run', '--scenario', scenario, '--until-covered', '--no-shrink', '--workers', '1', '--json'];
+  const { out } = runNode(folderWith({}), [programOfCheckout, ...words], {
+    ...process.env,
+    PROGRAM: program,
+  });
+  const { findings = [], scenarios } = JSON.parse(out) as RunDocument;
+  const of = (name: string): string[] =>
+    findings
+      .filter((one) => one.scenario === name)
+      .map(({ status, places: [place], message }) => `${status} ${place?.file.split('/').at(-1)} ${message}`);
+  const pairs = scenarios.flatMap(({ counters }) => Object.entries(counters?.['atomic-pairs'] ?? {}));
+  return {
+    mistaken: of('mistaken'),
+    mended: of('mended'),
+    left: pairs.flatMap(([name, times]) => (times === 0 ? [name] : [])),
+  };
+}
