@@ -64,7 +64,9 @@ export class HostClock {
     this.driftPpm = checked(driftPpm);
   }
 
-  /** Both clocks move forward, as if this much time had passed. Only a script does it, to all hosts at once. */
+  /**
+   * Both clocks move forward, as if this much time had passed. Only a script does it, to all hosts at once.
+   */
   skip(us: number): void {
     this.localBase += us;
   }

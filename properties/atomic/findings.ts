@@ -226,7 +226,10 @@ export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
   readonly message: string;
   /** Gets the lines of the steps, each as ` at shop.ts:14` or empty. */
   readonly cause: (first: string, second: string) => string;
-  /** Each with the words before its line. The finding points at the first, by default. Empty: no step is known. */
+  /**
+   * Each with the words before its line. The finding points at the first, by default. Empty: no step is
+   * known.
+   */
   readonly steps: readonly [] | readonly [Told, Told];
   readonly pointsAtSecond?: boolean;
   /** Steps that only the reader needs. They stand between the two. */

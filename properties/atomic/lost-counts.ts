@@ -1,4 +1,6 @@
-/** The rule for a burst of equal requests: a counter must move as far as it does when they come one by one. */
+/**
+ * The rule for a burst of equal requests: a counter must move as far as it does when they come one by one.
+ */
 import { dataOfKey } from '../../core/text/shapes.ts';
 import { shownArea } from './areas.ts';
 import { leavesOf, type IsExcepted } from './items.ts';

@@ -22,8 +22,8 @@ export interface OwnWorkFacts {
 }
 
 /**
- * Here every step counts as the request's own or as its job's, unless the idle system sends it too. A job that
- * has lost its race in the survey has steps that the survey has not seen.
+ * Here every step counts as the request's own or as its job's, unless the idle system sends it too. A job
+ * that has lost its race in the survey has steps that the survey has not seen.
  */
 export function withAllJobs(outcome: Outcome, { routine, idle, queues }: Roles): Outcome {
   const senders = outcome.steps.flatMap(({ root, sender }) => (root.kind === 'call' ? [sender] : []));
@@ -38,7 +38,8 @@ export function withAllJobs(outcome: Outcome, { routine, idle, queues }: Roles):
 }
 
 /**
- * The later steps that meet the data of this one, or that are in flight beside it. Two steps of jobs are no race of the request.
+ * The later steps that meet the data of this one, or that are in flight beside it. Two steps of jobs are no
+ * race of the request.
  */
 export function laterRivalsOf(
   step: OwnedStep,

@@ -28,7 +28,9 @@ export const expected = {
   padded: /^new values.mjs Two requests POST \/add\/\* at once both get 200/,
 };
 
-/** Runs a program and its mended twin until all is tried. @returns the findings of each, and the pairs left */
+/**
+ * Runs a program and its mended twin until all is tried. @returns the findings of each, and the pairs left
+ */
 export function tried(program: keyof typeof expected): {
   mistaken: string[];
   mended: string[];

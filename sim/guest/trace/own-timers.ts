@@ -1,4 +1,6 @@
-/** Tells the script of a steered world of the timers that programs set by themselves, and lets it hold them. */
+/**
+ * Tells the script of a steered world of the timers that programs set by themselves, and lets it hold them.
+ */
 import { causeWithId } from '../../../core/text/causes.ts';
 import type { OwnTimer } from '../../steering.ts';
 import { supervisorOf } from '../../supervisor.ts';
@@ -107,7 +109,9 @@ function callersOf(guest: Guest): readonly Frame[] {
     .flatMap((site) => sourceFrameAt(guest, site.getFileName() ?? '', site.getLineNumber() ?? 0) ?? []);
 }
 
-/** A helper such as `sleep` is on the stack twice, with the executor of its promise. Its caller is the loop. */
+/**
+ * A helper such as `sleep` is on the stack twice, with the executor of its promise. Its caller is the loop.
+ */
 function namingLines(frames: readonly Frame[]): readonly string[] {
   const lines = frames.map(({ line }) => line);
   return lines.length > 2 && lines[0] === lines[1] ? lines.slice(2, 3) : lines.slice(0, 2);

@@ -49,7 +49,9 @@ export interface Listed<C extends Case = Case> extends Omit<Subject<C>, 'kind' |
   /** The events of one trial, and the trials of one case. */
   readonly events: number;
   readonly trialsPerCase: number;
-  /** Its kind has few subjects, which grow with the routes and not with their pairs. Seed 1 takes them all. */
+  /**
+   * Its kind has few subjects, which grow with the routes and not with their pairs. Seed 1 takes them all.
+   */
   readonly isUrgent?: boolean;
   /** Subjects with the same statements are likely to have the same findings. */
   readonly statements?: string;

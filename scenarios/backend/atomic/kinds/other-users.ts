@@ -157,8 +157,8 @@ function sentBy(request: Request): readonly string[] {
 }
 
 /**
- * Shared state is set before a step, and used after it. So the most promising holds are at the first step, and
- * before the last write or the last read.
+ * Shared state is set before a step, and used after it. So the most promising holds are at the first step,
+ * and before the last write or the last read.
  */
 function schedulesOf(forwards: Outcome, isWhole: boolean): readonly pairs.PairSchedule[] {
   const firsts = isWhole || isDenied(forwards, 0) ? [0, 1] : [0];

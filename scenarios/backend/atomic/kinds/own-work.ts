@@ -30,8 +30,9 @@ import type { TrialRun } from '../world/trial-run.ts';
 import type { Asking, Judge, TrialKind } from './kind.ts';
 
 /**
- * A step is delayed on its way (`sent`), or the response before it is late (`hold`). Or so many `twins` with its
- * name are in flight at once, and their responses come in the order of their texts, or in the reverse one.
+ * A step is delayed on its way (`sent`), or the response before it is late (`hold`). Or so many `twins` with
+ * its name are in flight at once, and their responses come in the order of their texts, or in the reverse
+ * one.
  */
 type Delay = { readonly step: StepName } & (
   | { readonly sent: StepName }
@@ -294,7 +295,9 @@ function* sendWithTwins(
   }
 }
 
-/** Polls make idle minutes dear. So most of each later minute is skipped, but not the moment of a cron job. */
+/**
+ * Polls make idle minutes dear. So most of each later minute is skipped, but not the moment of a cron job.
+ */
 function* awaitRetries(_: TrialRun, { lab }: Bench): Script {
   const { isInTrial } = lab;
   lab.isInTrial = false;

@@ -24,7 +24,7 @@ type PoolTrial = Trial<PoolCase, 'alone' | 'burst'>;
 
 /** After the likely pairs of requests. */
 const RANK = 4.6;
-/** PostgreSQL takes no more connections by default. */
+/** A database seldom takes more connections. */
 const REQUESTS_MAX = 100;
 /** If requests get so many, their pool counts as one without a limit. */
 const MANY_CONNECTIONS = 20;
@@ -34,7 +34,7 @@ const WAIT_US = 300_000;
 /** Below the usual time limits of pools, after which they give up. */
 const STALL_US = 800_000;
 const STALLS_MAX = 10;
-/** PostgreSQL ends a deadlock of rows within a second. */
+/** A database ends a deadlock of rows within a second. */
 const DEADLOCK_US = 1_000_000;
 
 const nameOf = (route: string): string => nameOfPair(route, 'a full pool');
@@ -182,7 +182,9 @@ function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
   };
 }
 
-/** A request that waits for a row of another one keeps its connection, too. But one must wait for the pool. */
+/**
+ * A request that waits for a row of another one keeps its connection, too. But one must wait for the pool.
+ */
 function* isStarved(
   run: TrialRun,
   lab: Lab,

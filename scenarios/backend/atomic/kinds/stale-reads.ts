@@ -22,8 +22,8 @@ interface ReadCase extends Case<Request> {
 }
 
 /**
- * A quick trial meets the memory that earlier ones have left. `flush` sends the write alone before it, so that
- * the program drops its entry. Any other trial starts the replicas anew.
+ * A quick trial meets the memory that earlier ones have left. `flush` sends the write alone before it, so
+ * that the program drops its entry. Any other trial starts the replicas anew.
  */
 type Schedule =
   | (pairs.PairSchedule & { readonly waits: boolean })
@@ -203,7 +203,9 @@ function replicasOf(given: ReadCase, hosts: Hosts): readonly number[] {
   return hosts.replicasOf(cases.requestOf(given, READ).http?.host ?? -1);
 }
 
-/** A read is held after it has read what B changes. A write is held after its change, before it fills a cache. */
+/**
+ * A read is held after it has read what B changes. A write is held after its change, before it fills a cache.
+ */
 function holdsIn(
   { steps }: Outcome,
   given: ReadCase,

@@ -188,7 +188,10 @@ function listed(
   ];
 }
 
-/** After each read of data that the start then writes, such as its list of migrations. Then after other checks. */
+/**
+ * After each read of data that the start then writes, such as its list of migrations. Then after other
+ * checks.
+ */
 function holdsIn({ steps }: Outcome, { roles }: Judge): readonly Hold[] {
   const own = steps.filter(({ owner }) => owner === 0);
   const matters = ({ writes }: Step): number => Number(writes.some((area) => isAmong(area, roles.read)));

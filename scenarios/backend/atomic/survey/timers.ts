@@ -15,7 +15,9 @@ const TIMERS_MAX = 200;
 const PERIODS_MS = [MINUTE_MS, HOUR_MS, DAY_MS, 7 * DAY_MS, MONTH_MS];
 /** A cron job drops a tick that is so late. */
 const LATE_MS = 2_500;
-/** A package may wake up at short intervals, and look at the clock. So clocks go to full minutes and hours. */
+/**
+ * A package may wake up at short intervals, and look at the clock. So clocks go to full minutes and hours.
+ */
 const FULL_TIMES = [
   { everyMs: MINUTE_MS, times: 15 },
   { everyMs: HOUR_MS, times: 24 },

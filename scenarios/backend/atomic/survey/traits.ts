@@ -14,8 +14,8 @@ export interface Traits {
   /** The names of the step that takes a connection, and of one that needs another meanwhile. */
   readonly secondConnection?: { readonly holder: string; readonly asker: string } | undefined;
   /**
-   * The same, if each request changes its connection between two steps. A pool that takes turns does that, too.
-   * Null: it has such steps, and keeps its connection.
+   * The same, if each request changes its connection between two steps. A pool that takes turns does that,
+   * too. Null: it has such steps, and keeps its connection.
    */
   readonly otherConnection?: Traits['secondConnection'] | null;
   /** The names of the steps that read a key and then write it, if pairs would not show a lost count. */

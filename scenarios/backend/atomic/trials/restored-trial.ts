@@ -8,7 +8,9 @@ import type { SavedData } from '../world/server-data.ts';
 import { waitOrThrow } from '../world/starts.ts';
 
 const SECOND_US = 1_000_000;
-/** Each message of a repeat takes so much longer. A duration in milliseconds then differs, and shows as noise. */
+/**
+ * Each message of a repeat takes so much longer. A duration in milliseconds then differs, and shows as noise.
+ */
 const SLOWER_US = 2_000;
 
 /** Times in whole seconds must differ between trials, or they would seem to mean something. */

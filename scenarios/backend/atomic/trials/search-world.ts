@@ -86,7 +86,9 @@ interface Turn {
   readonly cases: readonly Case[];
 }
 
-/** Clocks only move forward. So a subject has a turn for each age of its cases, and the old ones come last. */
+/**
+ * Clocks only move forward. So a subject has a turn for each age of its cases, and the old ones come last.
+ */
 function turnsOf(all: Searched['progress']): readonly Turn[] {
   const ageOf = ({ cases: [first] }: Turn): number => first?.ageMs ?? -1;
   return [...all]

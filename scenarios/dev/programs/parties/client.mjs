@@ -1,11 +1,10 @@
 const sender =
   (method, name) =>
   async ({ id = '', user, ...body }) => {
-    const { f: _, ...fields } = body;
     const response = await fetch(`http://api/${name}/${id}`, {
       method,
       headers: { 'content-type': 'application/json', ...(user && { authorization: user }) },
-      body: method === 'GET' ? undefined : JSON.stringify(fields),
+      body: method === 'GET' ? undefined : JSON.stringify(body),
     });
     return response.text();
   };
