@@ -158,6 +158,16 @@ function removeOld(made) {
   }
 }
 
+/** A file that only joins chunks has a source map without sources. */
+function removeEmptyMaps(files) {
+  for (const map of files.filter((file) => file.endsWith('.js.map')).map((file) => join(root, file))) {
+    if (JSON.parse(readFileSync(map, 'utf8')).sources.length > 0) continue;
+    const code = map.slice(0, -'.map'.length);
+    writeFileSync(code, readFileSync(code, 'utf8').replace(/^\/\/# sourceMappingURL=.*\n?/m, ''));
+    rmSync(map);
+  }
+}
+
 /** Tells npm to leave out the files that no entry of the package imports. */
 function ignoreDevFiles(outputs, entries) {
   const shipped = new Set(entries.map((name) => `dist/${name}.js`));
@@ -193,6 +203,7 @@ removeOld(
     ...writeCommonJs(),
   ]),
 );
+removeEmptyMaps(Object.keys(made[0].metafile.outputs));
 ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
 // Older versions of Node cannot `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
