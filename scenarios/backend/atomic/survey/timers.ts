@@ -123,11 +123,15 @@ function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<ticks.Slots | 
     return (yield* stepsOfRound(lab, loop)).length > 0;
   }
   for (const everyMs of loop.hasOwnLine ? PERIODS_MS : PERIODS_MS.slice(0, 2)) {
-    const armed = { atMs, everyMs, needsArming: true };
-    if (!(yield* ticksAt(armed)) || !(yield* ticksAt(armed))) continue;
+    const plain = { atMs, everyMs };
+    const armed = { ...plain, needsArming: true };
+    const ticksTwice = function* (slots: ticks.Slots): Script<boolean> {
+      return (yield* ticksAt(slots)) && (yield* ticksAt(slots));
+    };
+    if (!(yield* ticksTwice(plain)) && !(yield* ticksTwice(armed))) continue;
     // One due time passes unseen.
     yield* skip(lab, everyMs + LATE_MS);
-    return { atMs, everyMs, needsArming: !(yield* ticksAt({ atMs, everyMs })) };
+    return (yield* ticksAt(plain)) ? plain : armed;
   }
   return undefined;
 }
