@@ -50,6 +50,14 @@ test('a heartbeat after the fault handles nothing', () => {
   expect(judge(broken([taken], beat), whole, { routine: [beat.name] })?.differs).toBe('read');
 });
 
+test('a write at the next start handles nothing, unless the program has found the data', () => {
+  const root = { kind: 'boot', host: 1 } as OwnedStep['root'];
+  const start = step('stray', 'INSERT INTO instances', ['db/instances'], 900, { root });
+  const check = step('stray', 'SELECT products', [], 800, { root, reads: ['db/products'] });
+  expect(judge(broken([taken], start))?.differs).toBe('read');
+  expect(judge(broken([taken], check, start))).toBeNull();
+});
+
 test('a write that such requests do not always make is optional', () =>
   expect(judge(broken([taken]), whole, {}, ['db/products'])).toBeNull());
 

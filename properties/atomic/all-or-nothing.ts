@@ -12,7 +12,7 @@ import type { Outcome, OwnedStep } from './outcome.ts';
 import { causedSteps, nameIn } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Step } from './steps.ts';
-import { lastingCommits } from './steps.ts';
+import { areasIn, lastingCommits } from './steps.ts';
 import type { Column, Row } from './table.ts';
 import { dataRows } from './table.ts';
 
@@ -36,7 +36,8 @@ export interface HalfDone {
 }
 
 /** The areas of a step's commit that are parts of the work of its request. */
-export function partsOf(step: Step, { caches, incidental }: Roles): readonly string[] {
+export function partsOf(step: Step, { caches, incidental, middleware }: Roles): readonly string[] {
+  if (middleware?.includes(step.name) === true) return [];
   return lastingCommits(step).filter((area) => !caches.includes(area) && !incidental.includes(area));
 }
 
@@ -128,7 +129,8 @@ function stepsLacking(broken: Outcome, whole: Outcome): readonly Step[] {
 
 /**
  * Any write after the fault may be a refund, a mark for later, or a sweep. The usual work of a job and
- * routine writes count only in the areas of the request.
+ * routine writes count only in the areas of the request. So does a write of a start-up, unless the program has
+ * found the request's data.
  */
 function isHandled(
   broken: Outcome,
@@ -139,11 +141,18 @@ function isHandled(
   const { hit } = broken;
   assert(hit !== null, 'a fault has hit the request');
   const usual = new Set(whole.steps.map(({ name }) => name));
+  const written = areasIn(causedSteps(broken), 'commits');
+  const hasFoundData = broken.steps.some(
+    ({ owner, takenUs, hasResult, reads }) =>
+      owner === 'stray' && takenUs > hit.answeredUs && hasResult && common(reads, written).length > 0,
+  );
+  const isUnrelated = ({ name, root }: Step): boolean =>
+    roles.routine.includes(name) || (root.kind === 'boot' && !hasFoundData);
   const handles = (step: OwnedStep): boolean => {
     const parts = partsOf(step, roles);
     if (parts.length === 0 || step.takenUs <= hit.answeredUs) return false;
     if (step.owner === 'stray')
-      return !roles.routine.includes(step.name) || common(parts, [...remains, ...missing]).length > 0;
+      return !isUnrelated(step) || common(parts, [...remains, ...missing]).length > 0;
     if (step.owner !== 'job' || hit.owner === 'job' || !usual.has(step.name)) return true;
     return common(parts, missing).length > 0;
   };

@@ -1,5 +1,5 @@
 /** Compares the data that two requests have left together with the data of one order. */
-import { countAt } from '../map-entries.ts';
+import { countAt, firstOfEach } from '../map-entries.ts';
 import { isAmong } from './areas.ts';
 import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
 import type { Field, Item } from './items.ts';
@@ -35,11 +35,9 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
   const { identities, issued } = countersOf(together, reference);
   const [own, other] = [together, reference].map((run): Shown => ({
     view: runs.viewOf(run, issued),
-    items: run.items
-      .filter(
-        (item) => counts(item) && !identities.includes(identityOf(item)) && !roles.caches.includes(item.area),
-      )
-      .map((item) => (ignoresPayloads && item.kind === 'request' ? { ...item, fields: [] } : item)),
+    items: (ignoresPayloads ? withoutPayloads(run.items) : run.items).filter(
+      (item) => counts(item) && !identities.includes(identityOf(item)) && !roles.caches.includes(item.area),
+    ),
   })) as [Shown, Shown];
   const levelled = {
     ...own,
@@ -55,6 +53,14 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
 interface Shown {
   readonly view: View;
   readonly items: readonly Item[];
+}
+
+/** Without what it says, a second PUT or DELETE of one path adds nothing. */
+function withoutPayloads(items: readonly Item[]): readonly Item[] {
+  const isIdempotent = ({ kind, name }: Item): boolean => kind === 'request' && /^(PUT|DELETE) /.test(name);
+  return firstOfEach(items, (item) => (isIdempotent(item) ? `${item.area} ${item.name}` : item)).map((item) =>
+    item.kind === 'request' ? { ...item, fields: [] } : item,
+  );
 }
 
 /** Decides which items count when the run together is compared with this one. */
@@ -110,8 +116,17 @@ export function exemptionsOf(
   ];
   if (notMade.length === 0) return always;
   const undone = notMade.flatMap((side) => undoneAreas(together.outcome, side));
+  const ofMiddleware = together.outcome.steps.filter(
+    ({ owner, name }) => notMade.some((side) => side === owner) && roles.middleware?.includes(name) === true,
+  );
+  const isOfRoute = ({ path }: Field): boolean => !ofMiddleware.some(({ name }) => name.includes(path));
   return [
     ...always,
+    inAreas(
+      'middleware writes it for a refused request, too',
+      areasIn(ofMiddleware, 'commits'),
+      (item) => !hasOtherAmount({ ...item, fields: item.fields.filter(isOfRoute) }, reference),
+    ),
     inAreas('requests write it whatever becomes of them', roles.incidental),
     inAreas(
       'a refused request has undone or marked its write',

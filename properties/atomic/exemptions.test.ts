@@ -5,12 +5,13 @@ import type { LeftOut } from './left-out.ts';
 import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
 import { added, charge, key, outcome, roles, row, step } from './outcomes.test-support.ts';
 import { judgeRace } from './race.ts';
+import type { Roles } from './roles.ts';
 import { isBeginningOfSerial } from './tokens.ts';
 
-function judge(together: Outcome, order: Outcome, alone = order) {
+function judge(together: Outcome, order: Outcome, alone = order, more: Partial<Roles> = {}) {
   const leftOut: LeftOut[] = [];
   const judging = judgeRace(together, {
-    roles: roles(),
+    roles: roles(more),
     isExcepted: () => false,
     requests: [],
     isIdempotent: false,
@@ -30,11 +31,13 @@ const both = (changes: DataChange[], steps: OwnedStep[] = []) => outcome([200, 2
 const product = (before: Json, after: Json) => row('products', 1, before, after);
 const write = (owner: number, name: string) => step(owner, name, ['db/products']);
 
-test('a longer duration does not count, but a smaller sum of durations does', () => {
+test('a longer duration is left out as a guess, but a smaller sum of durations counts', () => {
   const run = (duration: number) => both([product({ duration: 0 }, { duration })]);
   expect(judge(run(40), run(30))).toEqual({
     isRace: false,
-    leftOut: [{ text: 'products.duration: its values are chance', isGuess: false }],
+    leftOut: [
+      { text: 'products.duration: it is larger, but its name says that it is a duration', isGuess: true },
+    ],
   });
   expect(judge(run(15), run(30)).isRace).toBe(true);
 });
@@ -73,6 +76,24 @@ test('a refused request may add a row, but must not leave one that its order rem
   const kept = (why: string) => run(used, added('orders', 2), added('orders', 3, { why }));
   expect(judge(kept('busy'), kept('used'), alone).isRace).toBe(false);
   expect(judge(run(removed, added('orders', 2)), run(removed), alone).isRace).toBe(true);
+});
+
+test('middleware may count a refused request, but the request must not leave an amount in that row', () => {
+  const name = 'UPDATE products SET visits = visits + 1';
+  const run = (status: number | null, after: Json) =>
+    outcome(
+      [200, status],
+      [product({ visits: 0, stock: 5 }, after)],
+      [write(0, name), write(status === null ? 0 : 1, name)],
+    );
+  const isRace = (stock: number) =>
+    judge(
+      run(409, { visits: 2, stock }),
+      run(200, { visits: 2, stock: 3 }),
+      run(null, { visits: 1, stock: 4 }),
+      { middleware: [name] },
+    ).isRace;
+  expect([isRace(4), isRace(3)]).toEqual([false, true]);
 });
 
 test('a higher version counts unless a further write explains it', () => {

@@ -31,8 +31,13 @@ export function leftOutOf(
       return own === other ? [] : [`${shownArea(area)}: ${why}`];
     });
   });
-  const random = [...runs.randomFields].map(
-    (field) => `${shownArea(field).trim().replace(' ', '.')}: its values are chance`,
+  const { randomFields, guessedFields } = runs;
+  const shownField = (field: string): string => shownArea(field).trim().replace(' ', '.');
+  const random = [...randomFields].flatMap((field) =>
+    guessedFields.includes(field) ? [] : [`${shownField(field)}: its values are chance`],
+  );
+  const longer = guessedFields.map(
+    (field) => `${shownField(field)}: it is larger, but its name says that it is a duration`,
   );
   const serial = orders.map(({ outcome }) => outcome);
   const guesses =
@@ -41,7 +46,7 @@ export function leftOutOf(
       : [...lostShortCounts(together.outcome, serial), ...furtherPosts(together.outcome, serial)];
   return [
     ...[...exempt, ...random].map((text) => ({ text, isGuess: false })),
-    ...guesses.map((text) => ({ text, isGuess: true })),
+    ...[...longer, ...guesses].map((text) => ({ text, isGuess: true })),
   ];
 }
 

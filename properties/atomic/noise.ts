@@ -31,6 +31,8 @@ export class Runs {
   /** The tokens of the requests, and of the data before the trial. */
   readonly #old = new Set<string>();
   readonly #randomFields = new Set<string>();
+  /** Whether the name of a field may tell that it is a duration. A caller that makes repeats asks them first. */
+  trustsNames = true;
 
   /** @param requests the texts of the requests */
   constructor(requests: readonly string[], isExcepted: IsExcepted) {
@@ -80,7 +82,14 @@ export class Runs {
 
   /** By `fieldName`: those that differ between repeats, those that name a connection, and durations. */
   get randomFields(): ReadonlySet<string> {
-    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all), ...longerDurationsOf(this.#all)]);
+    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all), ...this.guessedFields]);
+  }
+
+  /** Only their names say that they are durations. */
+  get guessedFields(): readonly string[] {
+    return this.trustsNames
+      ? longerDurationsOf(this.#all).filter((name) => !this.#randomFields.has(name))
+      : [];
   }
 
   #runOf(outcome: Outcome): Run {

@@ -10,6 +10,8 @@ export interface UserFacts {
   readonly sent: readonly (readonly string[])[];
   /** By side: values that the baseline run has given to its user. */
   readonly known: readonly (readonly string[])[];
+  /** Values that the baseline run has given only to others than the user of A. */
+  readonly foreign?: readonly string[] | undefined;
 }
 
 export interface Leak {
@@ -42,7 +44,7 @@ export function valuesOfBody(body: string): readonly string[] {
 export function leakIn(
   together: Outcome,
   orders: readonly Outcome[],
-  { sent, known }: UserFacts,
+  { sent, known, foreign = [] }: UserFacts,
 ): Leak | null {
   const gotIn = (outcome: Outcome, side: Side): readonly string[] =>
     valuesOfBody(outcome.responses[side]?.body ?? '');
@@ -55,6 +57,7 @@ export function leakIn(
     const theirs = new Set([
       ...first.filter((value) => more.every((got) => got.includes(value))),
       ...(sent[other] ?? []),
+      ...(side === 0 ? foreign : []),
     ]);
     const own = new Set([
       ...orders.flatMap((order) => gotIn(order, side)),

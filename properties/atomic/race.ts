@@ -102,6 +102,7 @@ export function fitsOrder(outcome: Outcome, order: Outcome, facts: RaceFacts): b
   const hasOwnWrite = causedSteps(outcome).some(({ name, writes }) => writes.length > 0 && !usual.has(name));
   if (hasOwnWrite || !responsesFit(outcome, order)) return false;
   const runs = new Runs(facts.requests, facts.isExcepted);
+  runs.trustsNames = false;
   const together = runs.add(outcome);
   const reference = runs.add(order);
   return isNone(
@@ -120,6 +121,7 @@ export function* judgeRace(
   const serial = [yield { order: A_THEN_B, repeat: 0 }, yield { order: B_THEN_A, repeat: 0 }] as const;
   const outcome = withRefusals(given, serial);
   const runs = new Runs(facts.requests, facts.isExcepted);
+  runs.trustsNames = false;
   const together = runs.add(outcome);
   const orders: readonly Reference[] = [
     { order: A_THEN_B, run: runs.add(serial[0]), notMade: [] },
@@ -172,6 +174,8 @@ export function* judgeRace(
     }
     if (isExplained()) return null;
   }
+  runs.trustsNames = true;
+  if (isExplained()) return null;
   const shown = { ...tableOf(comparison), orders: serial };
   if (differences(fitting()).includes('unread')) {
     const areas = withAll(

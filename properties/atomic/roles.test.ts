@@ -67,3 +67,19 @@ test('a table of events whose rows requests change is no log', () => {
   const booking = Array.from({ length: 3 }, () => [update, write('bookings')]);
   expect(rolesOf(booking).read).toEqual(['db/events']);
 });
+
+test('a table that middleware writes is left out, unless a route updates it too', () => {
+  const update = (name: string) => {
+    const plain = step(0, name, ['db/users'], 0, { reads: ['db/users'] });
+    return { ...plain, facts: { ...plain.facts, name: 'UPDATE' } };
+  };
+  const rolesWith = (...own: Step[]) => {
+    const seen = [
+      { kind: 'GET', steps: [update('touch')], status: 200, isSafe: true },
+      { kind: 'POST', steps: [update('touch'), ...own], status: 200, isSafe: false },
+    ];
+    return learnRoles(seen, [], [], { idle: [], routine: [], jobs: [] });
+  };
+  expect(rolesWith(write('users')).incidental).toEqual(['db/users']);
+  expect(rolesWith(update('pay'))).toMatchObject({ incidental: [], middleware: ['touch'] });
+});

@@ -23,6 +23,11 @@ export interface Roles extends Background {
   readonly queues: readonly string[];
   /** Even a request that only reads, or is refused, writes these: the counters of a rate limiter, for one. */
   readonly incidental: readonly string[];
+  /**
+   * The names of such writes to tables whose rows other statements update too, as `last_seen` in `users`. Only
+   * these writes are left out, and not their tables.
+   */
+  readonly middleware?: readonly string[];
 }
 
 /** A request of the baseline run, with its own steps. */
@@ -88,12 +93,23 @@ export function learnRoles(
   const queues = queuesIn(own, idle, jobs);
   const caches = cachesIn(requests);
   const unread = [...queues, ...logsIn(requests)];
+  const always = incidentalIn(requests);
+  const updated = areasIn(
+    own.filter((step) => isUpdate(step) && !always.some(({ name }) => name === step.name)),
+    'writes',
+  );
+  const middleware = always.flatMap(({ name, commits }) =>
+    common(commits, updated).length > 0 ? [name] : [],
+  );
   return {
     ...background,
     read: areasIn([...own, ...jobs.flat()], 'reads').filter((area) => !unread.includes(area)),
     caches,
     queues,
-    incidental: incidentalIn(requests).filter((area) => !caches.includes(area)),
+    incidental: areasIn(always, 'commits').filter(
+      (area) => !caches.includes(area) && !updated.includes(area),
+    ),
+    ...(middleware.length > 0 && { middleware: withAll([], middleware) }),
   };
 }
 
@@ -117,15 +133,19 @@ function logsIn(requests: readonly Seen[]): readonly string[] {
 }
 
 /** Middleware writes for requests of several kinds, whatever becomes of them. */
-function incidentalIn(requests: readonly Seen[]): readonly string[] {
+function incidentalIn(requests: readonly Seen[]): readonly Step[] {
   const isShared = (name: string, kind: string): boolean =>
     requests.some((other) => other.kind !== kind && other.steps.some((step) => step.name === name));
-  const steps = requests.flatMap(({ kind, steps, status, isSafe }) => {
+  return requests.flatMap(({ kind, steps, status, isSafe }) => {
     if (status === TOO_MANY_REQUESTS) return steps;
     if (!isSafe && (status < 400 || status >= 500)) return [];
     return steps.filter(({ name, commits }) => commits.length > 0 && isShared(name, kind));
   });
-  return areasIn(steps, 'commits');
+}
+
+/** A login adds a session and a logout deletes it. That alone makes no data of it. */
+function isUpdate({ facts, keys, reads, writes }: Step): boolean {
+  return keys.length === 0 && /^(update|findAndModify)/i.test(facts.name) && common(writes, reads).length > 0;
 }
 
 /**

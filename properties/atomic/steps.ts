@@ -243,3 +243,8 @@ export function lastingCommits({ commits, keys }: Step): readonly string[] {
     keys.flatMap(({ area, isChanged, isTemporary }) => (isChanged && !isTemporary ? [area] : [])),
   );
 }
+
+/** Its keys, and the tables that it writes. Its `reads` may have any word of its statement. */
+export function certainAreas({ keys, writes }: Step): readonly string[] {
+  return [...keys.map(({ area }) => area), ...writes];
+}

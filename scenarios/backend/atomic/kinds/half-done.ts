@@ -225,7 +225,7 @@ function* breakCall(
   return { outcome: run.outcome(saved.changes(run.answeredMs)), saved };
 }
 
-/** Ends early once something has written after the fault, and the system has settled again. */
+/** Ends early once something but a start-up has written after the fault, and the system has settled again. */
 function* waitForRecovery(lab: Lab, run: TrialRun, roles: Roles): Script {
   const { nowUs: fromUs, events } = lab;
   let hasWritten = false;
@@ -234,6 +234,7 @@ function* waitForRecovery(lab: Lab, run: TrialRun, roles: Roles): Script {
     const writes = steps.some(
       (step) =>
         run.ownerOf(step) === 'stray' &&
+        step.root.kind !== 'boot' &&
         partsOf(step, roles).length > 0 &&
         !roles.routine.includes(step.name),
     );

@@ -1,4 +1,5 @@
 /** Two users ask one replica at once. Neither may get the data or the rights of the other. */
+import { common } from '../../../../properties/atomic/areas.ts';
 import {
   describeTwoSteps,
   nameOfPair,
@@ -16,19 +17,23 @@ import {
 import { nameIn, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
+import { madeAt } from '../../../../properties/map-entries.ts';
 import * as cases from '../requests/cases.ts';
 import { fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
 import { exampleOf, type Instance, type Operation, type Survey } from '../requests/operations.ts';
-import { PARTNER_NUMBER, renewed } from '../requests/partners.ts';
+import { PARTNER_NUMBER, removes, renewed } from '../requests/partners.ts';
 import { accountOf, bodyOf, isLoginOf, userOf } from '../requests/users.ts';
 import * as pairs from '../trials/pairs.ts';
-import { isBefore, keyOfTrial, type Case, type Request } from '../trial.ts';
-import type { Asking, Judge, Listed, TrialKind } from './kind.ts';
+import { isBefore, keyOfTrial, type Case, type Request, type Subject } from '../trial.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { TrialRun } from '../world/trial-run.ts';
+import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
 
-interface UsersCase extends Case<Request> {
-  /** As in `UserFacts`. Only those that the other user has, too. */
-  readonly known: readonly (readonly string[])[];
-}
+/**
+ * `known` has only the values that the other user has, too. With `foreign`, the further parties are requests of
+ * other routes. They all count as B, so that one trial tells whether any of them matters.
+ */
+type UsersCase = Case<Request> & Pick<UserFacts, 'known' | 'foreign'>;
 
 type UsersTrial = pairs.PairTrial<UsersCase>;
 
@@ -41,6 +46,10 @@ interface Found extends Leak {
 /** After the likely pairs of requests. */
 const RANK = 4.2;
 const HOLDS_MAX = 5;
+const OTHER_ROUTES_MAX = 8;
+const FOREIGN_VALUES_MAX = 200;
+/** A request of B may wait for a lock of A. */
+const TURN_US = 300_000;
 const LETTERS = ['A', 'B'];
 
 const nameOf = (route: string): string => `${nameOfPair(route, route)} by another user`;
@@ -55,30 +64,22 @@ export const otherUsers: TrialKind<UsersTrial> = {
     ),
 
   *search(subject, judge, progress) {
-    const isWhole = subject.depth === 'all';
     for (const given of subject.cases) {
-      const plain = { kind: otherUsers.id, case: given, isOnOne: true, repeat: 0 };
-      const quick = { ...plain, isQuick: true };
-      const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
-      progress.hasVerdict ||= forwards.responses.some((one) => one?.result === 'succeeded');
-      for (const schedule of schedulesOf(forwards, isWhole)) {
-        const trial: UsersTrial = { ...plain, schedule };
-        if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
-        const own = { ...quick, schedule };
-        const outcome = yield own;
-        // A second order can only explain more, so it is seldom needed.
-        const isPlain =
-          leakIn(outcome, [forwards], factsOf(given)) === null &&
-          foreignWriteIn(outcome, [forwards]) === null;
-        if (isPlain || (yield* compare(own, outcome, judge)) === null) continue;
-        progress.suspects.push({ trial, isHarmful: true });
-        return;
-      }
+      const trial = yield* searchCase(given, subject, judge, progress);
+      if (trial !== null) return void progress.suspects.push({ trial, isHarmful: true });
       progress.left.delete(given);
     }
   },
 
-  moves: pairs.movesOfRequests,
+  moves(trial, hosts) {
+    const [a, ...others] = trial.case.parties;
+    if (a === undefined || others.length === 1) return pairs.movesOfRequests(trial, hosts);
+    return pairs.pairMoves(trial.schedule, (side) =>
+      side === 0
+        ? { type: 'send', side, request: a }
+        : { type: 'script', script: (run, { lab }) => sendInTurn(run, lab, others) },
+    );
+  },
 
   *verdict(trial, outcome, judge) {
     const found = yield* compare(trial, outcome, judge);
@@ -93,6 +94,8 @@ export const otherUsers: TrialKind<UsersTrial> = {
   isAccepted: ({ case: given }, settings) =>
     pairs.isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
 };
+
+/* The cases. */
 
 /** Each user asks for their own thing. Or a stranger asks for the thing of its owner. */
 function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase>[] {
@@ -111,17 +114,8 @@ function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase
   if (owner === undefined || stranger === undefined) return [];
   const again = (request: Request): Request => renewed(request, operation, PARTNER_NUMBER);
   const asStranger = withFields(again(owner.request), new Map([[USER, userOf(stranger) ?? '']]));
-  const valuesOf = (one: Instance): readonly string[] => [
-    ...valuesOfBody(bodyOf(one)),
-    ...sentBy(one.request),
-  ];
   const knownBy = (user: Instance, other: Instance): readonly string[] => {
-    const got = new Set(
-      survey.operations
-        .flatMap(({ instances }) => instances)
-        .filter((one) => one.hasSucceeded && (accountOf(one) === accountOf(user) || isLoginOf(user, one)))
-        .flatMap(valuesOf),
-    );
+    const got = givenTo(user, survey);
     return [...new Set(valuesOf(other))].filter((value) => got.has(value));
   };
   const known = [knownBy(stranger, owner), knownBy(owner, stranger)];
@@ -138,7 +132,7 @@ function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase
   return [
     {
       name: nameOf(operation.name),
-      cases: both,
+      cases: [...both, ...withOtherRoutes(operation, all, survey)],
       firstCases: both.slice(0, 1),
       usesMemory: false,
       rank: RANK,
@@ -150,17 +144,130 @@ function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase
   ];
 }
 
+/** Its last request meets the latest one of each other route, by other users. @param all that have a user */
+function withOtherRoutes(
+  operation: Operation,
+  all: readonly Instance[],
+  survey: Survey,
+): readonly UsersCase[] {
+  const owner = operation.instances.findLast((one) => all.includes(one));
+  const host = owner?.request.http?.host;
+  if (owner === undefined || host === undefined) return [];
+  const replicas = survey.replicas?.find((hosts) => hosts.includes(host)) ?? [];
+  const isOfStranger = (one: Instance): boolean =>
+    all.includes(one) &&
+    accountOf(one) !== accountOf(owner) &&
+    isBefore(one.position, owner.position) &&
+    replicas.includes(one.request.http?.host ?? -1);
+  // A removal may log its user out.
+  const rivals = survey.operations
+    .filter((other) => other !== operation && !removes(other))
+    .flatMap((other) =>
+      other.instances
+        .filter(isOfStranger)
+        .slice(-1)
+        .map(({ request }) => ({
+          other,
+          request: cases.sentTo(renewed(request, other, PARTNER_NUMBER), host),
+        })),
+    )
+    .sort(
+      (a, b) => common(b.other.reads, operation.reads).length - common(a.other.reads, operation.reads).length,
+    )
+    .slice(0, OTHER_ROUTES_MAX);
+  if (rivals.length === 0) return [];
+  const got = givenTo(owner, survey);
+  const theirs = [...operation.instances.filter(isOfStranger), ...all.filter(isOfStranger)].flatMap(valuesOf);
+  const foreign = [...new Set(theirs)].filter((value) => !got.has(value)).slice(0, FOREIGN_VALUES_MAX);
+  const sample = {
+    start: { ...owner.position, then: [] },
+    request: owner.request,
+    expected: { status: '', writes: false },
+  };
+  const requests = rivals.map(({ request }) => request);
+  const known = [requests.flatMap(sentBy).filter((value) => got.has(value)), sentBy(owner.request)];
+  return [
+    {
+      ...cases.caseOf(sample, requests, [operation, ...rivals.map(({ other }) => other)], survey),
+      known,
+      foreign,
+    },
+  ];
+}
+
+const values = new WeakMap<Instance, readonly string[]>();
+
+function valuesOf(one: Instance): readonly string[] {
+  return madeAt(values, one, () => [...valuesOfBody(bodyOf(one)), ...sentBy(one.request)]);
+}
+
+/** All that the walk has given to the user of a request, or has got from that user. */
+function givenTo(user: Instance, { operations }: Survey): ReadonlySet<string> {
+  return new Set(
+    operations
+      .flatMap(({ instances }) => instances)
+      .filter((one) => one.hasSucceeded && (accountOf(one) === accountOf(user) || isLoginOf(user, one)))
+      .flatMap(valuesOf),
+  );
+}
+
 function sentBy(request: Request): readonly string[] {
   return [...fieldsOf(request)].flatMap(([name, value]) =>
     name === USER ? [] : valuesOfBody(String(value)),
   );
 }
 
+/* The schedules. */
+
+/** @returns a suspect, which has two parties */
+function* searchCase(
+  given: UsersCase,
+  subject: Subject,
+  judge: Judge,
+  progress: Progress<UsersTrial>,
+): Asking<UsersTrial, UsersTrial | null> {
+  const plain = { kind: otherUsers.id, case: given, isOnOne: true, repeat: 0 };
+  const quick = { ...plain, isQuick: true };
+  const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
+  progress.hasVerdict ||= forwards.responses.some((one) => one?.result === 'succeeded');
+  const hasOneRoute = given.foreign === undefined;
+  const schedules = schedulesOf(forwards, hasOneRoute && subject.depth === 'all');
+  for (const schedule of schedules.filter((one) => hasOneRoute || one.first === 0)) {
+    const trial: UsersTrial = { ...plain, schedule };
+    if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
+    const own = { ...quick, schedule };
+    const outcome = yield own;
+    const [a, ...others] = given.parties as readonly [Request, ...Request[]];
+    // The write of one request would excuse a value that another one has leaked.
+    const seen = others.length === 1 ? outcome : { ...outcome, steps: [] };
+    // A second order can only explain more, so it is seldom needed.
+    if (leakIn(seen, [forwards], factsOf(given)) === null && foreignWriteIn(outcome, [forwards]) === null)
+      continue;
+    for (const other of others) {
+      const pair = others.length === 1 ? given : { ...given, parties: [a, other] };
+      if (subject.cleared?.includes(keyOfTrial({ ...trial, case: pair })) === true) continue;
+      const ofPair = { ...own, case: pair };
+      if ((yield* compare(ofPair, yield ofPair, judge)) !== null) return { ...trial, case: pair };
+    }
+  }
+  return null;
+}
+
+function* sendInTurn(run: TrialRun, lab: Lab, requests: readonly Request[]): Script {
+  for (const request of requests) {
+    run.send(1, request);
+    yield* lab.until(() => run.hasLatestEnded, TURN_US);
+  }
+}
+
 /**
  * Shared state is set before a step, and used after it. So the most promising holds are at the first step,
  * and before the last write or the last read.
  */
-function schedulesOf(forwards: Outcome, isWhole: boolean): readonly pairs.PairSchedule[] {
+function schedulesOf(
+  forwards: Outcome,
+  isWhole: boolean,
+): readonly Extract<pairs.PairSchedule, { type: 'overlap' }>[] {
   const firsts = isWhole || isDenied(forwards, 0) ? [0, 1] : [0];
   const held = firsts.flatMap((first) => {
     const own = forwards.steps.filter(({ owner }) => owner === first);
@@ -174,8 +281,10 @@ function schedulesOf(forwards: Outcome, isWhole: boolean): readonly pairs.PairSc
   return isWhole || held.length === 0 ? [...held, { type: 'overlap', first: 0, hold: null }] : held;
 }
 
-function factsOf({ parties, known }: UsersCase): UserFacts {
-  return { sent: parties.map(sentBy), known };
+/* The references. */
+
+function factsOf({ parties, known, foreign }: UsersCase): UserFacts {
+  return { sent: [parties.slice(0, 1), parties.slice(1)].map((own) => own.flatMap(sentBy)), known, foreign };
 }
 
 function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<UsersTrial, Found | null> {
@@ -238,7 +347,7 @@ function describe(
     rule: otherUsers.id,
     name: nameOf(route),
     route,
-    message: `Two users send ${route} at once, and ${own} ${what}.`,
+    message: `Two users send ${[...new Set(given.parties.map((one) => one.route))].join(' and ')} at once, and ${own} ${what}.`,
     cause: (first) =>
       `Fails when both run on one replica${first === '' ? '' : `, while ${held} waits${first}`}. Passes when one runs after the other.`,
     requests: given.parties.map((request, i) => ({

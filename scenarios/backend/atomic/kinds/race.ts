@@ -6,6 +6,8 @@ import type { Order, Race, RaceFacts } from '../../../../properties/atomic/race.
 import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful } from '../../../../properties/atomic/race.ts';
 import { isOfTicks } from '../../../../properties/atomic/doubled-ticks.ts';
 import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
+import { stepAt } from '../../../../properties/atomic/own-work.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { conflictOf, type Conflict } from '../list/conflicts.ts';
 import type { Settings } from '../options.ts';
@@ -30,7 +32,10 @@ import { withSidesSwapped } from '../world/trial-run.ts';
 import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
 import { goesWrongAlone } from './own-work.ts';
 
-type PairCase = Case<Request>;
+interface PairCase extends Case<Request> {
+  /** Logs that one of the requests checks before it adds to them. For this pair they are data. */
+  readonly checkedLogs?: readonly string[];
+}
 
 interface Candidate {
   readonly given: PairCase;
@@ -129,6 +134,7 @@ export const race: TrialKind<PairTrial> = {
 
 function listed(one: Operation, other: Operation, conflict: Conflict, survey: Survey): Listed<PairCase> {
   const { operations } = survey;
+  const checkedLogs = [...one.hazards, ...other.hazards].filter((area) => !survey.roles.read.includes(area));
   const casesOf = (own: Operation, partner: Operation): readonly Candidate[] =>
     own.samples.flatMap((sample, nth) => {
       const partners =
@@ -136,7 +142,10 @@ function listed(one: Operation, other: Operation, conflict: Conflict, survey: Su
           ? partnersOfSameOperation(sample, own, operations)
           : partnersOfOtherOperation(sample, own, partner, operations);
       return partners.map((request, rank) => ({
-        given: cases.caseOf(sample, [request], [own, partner], survey),
+        given: {
+          ...cases.caseOf(sample, [request], [own, partner], survey),
+          ...(checkedLogs.length > 0 && { checkedLogs }),
+        },
         rank,
         isOfFirstSample: nth === 0,
         distance: own === partner ? 0 : distanceOf(sample.request, request, partner),
@@ -201,7 +210,7 @@ function overlapsOf(
   orders: readonly Outcome[],
   search: Search,
 ): readonly Overlap[] {
-  const { roles, hosts, settings } = search.judge;
+  const { hosts, settings } = search.judge;
   const { usesMemory, depth } = search.subject;
   const second = 1 - first;
   const held = cases.requestOf(given, first);
@@ -212,7 +221,7 @@ function overlapsOf(
       : causedSteps(order).filter(({ owner }) => owner === second),
   );
   const isAnywhere = usesMemory || settings.comparesBody(held) || (first === 0 && !given.expected.writes);
-  const holds = holdsOf(own, others, roles, isAnywhere);
+  const holds = holdsOf(own, others, rolesOf(given, search.judge), isAnywhere);
   const hasTwo = hasTwoReplicas(given, hosts);
   const mayShareMemory = isAnywhere || (first === 0 && held.route === cases.requestOf(given, 1).route);
   const onData = holds.flatMap(({ hold, meetsData }) => (meetsData ? [{ hold, isOnOne: !hasTwo }] : []));
@@ -226,7 +235,10 @@ function overlapsOf(
   const atOnce = { hold: null, isOnOne: true };
   if (depth === 'all')
     return [...onData, ...onMemory, ...(first === 0 && (usesMemory || holds.length === 0) ? [atOnce] : [])];
-  if (depth === 'case' && (onData.length > 0 || first > 0)) return onData.slice(0, FIRST_HOLDS_MAX);
+  // The first hold of a job is where a worker takes it. After the next one, the job of B can overtake it.
+  const inJob = onData.filter(({ hold }) => stepAt(own, hold)?.owner === 'job').slice(1, 2);
+  if (depth === 'case' && (onData.length > 0 || first > 0))
+    return [...new Set([...onData.slice(0, FIRST_HOLDS_MAX), ...inJob])];
   return [onData[0] ?? onMemory[0] ?? atOnce];
 }
 
@@ -356,11 +368,16 @@ function compare(
   });
 }
 
+function rolesOf({ checkedLogs = [] }: PairCase, { roles }: Judge): Roles {
+  return { ...roles, read: [...roles.read, ...checkedLogs] };
+}
+
 function factsOf({ case: given }: PairTrial, judge: Judge): RaceFacts {
   const a = cases.requestOf(given, 0);
   const b = cases.requestOf(given, 1);
   return {
     ...plainFacts(judge),
+    roles: rolesOf(given, judge),
     requests: cases.textsOf([a, b]),
     isIdempotent: asksAgain(a, b),
     isRepeat: usersOf(a, b) === 'one' && textOf(a) === textOf(b),

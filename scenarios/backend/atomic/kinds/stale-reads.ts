@@ -34,6 +34,8 @@ type Compared = Race | 'unsure' | null;
 /** After the likely pairs of requests. */
 const RANK = 4.4;
 const READERS_MAX = 2;
+/** Writes of other routes to the data of the same read. */
+const RIVALS_MAX = 2;
 const HOLDS_MAX = 2;
 /** A cache may be stale for so long. */
 const STALE_US = 60_000_000;
@@ -169,7 +171,15 @@ function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] 
   return readers.slice(0, READERS_MAX).map(({ reader, read }) => {
     const name = `${nameOfPair(reader.name, writer.name)}, then a read`;
     const { request } = sample;
-    const own = [read, ...(textOf(edit) === textOf(request) ? [] : [edit])].map((first) => ({
+    const rivals = operations
+      .filter((other) => other !== writer && other.samples.length > 0 && mayRemember(reader, other))
+      .flatMap((other) =>
+        partnersOfOtherOperation(sample, writer, other, operations)
+          .slice(0, 1)
+          .filter((rival) => !isSafe(rival) && distanceOf(request, rival, other) <= 0),
+      )
+      .slice(0, RIVALS_MAX);
+    const own = [read, ...(textOf(edit) === textOf(request) ? [] : [edit]), ...rivals].map((first) => ({
       ...cases.caseOf({ ...sample, request: first }, [request, read], [writer], survey),
       name,
       ageMs: 0,

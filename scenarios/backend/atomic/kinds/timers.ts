@@ -1,92 +1,44 @@
-/** A tick of a timer or a cron job races with requests, and with the tick of another replica. */
+/** A tick of a timer, a cron job or a scheduled job races with requests, and with the tick of another replica. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
 import { doubledByTicks, fieldsOfReplicas } from '../../../../properties/atomic/doubled-ticks.ts';
-import {
-  describeRace,
-  describeTwoSteps,
-  nameOfPair,
-  type Shown,
-} from '../../../../properties/atomic/findings.ts';
-import {
-  causedSteps,
-  type Outcome,
-  type Response,
-  type Side,
-} from '../../../../properties/atomic/outcome.ts';
-import { isHarmful, type Race } from '../../../../properties/atomic/race.ts';
+import { describeRace, describeTwoSteps, type Shown } from '../../../../properties/atomic/findings.ts';
+import { causedSteps, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
+import { isHarmful, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { areasIn, isWrite, type Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, isWrite } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
-import { firstOfEach } from '../../../../properties/map-entries.ts';
-import type { Resent } from '../../services/resend.ts';
+import {
+  isJob,
+  isTick,
+  requestsOf,
+  subjectsOfJobs,
+  subjectsOfTimers,
+  tickAt,
+  tickSideOf,
+} from '../list/timer-cases.ts';
+import type { Tick, TimerCase } from '../list/timer-cases.ts';
 import * as cases from '../requests/cases.ts';
-import type { Operation, Survey, Timer } from '../requests/operations.ts';
-import { loginOf, withNewTokens } from '../requests/users.ts';
-import { QUIET_US } from '../survey/pace.ts';
 import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
 import * as pairs from '../trials/pairs.ts';
-import { isBefore, keyOfPosition, keyOfTrial, type Case, type Request } from '../trial.ts';
-import type { Script } from '../world/lab.ts';
-import type { Bench, Move } from '../world/moves.ts';
-import { linksOf } from '../world/starts.ts';
-import * as ticks from '../world/ticks.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS } from '../world/ticks.ts';
-import { opOf, type TrialRun } from '../world/trial-run.ts';
-import type { Asking, Judge, Listed, Progress, TrialKind, Verdict } from './kind.ts';
-
-interface Tick extends ticks.Ticking, Pick<Timer, 'host' | 'names'> {
-  /** `timer jobs.ts:12` */
-  readonly name: string;
-}
-
-/** Its parties are two ticks, or a tick and a request. A third one is a login for that request. */
-interface TimerCase extends Case<Tick | Request> {
-  readonly name: string;
-  /** As in `Login`. */
-  readonly labels?: readonly string[];
-}
+import { LATER, movesOfTicks } from '../trials/tick-moves.ts';
+import { keyOfTrial, type Request } from '../trial.ts';
+import { age } from '../world/ticks.ts';
+import type { Asking, Judge, Progress, TrialKind, Verdict } from './kind.ts';
 
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
-const YEAR_MS = 366 * DAY_MS;
-/** Most ticks act only on old rows. */
-const AGES_MS = [0, HOUR_MS, DAY_MS, MONTH_MS, YEAR_MS].map((ms) => ms && ms + MINUTE_MS);
-const DATES_AHEAD_MS_MAX = 20 * YEAR_MS;
-/** After all pairs of requests. */
-const RANK = 9;
-const STATES_MAX = 4;
 const HOLDS_MAX = 4;
-/** A hold must stay below usual leases. */
-const OVERTAKES_US = 900_000;
-/** A held request waits so long for the time of a cron job. */
-const LEAD_MS = 300;
-const RESPONSE_MS_MAX = 2_000;
-const LOGIN_US_MAX = 10_000_000;
-/** The body of a tick that has missed the due time of the other party. */
-const LATER = 'later';
 
 export const timers: TrialKind<TimerTrial> = {
   id: 'timers',
   counter: 'atomic-pairs',
 
   list: (survey, settings) =>
-    (survey.timers ?? [])
-      .filter((timer) => usesData(timer, survey))
-      .flatMap((timer, _, all) => {
-        const tick = tickOf(timer, all);
-        const operations = survey.operations.filter(
-          (one) => one.samples.length > 0 && meets(timer, one, survey.roles),
-        );
-        return [
-          ...withItself(tick, timer, survey),
-          ...operations.map((one) => listed(timer, withRequests(tick, one, survey), survey)),
-        ];
-      })
-      .filter(
-        ({ name, cases: [first] }) =>
-          !pairs.isExcepted(name, first === undefined ? [] : requestsOf(first), settings),
-      ),
+    [...subjectsOfTimers(survey), ...subjectsOfJobs(survey)].filter(
+      ({ name, cases: [first] }) =>
+        !pairs.isExcepted(name, first === undefined ? [] : requestsOf(first), settings),
+    ),
 
   *search(subject, judge, progress) {
     const seen = new Set<string>();
@@ -121,38 +73,11 @@ export const timers: TrialKind<TimerTrial> = {
 
   *beforeData({ case: given }, { lab }) {
     const tick = tickAt(given);
-    yield* ticks.age(lab, tick, lab.hosts.replicasOf(tick.host), given.ageMs ?? 0);
+    // A scheduled job would run at once. So its own moves skip the time.
+    if (!isJob(tick)) yield* age(lab, tick, lab.hosts.replicasOf(tick.host), given.ageMs ?? 0);
   },
 
-  moves({ case: given, schedule }, hosts) {
-    const tick = tickAt(given);
-    const script = (own: (run: TrialRun, bench: Bench) => Script): Move => ({ type: 'script', script: own });
-    const start = (side: Side): Move => {
-      const party = given.parties[side] as Tick | Request;
-      return isTick(party)
-        ? script((run, bench) => startTick(run, bench, party, side, false))
-        : { type: 'send', side, request: party };
-    };
-    const first = schedule.type === 'order' ? schedule.order.sides[0] : schedule.first;
-    const waitsForRequest = schedule.type === 'order' && first !== tickSideOf(given);
-    const leadMs = waitsForRequest ? RESPONSE_MS_MAX + given.quietUs / 1_000 : LEAD_MS;
-    const approach = script((run, bench) =>
-      approachTick(run, bench, given, hosts.replicasOf(tick.host), leadMs),
-    );
-    // The second tick must come within the second in which both are due.
-    if (requestsOf(given).length === 0)
-      return [
-        approach,
-        ...pairs.pairMoves(
-          schedule,
-          start,
-          script((run) => run.settle(QUIET_US / 2)),
-        ),
-      ];
-    // What the next tick mends does not count.
-    const again = script((run, bench) => startTick(run, bench, tick, tickSideOf(given), true));
-    return [approach, ...pairs.pairMoves(schedule, start), { type: 'settle' }, again];
-  },
+  moves: (trial) => movesOfTicks(trial.case, trial.schedule),
 
   *verdict(trial, outcome, judge) {
     if (trial.schedule.type === 'order') return yield* verdictOfOrder(trial, outcome, judge);
@@ -161,7 +86,7 @@ export const timers: TrialKind<TimerTrial> = {
     if (found === null) return { state: 'passed' };
     const given = trial.case;
     const [a, b] = [0, 1].map((side) => shown(given.parties[side] as Tick | Request)) as [Shown, Shown];
-    const tick = `a tick of the ${tickAt(given).name}`;
+    const tick = shown(tickAt(given)).text;
     const both =
       requestsOf(given).length === 0
         ? `Two replicas that run ${tick} at once`
@@ -172,7 +97,7 @@ export const timers: TrialKind<TimerTrial> = {
       rule: timers.id,
       name: given.name,
       message: `${both} ${what} that neither order of the two ${found.differs === 'responses' ? 'gives' : 'leaves'}.${unread}`,
-      nouns: given.parties.map((party) => (isTick(party) ? 'Tick' : undefined)),
+      nouns: given.parties.map((party) => (isTick(party) ? (isJob(party) ? 'Job' : 'Tick') : undefined)),
     };
     const onTwo = hostOf(given, 0) !== hostOf(given, 1);
     const words = { onTwo, users: 'none', queues: [], isDriver: cases.isDriver, own } as const;
@@ -189,153 +114,6 @@ export const timers: TrialKind<TimerTrial> = {
   isAccepted: ({ case: given }, settings) => pairs.isExcepted(given.name, requestsOf(given), settings),
 };
 
-/* The cases. */
-
-/** A package may be the product itself. But the timers of a queue's package only keep its books. */
-function usesData({ reads, writes, lookups, hasOwnLine }: Timer, { roles, operations }: Survey): boolean {
-  const written = operations.flatMap((one) => one.writes);
-  if (!hasOwnLine) return common(lookups, written).some((area) => !roles.queues.includes(area));
-  const ofRequests = [...roles.read, ...written];
-  return common([...reads, ...writes], ofRequests).length > 0 || writes.some(isExternalService);
-}
-
-/** A request that only adds to a queue has no conflict with the timer that empties it. */
-function meets({ reads, writes }: Timer, operation: Operation, { queues, incidental }: Roles): boolean {
-  const shared = [...common(operation.writes, [...reads, ...writes]), ...common(operation.lookups, writes)];
-  const ownReads = operation.statements.flatMap((one) =>
-    common(one.reads, one.writes).length > 0 ? one.reads : [],
-  );
-  return shared.some(
-    (area) =>
-      !incidental.includes(area) &&
-      !isExternalService(area) &&
-      (!queues.includes(area) || (ownReads.includes(area) && !operation.hasJobs)),
-  );
-}
-
-function tickOf(timer: Timer, all: readonly Timer[]): Tick {
-  const { key, slots, host, names, lines } = timer;
-  // A helper may set all timers.
-  const lineOf = (one: Timer): string =>
-    one.lines.find((line) => all.every((other) => other === one || !other.lines.includes(line))) ??
-    one.lines[0] ??
-    '';
-  const twins = all.filter((other) => other.lines.join() === lines.join() || lineOf(other) === lineOf(timer));
-  const nth = twins.length > 1 ? ` (${twins.indexOf(timer) + 1})` : '';
-  return { name: `timer ${lineOf(timer)}${nth}`, key, slots, host, names };
-}
-
-/** Its states are those after the writes that it may find, and the last one of the walk. */
-function withItself(tick: Tick, timer: Timer, survey: Survey): readonly Listed<TimerCase>[] {
-  const host = otherReplica(tick.host, survey);
-  if (host === tick.host) return [];
-  const positions = survey.operations
-    .flatMap(({ instances }) => instances.map(({ position }) => position))
-    .sort((a, b) => (isBefore(a, b) ? -1 : 1));
-  const writers = survey.operations.filter(({ writes }) => common(writes, timer.reads).length > 0);
-  const afterWrites = writers.flatMap(
-    ({ samples: [sample] }) =>
-      positions.find((one) => sample !== undefined && isBefore(sample.start, one)) ?? [],
-  );
-  const states = firstOfEach(
-    [...afterWrites.slice(0, 1), ...positions.slice(-1), ...afterWrites.slice(1)],
-    keyOfPosition,
-  );
-  const parties = [tick, { ...tick, host }];
-  const quietUs = Math.max(QUIET_US, ...writers.map((one) => one.quickUs));
-  const own = states.slice(0, STATES_MAX).map((position) => ({
-    name: nameOfPair(tick.name, tick.name),
-    start: { ...position, then: [] },
-    parties,
-    expected: { status: '', writes: false },
-    quietUs,
-    hasJobs: false,
-    hasSlowRepeats: true as const,
-    links: [],
-  }));
-  return own.length === 0 ? [] : [listed(timer, own, survey)];
-}
-
-function withRequests(tick: Tick, operation: Operation, survey: Survey): readonly TimerCase[] {
-  return operation.samples.slice(0, 2).map((sample) => {
-    const given = cases.caseOf(sample, [], [operation], survey);
-    const request = cases.sentTo(sample.request, otherReplica(tick.host, survey, sample.request.http?.host));
-    const login = loginOf(request, survey.operations);
-    const requests = [request, ...(login === null ? [] : [login.request])];
-    return {
-      ...given,
-      name: nameOfPair(tick.name, operation.name),
-      parties: [tick, ...requests],
-      ...(login !== null && { labels: login.labels }),
-      links: linksOf([...sample.start.then, ...requests], survey.ids, sample.start.call + 1),
-    };
-  });
-}
-
-/** @param usual the host to take if it is of another service */
-function otherReplica(host: number, { replicas = [] }: Survey, usual = host): number {
-  const own = replicas.find((hosts) => hosts.includes(host) && hosts.includes(usual));
-  return own?.find((one) => one !== host) ?? usual;
-}
-
-function listed(
-  { periodMs, names, hasOwnLine }: Timer,
-  young: readonly TimerCase[],
-  survey: Survey,
-): Listed<TimerCase> {
-  // Each trial moves the clocks by one period.
-  const ages = agesOf(survey).filter((ms) => ms + MINUTE_MS * 2 >= Math.min(periodMs, MONTH_MS));
-  const heldTimers = (survey.timers ?? []).map(({ key }) => key);
-  const own = ages.flatMap((ageMs) => young.map((given) => ({ ...given, ageMs, heldTimers })));
-  const events = 2 * cases.TRIAL_EVENTS + 6 * names.length;
-  return {
-    name: young[0]?.name ?? '',
-    cases: own,
-    firstCases: own,
-    usesMemory: false,
-    rank: RANK,
-    isUrgent: hasOwnLine,
-    depth: 'all',
-    events,
-    trialsPerCase: 2,
-  };
-}
-
-/** A recording has the dates of its day, which may be years after the clock of a run. */
-function agesOf({ operations, wallMs = 0 }: Survey): readonly number[] {
-  const values = operations.flatMap(({ instances }) =>
-    instances.flatMap(({ fields }) => [...fields.values()]),
-  );
-  const aheadMs = values
-    .flatMap((value) =>
-      /^\d{4}-\d\d-\d\d($|T[\d:.]+Z$)/.test(String(value)) ? [Date.parse(String(value)) - wallMs] : [],
-    )
-    .filter((ms) => ms > YEAR_MS - MONTH_MS && ms < DATES_AHEAD_MS_MAX);
-  if (aheadMs.length === 0) return AGES_MS;
-  return [
-    ...new Set([
-      ...AGES_MS,
-      ...[Math.min(...aheadMs), Math.max(...aheadMs)].map((ms) => Math.ceil(ms + 2 * MONTH_MS)),
-    ]),
-  ];
-}
-
-function isTick(party: Tick | Request): party is Tick {
-  return 'key' in party;
-}
-
-function tickSideOf({ parties }: TimerCase): Side {
-  return parties.findIndex(isTick);
-}
-
-function tickAt(given: TimerCase): Tick {
-  return given.parties[tickSideOf(given)] as Tick;
-}
-
-function requestsOf({ parties }: TimerCase): readonly Request[] {
-  return parties.slice(0, 2).filter((party): party is Request => !isTick(party));
-}
-
 function hostOf({ parties }: TimerCase, side: Side): number | undefined {
   const party = parties[side] as Tick | Request;
   return isTick(party) ? party.host : party.http?.host;
@@ -343,7 +121,7 @@ function hostOf({ parties }: TimerCase, side: Side): number | undefined {
 
 function shown(party: Tick | Request): Shown {
   return isTick(party)
-    ? { route: party.name, call: party.name, text: `a tick of the ${party.name}` }
+    ? { route: party.name, call: party.name, text: `a ${isJob(party) ? 'run' : 'tick'} of the ${party.name}` }
     : cases.shown(party);
 }
 
@@ -392,7 +170,7 @@ function* tryCase(
   // A tick with one step is atomic.
   let hasVerdict = trials.every((one) => cleared.includes(keyOfTrial(one)));
   for (const trial of trials.filter((one) => !cleared.includes(keyOfTrial(one)))) {
-    const found = yield* compare(trial, yield trial, judge);
+    const found = yield* compare(trial, yield trial, judge, (one) => progress.leftOut.set(one.text, one));
     if (found === 'unsure') continue;
     hasVerdict = true;
     progress.hasVerdict = true;
@@ -407,61 +185,13 @@ function* tryCase(
   return hasVerdict;
 }
 
-/** A login may have expired since the walk. */
-function* approachTick(
-  run: TrialRun,
-  { lab }: Bench,
-  given: TimerCase,
-  hosts: readonly number[],
-  leadMs: number,
-): Script {
-  const [, , login] = given.parties;
-  const { labels } = given;
-  const logsIn = login !== undefined && !isTick(login) && labels !== undefined;
-  yield* ticks.approach(lab, tickAt(given), hosts, leadMs + (logsIn ? RESPONSE_MS_MAX : 0));
-  if (!logsIn || login.http === undefined) return;
-  const { nowUs } = lab;
-  const http = { ...login.http, wantsCookies: true };
-  const call = lab.call(login.client, opOf({ ...login, http }, lab.hosts));
-  yield* lab.until(() => call.end !== null, LOGIN_US_MAX);
-  const response = (call.end?.value as Resent | undefined)?.body ?? '';
-  run.renew = (request) => withNewTokens(request, { labels }, response);
-  if (tickAt(given).slots !== null)
-    yield* lab.sleep(Math.max(0, nowUs + RESPONSE_MS_MAX * 1_000 - lab.nowUs));
-}
-
-/** @param isAgain it follows the trial, and has no response of its own */
-function* startTick(run: TrialRun, { lab, roles }: Bench, tick: Tick, side: Side, isAgain: boolean): Script {
-  const isNear = ticks.isNear(lab, tick, tick.host);
-  // Time is not skipped while the other party is held.
-  const canCome = isNear || isAgain || run.hit === null;
-  if (isAgain || (!isNear && canCome)) yield* ticks.approach(lab, tick, [tick.host], 0);
-  if (canCome) yield* ticks.awaitSlot(lab, tick);
-  const isOfOthers = ({ name, root }: Step): boolean =>
-    root.kind !== 'timer' &&
-    !tick.names.includes(name) &&
-    (roles.idle.includes(name) || roles.jobs.includes(name));
-  const owns = (step: Step): boolean =>
-    step.sender === tick.host && !step.blocks && step.root.kind !== 'call' && !isOfOthers(step);
-  const { nowUs } = lab;
-  // A tick that finds its lock taken counts as not made.
-  const responseTo = (steps: readonly Step[]): Response => ({
-    status: 'ticked',
-    result: steps.some((step) => step.takenUs >= nowUs && partsOf(step, roles).length > 0)
-      ? 'succeeded'
-      : 'refused',
-    body: isNear ? '' : LATER,
-  });
-  run.begin({ side, owns, overtakesUs: OVERTAKES_US, ...(!isAgain && { responseTo }) });
-  if (canCome) yield* ticks.runRound(lab, tick.key, tick.host, owns);
-}
-
 /* The references. */
 
 function* compare(
   trial: TimerTrial,
   outcome: Outcome,
   judge: Judge,
+  onLeftOut?: RaceFacts['onLeftOut'],
 ): Asking<TimerTrial, Race | 'unsure' | null> {
   const given = trial.case;
   const isTwice = requestsOf(given).length === 0;
@@ -478,6 +208,7 @@ function* compare(
     ...pairs.plainFacts(judge),
     roles: { ...judge.roles, read },
     requests: cases.textsOf(requestsOf(given)),
+    onLeftOut,
   };
   if (isTwice) {
     const orders = [
@@ -497,7 +228,15 @@ function* compare(
       return ofTwo(reference);
     },
   );
-  return found !== null && hasLateOrder ? 'unsure' : found;
+  if (found === null || found === 'unsure') return found;
+  return hasLateOrder || (isJob(tickAt(given)) && hasOtherWriter(found, outcome)) ? 'unsure' : found;
+}
+
+/** Scheduled jobs are due together. The request may have come between two of them, as in neither order. */
+function hasOtherWriter({ differing }: Race, { steps }: Outcome): boolean {
+  const fromUs = steps.find(({ owner }) => typeof owner === 'number')?.takenUs ?? 0;
+  const strays = steps.filter(({ owner, takenUs }) => owner === 'stray' && takenUs > fromUs);
+  return differing.some(({ area }) => areasIn(strays, 'commits').includes(area));
 }
 
 /** @param both two ticks, one after the other */

@@ -5,7 +5,7 @@ import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';
 import type { Traits } from '../survey/traits.ts';
 import type { SeenId } from '../world/gate.ts';
-import type { Ticking } from '../world/ticks.ts';
+import type { Slots, Ticking } from '../world/ticks.ts';
 import type { Fields } from './fields.ts';
 import type { Case, PlannedCall, Position, Request, Start } from '../trial.ts';
 
@@ -30,6 +30,17 @@ export interface Timer extends Ticking, Pick<OwnTimer, 'lines' | 'hasOwnLine' | 
   readonly lookups: readonly string[];
   readonly reads: readonly string[];
   readonly writes: readonly string[];
+  /** A package looks for jobs with it. */
+  readonly isPoll: boolean;
+}
+
+/** A job that a queue runs at certain times. */
+export interface ScheduledJob extends Pick<Timer, 'host' | 'names' | 'reads' | 'writes'> {
+  readonly slots: Slots;
+  /** Names the data that carries its first step, as `Sends` does. */
+  readonly send: string;
+  /** The first area of requests that it uses. */
+  readonly area: string;
 }
 
 /** A service whose program writes while it starts. */
@@ -91,6 +102,7 @@ export interface Survey {
   readonly roles: Roles;
   readonly operations: readonly Operation[];
   readonly timers?: readonly Timer[];
+  readonly scheduledJobs?: readonly ScheduledJob[];
   readonly startUps?: readonly StartUp[];
   /** The wall time at the end of the walk. */
   readonly wallMs?: number;

@@ -63,6 +63,10 @@ export function partnersOfSameOperation(
     ...(refused === undefined ? [] : [refused]),
     // Swapped roles meet the same rows as a repeat, and also show cycles and deadlocks.
     ...mirrorsOf(sample, operation, all).slice(0, 2),
+    // The jobs of two equal edits leave the same in either order.
+    ...(operation.hasJobs && /^(PUT|PATCH) /.test(operation.name)
+      ? [otherEditOf(sample, operation, all)]
+      : []),
     again,
     ...others.slice(0, 1),
     ...varied,

@@ -3,7 +3,7 @@
  * from their states. So it learns what each operation reads and writes, which jobs it causes, and whether
  * restored data is enough to repeat it.
  */
-import { isAmong, isLog } from '../../../../properties/atomic/areas.ts';
+import { common, isAmong, isLog } from '../../../../properties/atomic/areas.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
 import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
@@ -21,10 +21,12 @@ import {
 } from '../requests/operations.ts';
 import type { PlannedCall, Request } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
+import { timersOf } from '../world/programs.ts';
 import { walk } from '../world/walk.ts';
 import { hazardsIn, type UniqueKeys } from './hazards.ts';
 import { pollPeriodUs, quickUsOf, quietUsOf } from './pace.ts';
 import { ownStepsIn, Prober, type Probed, type Probes } from './prober.ts';
+import { findScheduledJobs } from './scheduled-jobs.ts';
 import { findTimers } from './timers.ts';
 import { traitsOf } from './traits.ts';
 import { uniqueFields, WalkLog, type Logged } from './walk-log.ts';
@@ -110,8 +112,8 @@ export function* survey(
   const system = { roles, uniqueKeys, periodUs, hasMail: lab.hosts.hasMail, comparesBody };
   const operations: Operation[] = [];
   for (const draft of drafts) {
-    const operation = operationOf(draft, system);
-    const isReader = operation.samples.length === 0 && isSafe(exampleOf(operation));
+    const operation = operationOf(withoutMiddleware(draft, roles), system);
+    const isReader = !skips('stale-reads') && operation.samples.length === 0 && isSafe(exampleOf(operation));
     operations.push(
       isReader ? { ...operation, remembered: yield* prober.remembered(draft.logged) } : operation,
     );
@@ -139,9 +141,16 @@ export function* survey(
   };
   // A program may not stand the jumps of its clock. The rest of the survey holds even then.
   lab.result = surveyed;
-  if (!skips('timers') && operations.some(({ samples }) => samples.length > 0))
-    yield* findTimers(lab, timers, untried);
-  return surveyed;
+  if (skips('timers') || operations.every(({ samples }) => samples.length === 0)) return surveyed;
+  const written = operations.flatMap((one) => one.writes).filter((area) => !roles.queues.includes(area));
+  const polls = idle.filter(({ reads, writes }) => common([...reads, ...writes], written).length === 0);
+  const isPoll = ({ name }: Step): boolean => polls.some((poll) => poll.name === name);
+  const closed = yield* findTimers(lab, timers, untried, isPoll);
+  // A worker waits for a job, or marks the one that it takes.
+  if (!polls.some(({ blocks, writes }) => blocks || writes.length > 0)) return surveyed;
+  timersOf(lab).close(closed.filter((key) => !timers.some((one) => one.key === key && one.isPoll)));
+  const { jobs: scheduledJobs, queues } = yield* findScheduledJobs(lab, { polls, written, read: roles.read });
+  return { ...surveyed, scheduledJobs, roles: { ...roles, queues: withAll(roles.queues, queues) } };
 }
 
 /** @param untilUs the time of the first call */
@@ -198,6 +207,15 @@ function failureOf(
   if (hasSample || logged.some(({ hasSucceeded }) => hasSucceeded)) return [];
   const status = logged.at(-1)?.walked.status ?? 0;
   return [[name, status === 0 ? 'no response' : `status ${status}`]];
+}
+
+/** Otherwise each pair of routes would meet in the table that it writes. */
+function withoutMiddleware(draft: Draft, { middleware = [] }: Roles): Draft {
+  const seen = draft.seen.map((one) => ({
+    ...one,
+    steps: one.steps.filter(({ name }) => !middleware.includes(name)),
+  }));
+  return { ...draft, seen };
 }
 
 function operationOf(draft: Draft, system: System): Operation {

@@ -7,12 +7,12 @@ import type { Timer } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { AFTER_SKIP_US, skip, timersOf } from '../world/programs.ts';
 import * as ticks from '../world/ticks.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS } from '../world/ticks.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, PERIODS_MS } from '../world/ticks.ts';
+
+type IsPoll = (step: Step) => boolean;
 
 const ENDED = 'timers may be missing, because a program failed when the survey moved its clock';
 const TIMERS_MAX = 200;
-/** A cron job with one of these periods also ticks at each longer one. */
-const PERIODS_MS = [MINUTE_MS, HOUR_MS, DAY_MS, 7 * DAY_MS, MONTH_MS];
 /** A cron job drops a tick that is so late. */
 const LATE_MS = 2_500;
 /**
@@ -27,20 +27,30 @@ const FULL_TIMES = [
 const ROUND_MS_FOR_DAYS = 10_000;
 const TICK = { quietUs: 100_000, maxUs: 3_000_000 };
 
-/** It adds to both lists at once, because a failure of a program may end the world. */
-export function* findTimers(lab: Lab, found: Timer[], untried: string[]): Script {
+/**
+ * It adds to both lists at once, because a failure of a program may end the world.
+ * @param isPoll whether a step is one by which an idle worker looks for jobs
+ * @returns the keys of the loops that it has closed
+ */
+export function* findTimers(
+  lab: Lab,
+  found: Timer[],
+  untried: string[],
+  isPoll: IsPoll,
+): Script<readonly string[]> {
   untried.push(ENDED);
   const { hosts } = lab;
   const timers = timersOf(lab);
   const waiting = timers.waiting.filter(({ host }) => hosts.isProgram(host));
-  timers.close(waiting.map(({ key }) => key));
+  const keys = waiting.map(({ key }) => key);
+  timers.close(keys);
   // Short loops come first, while they have missed few rounds.
   const loops = firstOfEach(waiting, ({ host, key }) => `${hosts.roleOf(host).service} ${key}`)
     .sort((a, b) => Number(b.hasOwnLine) - Number(a.hasOwnLine))
     .slice(0, TIMERS_MAX)
     .sort((a, b) => a.ms - b.ms);
   function* tried(loop: OwnTimer, waits: Iterable<number>): Script<boolean> {
-    const timer = yield* learn(lab, loop, waits);
+    const timer = yield* learn(lab, loop, waits, isPoll);
     if (typeof timer === 'object') found.push(timer);
     const goesOn = timers.latest(loop.host, loop.key) !== loop;
     if (timer === 'irregular' && loop.hasOwnLine && goesOn)
@@ -58,10 +68,16 @@ export function* findTimers(lab: Lab, found: Timer[], untried: string[]): Script
     yield* tried(loop, isWaking ? atFullTimes(lab, loop) : atDueTimes(lab, loop, 31));
   }
   untried.splice(untried.indexOf(ENDED), 1);
+  return keys;
 }
 
 /** @param waits each gives the time until the loop may tick */
-function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer | 'silent' | 'irregular'> {
+function* learn(
+  lab: Lab,
+  loop: OwnTimer,
+  waits: Iterable<number>,
+  isPoll: IsPoll,
+): Script<Timer | 'silent' | 'irregular'> {
   for (const ms of waits) {
     yield* skipInAll(lab, ms);
     const atMs = Math.floor((lab.wallMs + 100) / 1_000) * 1_000;
@@ -88,6 +104,7 @@ function* learn(lab: Lab, loop: OwnTimer, waits: Iterable<number>): Script<Timer
       ),
       reads: areasIn(steps, 'reads'),
       writes: areasIn(steps, 'writes'),
+      isPoll: !hasOwnLine && steps.slice(0, 1).some(isPoll),
     };
   }
   return 'silent';

@@ -11,8 +11,8 @@ const BYTES_MAX = 200;
 const WORDS_MAX = 8;
 
 export class Sends {
-  /** The connection that is delayed, once its data has come. */
-  delayed: string | null = null;
+  /** Set once the data has come. */
+  delayed: Pick<Traffic, 'connection' | 'host'> | null = null;
   readonly #delay: (connection: string, on: boolean) => void;
   readonly #byConnection = new Map<string, { readonly atUs: number; readonly sent: StepName }[]>();
   readonly #counts = new Map<string, number>();
@@ -35,7 +35,7 @@ export class Sends {
 
   release(): void {
     this.#wanted = null;
-    if (this.delayed !== null) this.#delay(this.delayed, false);
+    if (this.delayed !== null) this.#delay(this.delayed.connection, false);
   }
 
   /** The data that has carried a step. */
@@ -44,7 +44,7 @@ export class Sends {
     return { sent: found?.sent, sentUs: found?.atUs };
   }
 
-  hear({ connection, data }: Traffic, atUs: number): void {
+  hear({ connection, host, data }: Traffic, atUs: number): void {
     // A driver may write one request in several pieces.
     if (this.#byConnection.get(connection)?.at(-1)?.atUs === atUs) return;
     const words =
@@ -59,7 +59,7 @@ export class Sends {
     const sent = { name, nth: this.#counts.get(name) ?? 1 };
     addAt(this.#byConnection, connection, { atUs, sent });
     if (sent.name !== this.#wanted?.name || sent.nth !== this.#wanted.nth) return;
-    this.delayed = connection;
+    this.delayed = { connection, host };
     this.#delay(connection, true);
   }
 }

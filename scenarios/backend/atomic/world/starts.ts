@@ -42,8 +42,9 @@ export function* prepare(
   isRepeat: boolean,
 ): Script<SavedData> {
   const { start, quietUs } = given;
-  // Jobs of the walk may still wait in their queue.
-  if (background.jobs.length > 0) yield* new TrialRun(lab, background).settle(quietUs);
+  // Jobs of the walk may still wait in their queue. But after a skip, a scheduled job would use up its work.
+  const hasSkipped = (lab.timers?.skippedMs ?? 0) > 0;
+  if (background.jobs.length > 0 && !hasSkipped) yield* new TrialRun(lab, background).settle(quietUs);
   yield* sendAll(lab, background, start.then, quietUs);
   yield* waitOrThrow(lab, () => lab.data.obstacle());
   lab.data.moveSequences(given, isRepeat);

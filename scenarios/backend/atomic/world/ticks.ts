@@ -23,6 +23,8 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;
 export const DAY_MS = 24 * HOUR_MS;
 export const MONTH_MS = 31 * DAY_MS;
+/** A cron job with one of these periods also ticks at each longer one. */
+export const PERIODS_MS = [MINUTE_MS, HOUR_MS, DAY_MS, 7 * DAY_MS, MONTH_MS];
 /** Packages for cron jobs drop a tick that is a second late. */
 const LATE_MS_MAX = 800;
 /** The clocks of two hosts differ by a few milliseconds. */
@@ -33,6 +35,8 @@ const SLEEP_MS_MAX = 30_000;
 const MISSED_MAX = 5_000;
 const ARMING_US = 10_000;
 const FIRST_STEP_US = 500_000;
+/** A scheduled job may pass through two queues, each with a poll. */
+export const JOB_START_US = 12_000_000;
 
 export function nextSlotMs({ atMs, everyMs }: Slots, fromMs: number): number {
   if (everyMs !== MONTH_MS) return atMs + Math.ceil((fromMs - atMs) / everyMs) * everyMs;
@@ -75,6 +79,11 @@ export function* approach(
     yield* lab.sleep(ARMING_US);
     timersOf(lab).closeAgain();
   }
+}
+
+/** Moves the clocks to a time at which a scheduled job is due, by at least one period and by `ms`. */
+export function* skipToRun(lab: Lab, slots: Slots, ms: number): Script {
+  yield* skip(lab, nextSlotMs(slots, lab.wallMs + Math.max(ms, slots.everyMs)) + AFTER_SLOT_MS - lab.wallMs);
 }
 
 /** Whether a tick can come without a skip of time. */

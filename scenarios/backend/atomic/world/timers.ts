@@ -8,7 +8,7 @@ export class Timers implements TimerWatch {
   skippedMs = 0;
   /** By host and key: the latest timer of each loop, and `skippedMs` when its loop last ran. */
   readonly #latest = new Map<string, { readonly timer: OwnTimer; readonly skippedMs: number }>();
-  readonly #closed = new Set<string>();
+  #closed = new Set<string>();
   /** The one loop on one host that runs although its key is closed. */
   #open = '';
   /** Those that are due. An interval is here once, however many rounds it has missed. */
@@ -19,7 +19,7 @@ export class Timers implements TimerWatch {
   }
 
   holds(timer: OwnTimer, resume: () => void): boolean {
-    const isHeld = this.#closed.has(timer.key) && nameOf(timer.host, timer.key) !== this.#open;
+    const isHeld = this.#isClosed(timer);
     if (isHeld) this.#held.set(timer, resume);
     return isHeld;
   }
@@ -44,21 +44,31 @@ export class Timers implements TimerWatch {
     return timer === undefined || this.#held.has(timer) ? 0 : Math.max(0, timer.leftMs() ?? 0);
   }
 
+  /** From now on, only the loops with these keys are held. */
   close(keys: readonly string[]): void {
-    for (const key of keys) this.#closed.add(key);
+    this.#closed = new Set(keys);
+    this.#resume();
   }
 
   /** Lets one loop run on one host, until `closeAgain`. */
   open(host: number, key: string): void {
     this.#open = nameOf(host, key);
-    for (const [timer, resume] of this.#held) {
-      if (nameOf(timer.host, timer.key) !== this.#open) continue;
-      this.#held.delete(timer);
-      resume();
-    }
+    this.#resume();
   }
 
   closeAgain(): void {
     this.#open = '';
+  }
+
+  #isClosed({ host, key }: OwnTimer): boolean {
+    return this.#closed.has(key) && nameOf(host, key) !== this.#open;
+  }
+
+  #resume(): void {
+    for (const [timer, resume] of this.#held) {
+      if (this.#isClosed(timer)) continue;
+      this.#held.delete(timer);
+      resume();
+    }
   }
 }

@@ -182,7 +182,7 @@ export class TrialRun {
     const found = (): Step | undefined =>
       lab.steps.answered
         .slice(this.#from)
-        .find(({ connection, takenUs }) => connection === delayed && takenUs >= nowUs);
+        .find(({ connection, takenUs }) => connection === delayed.connection && takenUs >= nowUs);
     yield* lab.until(() => found() !== undefined, RESPONSE_US_MAX);
     this.hit = found() ?? null;
   }

@@ -11,6 +11,8 @@ const sender =
 
 export const add = sender('POST', 'add');
 export const change = sender('POST', 'change');
+export const open = sender('POST', 'open');
+export const reward = sender('POST', 'reward');
 export const look = sender('GET', 'look');
 
 export async function addAndChange(given) {

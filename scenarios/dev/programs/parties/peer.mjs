@@ -5,4 +5,5 @@ export default {
   },
   'POST /prices': ({ body }) => ({ cents: body.name.length * 100 }),
   'POST /reports': () => ({}),
+  'PUT /copies/:id': () => ({}),
 };

@@ -1,0 +1,119 @@
+/**
+ * Finds the jobs that a queue runs at certain times. No timer of the program stands for them: their schedule is
+ * data of the queue. So the survey moves the clocks, and looks at what the workers do then.
+ */
+import { common } from '../../../../properties/atomic/areas.ts';
+import { areasIn, certainAreas, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import type { ScheduledJob } from '../requests/operations.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import {
+  DAY_MS,
+  HOUR_MS,
+  JOB_START_US,
+  MINUTE_MS,
+  MONTH_MS,
+  PERIODS_MS,
+  skipToRun,
+  type Slots,
+} from '../world/ticks.ts';
+
+export interface Schedules {
+  readonly jobs: readonly ScheduledJob[];
+  /** The bookkeeping of their queues. */
+  readonly queues: readonly string[];
+}
+
+export interface QueueFacts {
+  /** The steps by which idle workers look for jobs. */
+  readonly polls: readonly Step[];
+  /** The areas that requests write, without their queues, and those that they read. */
+  readonly written: readonly string[];
+  readonly read: readonly string[];
+}
+
+const CRON = /^(\d+|\*(?:\/\d+)?) (\d+|\*(?:\/\d+)?) (\d+|\*) \* (\d|\*)$/;
+/** 1 January 1970 was a Thursday. */
+const FIRST_WEEKDAY = 4;
+
+/** The polls of the packages must be free to run, and all other timers must be held. */
+export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFacts): Script<Schedules> {
+  const polled = polls.flatMap(certainAreas);
+  const prefixOf = (area: string): string => area.replace(/:.*/s, '');
+  const isQueue = (area: string): boolean =>
+    !written.includes(area) && polled.some((one) => prefixOf(one) === prefixOf(area));
+  const stored = lab.steps.answered.flatMap(({ values }) =>
+    values.flatMap((text) => slotsOfCron(text) ?? []),
+  );
+  const named = firstOfEach(stored, (slots) => JSON.stringify(slots));
+  const usual = PERIODS_MS.map((everyMs) => ({ atMs: 0, everyMs }));
+  let queues: readonly string[] = [];
+  function* jobsAt(slots: Slots): Script<readonly ScheduledJob[]> {
+    const from = lab.steps.answered.length;
+    yield* skipToRun(lab, slots, 0);
+    yield* lab.sleep(JOB_START_US);
+    const steps = lab.steps.answered.slice(from).filter(({ to }) => to !== 'service');
+    queues = withAll(queues, steps.flatMap(certainAreas).filter(isQueue));
+    return runsIn(steps, isQueue).flatMap((run) => {
+      const [first] = run;
+      const [area] = [
+        ...common(written, areasIn(run, 'reads')),
+        ...common(areasIn(run, 'writes'), [...written, ...read]),
+      ];
+      const send = first && lab.sends.of(first).sent?.name;
+      if (first === undefined || area === undefined || send === undefined) return [];
+      const names = withAll(
+        [],
+        run.map(({ name }) => name),
+      );
+      return [
+        {
+          slots,
+          send,
+          area,
+          host: first.sender,
+          names,
+          reads: areasIn(run, 'reads'),
+          writes: areasIn(run, 'writes'),
+        },
+      ];
+    });
+  }
+  const unknown = new Set<string>();
+  for (const slots of [...usual.slice(-1), ...named])
+    for (const { send } of yield* jobsAt(slots)) unknown.add(send);
+  const jobs: ScheduledJob[] = [];
+  for (const slots of [...named, ...usual].sort((a, b) => a.everyMs - b.everyMs)) {
+    if (unknown.size === 0) break;
+    // A job with a longer period may be due once by chance.
+    const once = yield* jobsAt(slots);
+    const twice = once.some(({ send }) => unknown.has(send)) ? yield* jobsAt(slots) : [];
+    for (const job of once)
+      if (twice.some(({ send }) => send === job.send) && unknown.delete(job.send)) jobs.push(job);
+  }
+  return { jobs, queues: jobs.length === 0 ? [] : queues };
+}
+
+/** The steps of each job: those of one host between two changes of its queue. */
+function runsIn(steps: readonly Step[], isQueue: (area: string) => boolean): readonly (readonly Step[])[] {
+  return [...groupBy(steps, ({ sender }) => sender).values()].flatMap((own) => {
+    const runs: Step[][] = [];
+    for (const step of own)
+      if (step.commits.some(isQueue)) runs.push([]);
+      else if (!step.blocks && step.facts.isControl !== true && !certainAreas(step).some(isQueue))
+        runs.at(-1)?.push(step);
+    return runs;
+  });
+}
+
+/** Some queues run a job only within a minute of its time. They store that time as a cron expression. */
+export function slotsOfCron(text: string): Slots | null {
+  const fields = CRON.exec(text)?.slice(1);
+  if (fields === undefined) return null;
+  const [minute, hour, day, weekday] = fields.map((field) => (/^\d/.test(field) ? Number(field) : undefined));
+  const atMs = (minute ?? 0) * MINUTE_MS + (hour ?? 0) * HOUR_MS;
+  if (day !== undefined) return { atMs: atMs + (day - 1) * DAY_MS, everyMs: MONTH_MS };
+  if (weekday !== undefined)
+    return { atMs: atMs + (weekday + 7 - FIRST_WEEKDAY) * DAY_MS, everyMs: 7 * DAY_MS };
+  return { atMs, everyMs: fields[1] === '*' ? HOUR_MS : DAY_MS };
+}

@@ -1,0 +1,168 @@
+/** The moves of a trial in which a timer ticks, or a scheduled job runs. */
+import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { common } from '../../../../properties/atomic/areas.ts';
+import type { Response, Side } from '../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { certainAreas, type Step } from '../../../../properties/atomic/steps.ts';
+import type { Resent } from '../../services/resend.ts';
+import { isJob, isTick, requestsOf, tickAt, tickSideOf } from '../list/timer-cases.ts';
+import type { JobTick, Tick, TimerCase, TimerTick } from '../list/timer-cases.ts';
+import { sentTo } from '../requests/cases.ts';
+import { withNewTokens } from '../requests/users.ts';
+import { QUIET_US } from '../survey/pace.ts';
+import type { Request } from '../trial.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { Bench, Move } from '../world/moves.ts';
+import { timersOf } from '../world/programs.ts';
+import * as ticks from '../world/ticks.ts';
+import { opOf, type TrialRun } from '../world/trial-run.ts';
+import { pairMoves, type PairSchedule } from './pairs.ts';
+
+/** A hold must stay below usual leases. */
+const OVERTAKES_US = 900_000;
+/** A held request waits so long for the time of a cron job. */
+const LEAD_MS = 300;
+const RESPONSE_MS_MAX = 2_000;
+const LOGIN_US_MAX = 10_000_000;
+/** Other scheduled jobs are due, too. They get time for a poll and for their work. */
+const OTHER_JOBS = { quietUs: 2_500_000, maxUs: 10_000_000 };
+/** The body of a tick that has missed the due time of the other party. */
+export const LATER = 'later';
+
+const script = (own: (run: TrialRun, bench: Bench) => Script): Move => ({ type: 'script', script: own });
+
+export function movesOfTicks(given: TimerCase, schedule: PairSchedule): readonly Move[] {
+  const tick = tickAt(given);
+  const startTick = (party: Tick, side: Side, isAgain: boolean): Move =>
+    script((run, bench) =>
+      isJob(party)
+        ? startJob(run, bench, party, side, isAgain)
+        : startTimer(run, bench, party, side, isAgain),
+    );
+  const start = (side: Side): Move => {
+    const party = given.parties[side] as Tick | Request;
+    return isTick(party) ? startTick(party, side, false) : { type: 'send', side, request: party };
+  };
+  const waitsForRequest = schedule.type === 'order' && schedule.order.sides[0] !== tickSideOf(given);
+  const leadMs = waitsForRequest ? RESPONSE_MS_MAX + given.quietUs / 1_000 : LEAD_MS;
+  const approach = script((run, { lab }) =>
+    isJob(tick) ? approachJob(run, lab, given, tick) : approachTimer(run, lab, given, tick, leadMs),
+  );
+  // The second tick must come within the second in which both are due.
+  const briefly = script((run) => run.settle(QUIET_US / 2));
+  if (requestsOf(given).length === 0) return [approach, ...pairMoves(schedule, start, briefly)];
+  // What the next tick mends does not count.
+  return [
+    approach,
+    ...pairMoves(schedule, start),
+    { type: 'settle' },
+    startTick(tick, tickSideOf(given), true),
+  ];
+}
+
+function* approachTimer(run: TrialRun, lab: Lab, given: TimerCase, tick: TimerTick, leadMs: number): Script {
+  const loginMs = given.labels === undefined ? 0 : RESPONSE_MS_MAX;
+  yield* ticks.approach(lab, tick, lab.hosts.replicasOf(tick.host), leadMs + loginMs);
+  const endUs = lab.nowUs + loginMs * 1_000;
+  yield* logIn(run, lab, given);
+  if (tick.slots !== null && loginMs > 0) yield* lab.sleep(Math.max(0, endUs - lab.nowUs));
+}
+
+/** A worker takes the job whenever it likes. So the job's first step waits on its way. */
+function* approachJob(run: TrialRun, lab: Lab, given: TimerCase, { slots, send }: JobTick): Script {
+  const { sends, hosts } = lab;
+  sends.aim({ name: send, nth: 1 });
+  yield* ticks.skipToRun(lab, slots, (given.ageMs ?? 0) - timersOf(lab).skippedMs);
+  yield* lab.until(() => sends.delayed !== null, ticks.JOB_START_US);
+  const worker = sends.delayed?.host;
+  if (worker === undefined) return sends.release();
+  yield* lab.settle({ ...OTHER_JOBS, isWork: ({ commits }) => commits.length > 0 });
+  // The requests of that replica may need the connection that is delayed.
+  const other = hosts.replicasOf(worker).find((host) => host !== worker) ?? worker;
+  run.renew = (request) => (request.http?.host === worker ? sentTo(request, other) : request);
+  yield* logIn(run, lab, given);
+}
+
+/** A login may have expired since the walk. */
+function* logIn(run: TrialRun, lab: Lab, { parties: [, , party], labels }: TimerCase): Script {
+  const { renew } = run;
+  const login = party === undefined || isTick(party) ? undefined : renew(party);
+  if (login?.http === undefined || labels === undefined) return;
+  const http = { ...login.http, wantsCookies: true };
+  const call = lab.call(login.client, opOf({ ...login, http }, lab.hosts));
+  yield* lab.until(() => call.end !== null, LOGIN_US_MAX);
+  const response = (call.end?.value as Resent | undefined)?.body ?? '';
+  run.renew = (request) => withNewTokens(renew(request), { labels }, response);
+}
+
+/** @param isAgain it follows the trial, and has no response of its own */
+function* startTimer(
+  run: TrialRun,
+  { lab, roles }: Bench,
+  tick: TimerTick,
+  side: Side,
+  isAgain: boolean,
+): Script {
+  const isNear = ticks.isNear(lab, tick, tick.host);
+  // Time is not skipped while the other party is held.
+  const canCome = isNear || isAgain || run.hit === null;
+  if (isAgain || (!isNear && canCome)) yield* ticks.approach(lab, tick, [tick.host], 0);
+  if (canCome) yield* ticks.awaitSlot(lab, tick);
+  const owns = (step: Step): boolean =>
+    step.sender === tick.host &&
+    !step.blocks &&
+    step.root.kind !== 'call' &&
+    (step.root.kind === 'timer' || !isOfOthers(step, tick, roles));
+  const responseTo = responderOf(lab, roles, isNear ? '' : LATER);
+  run.begin({ side, owns, overtakesUs: OVERTAKES_US, ...(!isAgain && { responseTo }) });
+  if (canCome) yield* ticks.runRound(lab, tick.key, tick.host, owns);
+}
+
+function* startJob(run: TrialRun, { lab, roles }: Bench, job: JobTick, side: Side, isAgain: boolean): Script {
+  const { steps, sends } = lab;
+  if (sends.delayed === null) return;
+  const from = steps.answered.length;
+  const since = (): readonly Step[] => [...steps.answered.slice(from), ...steps.open.values()];
+  const first = (): Step | undefined => since().find(({ name }) => name === job.names[0]);
+  // Its worker may go on with another scheduled job.
+  const isBeforeNextJob = ({ sender, takenUs }: Step): boolean =>
+    !since().some(
+      (one) =>
+        job.others.includes(one.name) &&
+        one.sender === sender &&
+        one.takenUs <= takenUs &&
+        one.takenUs > (first()?.takenUs ?? 0),
+    );
+  const owns = (step: Step): boolean =>
+    step.sender === first()?.sender &&
+    step.takenUs >= (first()?.takenUs ?? 0) &&
+    !step.blocks &&
+    common(certainAreas(step), roles.queues).length === 0 &&
+    !isOfOthers(step, job, roles) &&
+    isBeforeNextJob(step);
+  const isNextRun = run.hasBegun(side);
+  run.begin({
+    side,
+    owns,
+    overtakesUs: OVERTAKES_US,
+    ...(!isAgain && { responseTo: responderOf(lab, roles, '') }),
+  });
+  if (isNextRun) yield* ticks.skipToRun(lab, job.slots, 0);
+  else sends.release();
+  yield* lab.until(() => first() !== undefined, ticks.JOB_START_US);
+}
+
+function isOfOthers({ name }: Step, { names }: Tick, { idle, jobs }: Roles): boolean {
+  return !names.includes(name) && (idle.includes(name) || jobs.includes(name));
+}
+
+/** A tick that finds its lock taken counts as not made. */
+function responderOf({ nowUs }: Lab, roles: Roles, body: string): (steps: readonly Step[]) => Response {
+  return (steps) => ({
+    status: 'ticked',
+    result: steps.some((step) => step.takenUs >= nowUs && partsOf(step, roles).length > 0)
+      ? 'succeeded'
+      : 'refused',
+    body,
+  });
+}
