@@ -52,7 +52,7 @@ const FOREIGN_VALUES_MAX = 200;
 const TURN_US = 300_000;
 const LETTERS = ['A', 'B'];
 
-const nameOf = (route: string): string => `${nameOfPair(route, route)} by another user`;
+const nameOf = (route: string): string => nameOfPair(route, 'another user');
 
 export const otherUsers: TrialKind<UsersTrial> = {
   id: 'other-users',
