@@ -129,8 +129,8 @@ function stepsLacking(broken: Outcome, whole: Outcome): readonly Step[] {
 
 /**
  * Any write after the fault may be a refund, a mark for later, or a sweep. The usual work of a job and
- * routine writes count only in the areas of the request. So does a write of a start-up, unless the program has
- * found the request's data.
+ * routine writes count only in the areas of the request. So does a write of a start-up, unless the program
+ * has found the request's data.
  */
 function isHandled(
   broken: Outcome,

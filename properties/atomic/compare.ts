@@ -8,7 +8,7 @@ import type { Run, Runs } from './noise.ts';
 import type { Outcome, Side } from './outcome.ts';
 import { causedSteps, hasSucceeded } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { areasIn, withAll } from './steps.ts';
+import { areasIn, withAll, type Step } from './steps.ts';
 import { isTime } from './tokens.ts';
 import type { View } from './view.ts';
 
@@ -33,9 +33,10 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
   const { runs, roles, together, ignoresPayloads = false } = comparison;
   const counts = countsIn(comparison, reference, notMade);
   const { identities, issued } = countersOf(together, reference);
+  const middleware = middlewareOf(together, notMade, roles);
   const [own, other] = [together, reference].map((run): Shown => ({
     view: runs.viewOf(run, issued),
-    items: (ignoresPayloads ? withoutPayloads(run.items) : run.items).filter(
+    items: withoutFieldsOf(middleware, ignoresPayloads ? withoutPayloads(run.items) : run.items).filter(
       (item) => counts(item) && !identities.includes(identityOf(item)) && !roles.caches.includes(item.area),
     ),
   })) as [Shown, Shown];
@@ -53,6 +54,32 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
 interface Shown {
   readonly view: View;
   readonly items: readonly Item[];
+}
+
+/** The writes that middleware has made for requests that count as not made. */
+function middlewareOf(
+  { outcome }: Run,
+  notMade: readonly Side[],
+  { middleware = [] }: Roles,
+): readonly Step[] {
+  return outcome.steps.filter(
+    ({ owner, name }) => notMade.some((side) => side === owner) && middleware.includes(name),
+  );
+}
+
+/** Leaves out the columns that these statements name, and the times and versions that change with them. */
+function withoutFieldsOf(steps: readonly Step[], items: readonly Item[]): readonly Item[] {
+  return items.flatMap((item) => {
+    const words = steps.flatMap(({ name, commits }) =>
+      commits.includes(item.area) ? name.split(/\W+/) : [],
+    );
+    if (words.length === 0 || item.action !== 'changed') return [item];
+    const fields = item.fields.filter(
+      ({ path, after }) =>
+        !words.includes(path.replace(/\..*/, '')) && !VERSION.test(path) && !isTime(String(after)),
+    );
+    return fields.length === 0 ? [] : [{ ...item, fields }];
+  });
 }
 
 /** Without what it says, a second PUT or DELETE of one path adds nothing. */
@@ -116,17 +143,10 @@ export function exemptionsOf(
   ];
   if (notMade.length === 0) return always;
   const undone = notMade.flatMap((side) => undoneAreas(together.outcome, side));
-  const ofMiddleware = together.outcome.steps.filter(
-    ({ owner, name }) => notMade.some((side) => side === owner) && roles.middleware?.includes(name) === true,
-  );
-  const isOfRoute = ({ path }: Field): boolean => !ofMiddleware.some(({ name }) => name.includes(path));
+  const inserts = middlewareOf(together, notMade, roles).filter(({ facts }) => !/^update/i.test(facts.name));
   return [
     ...always,
-    inAreas(
-      'middleware writes it for a refused request, too',
-      areasIn(ofMiddleware, 'commits'),
-      (item) => !hasOtherAmount({ ...item, fields: item.fields.filter(isOfRoute) }, reference),
-    ),
+    inAreas('middleware adds to it for a refused request, too', areasIn(inserts, 'commits'), isNew),
     inAreas('requests write it whatever becomes of them', roles.incidental),
     inAreas(
       'a refused request has undone or marked its write',

@@ -31,7 +31,9 @@ export class Runs {
   /** The tokens of the requests, and of the data before the trial. */
   readonly #old = new Set<string>();
   readonly #randomFields = new Set<string>();
-  /** Whether the name of a field may tell that it is a duration. A caller that makes repeats asks them first. */
+  /**
+   * Whether the name of a field may tell that it is a duration. A caller that makes repeats asks them first.
+   */
   trustsNames = true;
 
   /** @param requests the texts of the requests */

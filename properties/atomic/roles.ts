@@ -24,8 +24,8 @@ export interface Roles extends Background {
   /** Even a request that only reads, or is refused, writes these: the counters of a rate limiter, for one. */
   readonly incidental: readonly string[];
   /**
-   * The names of such writes to tables whose rows other statements update too, as `last_seen` in `users`. Only
-   * these writes are left out, and not their tables.
+   * The names of such writes to tables whose rows other statements update too, as `last_seen` in `users`.
+   * Only these writes are left out, and not their tables.
    */
   readonly middleware?: readonly string[];
 }
@@ -94,10 +94,7 @@ export function learnRoles(
   const caches = cachesIn(requests);
   const unread = [...queues, ...logsIn(requests)];
   const always = incidentalIn(requests);
-  const updated = areasIn(
-    own.filter((step) => isUpdate(step) && !always.some(({ name }) => name === step.name)),
-    'writes',
-  );
+  const updated = updatedByRoutes(own, always);
   const middleware = always.flatMap(({ name, commits }) =>
     common(commits, updated).length > 0 ? [name] : [],
   );
@@ -143,9 +140,21 @@ function incidentalIn(requests: readonly Seen[]): readonly Step[] {
   });
 }
 
-/** A login adds a session and a logout deletes it. That alone makes no data of it. */
-function isUpdate({ facts, keys, reads, writes }: Step): boolean {
-  return keys.length === 0 && /^(update|findAndModify)/i.test(facts.name) && common(writes, reads).length > 0;
+/**
+ * A login adds a session and a logout deletes it, so only an update shows that a table has data of routes.
+ * All commits to one table look alike. So a table that middleware writes in a transaction does not count.
+ */
+function updatedByRoutes(steps: readonly Step[], ofMiddleware: readonly Step[]): readonly string[] {
+  const isUpdate = ({ facts, keys, reads, writes }: Step): boolean =>
+    keys.length === 0 && /^(update|findAndModify)/i.test(facts.name) && common(writes, reads).length > 0;
+  const updates = steps.filter(
+    (step) => isUpdate(step) && !ofMiddleware.some(({ name }) => name === step.name),
+  );
+  const inTransactions = areasIn(
+    ofMiddleware.filter(({ writes }) => writes.length === 0),
+    'commits',
+  );
+  return areasIn(updates, 'writes').filter((area) => !inTransactions.includes(area));
 }
 
 /**

@@ -1,39 +1,24 @@
 /** Two users ask one replica at once. Neither may get the data or the rights of the other. */
-import { common } from '../../../../properties/atomic/areas.ts';
-import {
-  describeTwoSteps,
-  nameOfPair,
-  responseText,
-  type Described,
-} from '../../../../properties/atomic/findings.ts';
+import { describeTwoSteps, responseText, type Described } from '../../../../properties/atomic/findings.ts';
 import {
   foreignWriteIn,
   isDenied,
   leakIn,
-  valuesOfBody,
   type Leak,
   type UserFacts,
 } from '../../../../properties/atomic/other-users.ts';
-import { nameIn, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import { nameIn, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
+import { nameOf, sentBy, subjectsOfUsers, type UsersCase } from '../list/user-cases.ts';
 import * as cases from '../requests/cases.ts';
-import { fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
-import { exampleOf, type Instance, type Operation, type Survey } from '../requests/operations.ts';
-import { PARTNER_NUMBER, removes, renewed } from '../requests/partners.ts';
-import { accountOf, bodyOf, isLoginOf, userOf } from '../requests/users.ts';
+import { textOf } from '../requests/fields.ts';
+import { exampleOf } from '../requests/operations.ts';
 import * as pairs from '../trials/pairs.ts';
-import { isBefore, keyOfTrial, type Case, type Request, type Subject } from '../trial.ts';
+import { keyOfTrial, type Request, type Subject } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { TrialRun } from '../world/trial-run.ts';
-import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
-
-/**
- * `known` has only the values that the other user has, too. With `foreign`, the further parties are requests of
- * other routes. They all count as B, so that one trial tells whether any of them matters.
- */
-type UsersCase = Case<Request> & Pick<UserFacts, 'known' | 'foreign'>;
+import type { Asking, Judge, Progress, TrialKind } from './kind.ts';
 
 type UsersTrial = pairs.PairTrial<UsersCase>;
 
@@ -43,16 +28,12 @@ interface Found extends Leak {
   readonly rows: readonly Row[];
 }
 
-/** After the likely pairs of requests. */
-const RANK = 4.2;
 const HOLDS_MAX = 5;
-const OTHER_ROUTES_MAX = 8;
-const FOREIGN_VALUES_MAX = 200;
+/** A route may show one of few public things at random. */
+const REPEATS_OF_FOREIGN = 3;
 /** A request of B may wait for a lock of A. */
 const TURN_US = 300_000;
 const LETTERS = ['A', 'B'];
-
-const nameOf = (route: string): string => nameOfPair(route, 'another user');
 
 export const otherUsers: TrialKind<UsersTrial> = {
   id: 'other-users',
@@ -60,13 +41,16 @@ export const otherUsers: TrialKind<UsersTrial> = {
 
   list: (survey, settings) =>
     survey.operations.flatMap((one) =>
-      pairs.isExcepted(nameOf(one.name), [exampleOf(one)], settings) ? [] : listed(one, survey),
+      pairs.isExcepted(nameOf(one.name), [exampleOf(one)], settings) ? [] : subjectsOfUsers(one, survey),
     ),
 
   *search(subject, judge, progress) {
     for (const given of subject.cases) {
       const trial = yield* searchCase(given, subject, judge, progress);
-      if (trial !== null) return void progress.suspects.push({ trial, isHarmful: true });
+      if (trial !== null) {
+        progress.suspects.push({ trial, isHarmful: true });
+        return;
+      }
       progress.left.delete(given);
     }
   },
@@ -95,128 +79,6 @@ export const otherUsers: TrialKind<UsersTrial> = {
     pairs.isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
 };
 
-/* The cases. */
-
-/** Each user asks for their own thing. Or a stranger asks for the thing of its owner. */
-function listed(operation: Operation, survey: Survey): readonly Listed<UsersCase>[] {
-  const all = survey.operations
-    .flatMap(({ instances }) => instances)
-    .filter((one) => one.hasSucceeded && userOf(one) !== undefined);
-  const own = operation.instances.filter((one) => all.includes(one));
-  const otherBefore = (instance: Instance, some: readonly Instance[]): Instance | undefined =>
-    some
-      .filter((one) => accountOf(one) !== accountOf(instance) && isBefore(one.position, instance.position))
-      .sort((a, b) => (isBefore(a.position, b.position) ? -1 : 1))
-      .at(-1);
-  const isUnlike = (one: Instance): boolean => bodyOf(otherBefore(one, own) ?? one) !== bodyOf(one);
-  const owner = own.find(isUnlike) ?? own.find((one) => otherBefore(one, all) !== undefined);
-  const stranger = owner && (otherBefore(owner, own) ?? otherBefore(owner, all));
-  if (owner === undefined || stranger === undefined) return [];
-  const again = (request: Request): Request => renewed(request, operation, PARTNER_NUMBER);
-  const asStranger = withFields(again(owner.request), new Map([[USER, userOf(stranger) ?? '']]));
-  const knownBy = (user: Instance, other: Instance): readonly string[] => {
-    const got = givenTo(user, survey);
-    return [...new Set(valuesOf(other))].filter((value) => got.has(value));
-  };
-  const known = [knownBy(stranger, owner), knownBy(owner, stranger)];
-  const isOwnThing = own.includes(stranger) && textOf(stranger.request) !== textOf(owner.request);
-  const both = [...(isOwnThing ? [again(stranger.request)] : []), asStranger].map((request): UsersCase => {
-    const sample = {
-      start: { ...owner.position, then: [] },
-      request,
-      expected: { status: '', writes: false },
-    };
-    return { ...cases.caseOf(sample, [owner.request], [operation], survey), known };
-  });
-  const events = 2 * operation.events + cases.TRIAL_EVENTS;
-  return [
-    {
-      name: nameOf(operation.name),
-      cases: [...both, ...withOtherRoutes(operation, all, survey)],
-      firstCases: both.slice(0, 1),
-      usesMemory: false,
-      rank: RANK,
-      isUrgent: true,
-      depth: 'case',
-      events,
-      trialsPerCase: 4,
-    },
-  ];
-}
-
-/** Its last request meets the latest one of each other route, by other users. @param all that have a user */
-function withOtherRoutes(
-  operation: Operation,
-  all: readonly Instance[],
-  survey: Survey,
-): readonly UsersCase[] {
-  const owner = operation.instances.findLast((one) => all.includes(one));
-  const host = owner?.request.http?.host;
-  if (owner === undefined || host === undefined) return [];
-  const replicas = survey.replicas?.find((hosts) => hosts.includes(host)) ?? [];
-  const isOfStranger = (one: Instance): boolean =>
-    all.includes(one) &&
-    accountOf(one) !== accountOf(owner) &&
-    isBefore(one.position, owner.position) &&
-    replicas.includes(one.request.http?.host ?? -1);
-  // A removal may log its user out.
-  const rivals = survey.operations
-    .filter((other) => other !== operation && !removes(other))
-    .flatMap((other) =>
-      other.instances
-        .filter(isOfStranger)
-        .slice(-1)
-        .map(({ request }) => ({
-          other,
-          request: cases.sentTo(renewed(request, other, PARTNER_NUMBER), host),
-        })),
-    )
-    .sort(
-      (a, b) => common(b.other.reads, operation.reads).length - common(a.other.reads, operation.reads).length,
-    )
-    .slice(0, OTHER_ROUTES_MAX);
-  if (rivals.length === 0) return [];
-  const got = givenTo(owner, survey);
-  const theirs = [...operation.instances.filter(isOfStranger), ...all.filter(isOfStranger)].flatMap(valuesOf);
-  const foreign = [...new Set(theirs)].filter((value) => !got.has(value)).slice(0, FOREIGN_VALUES_MAX);
-  const sample = {
-    start: { ...owner.position, then: [] },
-    request: owner.request,
-    expected: { status: '', writes: false },
-  };
-  const requests = rivals.map(({ request }) => request);
-  const known = [requests.flatMap(sentBy).filter((value) => got.has(value)), sentBy(owner.request)];
-  return [
-    {
-      ...cases.caseOf(sample, requests, [operation, ...rivals.map(({ other }) => other)], survey),
-      known,
-      foreign,
-    },
-  ];
-}
-
-const values = new WeakMap<Instance, readonly string[]>();
-
-function valuesOf(one: Instance): readonly string[] {
-  return madeAt(values, one, () => [...valuesOfBody(bodyOf(one)), ...sentBy(one.request)]);
-}
-
-/** All that the walk has given to the user of a request, or has got from that user. */
-function givenTo(user: Instance, { operations }: Survey): ReadonlySet<string> {
-  return new Set(
-    operations
-      .flatMap(({ instances }) => instances)
-      .filter((one) => one.hasSucceeded && (accountOf(one) === accountOf(user) || isLoginOf(user, one)))
-      .flatMap(valuesOf),
-  );
-}
-
-function sentBy(request: Request): readonly string[] {
-  return [...fieldsOf(request)].flatMap(([name, value]) =>
-    name === USER ? [] : valuesOfBody(String(value)),
-  );
-}
-
 /* The schedules. */
 
 /** @returns a suspect, which has two parties */
@@ -230,7 +92,7 @@ function* searchCase(
   const quick = { ...plain, isQuick: true };
   const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
   progress.hasVerdict ||= forwards.responses.some((one) => one?.result === 'succeeded');
-  const hasOneRoute = given.foreign === undefined;
+  const hasOneRoute = given.hasOtherRoutes !== true;
   const schedules = schedulesOf(forwards, hasOneRoute && subject.depth === 'all');
   for (const schedule of schedules.filter((one) => hasOneRoute || one.first === 0)) {
     const trial: UsersTrial = { ...plain, schedule };
@@ -238,13 +100,11 @@ function* searchCase(
     const own = { ...quick, schedule };
     const outcome = yield own;
     const [a, ...others] = given.parties as readonly [Request, ...Request[]];
-    // The write of one request would excuse a value that another one has leaked.
-    const seen = others.length === 1 ? outcome : { ...outcome, steps: [] };
-    // A second order can only explain more, so it is seldom needed.
-    if (leakIn(seen, [forwards], factsOf(given)) === null && foreignWriteIn(outcome, [forwards]) === null)
-      continue;
-    for (const other of others) {
+    for (const [i, other] of others.entries()) {
       const pair = others.length === 1 ? given : { ...given, parties: [a, other] };
+      const [seen, usual] = [outcome, forwards].map((one) => withSideAsB(one, 1 + i)) as [Outcome, Outcome];
+      // A second order can only explain more, so it is seldom needed.
+      if (leakIn(seen, [usual], factsOf(pair)) === null && foreignWriteIn(seen, [usual]) === null) continue;
       if (subject.cleared?.includes(keyOfTrial({ ...trial, case: pair })) === true) continue;
       const ofPair = { ...own, case: pair };
       if ((yield* compare(ofPair, yield ofPair, judge)) !== null) return { ...trial, case: pair };
@@ -253,9 +113,18 @@ function* searchCase(
   return null;
 }
 
+/** The outcome as if only A and this party had been sent. */
+function withSideAsB(outcome: Outcome, side: Side): Outcome {
+  const steps = outcome.steps.flatMap((step) => {
+    if (step.owner === side) return [{ ...step, owner: 1 }];
+    return typeof step.owner === 'number' && step.owner > 0 ? [] : [step];
+  });
+  return { ...outcome, responses: [0, side].map((one) => outcome.responses[one] ?? null), steps };
+}
+
 function* sendInTurn(run: TrialRun, lab: Lab, requests: readonly Request[]): Script {
-  for (const request of requests) {
-    run.send(1, request);
+  for (const [i, request] of requests.entries()) {
+    run.send(1 + i, request);
     yield* lab.until(() => run.hasLatestEnded, TURN_US);
   }
 }
@@ -284,7 +153,7 @@ function schedulesOf(
 /* The references. */
 
 function factsOf({ parties, known, foreign }: UsersCase): UserFacts {
-  return { sent: [parties.slice(0, 1), parties.slice(1)].map((own) => own.flatMap(sentBy)), known, foreign };
+  return { sent: parties.map(sentBy), known, foreign };
 }
 
 function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<UsersTrial, Found | null> {
@@ -293,12 +162,7 @@ function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<Use
     yield { ...trial, schedule: pairs.ordered(1, 0) },
   ];
   const leak = leakIn(outcome, orders, factsOf(trial.case));
-  // A number may be the other user's by chance.
-  const isChance =
-    leak?.values.every((value) => /^\d+$/.test(value)) === true &&
-    leak.values.length > 0 &&
-    leakIn(yield { ...trial, repeat: 1 }, orders, factsOf(trial.case))?.values[0] !== leak.values[0];
-  if (leak !== null && !isChance) {
+  if (leak !== null && !(yield* isChance(trial, leak, orders))) {
     const cellOf = ({ responses }: Outcome): string =>
       responses[leak.side]?.[leak.values.length > 0 ? 'body' : 'status'] ?? '';
     const row = {
@@ -322,6 +186,21 @@ function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<Use
       ? []
       : race.rows.filter(({ area }) => foreign.write.writes.includes(area));
   return rows.length === 0 ? null : { ...foreign, rows: rows.map((row) => ({ ...row, data: '' })) };
+}
+
+/** A number may be the other user's by chance, and so may a value that B has neither sent nor got. */
+function* isChance(
+  trial: UsersTrial,
+  { values }: Leak,
+  orders: readonly Outcome[],
+): Asking<UsersTrial, boolean> {
+  const areAll = (test: (value: string) => boolean): boolean => values.length > 0 && values.every(test);
+  const repeats = areAll((value) => trial.case.foreign?.includes(value) === true)
+    ? REPEATS_OF_FOREIGN
+    : Number(areAll((value) => /^\d+$/.test(value)));
+  for (let repeat = 1; repeat <= repeats; repeat += 1)
+    if (leakIn(yield { ...trial, repeat }, orders, factsOf(trial.case))?.values[0] !== values[0]) return true;
+  return false;
 }
 
 function describe(

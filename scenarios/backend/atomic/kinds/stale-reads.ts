@@ -176,11 +176,16 @@ function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] 
       .flatMap((other) =>
         partnersOfOtherOperation(sample, writer, other, operations)
           .slice(0, 1)
-          .filter((rival) => !isSafe(rival) && distanceOf(request, rival, other) <= 0),
+          .filter((rival) => !isSafe(rival) && distanceOf(request, rival, other) <= 0)
+          .map((first) => ({ first, other })),
       )
       .slice(0, RIVALS_MAX);
-    const own = [read, ...(textOf(edit) === textOf(request) ? [] : [edit]), ...rivals].map((first) => ({
-      ...cases.caseOf({ ...sample, request: first }, [request, read], [writer], survey),
+    const plain = [read, ...(textOf(edit) === textOf(request) ? [] : [edit])].map((first) => ({
+      first,
+      other: writer,
+    }));
+    const own = [...plain, ...rivals].map(({ first, other }) => ({
+      ...cases.caseOf({ ...sample, request: first }, [request, read], [writer, other], survey),
       name,
       ageMs: 0,
     }));

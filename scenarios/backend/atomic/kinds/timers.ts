@@ -1,4 +1,4 @@
-/** A tick of a timer, a cron job or a scheduled job races with requests, and with the tick of another replica. */
+/** A timer, a cron job or a scheduled job races with requests, and with the tick of another replica. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
 import { doubledByTicks, fieldsOfReplicas } from '../../../../properties/atomic/doubled-ticks.ts';
@@ -17,7 +17,7 @@ import {
   tickAt,
   tickSideOf,
 } from '../list/timer-cases.ts';
-import type { Tick, TimerCase } from '../list/timer-cases.ts';
+import type { JobTick, Tick, TimerCase } from '../list/timer-cases.ts';
 import * as cases from '../requests/cases.ts';
 import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
 import * as pairs from '../trials/pairs.ts';
@@ -29,6 +29,10 @@ import type { Asking, Judge, Progress, TrialKind, Verdict } from './kind.ts';
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
 const HOLDS_MAX = 4;
+const UNSURE = {
+  state: 'undecided',
+  why: 'the runs cannot be compared: the tick did not come as planned, or repeats of one run leave different rows',
+} as const;
 
 export const timers: TrialKind<TimerTrial> = {
   id: 'timers',
@@ -82,7 +86,7 @@ export const timers: TrialKind<TimerTrial> = {
   *verdict(trial, outcome, judge) {
     if (trial.schedule.type === 'order') return yield* verdictOfOrder(trial, outcome, judge);
     const found = yield* compare(trial, outcome, judge);
-    if (found === 'unsure') return pairs.UNSURE;
+    if (found === 'unsure') return UNSURE;
     if (found === null) return { state: 'passed' };
     const given = trial.case;
     const [a, b] = [0, 1].map((side) => shown(given.parties[side] as Tick | Request)) as [Shown, Shown];
@@ -218,25 +222,39 @@ function* compare(
     const signed = fieldsOfReplicas(orders);
     facts.isExcepted = (name) => signed.includes(name) || judge.settings.exceptsData(name);
   }
-  let hasLateOrder = false;
+  const runs = [outcome];
   const found = yield* pairs.compareWithOrders<TimerTrial>(
     ofTwo(outcome),
     facts,
     function* (schedule, repeat) {
       const reference = yield { ...trial, repeat, ...(schedule !== null && { schedule }) };
-      hasLateOrder ||= isLate(reference) && !isTwice;
+      runs.push(reference);
       return ofTwo(reference);
     },
   );
-  if (found === null || found === 'unsure') return found;
-  return hasLateOrder || (isJob(tickAt(given)) && hasOtherWriter(found, outcome)) ? 'unsure' : found;
+  const tick = tickAt(given);
+  // A timer that is late still ticks after the request. But a job then overlaps it.
+  const hasLateOrder = !isTwice && runs.some(isLate) && (found !== null || isJob(tick));
+  const hasOtherJob =
+    found !== null && isJob(tick) && runs.some((one) => hasJobBehind(one, tick, judge.roles));
+  return hasLateOrder || hasOtherJob ? 'unsure' : found;
 }
 
-/** Scheduled jobs are due together. The request may have come between two of them, as in neither order. */
-function hasOtherWriter({ differing }: Race, { steps }: Outcome): boolean {
-  const fromUs = steps.find(({ owner }) => typeof owner === 'number')?.takenUs ?? 0;
-  const strays = steps.filter(({ owner, takenUs }) => owner === 'stray' && takenUs > fromUs);
-  return differing.some(({ area }) => areasIn(strays, 'commits').includes(area));
+/**
+ * Whether another scheduled job has waited for the same worker, and has written data that the request uses.
+ * The request may then come between the two, as it does in neither order.
+ */
+function hasJobBehind({ steps }: Outcome, { names, others }: JobTick, roles: Roles): boolean {
+  const indexOf = (wanted: string | undefined): number => steps.findIndex(({ name }) => name === wanted);
+  const start = indexOf(names[0]);
+  const ofRequest = steps.filter(({ root }) => root.kind === 'call');
+  const used = [...areasIn(ofRequest, 'reads'), ...areasIn(ofRequest, 'writes')].filter(
+    (area) => !roles.queues.includes(area),
+  );
+  return (
+    others.some((name) => indexOf(name) > start) &&
+    steps.slice(start).some(({ owner, commits }) => owner === 'stray' && common(commits, used).length > 0)
+  );
 }
 
 /** @param both two ticks, one after the other */

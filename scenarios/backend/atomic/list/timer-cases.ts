@@ -1,4 +1,6 @@
-/** Chooses the requests, the states and the ages of the data with which each timer or scheduled job is tried. */
+/**
+ * Chooses the requests, the states and the ages of the data with which each timer or scheduled job is tried.
+ */
 import { common, isExternalService, shownArea } from '../../../../properties/atomic/areas.ts';
 import { nameOfPair } from '../../../../properties/atomic/findings.ts';
 import type { Side } from '../../../../properties/atomic/outcome.ts';

@@ -1,6 +1,6 @@
 /**
- * Finds the jobs that a queue runs at certain times. No timer of the program stands for them: their schedule is
- * data of the queue. So the survey moves the clocks, and looks at what the workers do then.
+ * Finds the jobs that a queue runs at certain times. No timer of the program stands for them: their schedule
+ * is data of the queue. So the survey moves the clocks, and looks at what the workers do then.
  */
 import { common } from '../../../../properties/atomic/areas.ts';
 import { areasIn, certainAreas, withAll, type Step } from '../../../../properties/atomic/steps.ts';
@@ -32,7 +32,8 @@ export interface QueueFacts {
   readonly read: readonly string[];
 }
 
-const CRON = /^(\d+|\*(?:\/\d+)?) (\d+|\*(?:\/\d+)?) (\d+|\*) \* (\d|\*)$/;
+const CRON = /^([\d*][\d,/-]*) ([\d*][\d,/-]*) ([\d*][\d,/-]*) \* ([\d*][\d,/-]*)$/;
+const DAYS_OF_EACH_MONTH = 28;
 /** 1 January 1970 was a Thursday. */
 const FIRST_WEEKDAY = 4;
 
@@ -56,10 +57,8 @@ export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFact
     queues = withAll(queues, steps.flatMap(certainAreas).filter(isQueue));
     return runsIn(steps, isQueue).flatMap((run) => {
       const [first] = run;
-      const [area] = [
-        ...common(written, areasIn(run, 'reads')),
-        ...common(areasIn(run, 'writes'), [...written, ...read]),
-      ];
+      const area =
+        common(written, areasIn(run, 'reads'))[0] ?? common(areasIn(run, 'writes'), [...written, ...read])[0];
       const send = first && lab.sends.of(first).sent?.name;
       if (first === undefined || area === undefined || send === undefined) return [];
       const names = withAll(
@@ -79,17 +78,18 @@ export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFact
       ];
     });
   }
-  const unknown = new Set<string>();
+  // The jobs whose times are not known yet. One that never comes again was only delayed.
+  const left = new Set<string>();
   for (const slots of [...usual.slice(-1), ...named])
-    for (const { send } of yield* jobsAt(slots)) unknown.add(send);
+    for (const { send } of yield* jobsAt(slots)) left.add(send);
   const jobs: ScheduledJob[] = [];
   for (const slots of [...named, ...usual].sort((a, b) => a.everyMs - b.everyMs)) {
-    if (unknown.size === 0) break;
+    if (left.size === 0) break;
     // A job with a longer period may be due once by chance.
     const once = yield* jobsAt(slots);
-    const twice = once.some(({ send }) => unknown.has(send)) ? yield* jobsAt(slots) : [];
+    const twice = once.some(({ send }) => left.has(send)) ? yield* jobsAt(slots) : [];
     for (const job of once)
-      if (twice.some(({ send }) => send === job.send) && unknown.delete(job.send)) jobs.push(job);
+      if (twice.some(({ send }) => send === job.send) && left.delete(job.send)) jobs.push(job);
   }
   return { jobs, queues: jobs.length === 0 ? [] : queues };
 }
@@ -110,7 +110,11 @@ function runsIn(steps: readonly Step[], isQueue: (area: string) => boolean): rea
 export function slotsOfCron(text: string): Slots | null {
   const fields = CRON.exec(text)?.slice(1);
   if (fields === undefined) return null;
-  const [minute, hour, day, weekday] = fields.map((field) => (/^\d/.test(field) ? Number(field) : undefined));
+  // Of a list or a range, the first time will do.
+  const [minute, hour, day, weekday] = fields.map((field) =>
+    field.startsWith('*') ? undefined : Number.parseInt(field),
+  );
+  if ((day ?? 0) > DAYS_OF_EACH_MONTH) return null;
   const atMs = (minute ?? 0) * MINUTE_MS + (hour ?? 0) * HOUR_MS;
   if (day !== undefined) return { atMs: atMs + (day - 1) * DAY_MS, everyMs: MONTH_MS };
   if (weekday !== undefined)

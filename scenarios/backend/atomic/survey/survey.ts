@@ -26,11 +26,12 @@ import { walk } from '../world/walk.ts';
 import { hazardsIn, type UniqueKeys } from './hazards.ts';
 import { pollPeriodUs, quickUsOf, quietUsOf } from './pace.ts';
 import { ownStepsIn, Prober, type Probed, type Probes } from './prober.ts';
-import { findScheduledJobs } from './scheduled-jobs.ts';
+import { findScheduledJobs, type Schedules } from './scheduled-jobs.ts';
 import { findTimers } from './timers.ts';
 import { traitsOf } from './traits.ts';
 import { uniqueFields, WalkLog, type Logged } from './walk-log.ts';
 
+const ENDED = 'timers may be missing, because a program failed when the survey moved its clock';
 /** Longer than the period of most timers that programs have. */
 const IDLE_US = 65_000_000;
 /** The jobs of the walk end first. */
@@ -142,15 +143,27 @@ export function* survey(
   // A program may not stand the jumps of its clock. The rest of the survey holds even then.
   lab.result = surveyed;
   if (skips('timers') || operations.every(({ samples }) => samples.length === 0)) return surveyed;
+  untried.push(ENDED);
+  const { jobs: scheduledJobs, queues } = yield* findPeriodicWork(lab, surveyed, idle);
+  untried.splice(untried.indexOf(ENDED), 1);
+  return { ...surveyed, scheduledJobs, roles: { ...roles, queues: withAll(roles.queues, queues) } };
+}
+
+/** It adds the timers to the survey. @param idle the steps of a time without requests */
+function* findPeriodicWork(
+  lab: Lab,
+  { operations, roles, timers, untried }: Survey & { readonly timers: Timer[]; readonly untried: string[] },
+  idle: readonly Step[],
+): Script<Schedules> {
   const written = operations.flatMap((one) => one.writes).filter((area) => !roles.queues.includes(area));
   const polls = idle.filter(({ reads, writes }) => common([...reads, ...writes], written).length === 0);
-  const isPoll = ({ name }: Step): boolean => polls.some((poll) => poll.name === name);
-  const closed = yield* findTimers(lab, timers, untried, isPoll);
+  const closed = yield* findTimers(lab, timers, untried, ({ name }) =>
+    polls.some((poll) => poll.name === name),
+  );
   // A worker waits for a job, or marks the one that it takes.
-  if (!polls.some(({ blocks, writes }) => blocks || writes.length > 0)) return surveyed;
+  if (!polls.some(({ blocks, writes }) => blocks || writes.length > 0)) return { jobs: [], queues: [] };
   timersOf(lab).close(closed.filter((key) => !timers.some((one) => one.key === key && one.isPoll)));
-  const { jobs: scheduledJobs, queues } = yield* findScheduledJobs(lab, { polls, written, read: roles.read });
-  return { ...surveyed, scheduledJobs, roles: { ...roles, queues: withAll(roles.queues, queues) } };
+  return yield* findScheduledJobs(lab, { polls, written, read: roles.read });
 }
 
 /** @param untilUs the time of the first call */

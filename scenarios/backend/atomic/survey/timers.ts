@@ -11,7 +11,6 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, PERIODS_MS } from '../world/ticks.ts';
 
 type IsPoll = (step: Step) => boolean;
 
-const ENDED = 'timers may be missing, because a program failed when the survey moved its clock';
 const TIMERS_MAX = 200;
 /** A cron job drops a tick that is so late. */
 const LATE_MS = 2_500;
@@ -38,7 +37,6 @@ export function* findTimers(
   untried: string[],
   isPoll: IsPoll,
 ): Script<readonly string[]> {
-  untried.push(ENDED);
   const { hosts } = lab;
   const timers = timersOf(lab);
   const waiting = timers.waiting.filter(({ host }) => hosts.isProgram(host));
@@ -67,7 +65,6 @@ export function* findTimers(
     const isWaking = (timers.latest(loop.host, loop.key)?.ms ?? 0) <= MINUTE_MS;
     yield* tried(loop, isWaking ? atFullTimes(lab, loop) : atDueTimes(lab, loop, 31));
   }
-  untried.splice(untried.indexOf(ENDED), 1);
   return keys;
 }
 

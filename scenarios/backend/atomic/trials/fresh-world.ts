@@ -3,6 +3,8 @@
  * there, so only such a trial makes a finding. Its references may follow in the same world.
  */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { itemsOf } from '../../../../properties/atomic/items.ts';
+import { shapeOf } from '../../../../properties/atomic/noise.ts';
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { FirstRun, Judge, Verdict } from '../kinds/kind.ts';
@@ -46,7 +48,10 @@ export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, judge: Judge): Sc
   let next = asking.next();
   while (next.done !== true) next = asking.next(yield* references.outcomeOf(next.value));
   // The references have met the memory that the trial has left. If that matters, the trial now differs, too.
-  if (haveSameEffects(outcome, yield* references.outcomeOf(own)))
+  const again = yield* references.outcomeOf(own);
+  // They have also met older data, if each moves the clocks. A job that catches up then adds more rows.
+  const hasAged = trial.case.heldTimers !== undefined && rowsIn(outcome, bench) !== rowsIn(again, bench);
+  if (haveSameEffects(outcome, again) && !hasAged)
     lab.result = { outcome, verdict: next.value, references: references.count } satisfies FreshResult;
 }
 
@@ -159,6 +164,10 @@ function haveSameEffects(first: Outcome, again: Outcome): boolean {
     (one, side) => one === null || one.status === again.responses[side]?.status,
   );
   return hasSameStatuses && effectsOf(first) === effectsOf(again);
+}
+
+function rowsIn({ changes }: Outcome, { roles }: Bench): string {
+  return shapeOf(itemsOf(changes, () => false).filter(({ area }) => !roles.queues.includes(area)));
 }
 
 function writesOf(steps: Outcome['steps']): readonly string[] {

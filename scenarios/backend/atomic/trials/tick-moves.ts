@@ -26,7 +26,7 @@ const RESPONSE_MS_MAX = 2_000;
 const LOGIN_US_MAX = 10_000_000;
 /** Other scheduled jobs are due, too. They get time for a poll and for their work. */
 const OTHER_JOBS = { quietUs: 2_500_000, maxUs: 10_000_000 };
-/** The body of a tick that has missed the due time of the other party. */
+/** The body of a tick that has not come when the trial wanted it to. */
 export const LATER = 'later';
 
 const script = (own: (run: TrialRun, bench: Bench) => Script): Move => ({ type: 'script', script: own });
@@ -69,14 +69,14 @@ function* approachTimer(run: TrialRun, lab: Lab, given: TimerCase, tick: TimerTi
 }
 
 /** A worker takes the job whenever it likes. So the job's first step waits on its way. */
-function* approachJob(run: TrialRun, lab: Lab, given: TimerCase, { slots, send }: JobTick): Script {
+function* approachJob(run: TrialRun, lab: Lab, given: TimerCase, { slots, send, others }: JobTick): Script {
   const { sends, hosts } = lab;
   sends.aim({ name: send, nth: 1 });
   yield* ticks.skipToRun(lab, slots, (given.ageMs ?? 0) - timersOf(lab).skippedMs);
   yield* lab.until(() => sends.delayed !== null, ticks.JOB_START_US);
   const worker = sends.delayed?.host;
   if (worker === undefined) return sends.release();
-  yield* lab.settle({ ...OTHER_JOBS, isWork: ({ commits }) => commits.length > 0 });
+  if (others.length > 0) yield* lab.settle({ ...OTHER_JOBS, isWork: ({ commits }) => commits.length > 0 });
   // The requests of that replica may need the connection that is delayed.
   const other = hosts.replicasOf(worker).find((host) => host !== worker) ?? worker;
   run.renew = (request) => (request.http?.host === worker ? sentTo(request, other) : request);
@@ -120,36 +120,32 @@ function* startTimer(
 
 function* startJob(run: TrialRun, { lab, roles }: Bench, job: JobTick, side: Side, isAgain: boolean): Script {
   const { steps, sends } = lab;
-  if (sends.delayed === null) return;
   const from = steps.answered.length;
-  const since = (): readonly Step[] => [...steps.answered.slice(from), ...steps.open.values()];
-  const first = (): Step | undefined => since().find(({ name }) => name === job.names[0]);
-  // Its worker may go on with another scheduled job.
-  const isBeforeNextJob = ({ sender, takenUs }: Step): boolean =>
-    !since().some(
-      (one) =>
-        job.others.includes(one.name) &&
-        one.sender === sender &&
-        one.takenUs <= takenUs &&
-        one.takenUs > (first()?.takenUs ?? 0),
-    );
+  const ofRun = (): readonly Step[] =>
+    stepsOfRun([...steps.answered.slice(from), ...steps.open.values()], job);
   const owns = (step: Step): boolean =>
-    step.sender === first()?.sender &&
-    step.takenUs >= (first()?.takenUs ?? 0) &&
     !step.blocks &&
     common(certainAreas(step), roles.queues).length === 0 &&
     !isOfOthers(step, job, roles) &&
-    isBeforeNextJob(step);
+    ofRun().includes(step);
+  // With one replica, the request before it may still wait for the connection that is delayed.
+  const isInTime = sends.delayed !== null && (run.hit !== null || !run.hasOpenRequest);
+  const responseTo = responderOf(lab, roles, isInTime ? '' : LATER);
   const isNextRun = run.hasBegun(side);
-  run.begin({
-    side,
-    owns,
-    overtakesUs: OVERTAKES_US,
-    ...(!isAgain && { responseTo: responderOf(lab, roles, '') }),
-  });
+  run.begin({ side, owns, overtakesUs: OVERTAKES_US, ...(!isAgain && { responseTo }) });
+  if (sends.delayed === null) return;
   if (isNextRun) yield* ticks.skipToRun(lab, job.slots, 0);
   else sends.release();
-  yield* lab.until(() => first() !== undefined, ticks.JOB_START_US);
+  yield* lab.until(() => ofRun().length > 0, ticks.JOB_START_US);
+}
+
+/** The steps of its worker, from the first one of the job until that of another scheduled job. */
+function stepsOfRun(steps: readonly Step[], { names, others }: JobTick): readonly Step[] {
+  const first = steps.find(({ name }) => name === names[0]);
+  if (first === undefined) return [];
+  const own = steps.filter(({ sender, takenUs }) => sender === first.sender && takenUs >= first.takenUs);
+  const endUs = own.find(({ name }) => others.includes(name))?.takenUs ?? Infinity;
+  return own.filter(({ takenUs }) => takenUs < endUs);
 }
 
 function isOfOthers({ name }: Step, { names }: Tick, { idle, jobs }: Roles): boolean {

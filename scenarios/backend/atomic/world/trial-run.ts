@@ -101,8 +101,12 @@ export class TrialRun {
     return this.latestOwn !== null || this.#made.at(-1)?.call.end != null;
   }
 
+  get hasOpenRequest(): boolean {
+    return this.#made.some(({ call }) => call.end === null);
+  }
+
   *waitForResponses(): Script {
-    yield* this.#lab.until(() => this.#made.every(({ call }) => call.end !== null), RESPONSE_US_MAX);
+    yield* this.#lab.until(() => !this.hasOpenRequest, RESPONSE_US_MAX);
     this.answeredMs = this.#lab.wallMs;
   }
 
