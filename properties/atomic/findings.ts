@@ -236,6 +236,8 @@ export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
   readonly between?: readonly Told[];
   /** The two are of different requests, so their stacks need not meet. */
   readonly areApart?: boolean;
+  /** Another step of the function that has asked for the first. It tells that function from a helper. */
+  readonly neighbour?: Step | undefined;
   /** Only this step tells the mistake from others. The two then count as apart. */
   readonly isKnownBy?: 'first' | 'second';
   /** The line to point at if no step has one. */
@@ -256,7 +258,8 @@ export function describeTwoSteps(facts: TwoSteps): Described {
     const { first: line, way, lines } = lineOf(one);
     const more = lineOf(other);
     return {
-      first: line,
+      first:
+        facts.neighbour === undefined ? line : (ownLineBeside(one, facts.neighbour, outcome.steps) ?? line),
       second: more.first,
       way,
       lines: { first: lines, second: more.lines, both: [...new Set([...lines, ...more.lines])].sort() }[
@@ -311,6 +314,11 @@ export function describeTwoSteps(facts: TwoSteps): Described {
 function decidingOf(first: Step, second: Step, all: readonly Step[]): Deciding {
   const deciding = decidingLines(first, second, new Plumbing(all), second.handler);
   return { ...deciding, first: deciding.first || first.place, second: deciding.second || second.place };
+}
+
+function ownLineBeside(step: Step, neighbour: Step, all: readonly Step[]): string | undefined {
+  const { first } = decidingOf(step, neighbour, all);
+  return step.stack.find(({ line, owner }) => line === first && owner === '')?.line;
 }
 
 /** Without both lines, other requests may have the same steps. So only its own routes share the mistake. */

@@ -392,6 +392,11 @@ function describe(
     callback: earlier.findLast(({ to }) => to !== 'database'),
     'other branch': undefined,
   }[work];
+  const writes = steps.filter((step) => step.owner === 0 && step.writes.length > 0);
+  const neighbour =
+    starter === undefined
+      ? writes.find(({ takenUs }) => areTwins && takenUs > Math.max(slow.answeredUs, rival.answeredUs))
+      : writes.findLast(({ takenUs }) => takenUs < starter.takenUs);
   const overtakes = [`Its ${work} comes first`, rival] as const;
   const late = ['Its own step comes late', slow] as const;
   return describeTwoSteps({
@@ -406,6 +411,7 @@ function describe(
       : { steps: [[`It starts its ${work}`, starter], late], between: [overtakes] }),
     // A commit is often in a helper. But the call to the outside is, too.
     areApart: work !== 'callback',
+    neighbour,
     outcome,
     runs: ['slow', 'in time'],
     rows,

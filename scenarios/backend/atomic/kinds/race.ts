@@ -1,4 +1,5 @@
 /** Two requests at once must do what they do one after the other, in some order. */
+import { common } from '../../../../properties/atomic/areas.ts';
 import { describeRace, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import { Runs } from '../../../../properties/atomic/noise.ts';
 import { causedSteps, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
@@ -33,7 +34,7 @@ import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
 import { goesWrongAlone } from './own-work.ts';
 
 interface PairCase extends Case<Request> {
-  /** Logs that one of the requests checks before it adds to them. For this pair they are data. */
+  /** Logs that both requests check before they add to them. For this pair they are data. */
   readonly checkedLogs?: readonly string[];
 }
 
@@ -134,7 +135,7 @@ export const race: TrialKind<PairTrial> = {
 
 function listed(one: Operation, other: Operation, conflict: Conflict, survey: Survey): Listed<PairCase> {
   const { operations } = survey;
-  const checkedLogs = [...one.hazards, ...other.hazards].filter((area) => !survey.roles.read.includes(area));
+  const checkedLogs = common(one.hazards, other.hazards).filter((area) => !survey.roles.read.includes(area));
   const casesOf = (own: Operation, partner: Operation): readonly Candidate[] =>
     own.samples.flatMap((sample, nth) => {
       const partners =

@@ -6,6 +6,8 @@ const connection = { host: 'redis' };
 const defaultJobOptions = { removeOnComplete: true, attempts: 5, backoff: 2_000 };
 const queue = new Queue('charges', { connection, defaultJobOptions });
 
+const chargeLater = (id) => queue.add('charge', { id });
+
 async function charge({ data }) {
   const { rowCount } = await pool.query('SELECT 1 FROM fees WHERE id = $1', [data.id]);
   if (rowCount === 0 && isMended) throw new Error('it is not committed yet');
@@ -17,6 +19,6 @@ serve({
   add: ({ id }) =>
     inTransaction(pool, async (db) => {
       await db.query('INSERT INTO fees VALUES ($1, 500) ON CONFLICT DO NOTHING', [id]);
-      await queue.add('charge', { id });
+      await chargeLater(id);
     }),
 });
