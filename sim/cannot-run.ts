@@ -11,6 +11,7 @@ export class CannotRun extends Error {
     | 'BAD_OPENAPI'
     | 'BAD_RECORDING'
     | 'BAD_STUB'
+    | 'BAD_HEADERS'
     | 'UNSUPPORTED'
     | 'UNSUPPORTED_NODE'
     | 'CANNOT_RUN';

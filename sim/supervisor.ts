@@ -66,6 +66,8 @@ export class Supervisor {
   hasListened = false;
   /** The ports on which its programs listen now. */
   listening = (): readonly number[] => [];
+  /** A variable of its program, also one that the program has loaded from a file. */
+  variable: (name: string) => string | undefined = () => undefined;
   /** Gives the kernel an event. */
   wake = (): void => {};
   #sigtermAtUs = -Infinity;

@@ -33,9 +33,8 @@ export function describeHttp(text: string): RequestFacts {
 
 /** The headers by which services recognise a request that they have had before. */
 export function isIdempotencyHeader(name: string): boolean {
-  return /idempoten|dedup|^(webhook|svix|ce|message|event|paypal-request|repeatability-request)-id$/i.test(
-    name,
-  );
+  const ofRequest = /idempoten|dedup|^(svix|ce|message|paypal-request|repeatability-request)-id$/i;
+  return ofRequest.test(name) || /(^|-)((webhook|event)-id|delivery(-id)?)$/i.test(name);
 }
 
 function withoutIds(name: string, separator: string): string {

@@ -13,6 +13,8 @@ export interface LeftToTry {
   readonly kindsLeft: readonly string[];
   readonly functions: number;
   readonly neverSucceeded: readonly string[];
+  /** The operations of recordings of which a write was dropped. They are in no function. */
+  readonly dropped: readonly string[];
   /** The runs that would give each pair and each kind its seed. 0 also if that is not known yet. */
   readonly runsLeft: number;
   /** Their wall time, at the pace of this campaign. */
@@ -32,15 +34,16 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
     kindsLeft: [...new Set(each.flatMap((one) => one.kindsLeft))],
     functions: sum(each, (one) => one.functions),
     neverSucceeded: each.flatMap((one) => one.neverSucceeded),
+    dropped: each.flatMap((one) => one.dropped),
     runsLeft,
     msLeft: Math.round((runsLeft * campaign.wallMs) / Math.max(1, runs)),
   };
 }
 
-/** Whether all pairs and kinds of experiments were tried, and each function has succeeded. */
+/** Whether all pairs and kinds of experiments were tried, each function has succeeded, and no write was dropped. */
 export function isCovered(campaign: CampaignTally): boolean {
-  const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded } = leftToTry(campaign);
-  return pairsLeft.length + pairsNotTried.length + kindsLeft.length + neverSucceeded.length === 0;
+  const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped } = leftToTry(campaign);
+  return [pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped].every(({ length }) => length === 0);
 }
 
 function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 'msLeft'> {
@@ -63,6 +66,7 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
     kindsLeft,
     functions: functions.length,
     neverSucceeded: functions.filter((name) => (calls[`ok ${name}`] ?? 0) === 0),
+    dropped: Object.keys(counters['recorded-dropped'] ?? {}),
     runsLeft,
   };
 }

@@ -26,7 +26,7 @@ const formats: { readonly [section: string]: Format } = {
   'atomic-left-out': leftOutLines,
   'atomic-guessed': guessLines,
   recorded: (counts) => Object.keys(counts).map((text) => ['recorded', text]),
-  'recorded-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 400)]),
+  'recorded-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 700)]),
   calls: callLines,
   crashes: crashLines,
   'in-vain': inVainLines,

@@ -23,21 +23,22 @@ export function noFailureTitle(campaign: CampaignTally): string {
 
 /** Sentences, each after a space. Empty: nothing is left. */
 export function whatIsLeft(campaign: CampaignTally): string {
-  const { pairs, pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, runsLeft, msLeft } =
+  const { pairs, pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped, runsLeft, msLeft } =
     leftToTry(campaign);
   const time = duration(Math.max(1, Math.round(msLeft / 1_000)) * 1_000_000);
   const rest =
     runsLeft === 0 ? 'To try the rest' : `That takes ${counted(runsLeft, 'more run')}, about ${time}`;
-  const [first = '', ...others] = neverSucceeded;
-  const functions =
-    others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, 'function');
+  const named = ([first = '', ...others]: readonly string[], noun: string): string =>
+    others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, noun);
   return [
     pairsLeft.length > 0 &&
       ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left.`,
     kindsLeft.length > 0 && ` Not tried yet: ${kindsLeft.map(experimentWords).join(', ')}.`,
     pairsLeft.length + kindsLeft.length > 0 && ` ${rest}: npx stormglass run --until-covered.`,
     pairsNotTried.length > 0 && ` ${counted(pairsNotTried.length, 'pair')} could not be tried.`,
-    neverSucceeded.length > 0 && ` ${functions} never succeeded.`,
+    neverSucceeded.length > 0 && ` ${named(neverSucceeded, 'function')} never succeeded.`,
+    dropped.length > 0 &&
+      ` ${named(dropped, 'recorded write')} ${dropped.length === 1 ? 'was' : 'were'} dropped.`,
   ]
     .filter((sentence) => sentence !== false)
     .join('');

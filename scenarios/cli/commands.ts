@@ -81,6 +81,9 @@ export const commands = {
     options: {
       from: text('clean this HAR file of another tool, in place of running a command'),
       origin: text("your application's address, if the recording has several (detected)"),
+      secret: repeated(
+        'the variable that has the secret of signed requests: NAME, or HEADER=NAME (detected)',
+      ),
       out: text('file to write (journeys.har, in stormglass/ if there is such a folder)'),
     },
     example: ['$0 record -- npm test', 'record the requests of your API tests'],

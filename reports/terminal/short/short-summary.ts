@@ -47,6 +47,9 @@ export function formatUntried(campaign: CampaignTally): string[] {
   return pairs.length === 0 ? [] : [heading, ...pairs.flatMap((pair) => paragraph('  · ', pair, 2)), ''];
 }
 
+/** A warning may quote a response, and its advice comes after that. */
+const WARNING_LINES_MAX = 6;
+
 /** Lists all that weakens the verdict, such as a function that never succeeded. */
 function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
@@ -63,12 +66,12 @@ function formatNotes(campaign: CampaignTally): string[] {
       )
       .map((text) => (scenarios.length === 1 ? text : `${tally.about.name}: ${text}`)),
   );
-  return notes.flatMap((text) => paragraph('  warning  ', text, 3));
+  return notes.flatMap((text) => paragraph('  warning  ', text, WARNING_LINES_MAX));
 }
 
 function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   const [first = '', ...rest] = paragraph('', shortVerdict(campaign), 3);
-  const { pairs, pairsLeft, pairsNotTried, functions, neverSucceeded } = leftToTry(campaign);
+  const { pairs, pairsLeft, pairsNotTried, functions, neverSucceeded, dropped } = leftToTry(campaign);
   const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
   const tried = [
     ...(pairs === 0
@@ -79,6 +82,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
       : [
           `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
         ]),
+    ...(dropped.length === 0 ? [] : [`${counted(dropped.length, 'recorded write')} dropped`]),
     `hash ${campaignHash(campaign)}`,
   ];
   return [

@@ -3,131 +3,210 @@
  * the value that an earlier response gave.
  */
 import { createHash } from 'node:crypto';
-import { group } from 'd3-array';
+import { streamOf } from '../../../sim/random.ts';
+import { ValueSearch } from '../services/journeys/encodings.ts';
 import { fieldsOf, withFields, type Field, type Message } from '../services/journeys/fields.ts';
-import { credentialsIn, isCredential, isPassword } from './credentials.ts';
+import { givenFieldsOf, replacerOf, valuesIn } from '../services/journeys/in-texts.ts';
+import { variableOf } from '../services/signing.ts';
+import { credentialsIn, isPassword, variableName, withCredentials } from './credentials.ts';
+import { ofSameForm } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { hasSucceeded, isLogin, writes } from './operations.ts';
 
+/**
+ * - `given`: a response gave it.
+ * - `chosen`: a write sets it, and a response repeats it.
+ * - `password`: a write sets it, as a sign-up does.
+ * - `refused`: no request has succeeded with it.
+ * - `outside`: it came from outside the recording, and becomes a variable.
+ */
+export type Origin = 'given' | 'chosen' | 'password' | 'refused' | 'outside';
+
+export interface Secret {
+  readonly value: string;
+  /** That of its first field. */
+  readonly name: string;
+  readonly origin: Origin;
+}
+
 export interface Cleaned {
   readonly exchanges: readonly Exchange[];
-  /** The names of the fields whose values a response gave, and of the passwords that the recording sets. */
-  readonly given: readonly string[];
-  readonly passwords: readonly string[];
-  /** The same for credentials with which no request has succeeded. */
-  readonly refused: readonly string[];
+  readonly secrets: readonly Secret[];
   /** The credentials that came from outside, by the names of their variables. */
   readonly variables: ReadonlyMap<string, string>;
 }
 
-const DISTINCT_LENGTH = 8;
+/** A shorter value may stand in any text by chance. */
+export const DISTINCT_LENGTH = 8;
+/** A shorter value may also equal a whole field by chance. */
+const FIELD_LENGTH = 4;
+/** Two secrets may overlap, or share a piece of base64. One round then replaces only one of them. */
+const ROUNDS_MAX = 4;
 
-export function cleaned(exchanges: readonly Exchange[]): Cleaned {
-  const replacements = new Map<string, string>();
-  const given = new Set<string>();
-  const passwords = new Set<string>();
+/** @param more secrets that no name or form shows */
+export function cleaned(exchanges: readonly Exchange[], more: readonly string[] = []): Cleaned {
+  const named = secretsOf(exchanges);
+  const unnamed = more.filter((value) => named.every((one) => one.value !== value));
   const variables = new Map<string, string>();
-  const madeUp = (): string =>
-    createHash('sha256').update(String(replacements.size)).digest('hex').slice(0, 24);
-  const isNew = (field: Field): boolean => !replacements.has(field.value);
+  const replacements = new Map([
+    ...named.map((one, i) => [one.value, replacementOf(one, i, variables)] as const),
+    ...unnamed.map((value, i) => [value, `madeUp${hexOf(named.length + i)}`] as const),
+  ]);
+  const replace = replacer(replacements, ordinaryAmong(replacements, exchanges));
+  return { exchanges: mapMessages(exchanges, replace), secrets: named, variables };
+}
+
+/**
+ * Stormglass 0.5 has made a variable of a value that a write sets and its response repeats. With a value in its
+ * place, the replay can choose a new one. @param supplied by their names
+ */
+export function withoutChosenVariables(
+  exchanges: readonly Exchange[],
+  supplied: ReadonlyMap<string, string>,
+): readonly Exchange[] {
+  const values = new Map<string, string>();
+  const met = new Set<string>();
+  for (const exchange of exchanges)
+    for (const field of fieldsOf(exchange.request)) {
+      const name = variableOf(field.value);
+      if (name === undefined || met.has(name)) continue;
+      met.add(name);
+      const isRepeated = fieldsOf(exchange.response).some(({ value }) => value === field.value);
+      if (isRepeated && sets(exchange, field) && !isPassword(field))
+        values.set(field.value, supplied.get(name) ?? name.toLowerCase().replaceAll('_', ''));
+    }
+  return values.size === 0 ? exchanges : mapMessages(exchanges, replacerOf(values));
+}
+
+function mapMessages(
+  exchanges: readonly Exchange[],
+  change: (message: Message) => Message,
+): readonly Exchange[] {
+  return exchanges.map((one) => ({ ...one, request: change(one.request), response: change(one.response) }));
+}
+
+/** In the order in which they first come. */
+function secretsOf(exchanges: readonly Exchange[]): readonly Secret[] {
+  const sent = exchanges.map(({ request }) => credentialsIn(request));
+  const shown = exchanges.map(({ response }) => givenFieldsOf(response).map(({ value }) => value));
+  const lastShown = new Map(shown.flatMap((values, step) => values.map((value) => [value, step] as const)));
   // Only a request that has worked proves that its credential is real.
   const working = new Set(
-    exchanges.filter(hasSucceeded).flatMap(({ request }) => credentialsIn(request).map(({ value }) => value)),
+    exchanges.flatMap((one, step) => (hasSucceeded(one) ? sent[step]!.map(({ value }) => value) : [])),
   );
-  const shown = new Set<string>();
-  const refused = new Set<string>();
-  for (const exchange of exchanges) {
-    for (const field of credentialsIn(exchange.request)) {
-      const { value } = field;
-      if (!isNew(field) || (!hasSucceeded(exchange) && working.has(value))) continue;
-      const name = field.names.at(-1) ?? '';
-      if (!working.has(value)) {
-        refused.add(name);
-        replacements.set(value, `wrong${madeUp()}`.slice(0, value.length));
-      } else if (shown.has(value) && !isPassword(field)) {
-        given.add(name);
-        replacements.set(value, `madeUp${madeUp()}`);
-      } else if (setsPassword(exchange, field)) {
-        passwords.add(name);
-        replacements.set(value, `Made-Up-${passwords.size}${replacements.size}-pw!`);
-      } else replacements.set(value, `\${${addVariable(variables, name, value)}}`);
-    }
-    for (const { value } of fieldsOf(exchange.response)) shown.add(value);
-    for (const field of credentialsIn(exchange.response)) {
-      if (!isNew(field) || field.value.length < DISTINCT_LENGTH) continue;
-      given.add(field.names.at(-1) ?? '');
-      replacements.set(field.value, `madeUp${madeUp()}`);
-    }
-  }
-  const replace = replacer(replacements);
-  return {
-    exchanges: exchanges.map((one) => ({
-      ...one,
-      request: replace(one.request),
-      response: replace(one.response),
-    })),
-    given: [...given],
-    passwords: [...passwords],
-    refused: [...refused],
-    variables,
+  const earlier = new Set<string>();
+  const originOf = (field: Field, exchange: Exchange, step: number): Origin => {
+    if (!working.has(field.value)) return 'refused';
+    if (earlier.has(field.value) && !isPassword(field)) return 'given';
+    if (!sets(exchange, field)) return 'outside';
+    if (isPassword(field)) return 'password';
+    return (lastShown.get(field.value) ?? -1) >= step ? 'chosen' : 'outside';
   };
+  const secrets = new Map<string, Secret>();
+  const add = ({ value, names }: Field, origin: Origin): void => {
+    if (!secrets.has(value)) secrets.set(value, { value, name: names.at(-1) ?? '', origin });
+  };
+  for (const [step, exchange] of exchanges.entries()) {
+    for (const field of sent[step]!)
+      if (hasSucceeded(exchange) || !working.has(field.value)) add(field, originOf(field, exchange, step));
+    for (const value of shown[step]!) earlier.add(value);
+    for (const field of credentialsIn(exchange.response))
+      if (field.value.length >= (field.place === 'body' ? FIELD_LENGTH : DISTINCT_LENGTH))
+        add(field, 'given');
+  }
+  return [...secrets.values()];
 }
 
-function setsPassword(exchange: Exchange, field: Field): boolean {
-  const isOld = /current|old|existing/i.test(field.names.at(-1) ?? '');
-  return isPassword(field) && !isOld && field.place === 'body' && writes(exchange) && !isLogin(exchange);
+function sets(exchange: Exchange, { place, names }: Field): boolean {
+  const isOld = names.slice(-2).some((name) => /current|^old|_old|Old|existing/.test(name));
+  return !isOld && (place === 'body' || place === 'text') && writes(exchange) && !isLogin(exchange);
 }
 
-function addVariable(variables: Map<string, string>, field: string, value: string): string {
-  const base = (field || 'secret')
-    .replace(/([a-z])([A-Z])/g, '$1_$2')
-    .replace(/\W+/g, '_')
-    .replace(/^_(?=[a-z])/i, '')
-    .toUpperCase();
+/** Only the position and the form of a secret reach its replacement. */
+function replacementOf(
+  { value, name, origin }: Secret,
+  position: number,
+  variables: Map<string, string>,
+): string {
+  switch (origin) {
+    case 'given':
+      // A number of JSON must stay one.
+      return /^\d+$/.test(value) ? String(9e14 + position) : `madeUp${hexOf(position)}`;
+    case 'chosen':
+      return ofSameForm(value, streamOf(position, 'made up'));
+    case 'password':
+      return `Made-Up-${position}-pw!`;
+    case 'refused':
+      return `wrong${hexOf(position)}`.slice(0, value.length);
+    case 'outside':
+      return `\${${addVariable(variables, variableName(name), value)}}`;
+  }
+}
+
+function hexOf(position: number): string {
+  return createHash('sha256').update(String(position)).digest('hex').slice(0, 24);
+}
+
+function addVariable(variables: Map<string, string>, base: string, value: string): string {
   let name = base;
   for (let number = 2; variables.has(name); number += 1) name = `${base}_${number}`;
   variables.set(name, value);
   return name;
 }
 
-function replacer(replacements: ReadonlyMap<string, string>): (message: Message) => Message {
-  const inField = (field: Field): string => {
-    const replacement = replacements.get(field.value);
-    return replacement !== undefined && (isDistinct(field.value) || isCredential(field))
-      ? replacement
-      : field.value;
-  };
-  // A token may also stand inside a text, such as a script or the body of a mail.
-  const spellings = [...replacements]
-    .filter(([value]) => isDistinct(value))
-    .flatMap(([value, to]) =>
-      [value, encodeURIComponent(Buffer.from(value).toString())].map((from) => ({ from, to })),
-    )
-    .sort((a, b) => b.from.length - a.from.length);
-  const byStart = group(spellings, ({ from }) => from.slice(0, DISTINCT_LENGTH));
-  const inText = (text: string): string => {
-    let result = '';
-    let done = 0;
-    for (const { index } of text.matchAll(/(?<![a-z\d])\S|(?<=%[\da-f]{2}|\\[nrt])\w/gi)) {
-      const alike = index < done ? undefined : byStart.get(text.slice(index, index + DISTINCT_LENGTH));
-      const found = alike?.find(({ from }) => text.startsWith(from, index));
-      if (found !== undefined)
-        [result, done] = [result + text.slice(done, index) + found.to, index + found.from.length];
-    }
-    return result + text.slice(done);
-  };
-  return (message) => {
-    const { target, headers, body, ...rest } = withFields(message, inField);
-    return {
-      ...rest,
-      target: inText(target),
-      headers: headers.map(([name, value]) => [name, inText(value)]),
-      body: inText(body),
-    };
-  };
+/**
+ * The secrets that are also words of the application: the password `admin` of the user `admin`, or `password`
+ * itself. A short one counts only if that use comes first, because a client may send a code back anywhere.
+ */
+function ordinaryAmong(
+  secrets: ReadonlyMap<string, string>,
+  exchanges: readonly Exchange[],
+): ReadonlySet<string> {
+  const words = [...secrets.keys()].filter(
+    (value) => value.length < DISTINCT_LENGTH || /^[A-Za-z][a-z_-]{0,14}\d{0,2}$/.test(value),
+  );
+  const search = new ValueSearch(words.filter(({ length }) => length >= DISTINCT_LENGTH));
+  const ordinary = new Set(words.filter(({ length }) => length < FIELD_LENGTH));
+  const met = new Set<string>();
+  const messages =
+    words.length === 0 ? [] : exchanges.flatMap(({ request, response }) => [request, response]);
+  for (const message of messages) {
+    const own = new Set<string>();
+    const others = fieldsOf(
+      withCredentials(message, ({ value }) => {
+        own.add(value);
+        return '';
+      }),
+    );
+    const names = [...message.headers.map(([name]) => name), ...fieldsOf(message).flatMap(namesOf)];
+    for (const word of search.foundIn([...new Set(names)].join(' '))) ordinary.add(word);
+    // A response may repeat the code that it gives. A request that has its password twice names a user so.
+    const isRepeat = (value: string): boolean => met.has(value) || (message.target === '' && own.has(value));
+    for (const { value } of others) if (words.includes(value) && !isRepeat(value)) ordinary.add(value);
+    for (const value of own) met.add(value);
+  }
+  return ordinary;
 }
 
-/** Another value may be an ordinary word, such as `password`. It is replaced only as a credential. */
-function isDistinct(value: string): boolean {
-  return value.length >= DISTINCT_LENGTH && (/[^a-z]/i.test(value) || value.length >= 2 * DISTINCT_LENGTH);
+/** A route may have the word `password`, too. */
+function namesOf({ place, names, value }: Field): readonly string[] {
+  return place === 'path' ? [/pass|secret|token/i.test(value) ? value : ''] : names;
+}
+
+/** @param ordinary these are replaced only where they are credentials */
+function replacer(
+  replacements: ReadonlyMap<string, string>,
+  ordinary: ReadonlySet<string>,
+): (message: Message) => Message {
+  const own = new Map([...replacements].filter(([value]) => !ordinary.has(value)));
+  const distinct = new Map([...own].filter(([value]) => value.length >= DISTINCT_LENGTH));
+  const inTexts = replacerOf(distinct);
+  const search = new ValueSearch(distinct.keys());
+  return (message) => {
+    let result = withCredentials(message, ({ value }) => replacements.get(value) ?? value);
+    result = withFields(result, ({ value }) => own.get(value) ?? value);
+    for (let round = 0; round < ROUNDS_MAX && valuesIn(result, search).size > 0; round += 1)
+      result = inTexts(result);
+    return result;
+  };
 }

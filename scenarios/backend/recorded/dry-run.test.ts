@@ -106,7 +106,7 @@ test('a request that fails takes only those with it that need it', () => {
   expect(tried(entries, (line) => (line.endsWith('files') ? 404 : { id: 1 }))).toMatchObject({
     journeys: [['POST /teams', 'DELETE /teams/{id}']],
     losses: [
-      expect.stringMatching(/^A part of DELETE .* was dropped: POST \/teams\/\{id\}\/files got status 404/),
+      'POST /teams/{id}/files was dropped, with a later request: it got status 404, and the recording has 200: {}',
     ],
   });
 });
@@ -114,7 +114,7 @@ test('a request that fails takes only those with it that need it', () => {
 test('a refusal that GraphQL returns as data is a failure', () => {
   const pay = entry('POST /graphql', { query: 'mutation { pay }' }, { data: { pay: {} } });
   expect(tried([pay], () => ({ data: { pay: { errorCode: 'EMPTY', message: 'No items' } } })).losses).toEqual(
-    ['POST /graphql pay (journey 1) was dropped: POST /graphql pay got errors: No items'],
+    ['POST /graphql pay was dropped: it got errors: No items'],
   );
 });
 

@@ -4,10 +4,11 @@
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Words } from '../../../sim/distributions.ts';
-import { fieldsOf, type Field } from '../services/journeys/fields.ts';
+import type { Field } from '../services/journeys/fields.ts';
+import { givenFieldsOf } from '../services/journeys/in-texts.ts';
 import type { Fresh } from '../services/journeys/journey.ts';
 import { lackOf, liveRequest, mismatchOf, type LiveResponse } from '../services/journeys/replay-step.ts';
-import type { DryRunRequest } from '../services/journeys/send-journey.ts';
+import { NOT_SENT, type DryRunRequest } from '../services/journeys/send-journey.ts';
 import { freshValue, type Chosen } from './fresh.ts';
 import { journeysOf, mayLack, nameOfJourney, type Journey } from './journeys.ts';
 import {
@@ -31,6 +32,8 @@ export interface Verdict {
   readonly form: Form | null;
   /** The steps that have failed. The journey has lost them, and the steps that need them. */
   readonly failures: readonly Failure[];
+  /** The steps that it should have tested, and has lost. */
+  readonly dropped: readonly number[];
 }
 
 export interface Failure {
@@ -108,6 +111,7 @@ export class DryRun {
       name: nameOfJourney(script, left.length > 0 ? left : journey.own, position),
       form: left.length > 0 ? formOf(script, all, this.#sessionOf(journey, all)) : null,
       failures: withNeeds(script, tried).flatMap((at) => this.#failures.get(at) ?? []),
+      dropped: journey.own.filter((at) => !all.includes(at)),
     };
   }
 
@@ -200,10 +204,11 @@ export class DryRun {
       response = yield { ...sent, afterUs: RETRY_US };
     else if (response.status === 429 && step.status !== 429)
       response = yield { ...sent, afterUs: RATE_LIMIT_US };
-    if (typeof response === 'string') return `${step.name} got no response: ${response}`;
+    if (typeof response === 'string')
+      return `${step.name} ${response.startsWith(NOT_SENT) ? '' : 'got no response: '}${response}`;
     const mismatch = mismatchOf(step, response);
     if (mismatch !== undefined) return mismatch;
-    pass.given.set(at, fieldsOf(response));
+    pass.given.set(at, givenFieldsOf(response));
     this.#worked.add(at);
     return undefined;
   }

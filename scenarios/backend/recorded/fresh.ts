@@ -1,6 +1,8 @@
 /** Finds the values that a client chose, and guesses which must differ in each call. */
 import { group, min, rollup } from 'd3-array';
+import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import type { Words } from '../../../sim/distributions.ts';
+import { keyPrefix, looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import { fieldKey } from '../services/journeys/journey.ts';
 import { isPassword } from './credentials.ts';
@@ -20,10 +22,16 @@ export interface Chosen {
 
 const address = /^[^\s@]+@[^\s@]+\.\w+$/;
 const uuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const date = /^\d{4}-\d\d-\d\d/;
 const shortText = /^(?=.*[a-z])[^${}\n]{3,100}$/i;
+/** A key, or a number such as that of a phone or an invoice. */
+const opaque = /^([\w+/=.-]{101,500}|[+\d][\d -]{3,30})$/;
 const uniqueName =
-  /^(x-)?(user_?name|login|handle|nick(name)?|name|title|slug|code|sku|key|_?id|identifier|alias|domain|idempotency.?key|\w*request.?(id|key))$/i;
+  /^(x-)?(user_?name|login|handle|nick(name)?|name|title|slug|code|sku|key|_?id|identifier|alias|domain|url.?key|idempotency.?key|\w*request.?(id|key)|(event|delivery|external).?id)$/i;
 const longerName = /(?<!(class|type|field|table|method|event)_?)(name|slug|code|key)$/i;
+
+const DIGITS = '0123456789';
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** A field counts as a setting only if at least this many requests have it. */
 const SETTING_LEAST = 8;
@@ -100,6 +108,8 @@ function createsAgain(earlier: Exchange, later: Exchange): boolean {
 function likelyUnique(own: readonly Field[], isUsedAgain: (value: string) => boolean): ReadonlySet<string> {
   const named = own.filter(({ place, names, value }) => {
     const name = place === 'path' ? '' : (names.at(-1) ?? '');
+    if (place === 'header') return true;
+    if (!shortText.test(value)) return false;
     return uniqueName.test(name) || (longerName.test(name) && isUsedAgain(value));
   });
   // Names further inside mostly pick something that exists, such as a rule and its arguments.
@@ -125,10 +135,12 @@ function mayChoose(exchange: Exchange, sent: readonly Field[]): readonly Field[]
   const hasPlace = ({ place, names, value }: Field): boolean => {
     if (place === 'path') return method === 'PUT' && value === lastSegment;
     return place === 'header'
-      ? uniqueName.test(names.at(-1)!)
+      ? uniqueName.test(names[0]!) || isIdempotencyHeader(names[0]!)
       : place !== 'cookie' && !/^(operationName|_method)$/.test(names[0] ?? '');
   };
-  return sent.filter((field) => hasPlace(field) && shortText.test(field.value) && !isPassword(field));
+  const hasForm = ({ value }: Field): boolean =>
+    shortText.test(value) || (opaque.test(value) && !date.test(value));
+  return sent.filter((field) => hasPlace(field) && hasForm(field) && !isPassword(field));
 }
 
 /**
@@ -142,9 +154,25 @@ export function freshValue(
   random: Words,
 ): string {
   const id = call + 'z'.repeat(all.filter((one) => one.value === value && one.step < step).length);
-  if (uuid.test(value))
-    return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => random.below(16).toString(16));
+  if (opaque.test(value) || (looksRandom(value) && !address.test(value))) return ofSameForm(value, random);
   // Some names may have only letters. But in a path, the checks know an id by its digit.
   const mark = isInPath || /\d/.test(value) ? id : id.replace(/\d/g, (digit) => 'abdefghijk'[Number(digit)]!);
   return value.replace(/(?=[@.]|$)/, /[a-z]/.test(value) ? mark : mark.toUpperCase());
+}
+
+/** A random value with the length, the punctuation and the kinds of characters of this one. */
+export function ofSameForm(value: string, random: Words): string {
+  const pick = (characters: string): string => characters[random.below(characters.length)]!;
+  if (uuid.test(value))
+    return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => pick(DIGITS + 'abcdef'));
+  // Programs check a prefix such as `whsec_`, or the country of a phone number.
+  const kept = keyPrefix.exec(value) ?? /^(\w+:\/\/|\+\d\d|[a-z]{2,8}_(?=[a-zA-Z\d]{14}))/.exec(value);
+  const prefix = kept?.[0] ?? '';
+  const letters = /^[\da-f]{16,}$/i.test(value.slice(prefix.length)) ? 'abcdef' : LETTERS;
+  const rest = value.slice(prefix.length).replace(/[^-_.:/@+= ]/gu, (character, at: number) => {
+    if (/\d/.test(character)) return pick(at === 0 ? DIGITS.slice(1) : DIGITS);
+    if (/[A-Z]/.test(character)) return pick(letters).toUpperCase();
+    return /[!-~]/.test(character) && !/[a-z]/.test(character) ? '!' : pick(letters);
+  });
+  return prefix + (prefix + rest === value ? Array.from(rest, () => pick(LETTERS)).join('') : rest);
 }

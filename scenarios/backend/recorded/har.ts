@@ -1,10 +1,23 @@
 /** Reads and writes HAR files (HTTP Archive 1.2). */
 import { readFileSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { z } from 'zod';
+import { exact } from '../../../reports/words/figures.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
-import type { Header, Message } from '../services/journeys/fields.ts';
+import { isTooDeep, LEVELS_MAX, type Message } from '../services/journeys/fields.ts';
+import { requestOf, requestParts, responseOf, responseParts, text } from './har-parts.ts';
+
+/** The traffic that no replay can send. */
+const unrecorded = [
+  'WebSockets',
+  'streams of events',
+  'requests of HTTP/2',
+  'connections without HTTP',
+  'bodies of more than 1 MB',
+] as const;
+export type Unrecorded = (typeof unrecorded)[number];
 
 export interface Exchange {
   readonly origin: string;
@@ -15,41 +28,32 @@ export interface Exchange {
   readonly response: Message;
   /** The process that served it, if `record` knows that. Each process of a test may have its own data. */
   readonly source: string;
+  readonly leftOut?: Unrecorded;
+  /** For each body that is missing: `the request body, because …`. */
+  readonly losses?: readonly string[];
 }
 
 export interface Recording {
   readonly exchanges: readonly Exchange[];
   /** Whether `record` has replaced its secrets. */
   readonly isClean: boolean;
+  /** The number of its entries that are no requests. */
+  readonly unreadable: number;
 }
 
 export const MEGABYTES_MAX = 250;
 /** Marks a file that `record` has written. */
 const CREATOR = 'stormglass record';
-/** These headers belong to one connection, or to the cache of one browser. */
-const ownHeader =
-  /^(:.*|host|connection|keep-alive|upgrade|te|expect|priority|proxy-.*|sec-.*|if-(none-match|modified-since)|(accept|content|transfer)-encoding|content-length)$/;
 
-const text = z.string().catch('');
-const pairs = z.array(z.object({ name: z.string(), value: text })).catch([]);
-const content = { mimeType: text, text, encoding: text };
 const entrySchema = z.object({
   startedDateTime: text,
   _source: text,
-  request: z.object({
+  _leftOut: z.enum(unrecorded).optional().catch(undefined),
+  request: requestParts.extend({
     method: z.string().regex(/^[a-z]+$/i),
-    url: z.string().refine((url) => /^https?:/i.test(url) && URL.canParse(url)),
-    headers: pairs,
-    postData: z
-      .object({ ...content, params: pairs })
-      .optional()
-      .catch(undefined),
+    url: z.string().refine((url) => /^(http|ws)s?:/i.test(url) && URL.canParse(url)),
   }),
-  response: z.object({
-    status: z.number().catch(0),
-    headers: pairs,
-    content: z.object(content).optional().catch(undefined),
-  }),
+  response: responseParts.extend({ status: z.number().catch(0) }),
 });
 const fileSchema = z.object({
   log: z.object({
@@ -85,63 +89,69 @@ export function readHar(file: string): Recording {
   }
   const log = fileSchema.safeParse(data).data?.log;
   if (log === undefined) refuse(place, 'this is no HAR file: it has no list log.entries', 'Name a HAR file.');
-  return { exchanges: exchangesOf(log.entries), isClean: log.creator?.name === CREATOR };
+  const exchanges = exchangesOf(log.entries, dirname(file));
+  return {
+    exchanges,
+    isClean: log.creator?.name === CREATOR,
+    unreadable: log.entries.length - exchanges.length,
+  };
 }
 
-/** In the order in which they began. Entries that are no requests of HTTP are left out. */
-export function exchangesOf(entries: readonly unknown[]): readonly Exchange[] {
+/** Such a body could not be searched for secrets. @throws CannotRun `BAD_RECORDING` */
+export function checkLevels(place: string, exchanges: readonly Exchange[]): void {
+  for (const { method, request, response } of exchanges) {
+    const side = isTooDeep(request.body) ? 'request' : isTooDeep(response.body) ? 'response' : undefined;
+    // The rest of the path may hold a secret.
+    const start = /^(\/[a-z\d_-]{0,15}(?=[/?]|$))*/.exec(request.target)![0];
+    if (side !== undefined)
+      refuse(
+        place,
+        `the ${side} body of ${method} ${start} has more than ${exact(LEVELS_MAX)} levels`,
+        'Leave that request out of the recording.',
+      );
+  }
+}
+
+/**
+ * In the order in which they began. Entries that are no requests are left out.
+ * @param folder where the files with their bodies are
+ */
+export function exchangesOf(entries: readonly unknown[], folder?: string): readonly Exchange[] {
   const valid = entries.flatMap((entry) => entrySchema.safeParse(entry).data ?? []);
   const hasTimes = valid.every(({ startedDateTime }) => Date.parse(startedDateTime) >= 0);
   if (hasTimes) valid.sort((a, b) => Date.parse(a.startedDateTime) - Date.parse(b.startedDateTime));
-  return valid.map(exchangeOf);
+  return valid.map((entry) => exchangeOf(entry, folder));
 }
 
-function exchangeOf({ request, response, _source: source }: Entry): Exchange {
-  const { origin, pathname, search } = new URL(request.url);
-  const { postData } = request;
-  const form = new URLSearchParams(
-    postData?.params.map(({ name, value }): [string, string] => [name, value]),
+function exchangeOf(entry: Entry, folder: string | undefined): Exchange {
+  const url = new URL(entry.request.url);
+  const { status } = entry.response;
+  const request = requestOf(entry.request, url, folder);
+  const response = responseOf(entry.response, folder);
+  const leftOut = entry._leftOut ?? streamOf(url, status, request.message, response.message);
+  const losses = Object.entries({ request, response }).flatMap(([side, { loss }]) =>
+    loss === undefined ? [] : `the ${side} body, because ${loss}`,
   );
-  // Some tools give a form only as its fields.
-  const isForm = postData?.text === '' && postData.mimeType.includes('urlencoded');
-  const sent = messageOf(request.headers, isForm ? { ...postData, text: String(form) } : postData);
   return {
-    origin,
-    method: request.method.toUpperCase(),
-    request: { ...sent, target: pathname + search },
+    origin: url.origin,
+    method: entry.request.method.toUpperCase(),
+    request: request.message,
     // The replay has no cache, and gets the whole response.
-    status: response.status === 304 ? 200 : Math.max(0, response.status),
-    response: messageOf(response.headers, response.content),
-    source,
+    status: status === 304 ? 200 : Math.max(0, status),
+    response: response.message,
+    source: entry._source,
+    ...(leftOut !== undefined && { leftOut }),
+    ...(losses.length > 0 && { losses }),
   };
 }
 
-function messageOf(given: Entry['request']['headers'], content: Entry['response']['content']): Message {
-  const headers = given
-    // Firefox and Playwright join several cookies with line breaks.
-    .flatMap(({ name, value }) => value.split('\n').map((one): Header => [name.toLowerCase(), one.trim()]))
-    .filter(([name]) => /^[\w!#$%&'*+.^`|~-]+$/.test(name) && !ownHeader.test(name));
-  // HTTP/2 sends each cookie as a header of its own.
-  const cookie = headers.flatMap(([name, value]) => (name === 'cookie' ? [value] : [])).join('; ');
-  const lacksType = Boolean(content?.mimeType) && headers.every(([name]) => name !== 'content-type');
-  return {
-    target: '',
-    headers: [
-      ...headers.filter(([name]) => name !== 'cookie' && name !== 'referer'),
-      // The address of a page may hold a token, and the replay has no use for it.
-      ...(headers.some(([name]) => name === 'referer') ? [['referer', '/'] as const] : []),
-      ...(cookie === '' ? [] : [['cookie', cookie] as const]),
-      ...(lacksType && content!.text !== '' ? [['content-type', content!.mimeType] as const] : []),
-    ],
-    ...bodyOf(content),
-  };
-}
-
-function bodyOf(content: Entry['response']['content']): Pick<Message, 'body' | 'isBinary'> {
-  if (content?.encoding !== 'base64') return { body: content?.text ?? '' };
-  const bytes = Buffer.from(content.text, 'base64');
-  const body = bytes.toString();
-  return body.includes('\ufffd') ? { body: bytes.toString('latin1'), isBinary: true } : { body };
+function streamOf(url: URL, status: number, request: Message, response: Message): Unrecorded | undefined {
+  const isStream = ({ headers }: Message, header: string): boolean =>
+    headers.some(([name, value]) => name === header && value.startsWith('text/event-stream'));
+  if (url.protocol.startsWith('ws') || status === 101) return 'WebSockets';
+  return isStream(response, 'content-type') || (status <= 0 && isStream(request, 'accept'))
+    ? 'streams of events'
+    : undefined;
 }
 
 /** The text of a clean file. It has no times, so that the same recording gives the same text. */

@@ -47,8 +47,8 @@ export function nameOfJourney({ steps }: Script, own: readonly number[], positio
 }
 
 /**
- * What a step that fails may lack: the earlier writes to the same things, or any earlier writes, or other
- * sources of its ids.
+ * What a step that fails may lack: the earlier writes to the same things, or any earlier writes of its
+ * session, or other sources of its ids, or the earlier writes of other sessions.
  */
 export function mayLack(script: Script, { session }: Journey, at: number): readonly (readonly number[])[] {
   const needed = withNeeds(script, [at]);
@@ -56,8 +56,15 @@ export function mayLack(script: Script, { session }: Journey, at: number): reado
   const earlier = session.filter((other) => other < at && isWrite(script.steps[other]!));
   const isRelated = (other: number): boolean =>
     needsOf(script, other).some((one) => needed.includes(one) && !logins.includes(one));
-  const sources = script.steps[at]!.links.flatMap(({ others }) => others.map(({ step }) => step));
-  return [earlier.filter(isRelated).slice(-EARLIER_MAX), earlier.slice(-EARLIER_MAX), sources];
+  const { links, possibleLinks } = script.steps[at]!;
+  const sources = [
+    ...links.flatMap(({ others }) => others),
+    ...possibleLinks.flatMap(({ from, others }) => [from, ...others]),
+  ].map(({ step }) => step);
+  const ofOthers = script.steps.flatMap(({ effect }, other) =>
+    other < at && effect === 'write' && !session.includes(other) ? other : [],
+  );
+  return [earlier.filter(isRelated), earlier, sources, ofOthers].map((some) => some.slice(-EARLIER_MAX));
 }
 
 function isWrite({ effect }: Step): boolean {

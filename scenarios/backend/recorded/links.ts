@@ -2,8 +2,10 @@
 import { group, sort } from 'd3-array';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
-import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { fieldKey, type Link } from '../services/journeys/journey.ts';
+import { ValueSearch } from '../services/journeys/encodings.ts';
+import { fieldsOf, withFields, type Field } from '../services/journeys/fields.ts';
+import { givenFieldsOf, valuesIn } from '../services/journeys/in-texts.ts';
+import { fieldKey, IN_TEXT, type Link } from '../services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
 import { argumentsOf, creates, operationName, resultTypeOf } from './operations.ts';
 import { isId, likeness, ownerNames, thingsIn, type Thing } from './things.ts';
@@ -11,6 +13,14 @@ import { isId, likeness, ownerNames, thingsIn, type Thing } from './things.ts';
 export interface GuessedLink extends Link {
   /** Less likely sources of the same value. */
   readonly others: readonly Link['from'][];
+  /** Only the value speaks for it, and the field is not called an id. So it may be no link at all. */
+  readonly isDoubtful?: true;
+}
+
+export interface Links {
+  readonly links: readonly GuessedLink[];
+  /** Fields that equal the id of a new thing, though the names differ: `assignees: [2]` for a user. */
+  readonly possibleLinks: readonly GuessedLink[];
 }
 
 interface Given {
@@ -30,19 +40,29 @@ const OTHERS_MAX = 3;
 const points = { sameName: 1, made: 1.5, needed: 0.5, sameNoun: 2 };
 
 /** For each request, its links. Their steps are positions in `exchanges`. */
-export function linksOf(exchanges: readonly Exchange[]): readonly (readonly GuessedLink[])[] {
+export function linksOf(exchanges: readonly Exchange[]): readonly Links[] {
   const given = new Map<string, Given[]>();
+  const unique = new ValueSearch();
   /** A text that a client knew before any response had it. Numbers may be equal by chance. */
   const ofClients = new Set<string>();
   return exchanges.map((exchange, step) => {
     const sent = fieldsOf(exchange.request);
     const wanted = wantedBy(exchange);
-    const links = sent.flatMap((field): GuessedLink[] => {
+    const links: GuessedLink[] = [];
+    const possibleLinks: GuessedLink[] = [];
+    const unlinked = withFields(exchange.request, (field) => {
       const candidates = given.get(field.value);
-      const sources = candidates ? sourcesOf(field, wanted(field), exchange.source, candidates) : [];
-      const [from, ...others] = sources.slice(0, 1 + OTHERS_MAX).map((one) => one.from);
-      return from === undefined ? [] : [{ key: fieldKey(field), value: field.value, from, others }];
+      if (candidates === undefined) return field.value;
+      const key = fieldKey(field);
+      const [link] = linkTo(sourcesOf(field, wanted(field), exchange.source, candidates), key);
+      const isSure = isId(field) || field.place === 'cookie' || isOwnId(field.value, candidates);
+      if (link !== undefined) links.push(isSure ? link : { ...link, isDoubtful: true });
+      else if (field.place !== 'cookie' && field.place !== 'header')
+        possibleLinks.push(...linkTo(madeIn(candidates, exchange.source), key));
+      return link === undefined ? field.value : '';
     });
+    for (const value of valuesIn(unlinked, unique))
+      links.push(...linkTo(bySureness(given.get(value)!), IN_TEXT));
     for (const { value } of sent) if (!given.has(value) && !/^\d+$/.test(value)) ofClients.add(value);
     const sentByValue = group(sent, ({ value }) => value);
     for (const one of givenBy(exchange, step)) {
@@ -51,9 +71,39 @@ export function linksOf(exchanges: readonly Exchange[]): readonly (readonly Gues
       if (ofClients.has(value) || alike.some((field) => isEcho(field, wanted(field), one))) continue;
       const candidates = madeAt(given, value, () => []);
       if (one.field.place === 'cookie' || one.isId || isUnique(value)) addCandidate(candidates, one);
+      if (isUnique(value)) unique.add(value);
     }
-    return links;
+    return { links, possibleLinks };
   });
+}
+
+/** @param sources the likeliest first. Without one, there is no link */
+function linkTo(sources: readonly Given[], key: string): readonly GuessedLink[] {
+  const [first, ...later] = sources.slice(0, 1 + OTHERS_MAX);
+  if (first === undefined) return [];
+  return [{ key, value: first.field.value, from: first.from, others: later.map(({ from }) => from) }];
+}
+
+/** The ids of the things that writes have made, the latest first. */
+function madeIn(candidates: readonly Given[], source: string): readonly Given[] {
+  const isOwnField = ({ field }: Given): boolean => thingsIn(field.names).length <= 2;
+  return candidates
+    .filter((one) => one.isMade && one.isId && one.source === source && isOwnField(one))
+    .toReversed();
+}
+
+/** Whether the value alone says which thing is meant. */
+function isOwnId(value: string, candidates: readonly Given[]): boolean {
+  return isUnique(value) || candidates.some(isGeneratedId);
+}
+
+/** A body is the same behind any proxy, and the path of a `location` may not be. */
+function bySureness(candidates: readonly Given[]): readonly Given[] {
+  return sort(
+    candidates,
+    (one) => !one.isMade,
+    (one) => one.field.place === 'path',
+  );
 }
 
 /** When there are too many, drops a list that shows the thing before the request that made it. */
@@ -76,6 +126,8 @@ function wantedBy(exchange: Exchange): (field: Field) => readonly Thing[] {
     const names = field.names.map(
       (name, i) => (field.names[i - 1] === 'variables' && args.get(name)) || name,
     );
+    // `roles: [4]` and `role: { connect: 4 }` name their thing, though they do not say `id`.
+    if (!isId(field)) return field.place === 'path' ? [] : thingsIn(names).slice(0, 1);
     const named = thingsIn(ownerNames({ ...field, names }));
     // A plain `id` belongs to what the operation is about, and so may a `parentId`.
     return field.place === 'path' ? named : [...named, ...thingsIn(route)];
@@ -87,7 +139,7 @@ function givenBy(exchange: Exchange, step: number): readonly Given[] {
   const isMade = creates(exchange);
   const type = resultTypeOf(exchange);
   const { response, source } = exchange;
-  return [...group(fieldsOf(response), fieldKey)].flatMap(([key, fields]) => {
+  return [...group(givenFieldsOf(response), fieldKey)].flatMap(([key, fields]) => {
     const first = fields[0]!;
     const names = first.names.map((name, i) => (i === 1 && first.names[0] === 'data' && type) || name);
     const things = thingsIn([...route, ...ownerNames({ ...first, names })]);
@@ -108,7 +160,7 @@ function givenBy(exchange: Exchange, step: number): readonly Given[] {
 /** A response that repeats a value has not given it. But another thing may have the same number. */
 function isEcho(sent: Field, wanted: readonly Thing[], { things }: Given): boolean {
   if (!/^\d+$/.test(sent.value) || isUnique(sent.value)) return true;
-  return isId(sent) && likeness(wanted.slice(0, 1), things.slice(0, 1)) >= points.sameNoun;
+  return likeness(wanted.slice(0, 1), things.slice(0, 1)) >= points.sameNoun;
 }
 
 /** The likeliest first. */
@@ -122,19 +174,14 @@ function sourcesOf(
   const isNamedAlike = (one: Given): boolean => one.field.names.at(-1) === name;
   const sameCookie = candidates.find((one) => one.field.place === 'cookie' && isNamedAlike(one));
   if (field.place === 'cookie' && sameCookie !== undefined) return [sameCookie];
-  if (isUnique(field.value) || candidates.some(isGeneratedId))
-    // A body is the same behind any proxy, and the path of a `location` may not be.
-    return sort(
-      candidates,
-      (one) => !one.isMade,
-      (one) => one.field.place === 'path',
-    );
-  if (!isId(field)) return [];
+  if (isOwnId(field.value, candidates)) return bySureness(candidates);
+  if (field.place === 'query' && name === 'page') return [];
   const hasOwnName = field.place !== 'path' && !/^_?ids?$/i.test(name ?? '');
+  const needed = isId(field) ? points.needed : points.sameNoun;
   const score = (one: Given): number => {
     const alike = likeness(wanted, one.things);
     const kinship = Math.max(alike, hasOwnName && isNamedAlike(one) ? points.sameName : 0);
-    if (!one.isId || one.source !== source || kinship < points.needed) return 0;
+    if (!one.isId || one.source !== source || kinship < needed) return 0;
     return kinship * (one.isMade ? points.made : 1);
   };
   const possible = candidates.filter((one) => score(one) > 0);

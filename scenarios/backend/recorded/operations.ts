@@ -91,7 +91,7 @@ export function endsSession(exchange: Exchange): boolean {
 }
 
 /** For each variable of GraphQL, the argument that takes it: `orderId` for `orderId: $id`. */
-export function argumentsOf(exchange: Exchange): ReadonlyMap<string, string> {
+export function argumentsOf(exchange: Pick<Sent, 'request'>): ReadonlyMap<string, string> {
   const uses = documentOf(exchange).matchAll(/(\w+)\s*:\s*\[?\$(\w+)/g);
   return new Map([...uses].map(([, argument, variable]) => [variable!, argument!]));
 }
@@ -111,7 +111,7 @@ export function resultTypeOf(exchange: Exchange): string | undefined {
 }
 
 /** Empty: it is no request of GraphQL. */
-function documentOf({ request }: Sent): string {
+function documentOf({ request }: Pick<Sent, 'request'>): string {
   const [sent] = [parsed(request.body)].flat() as ({ readonly query?: unknown } | null | undefined)[];
   const inUrl = fieldsOf({ ...request, headers: [], body: '' }).find(({ names }) => names[0] === 'query');
   const document = sent?.query ?? inUrl?.value;

@@ -82,7 +82,7 @@ describe('a value is linked to the response that gave it', () => {
   const sources = (...entries: readonly object[]) =>
     linksOf(exchangesOf(entries))
       .at(-1)!
-      .map(({ from }) => from.step);
+      .links.map(({ from }) => from.step);
 
   test.each([
     [entry('GET /users/1/posts/1'), [0, 1]],
@@ -175,7 +175,7 @@ describe('a clean recording', () => {
 
   test('keeps the date of a token', () => {
     const listed = entry('GET /tokens', undefined, { tokens: [{ createdAt: '2031-12-29T06:35:18.402Z' }] });
-    expect(cleaned(exchangesOf([listed])).given).toEqual([]);
+    expect(cleaned(exchangesOf([listed])).secrets).toEqual([]);
   });
 
   test('keeps an ordinary word that is also a password', () => {
@@ -190,7 +190,7 @@ describe('a clean recording', () => {
 
   test('keeps its links, and has one password for the sign-up and the login', () => {
     const { exchanges, variables } = cleaned(exchangesOf(shop));
-    const sources = (all: typeof exchanges) => linksOf(all).map((links) => links.map(({ from }) => from));
+    const sources = (all: typeof exchanges) => linksOf(all).map(({ links }) => links.map(({ from }) => from));
     expect(sources(exchanges)).toEqual(sources(exchangesOf(shop)));
     expect(exchanges[0]!.request.body).toBe(exchanges[1]!.request.body);
     expect([JSON.stringify(exchanges).includes('hunter2x'), variables.size]).toEqual([false, 0]);

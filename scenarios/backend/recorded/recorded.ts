@@ -11,14 +11,15 @@ import { fileOfCaller } from '../services/caller-folder.ts';
 import { calls, type CallContext, type CallFields, type CallsOptions } from '../services/calls.ts';
 import type { JourneyCall } from '../services/journeys/journey.ts';
 import { lazyWorkload } from '../services/lazy-workload.ts';
-import { cleaned } from './clean.ts';
+import { cleaned, withoutChosenVariables, type Cleaned } from './clean.ts';
 import { variablesIn } from './credentials.ts';
 import { freshValue } from './fresh.ts';
-import { readHar, refuse } from './har.ts';
+import { checkLevels, readHar, refuse, type Exchange } from './har.ts';
 import { scriptOf, type Form } from './script.ts';
 import { selected } from './select.ts';
+import { withSignatures } from './signatures.ts';
 import { stepsOf } from './steps.ts';
-import { countersOf, lossesOf, operationsOf, rawWarning } from './summary.ts';
+import { countersOf, droppedWrites, lossesOf, missingBodies, operationsOf, rawWarning } from './summary.ts';
 import { verdictsOf } from './dry-run-world.ts';
 
 /** Options of `recorded()`. */
@@ -89,9 +90,11 @@ function replayOf(file: string, learner: Learner, options: RecordedOptions): Rep
       'it has no request to an application that got a response',
       'Record again, while you use it.',
     );
-  const raw = isClean ? undefined : cleaned(kept);
-  const steps = stepsOf(raw?.exchanges ?? kept);
-  const given = [...(raw?.variables ?? []), ...Object.entries(options.variables ?? {})];
+  checkLevels(place, kept);
+  const supplied = Object.entries(options.variables ?? {});
+  const raw = isClean ? undefined : cleanedRaw(kept, supplied);
+  const steps = stepsOf(raw?.exchanges ?? withoutChosenVariables(kept, new Map(supplied)));
+  const given = [...(raw?.variables ?? []), ...supplied];
   const variables = new Map(given.map(([name, value]) => [`\${${name}}`, value]));
   const to = options.url?.replace(/\/$/, '') ?? entranceOf(learner.system, place);
   const verdicts = verdictsOf(learner, scriptOf(steps), variables, to);
@@ -103,10 +106,18 @@ function replayOf(file: string, learner: Learner, options: RecordedOptions): Rep
       `none of its journeys works without faults.\n  ${losses[0]}`,
       'Record from the state that the set-up makes, and give recorded() the variables that it needs.',
     );
-  const warnings = [...(isClean ? [] : [rawWarning(file)]), ...losses];
-  const operations = operationsOf(steps, journeys, losses);
+  const missing = missingBodies(raw?.exchanges ?? []).map((one) => `${place} lacks a part of ${one}`);
+  const warnings = [...(isClean ? [] : [rawWarning(file)]), ...missing, ...losses];
+  const dropped = droppedWrites(verdicts, steps);
+  const operations = operationsOf(steps, journeys, dropped, losses);
   showOperations(operations);
-  return { to, journeys, variables, counters: countersOf(operations, journeys.length, warnings) };
+  return { to, journeys, variables, counters: countersOf(operations, journeys.length, dropped, warnings) };
+}
+
+/** The variables of this process are no input of a run, so only those of the scenario are tried as secrets. */
+function cleanedRaw(exchanges: readonly Exchange[], variables: readonly [string, string][]): Cleaned {
+  const signed = withSignatures(exchanges, { variables, named: new Map() });
+  return cleaned(signed.exchanges, signed.secrets);
 }
 
 function workloadOf({ to, journeys, variables, counters }: Replay, options: RecordedOptions): Workload {

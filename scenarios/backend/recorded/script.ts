@@ -1,6 +1,7 @@
 /** The steps of a recording, with the guesses about them that a dry run may correct. */
+import { group } from 'd3-array';
 import { fieldsOf } from '../services/journeys/fields.ts';
-import { fieldKey, type JourneyStep } from '../services/journeys/journey.ts';
+import { fieldKey, type JourneyStep, type Link } from '../services/journeys/journey.ts';
 import type { Chosen } from './fresh.ts';
 import type { Step } from './steps.ts';
 
@@ -76,15 +77,32 @@ export function withOtherValues(script: Script, at: number, said: string): reado
   return [...singles.slice(0, TOGGLES_MAX).map((one) => [one]), ...groups].map(toggled);
 }
 
-/** Scripts in which one link of this step has another source among these steps. */
+/** Scripts in which a link of this step has another source among these steps, is added, or is left out. */
 export function withOtherLinks(script: Script, at: number, among: readonly number[]): readonly Script[] {
   const step = script.steps[at]!;
-  return step.links.flatMap((link, i) =>
-    link.others
-      .filter((from) => among.includes(from.step))
-      .map((from) => ({ ...step, links: step.links.with(i, { ...link, from }) }))
-      .map((changed) => ({ ...script, steps: script.steps.with(at, changed) })),
+  const { links } = step;
+  const isAmong = (from: Link['from']): boolean => among.includes(from.step);
+  const moved = links.flatMap((link, i) =>
+    link.others.filter(isAmong).map((from) => links.with(i, { ...link, from })),
   );
+  const possible = step.possibleLinks
+    .filter(({ key, value }) => !links.some((one) => one.key === key && one.value === value))
+    .map((link) => [link.from, ...link.others].filter(isAmong).map((from) => ({ ...link, from })));
+  // `from` and `to` may both be ids. But an amount may equal an id by chance.
+  const byKey = [
+    ...group(
+      possible.flatMap(([first]) => first ?? []),
+      ({ key }) => key,
+    ).values(),
+  ];
+  const pairs = byKey.flatMap((some, i) => byKey.slice(i + 1).map((other) => [...some, ...other]));
+  const seconds = possible.flatMap((sources) => sources.slice(1).map((one) => [one]));
+  const added = [...byKey, ...pairs, ...seconds].slice(0, 2 * TOGGLES_MAX).map((more) => [...links, ...more]);
+  const sure = links.filter(({ isDoubtful }) => isDoubtful !== true);
+  return [...moved, ...added, ...(sure.length < links.length ? [sure] : [])].map((changed) => ({
+    ...script,
+    steps: script.steps.with(at, { ...step, links: changed }),
+  }));
 }
 
 /** Scripts in which one field of this step keeps its value: a user may have the name of a role. */
@@ -110,6 +128,7 @@ export function formOf(script: Script, all: readonly number[], session: readonly
       effect: _effect,
       logins: _logins,
       variant: _variant,
+      possibleLinks: _possibleLinks,
       links,
       ...step
     } = script.steps[at]!;

@@ -1,9 +1,10 @@
 /** Leaves out the requests of a recording that test nothing. */
 import { greatest, group, sum } from 'd3-array';
-import type { Exchange } from './har.ts';
+import type { Exchange, Unrecorded } from './har.ts';
 import { writes } from './operations.ts';
 
 export type Reason =
+  | Unrecorded
   | 'without a response'
   | 'with a server error'
   | 'for static files'
@@ -34,7 +35,10 @@ export function selected(all: readonly Exchange[], origin?: string): Selection {
     if (rest.length < some.length) leftOut.set(reason, some.length - rest.length);
     return rest;
   };
-  const answered = without(all, 'without a response', hasNoEnd);
+  for (const { leftOut: reason } of all)
+    if (reason !== undefined) leftOut.set(reason, (leftOut.get(reason) ?? 0) + 1);
+  const whole = all.filter((one) => one.leftOut === undefined);
+  const answered = without(whole, 'without a response', ({ status }) => status < 200);
   const dynamic = without(answered, 'for static files', isStatic);
   const own = origin ?? mainOrigin(dynamic);
   const ofApplication = without(dynamic, 'to other origins', (one) => one.origin !== own);
@@ -44,11 +48,6 @@ export function selected(all: readonly Exchange[], origin?: string): Selection {
 
 function typeOf({ response }: Exchange): string {
   return response.headers.find(([name]) => name === 'content-type')?.[1] ?? '';
-}
-
-/** Also WebSockets and streams of events. */
-function hasNoEnd(exchange: Exchange): boolean {
-  return exchange.status < 200 || typeOf(exchange).startsWith('text/event-stream');
 }
 
 /** A browser sends OPTIONS by itself. */

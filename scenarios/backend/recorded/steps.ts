@@ -9,11 +9,11 @@ import {
 } from '../services/journeys/journey.ts';
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
-import { linksOf, type GuessedLink } from './links.ts';
+import { linksOf, type GuessedLink, type Links } from './links.ts';
 import { endsSession, hasSucceeded, isLogin, operationName, writes } from './operations.ts';
 
 /** Steps name each other by their positions in the recording. */
-export interface Step extends JourneyStep {
+export interface Step extends JourneyStep, Links {
   readonly links: readonly GuessedLink[];
   /** The values in its request that it or an earlier step chose. */
   readonly chosen: readonly Chosen[];
@@ -28,7 +28,8 @@ export interface Step extends JourneyStep {
 const choosesBranch = /^_?(state|status|action|intent|op|operation|command|cmd|event|type|kind)$/i;
 
 export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
-  const links = linksOf(exchanges);
+  const found = linksOf(exchanges);
+  const links = found.map((one) => one.links);
   const sent = exchanges.map(({ request }) => fieldsOf(request));
   const settings = settingsOf(sent);
   const isOwn = (field: Field, i: number): boolean =>
@@ -52,7 +53,7 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
       name: operationName(exchange, ids),
       method,
       request: withoutOrigin(/^(GET|HEAD)$/.test(method) ? { ...request, body: '' } : request),
-      links: links[i]!,
+      ...found[i]!,
       status,
       hasErrors: firstError(request, response) !== undefined,
       leadsToLogin: leadsToLogin(status, response),

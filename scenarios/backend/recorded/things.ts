@@ -9,7 +9,7 @@ import { singular, thingNamesIn } from '../services/response-values.ts';
 export type Thing = readonly string[];
 
 const idWord = /^(id|uuid|guid|slug|code|key|number|version|revision|rev|token|cursor|etag)$/;
-const verb = /^(get|list|find|create|add|new|insert|set|update|edit|delete|remove)$/;
+const verb = /^(get|list|find|create|add|new|insert|set|update|edit|delete|remove|(dis)?connect)$/;
 const namesNoThing = /^(|api|rest|trpc|graphql|variable|input|json|where|v?\d+)$/;
 const preposition = / (?:to|from|by|for|of|in|on|with)(?: |$)/;
 /** Later ones would count too little to matter. */

@@ -11,6 +11,7 @@ import { Login } from './login.ts';
 import type { Awaited } from './readiness.ts';
 import { Readiness } from './readiness.ts';
 import { isResend, resend } from './resend.ts';
+import { Signer, type ComputeHeaders } from './signing.ts';
 
 export interface ClientSettings {
   /** The client's number, from 0. */
@@ -20,6 +21,8 @@ export interface ClientSettings {
   readonly login: string | null;
   /** The names of the hosts whose exports it can call. */
   readonly exporting: readonly string[];
+  /** The option `headers` of the workload. */
+  readonly computeHeaders?: ComputeHeaders | undefined;
 }
 
 type Exported = (fields: object) => unknown;
@@ -34,6 +37,7 @@ export class Callee {
   readonly #settings: ClientSettings;
   readonly #warn: (called: string, error: unknown) => void;
   readonly #readiness: Readiness;
+  readonly #signer: Signer;
   readonly #http: HttpCalls;
   readonly #journeys: JourneySender;
   readonly #login: Login | null;
@@ -48,8 +52,9 @@ export class Callee {
     this.#settings = settings;
     this.#warn = warn;
     this.#readiness = new Readiness(client);
+    this.#signer = new Signer(client, settings.computeHeaders);
     this.#http = new HttpCalls(client);
-    this.#journeys = new JourneySender(client);
+    this.#journeys = new JourneySender(client, this.#signer);
     this.#login = login === null ? null : new Login((attempt) => this.#logIn(login, attempt));
     this.isWaiting = awaited.length > 0 || login !== null;
   }
@@ -80,7 +85,7 @@ export class Callee {
     const call = (): Promise<unknown> => this.#functionNamed(name).then((found) => found(fields));
     const login = this.#login;
     if (name === DOWNLOAD) return this.#http.download((fields as { url: string }).url);
-    if (isResend(fields)) return resend(this.#client, fields);
+    if (isResend(fields)) return resend(this.#client, fields, this.#signer);
     if (isRecorded(fields)) return this.#journeys.send(fields);
     if (login === null) return call();
     const result = login.ensure().then(call);

@@ -5,6 +5,7 @@ import type * as Net from 'node:net';
 import type * as Tls from 'node:tls';
 import type { Guest } from '../../../sim/guest/index.ts';
 import type { WholeRequest } from '../../../sim/wire/whole-requests.ts';
+import type { Signer } from './signing.ts';
 
 /** The argument of such a call. Its name is the route of the request. */
 export interface Resend {
@@ -38,8 +39,12 @@ export function isResending(socket: object): boolean {
   return sockets.has(socket);
 }
 
-/** Never rejects. */
-export function resend(client: Guest, { $resend: request }: Resend): Promise<Resent> {
+/** Never rejects. @throws as `Signer` does */
+export function resend(client: Guest, { $resend: given }: Resend, signer: Signer): Promise<Resent> {
+  const request = {
+    ...given,
+    headers: signer.headersOf({ ...given, body: Buffer.from(given.body, 'latin1') }),
+  };
   const { hostName: host, port, isTls, version } = request;
   const ALPNProtocols = [version === 2 ? 'h2' : 'http/1.1'];
   const socket = isTls

@@ -1,7 +1,7 @@
 /** The forms in which the secrets of an env file may stand in a text. */
 import { Buffer } from 'node:buffer';
 import { parse } from 'dotenv';
-import { secretPartsOf } from './parts.ts';
+import { secretPartsOf, type SecretPart } from './parts.ts';
 
 export interface SecretForm {
   /** The real path of its env file. */
@@ -13,6 +13,8 @@ export interface SecretForm {
   /** Whether a piece of it is secret, too. */
   readonly isDivisible: boolean;
 }
+
+type Named = readonly [name: string, parts: readonly SecretPart[]];
 
 /** A shorter piece of base64 may come from any data. */
 const BASE64_MIN = 6;
@@ -41,7 +43,23 @@ const escapes: Readonly<Record<string, (text: string) => string>> = {
 
 /** @param content the text of the env file */
 export function formsIn(file: string, content: string): readonly SecretForm[] {
-  return [...secretPartsOf(expanded(parse(content)))].flatMap(([name, parts]) =>
+  const variables = expanded(parse(content));
+  const ofOtherLoaders = otherReadingsOf(content)
+    .filter(({ name, value }) => value !== variables[name])
+    .map(({ name, value, reading }): Named => {
+      const parts = secretPartsOf({ ...variables, [name]: value }).get(name)!;
+      // The words of a comment stand in other texts, too.
+      const isWhole = /\s#/.test(value);
+      return [
+        name,
+        parts.map((one) => ({
+          ...one,
+          part: `${one.part} ${reading}`,
+          isDivisible: one.isDivisible && !isWhole,
+        })),
+      ];
+    });
+  return [...secretPartsOf(variables), ...ofOtherLoaders].flatMap(([name, parts]) =>
     parts.flatMap(({ part, text, isDivisible }) => [
       ...Object.entries(escapes).map(([how, escape]) => ({
         file,
@@ -53,6 +71,22 @@ export function formsIn(file: string, content: string): readonly SecretForm[] {
       ...base64Of(text).map(([how, text]) => ({ file, name, form: `${part}, ${how}`, text, isDivisible })),
     ]),
   );
+}
+
+/**
+ * dotenv ends a value at any `#`, and takes the last line with a name. Compose and shells end it only at a `#`
+ * after a space, `docker run` never does, and some loaders take the first line.
+ */
+function otherReadingsOf(content: string): readonly { name: string; value: string; reading: string }[] {
+  const lines = [...content.matchAll(/^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=[ \t]*(.*?)[ \t]*$/gm)];
+  return lines.flatMap(([, name = '', written = ''], at) => {
+    const number = lines.slice(0, at + 1).filter(([, other]) => other === name).length;
+    const quoted = /^(["'`])(.*)\1(?:\s+#.*)?$/.exec(written)?.[2];
+    const values = quoted === undefined ? [written.replace(/\s+#.*/, ''), written] : [quoted];
+    return [...new Set(values)]
+      .filter((value) => !/^(#\s|["'`])/.test(value))
+      .map((value, i) => ({ name, value, reading: `as written ${number}.${i + 1}` }));
+  });
 }
 
 /** Replaces `${NAME}` and `$NAME` by an earlier variable of the file, as dotenv-expand does. */

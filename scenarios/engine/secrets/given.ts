@@ -1,6 +1,7 @@
 /** A scenario may load an env file itself, and pass its values to programs that never read it. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { parse } from 'dotenv';
 import type { Program } from '../../../sim/guest/index.ts';
 import { isEnvFile, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
@@ -18,11 +19,16 @@ export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'
   const isGiven = ({ form, text, isDivisible }: SecretForm): boolean =>
     isDivisible && !isPlainWords(text)
       ? given.some((one) => one.includes(text))
-      : form.startsWith('value,') && given.includes(text);
+      : form.startsWith('value') && given.includes(text);
   // No run depends on this list, and each new file in the folder would empty the cache of runs.
   const files = unrecorded(envFilesHere).filter(([file, content]) => formsIn(file, content).some(isGiven));
   for (const [file, content] of files) noteEnvFile(file, content);
   return files.length > 0;
+}
+
+/** The variables of the env files in the current folder. */
+export function variablesHere(): readonly (readonly [name: string, value: string])[] {
+  return envFilesHere().flatMap(([, content]) => Object.entries(parse(content)));
 }
 
 function envFilesHere(): (readonly [file: string, content: string])[] {

@@ -38,6 +38,7 @@ export class Replacement {
     this.#kernel = kernel;
     this.#supervisor = supervisor;
     supervisor.listening = () => kernel.networkStack.endpoints.listening;
+    supervisor.variable = (name) => variableOf(kernel.service, name);
     // A crash has done the work of the signals.
     if (supervisor.phase !== 'serving') supervisor.startNext();
   }
@@ -122,4 +123,10 @@ export class Replacement {
     this.#nextStep = null;
     this.#awaitsRequest = false;
   }
+}
+
+/** A program has no globals before it starts. */
+function variableOf(service: RunningProgram, name: string): string | undefined {
+  const process = (service.globals as RunningProgram['globals'] | undefined)?.['process'];
+  return (process as NodeJS.Process | undefined)?.env[name] ?? service.program.env[name];
 }

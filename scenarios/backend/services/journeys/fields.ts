@@ -2,7 +2,8 @@
  * Finds the values in a request or a response, and replaces them. One walk serves to link a recording, to
  * clean it and to replay it, so all three see the same fields.
  */
-import { mapValues } from '../response-values.ts';
+import { mapValues, valueAt, type Place } from '../response-values.ts';
+import { kindOfBase64, withEntities, withoutEntities } from './encodings.ts';
 
 export type Header = readonly [name: string, value: string];
 
@@ -17,19 +18,30 @@ export interface Message {
 }
 
 export interface Field {
-  readonly place: 'path' | 'query' | 'header' | 'cookie' | 'body';
+  /** `text`: it stands inside a text, and only `in-texts.ts` finds it. */
+  readonly place: 'path' | 'query' | 'header' | 'cookie' | 'body' | 'text';
   /** The names that lead to it, its own last: `['data', 'user', 'id']`. In a path: the segment before it. */
   readonly names: readonly string[];
   readonly value: string;
+  /** A name that stands beside it: `password` in `{ name: 'password', value: … }`. */
+  readonly label?: string;
 }
 
 /** Returns the new value of a field, or its old one. */
 export type Replace = (field: Field) => string;
 
 /** The same within one part of a message. */
-type Walk = (text: string, names: readonly string[], place?: Field['place']) => string;
+type Walk = (
+  text: string,
+  names: readonly string[],
+  more?: Partial<Pick<Field, 'place' | 'label'>>,
+) => string;
 
+/** JSON with more levels counts as text, because a walk through it would overflow the stack. */
+export const LEVELS_MAX = 1_000;
+/** The walk looks for fields inside a text only if at most so many names lead to it. */
 const DEPTH_MAX = 20;
+const idList = /^[\w-]+(,[\w-]+)+$/;
 /** These headers describe the transport, and hold no value of the application. */
 const plainHeader = /^(accept.*|content-.*|user-agent|origin|referer|date|vary|cache-control)$/;
 
@@ -45,9 +57,13 @@ export function fieldsOf(message: Message): readonly Field[] {
 /** What `replace` leaves alone keeps its spelling. */
 export function withFields<M extends Message>(message: M, replace: Replace): M {
   const at = (usual: Field['place']): Walk => {
-    const walk: Walk = (value, names, place = usual) => {
-      const whole = replace({ place, names, value });
-      return whole !== value || names.length > DEPTH_MAX ? whole : inNested(value, names, walk);
+    const walk: Walk = (value, names, more) => {
+      const whole = replace({ place: usual, names, value, ...more });
+      if (whole !== value || names.length > DEPTH_MAX) return whole;
+      // Stored links count the fields of a response, so only a request gets these further ones.
+      if (message.target !== '' && idList.test(value) && /\d/.test(value))
+        return value.replace(/[^,]+/g, (one) => walk(one, names, more));
+      return inNested(value, names, walk);
     };
     return walk;
   };
@@ -63,8 +79,19 @@ export function withFields<M extends Message>(message: M, replace: Replace): M {
 /** A text may itself be JSON as with tRPC, a URL, or a document of GraphQL. */
 function inNested(text: string, names: readonly string[], walk: Walk): string {
   if (/^[[{]/.test(text) && parsed(text) !== undefined) return inJson(text, names, walk);
+  if (isJsonInBase64(text)) return inBase64(text, names, walk);
   if (names.at(-1) === 'query' && text.includes('{')) return inGraphQl(text, walk);
   return /^(\/|\w+:\/\/|[\w.-]+\?\w+=)\S*$/.test(text) ? inUrl(text, names, walk) : text;
+}
+
+export function isJsonInBase64(text: string): boolean {
+  return /^eyJ[\w+/-]+=*$/.test(text) && parsed(Buffer.from(text, 'base64').toString()) !== undefined;
+}
+
+function inBase64(text: string, names: readonly string[], walk: Walk): string {
+  const json = Buffer.from(text, 'base64').toString();
+  const result = inJson(json, names, walk);
+  return result === json ? text : Buffer.from(result).toString(kindOfBase64(text));
 }
 
 function inUrl(url: string, names: readonly string[], walk: Walk): string {
@@ -72,7 +99,7 @@ function inUrl(url: string, names: readonly string[], walk: Walk): string {
   const segments = path
     .split('/')
     .map((one, i, all) =>
-      one === '' ? one : encoded(one, (text) => walk(text, [...names, all[i - 1] ?? ''], 'path')),
+      one === '' ? one : encoded(one, (text) => walk(text, [...names, all[i - 1] ?? ''], { place: 'path' })),
     );
   // OAuth puts a form into the fragment, too.
   return origin + segments.join('/') + rest.replace(/(?<=[?#])[^#]+/g, (form) => inForm(form, names, walk));
@@ -109,33 +136,74 @@ function inHeader(name: string, value: string, walk: Walk): string {
 /** Servers differ in whether they decode a cookie, so only what a cookie cannot hold is escaped. */
 function inCookie(name: string, text: string, walk: Walk): string {
   const value = decoded(text);
-  const result = walk(value, [name], 'cookie');
+  const result = walk(value, [name], { place: 'cookie' });
   return result === value ? text : result.replace(/[^!-~]|[",;\\%]/gu, encodeURIComponent);
 }
 
 function inBody({ body, isBinary }: Message, type: string, walk: Walk): string {
   if (type.startsWith('multipart/form-data')) {
     const part =
-      /(content-disposition: form-data; name="([^"]*)"\r\n(?:[^\r\n]+\r\n)*\r\n)([^]*?)(?=\r\n--)/gi;
-    return body.replace(part, (_, head: string, name: string, value: string) => head + walk(value, [name]));
+      /(content-disposition: ?form-data; ?name=("[^"]*"|[^\s;"]+)\r?\n(?:[^\r\n]+\r?\n)*\r?\n)([^]*?)(?=\r?\n--)/gi;
+    return body.replace(
+      part,
+      (_, head: string, name: string, value: string) => head + walk(value, [name.replaceAll('"', '')]),
+    );
   }
   if (isBinary === true) return body;
   if (type.includes('x-www-form-urlencoded')) return inForm(body, [], walk);
   if (type.includes('graphql') && !type.includes('json')) return inGraphQl(body, walk);
   if (parsed(body) !== undefined) return inJson(body, [], walk);
   if (type.includes('html')) return inHtml(body, walk);
+  if (type.includes('xml') || body.startsWith('<?xml')) return inXml(body, walk);
   return /^\S{1,2000}$/.test(body) ? walk(body, ['']) : body;
 }
 
 function inJson(text: string, outer: readonly string[], walk: Walk): string {
   let isChanged = false;
-  const data = mapValues(parsed(text), (value, at) => {
-    const result = walk(String(value), [...outer, ...at.filter((name) => typeof name === 'string')]);
+  const data = parsed(text);
+  const replace = (value: string | number, at: Place): string | number => {
+    const names = [...outer, ...at.filter((name) => typeof name === 'string')];
+    const result = walk(String(value), names, labelAt(data, at));
     if (result === String(value)) return value;
     isChanged = true;
     return typeof value === 'number' && /^-?\d+$/.test(result) ? Number(result) : result;
+  };
+  const changed = mapValues(data, replace, { depth: LEVELS_MAX, items: Infinity });
+  return isChanged ? JSON.stringify(changed) : text;
+}
+
+/** For a value in `{ name: 'password', value: … }` or `['password', …]`. */
+function labelAt(data: unknown, at: Place): Pick<Field, 'label'> {
+  const own = at.at(-1);
+  if (own !== 1 && !/^(value|val|content)$/i.test(String(own))) return {};
+  const holder = valueAt(data, at.slice(0, -1)) as object;
+  const isPair = Array.isArray(holder) && holder.length === 2 && typeof at.at(-2) === 'number';
+  const named = /^(name|key|field|id)$/i;
+  const entries = Array.isArray(holder) ? [] : Object.entries(holder);
+  const beside = entries.find(([name]) => named.test(name)) ?? entries.find(([name]) => /^type$/i.test(name));
+  const label: unknown = isPair ? holder[0] : beside?.[1];
+  return typeof label === 'string' ? { label } : {};
+}
+
+/** Each element that holds only text is a field, and so is each attribute. */
+function inXml(text: string, walk: Walk): string {
+  const inValue = (written: string, name: string, tag: string): string => {
+    const label = /\s(?:name|key|type)=["']([\w.-]+)/i.exec(tag)?.[1];
+    const value = /^<!\[CDATA\[(.*)\]\]>$/s.exec(written)?.[1] ?? withoutEntities(written);
+    const isLabel = /^(name|key|type)$/i.test(name);
+    const result = walk(value, [name], label === undefined || isLabel ? {} : { label });
+    return result === value ? written : withEntities(result);
+  };
+  const element = /<(?:[\w-]+:)?([\w.-]+)(?:\s[^<>]*)?>(?:(<!\[CDATA\[[^]*?\]\]>|[^<]+)(?=<\/))?/g;
+  return text.replace(element, (whole, name: string, content: string = '') => {
+    const tag = whole.slice(0, whole.length - content.length);
+    const head = tag.replace(
+      /(\s(?!xmlns)(?:[\w-]+:)?([\w.-]+)=(["']))(.*?)\3/gs,
+      (_, before: string, key: string, quote: string, value: string) =>
+        before + inValue(value, key, tag) + quote,
+    );
+    return content.trim() === '' ? head + content : head + inValue(content, name, tag);
   });
-  return isChanged ? JSON.stringify(data) : text;
 }
 
 /** Finds the literals among the arguments. Each belongs to the field whose arguments began last. */
@@ -155,9 +223,9 @@ function inHtml(page: string, walk: Walk): string {
     const name = /\sname=["']?([^"'\s>]+)/.exec(tag)?.[1] ?? 'link';
     const attribute = /(\s(?:value|content|href|action)=)(["'])(.*?)\2/g;
     return tag.replace(attribute, (whole, key: string, quote: string, written: string) => {
-      const value = written.replaceAll('&amp;', '&');
+      const value = withoutEntities(written);
       const result = walk(value, [name]);
-      return result === value ? whole : key + quote + result.replaceAll('&', '&amp;') + quote;
+      return result === value ? whole : key + quote + withEntities(result) + quote;
     });
   });
 }
@@ -180,8 +248,23 @@ export function parsed(text: string): unknown {
   // Most texts are no JSON, and an error with its stack is slow.
   if (!/^\s*([[{"\d-]|true|false|null)/.test(text)) return undefined;
   try {
-    return JSON.parse(text);
+    return isTooDeep(text) ? undefined : JSON.parse(text);
   } catch {
     return undefined;
   }
+}
+
+/** Whether a text is JSON with more than `LEVELS_MAX` levels. */
+export function isTooDeep(text: string): boolean {
+  if (text.length <= LEVELS_MAX || !/^\s*[[{]/.test(text)) return false;
+  let level = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length && level <= LEVELS_MAX; at += 1) {
+    const character = text[at];
+    if (character === '"') isInString = !isInString;
+    else if (isInString) at += Number(character === '\\');
+    else if (character === '[' || character === '{') level += 1;
+    else if (character === ']' || character === '}') level -= 1;
+  }
+  return level > LEVELS_MAX;
 }

@@ -29,6 +29,9 @@ export interface JourneyStep {
   readonly session?: number;
 }
 
+/** The key of a link whose value stands inside a text of its request. */
+export const IN_TEXT = 'text';
+
 /** A field of a request that takes its value from an earlier response. */
 export interface Link {
   /** The key of the field in the request, and its recorded value. */

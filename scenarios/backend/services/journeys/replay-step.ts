@@ -1,6 +1,16 @@
 /** Makes the live request of a recorded step, and compares its response. */
+import { variableOf } from '../signing.ts';
 import { withFields, type Field, type Message } from './fields.ts';
-import { firstError, fieldKey, leadsToLogin, type Fresh, type JourneyStep, type Link } from './journey.ts';
+import { replacerOf } from './in-texts.ts';
+import {
+  firstError,
+  fieldKey,
+  IN_TEXT,
+  leadsToLogin,
+  type Fresh,
+  type JourneyStep,
+  type Link,
+} from './journey.ts';
 
 export interface LiveResponse extends Message {
   readonly status: number;
@@ -25,11 +35,18 @@ export function liveRequest(step: JourneyStep, at: number, given: Given, all: re
   const fresh = new Map(
     all.flatMap(([recorded, value, from = 0]) => (from <= at ? [[recorded, value]] : [])),
   );
-  return withFields(step.request, (field) => {
+  const request = withFields(step.request, (field) => {
     const link = step.links.find(({ key, value }) => value === field.value && key === fieldKey(field));
     if (link !== undefined) return liveValue(link, given)!;
     return step.settings?.includes(fieldKey(field)) === true ? field.value : renamed(field, fresh);
   });
+  const inTexts = new Map([
+    ...step.links.flatMap((link) =>
+      link.key === IN_TEXT ? [[link.value, liveValue(link, given)!] as const] : [],
+    ),
+    ...[...fresh].filter(([recorded]) => variableOf(recorded) !== undefined),
+  ]);
+  return inTexts.size === 0 ? request : replacerOf(inTexts)(request);
 }
 
 /** How the response differs from the recorded one; undefined: it does not. */

@@ -2,7 +2,9 @@
 import { errorText, type Guest } from '../../../../sim/guest/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
 import { RouteError } from '../http-calls.ts';
-import { fieldsOf, type Field, type Message } from './fields.ts';
+import { MissingSecret, type Signer } from '../signing.ts';
+import type { Field, Message } from './fields.ts';
+import { givenFieldsOf } from './in-texts.ts';
 import { isJourney, type JourneyCall } from './journey.ts';
 import { lackOf, liveRequest, mismatchOf, type LiveResponse } from './replay-step.ts';
 
@@ -17,6 +19,9 @@ interface DryRunCall extends Pick<JourneyCall, 'to'> {
   readonly $dryRun: DryRunRequest;
 }
 
+/** Begins the result of a request of a dry run that the client has kept. */
+export const NOT_SENT = 'was not sent, because';
+
 /** In a dry run, the service has this long to listen, and then for each response. */
 const START_US = 90_000_000;
 const RESPONSE_MS = 30_000;
@@ -28,12 +33,14 @@ export function isRecorded(fields: object): fields is JourneyCall | DryRunCall {
 
 export class JourneySender {
   readonly #client: Guest;
+  readonly #signer: Signer;
   /** What the steps of logins have given, by `JourneyStep.session`. */
   readonly #sessions = new Map<number, readonly Field[]>();
   #serverErrors = 0;
 
-  constructor(client: Guest) {
+  constructor(client: Guest, signer: Signer) {
     this.#client = client;
+    this.#signer = signer;
   }
 
   /**
@@ -57,7 +64,7 @@ export class JourneySender {
       const mismatch = mismatchOf(step, response);
       if (mismatch !== undefined) throw this.#failure(mismatch, response.status);
       const isUsed = steps.some(({ links }) => links.some(({ from }) => from.step === i));
-      given.set(i, isUsed || step.session !== undefined ? fieldsOf(response) : []);
+      given.set(i, isUsed || step.session !== undefined ? givenFieldsOf(response) : []);
       if (i === ofLogin.at(-1)?.i)
         for (const one of ofLogin) this.#sessions.set(one.session, given.get(one.i)!);
     }
@@ -80,20 +87,24 @@ export class JourneySender {
     const sleep = (us: number): Promise<void> => new Promise((resolve) => client.work(us, resolve));
     await sleep(afterUs);
     for (let us = 0; us < START_US && portOf(client, to) === undefined; us += LOOK_US) await sleep(LOOK_US);
-    return this.#fetch(to, method, request, RESPONSE_MS).catch(errorText);
+    return this.#fetch(to, method, request, RESPONSE_MS).catch((error: unknown) =>
+      error instanceof MissingSecret ? `${NOT_SENT} ${error.message}` : errorText(error),
+    );
   }
 
   async #fetch(to: string, method: string, request: Message, timeoutMs?: number): Promise<LiveResponse> {
     const { fetch, AbortSignal } = this.#client.globals['globalThis'] as typeof globalThis;
     const base = to.includes('//') ? to : `http://${to}:${portOf(this.#client, to) ?? 80}`;
     const body = request.isBinary === true ? Buffer.from(request.body, 'latin1') : request.body;
-    const answer = await fetch(base + request.target, {
+    // Checks against forged requests compare these with the host.
+    const headers = request.headers.map(
+      ([name, value]) => [name, /^(origin|referer)$/.test(name) ? base + value : value] as const,
+    );
+    const { target } = request;
+    const signed = this.#signer.headersOf({ method, target, headers, body: Buffer.from(body) });
+    const answer = await fetch(base + target, {
       method,
-      // Checks against forged requests compare these with the host.
-      headers: request.headers.map(([name, value]) => [
-        name,
-        /^(origin|referer)$/.test(name) ? base + value : value,
-      ]),
+      headers: signed.map((header) => [...header]),
       body: request.body === '' ? null : body,
       redirect: 'manual',
       ...(timeoutMs !== undefined && { signal: AbortSignal.timeout(timeoutMs) }),

@@ -1,0 +1,76 @@
+/** Searches a cleaned recording for what the user should look at before it is committed. */
+import { madeAt } from '../../../properties/map-entries.ts';
+import { looksRandom } from '../../engine/secrets/signs.ts';
+import { ValueSearch } from '../services/journeys/encodings.ts';
+import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
+import { textsOf, valuesIn } from '../services/journeys/in-texts.ts';
+import { DISTINCT_LENGTH, type Cleaned } from './clean.ts';
+import type { Exchange } from './har.ts';
+import { operationName } from './operations.ts';
+
+export interface Leftovers {
+  /** Where a replaced value still stands. No place has a value, because the terminal may be logged. */
+  readonly secrets: readonly string[];
+  /** Where long random values stand that are no ids. */
+  readonly random: readonly string[];
+}
+
+const idName = /(^|[_.-]|[a-z](?=[A-Z]))(ids?|uuids?|guids?|Ids?|IDs?|Uuids?)$|etag|idempotency/;
+const longWord = /[\w+/-]{16,}/g;
+
+/** @param raw the exchanges before they were cleaned */
+export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Exchange[]): Leftovers {
+  const names = new Map(secrets.map(({ value, name }) => [value, name]));
+  const search = new ValueSearch([...names.keys()].filter(({ length }) => length >= DISTINCT_LENGTH));
+  const messages = exchanges.flatMap((one, i) =>
+    (['request', 'response'] as const).map((side) => ({
+      message: one[side],
+      before: raw[i]![side],
+      where: `the ${side} of ${operationName(one)} (entry ${i + 1})`,
+    })),
+  );
+  const ids = new Set(
+    messages.flatMap(({ message }) =>
+      fieldsOf(message).flatMap((field) =>
+        idName.test(field.names.at(-1) ?? '') ? wordsOf(field.value) : [],
+      ),
+    ),
+  );
+  // Each is listed at its first place.
+  const kept = new Map<string, string>();
+  const random = new Map<string, string>();
+  for (const { message, before, where } of messages) {
+    for (const value of valuesIn(message, search))
+      madeAt(kept, value, () => `the value of ${names.get(value)} in ${where}`);
+    const recorded = new Set(textsOf(before).flatMap(wordsOf));
+    for (const [word, name] of randomWordsIn(message))
+      if (recorded.has(word) && !ids.has(word)) {
+        ids.add(word);
+        madeAt(random, name, () => `${name} in ${where}`);
+      }
+  }
+  return { secrets: [...kept.values()], random: [...random.values()] };
+}
+
+/** Each with the name of its innermost field. */
+function randomWordsIn(message: Message): ReadonlyMap<string, string> {
+  const inBody = message.isBinary === true ? [] : wordsOf(message.body);
+  return new Map([
+    ...inBody.map((word) => [word, 'the body'] as const),
+    ...fieldsOf(message).flatMap((field) =>
+      wordsOf(field.value).map((word) => [word, nameOf(field)] as const),
+    ),
+  ]);
+}
+
+function wordsOf(text: string): readonly string[] {
+  const words = text.match(longWord) ?? [];
+  // Base64 has slashes, but in a path they part the words.
+  const parts = words.flatMap((word) => (/(^|\/)[a-z-]{3,}\//.test(word) ? word.split('/') : word));
+  return parts.filter(looksRandom);
+}
+
+function nameOf({ place, names }: Field): string {
+  const name = names.at(-1) ?? '';
+  return place === 'path' ? 'a path' : name === '' || looksRandom(name) ? 'the body' : name;
+}
