@@ -47,13 +47,14 @@ test('the file has no secret, and the command says what it has replaced', () => 
 test('each journey works again and again, with live ids, tokens and cookies', async () => {
   const summary = await summaryWith('whole', { variables: { PASSWORD: 'admin-secret-1' } });
   expect(summary).toContain('9 of 10 operations work, in 3 journeys');
-  expect(summary).toMatch(/DELETE \/banner \(journey 4\) was dropped: it works only once.* got status 404/);
+  expect(summary).toMatch(/DELETE \/banner was dropped: it works only once.* got status 404/);
+  expect(summary).toMatch(/No failure so far: .* DELETE \/banner was dropped\./);
   expect(summary.match(/\(journey \d\) [1-9]\d* done, 0 failed, 0 unknown/g), summary).toHaveLength(3);
 }, 60_000);
 
 test('a journey that lacks a variable is dropped, and the summary names it', async () => {
   expect(await summaryWith('lacking', { url: 'http://api:3000' })).toContain(
-    'GET /admin/users (journey 3) was dropped. It needs variables: { PASSWORD }: POST /login got status 401',
+    'POST /login was dropped, with a later request: it got status 401, and the recording has 200: {}. It needs variables: { PASSWORD }',
   );
 }, 60_000);
 
@@ -75,7 +76,27 @@ test("it notes the requests of Fastify's inject()", () => {
   ]);
 });
 
+test('it records under a script that sets NODE_OPTIONS, and names what it leaves out', () => {
+  const script = `const http = require('node:http');
+    const server = http.createServer((request, response) => request.url === '/events' ? response.write('a') : response.end());
+    server.on('upgrade', (_, socket) => socket.destroy()).listen(0, '127.0.0.1', async () => {
+      const url = 'http://127.0.0.1:' + server.address().port;
+      await fetch(url + '/notes', { method: 'POST' });
+      await fetch(url + '/events', { headers: { accept: 'text/event-stream' } });
+      http.get(url, { headers: { connection: 'upgrade', upgrade: 'websocket' } }).on('error', () => process.exit());
+    });`;
+  writeFileSync(join(folder, 'live.cjs'), script);
+  const asCrossEnv = `require('node:child_process').spawn(process.execPath, ['live.cjs'], { env: { NODE_OPTIONS: '--no-warnings' } })`;
+  const inShell =
+    process.platform === 'win32' ? [] : [['sh', '-c', 'NODE_OPTIONS=--no-warnings node live.cjs']];
+  for (const command of [[process.execPath, '-e', asCrossEnv], ...inShell])
+    expect(
+      inOneLine(runNode(folder, [program, 'record', '--out', 'live.har', '--', ...command]).out),
+    ).toMatch(/with 1 request .* Left out: 1 stream of events, 1 WebSocket/);
+}, 60_000);
+
 test.each([
+  ['record --from journeys.har --secret whsec_abc', '--secret takes the name of a variable'],
   ['record', 'either a command after --, or --from'],
   ['record --from none.har --out new.har', 'there is no file none.har'],
   ['record --from main.mjs --out new.har', 'main.mjs: it is not valid JSON'],

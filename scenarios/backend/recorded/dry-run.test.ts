@@ -71,6 +71,12 @@ test.each([
   });
 });
 
+test('a number that must be new keeps its form', () => {
+  const once = onlyOnce();
+  const app: App = (_, { phone }) => (/^\+49\d{7}$/.test(phone!) ? once(phone) : 400);
+  expect(tried([entry('POST /users', { phone: '+495550100' })], app).losses).toEqual([]);
+});
+
 test('a request gets the earlier writes that it needs without showing it', () => {
   let [carts, filled] = [0, ''];
   const app: App = (line) => {
@@ -94,6 +100,42 @@ test('an id is taken from another response if the likeliest one does not work', 
   const app: App = (line, { id }) =>
     ({ 'POST /orders': { id: 70 }, 'POST /notes': { id: 5 } })[line] ?? (Number(id) === 70 ? 200 : 404);
   expect(tried(entries, app).forms.at(-1)!.steps.at(-1)!.links).toMatchObject([{ from: { step: 0 } }]);
+});
+
+test('numbers become ids if the request fails without that, whatever their names', () => {
+  const entries = [
+    entry('POST /accounts', {}, { id: 1 }),
+    entry('POST /accounts', {}, { id: 2 }),
+    entry('POST /transfers', { from: 1, to: 2, amount: 1 }),
+  ];
+  let last = 70;
+  const app: App = (line, { from, to, amount }) =>
+    line === 'POST /accounts'
+      ? { id: (last += 1) }
+      : `${from} ${to} ${amount}` === `${last - 1} ${last} 1`
+        ? 200
+        : 404;
+  expect(tried(entries, app).losses).toEqual([]);
+});
+
+test('a number that is no id after all keeps its value', () => {
+  const entries = [entry('POST /ratings', {}, { id: 5 }), entry('PUT /me', { rating: 5 })];
+  const app: App = (_, { rating = 5 }) => (rating === 5 ? { id: 70 } : 400);
+  expect(tried(entries, app).losses).toEqual([]);
+});
+
+test('a request gets a write of another session that it needs', () => {
+  let stock = 0;
+  const app: App = (line) => {
+    if (line === 'POST /receipts') stock = 1;
+    return line.endsWith('/pay') && (stock -= 1) < 0 ? 409 : { id: 1 };
+  };
+  const entries = [entry('POST /receipts'), entry('POST /carts', {}, { id: 9 }), entry('POST /carts/9/pay')];
+  expect(tried(entries, app).journeys.at(-1)).toEqual([
+    'POST /receipts',
+    'POST /carts',
+    'POST /carts/{id}/pay',
+  ]);
 });
 
 test('a request that fails takes only those with it that need it', () => {

@@ -90,6 +90,9 @@ describe('a value is linked to the response that gave it', () => {
     [entry('POST /graphql', { query: 'mutation { removeUser(id: "1") }' }), [0]],
     [entry('POST /trpc/post.publish', { json: { id: 1 } }), [1]],
     [entry('GET /comments/1'), []],
+    [entry('POST /teams', { users: [1], posts: { connect: [{ id: 1 }] }, size: 1 }), [0, 1]],
+    [entry('POST /teams', { user: 1, posts: { set: [1] } }), [0, 1]],
+    [entry('GET /search?posts=1,8'), [1]],
   ])('by the names around it: %#', (last, expected) => {
     expect(sources(...made, last)).toEqual(expected);
   });
@@ -114,6 +117,12 @@ describe('a value is linked to the response that gave it', () => {
       graphQl('mutation { setParcelSize { id } }', {}, { setParcelSize: { id: 1, __typename: 'Size' } }),
     ];
     expect(sources(...earlier, graphQl(query, { id: 1 }))).toEqual([expected]);
+  });
+
+  test('a long id counts inside a text, and as a key', () => {
+    const id = '0b5f8a7e-3c1d-4e2f-9a6b-7c8d9e0f1a2b';
+    for (const body of [{ filter: `item eq '${id}'` }, { amounts: { [id]: 2 } }])
+      expect(sources(entry('POST /items', {}, { id }), entry('POST /carts', body))).toEqual([0]);
   });
 
   test('a location counts', () => {

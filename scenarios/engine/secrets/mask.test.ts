@@ -17,6 +17,9 @@ USE_TOKEN=true
 SESSION_SECRET=secret
 JWT_SECRET=my-development-secret-password
 SHORT_PASSWORD=monkey
+SMTP_PASS=Zx81#kq7Lm2pQ # of the relay
+OLD_TOKEN=f1rstLine77
+OLD_TOKEN=s3condLine88
 API_KEY=${key}
 ADMIN_PASSWORD='${password}'
 ALERT_WEBHOOK=${hook}
@@ -31,6 +34,8 @@ test.each([
   [`Bearer ${key}`, 'Bearer ${API_KEY}'],
   ['pay with sk_live_4eC39HqLyjWDarjt.', 'pay with ${BILLING}.'],
   ['login hunter2, monkey', 'login ${SETTINGS}, ${SHORT_PASSWORD}'],
+  ['Zx81, Zx81#kq7Lm2pQ, Zx81#kq7Lm2pQ # of the relay', '${SMTP_PASS}, ${SMTP_PASS}, ${SMTP_PASS}'],
+  ['f1rstLine77 of the relay', '${OLD_TOKEN} of the relay'],
   ['sign my-development-secret-password', 'sign ${JWT_SECRET}'],
   ['line q81Lm0Zx72Kd9Fh3Tt5Ww6Yy', 'line ${SIGNER}'],
   [`fetch ${hook}`, 'fetch ${ALERT_WEBHOOK}'],

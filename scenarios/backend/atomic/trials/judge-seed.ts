@@ -2,6 +2,7 @@
 import { keyOfMistake } from '../../../../properties/atomic/findings.ts';
 import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { addCounters, type Counters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
@@ -217,7 +218,7 @@ export class SeedJudge {
       ...leftOutIn('atomic-guessed', true),
       // The walk may end before the first call of a function does.
       calls: Object.fromEntries(
-        [...this.#succeeded].flatMap((name) =>
+        functionsAmong(this.#succeeded, this.#task.walk).flatMap((name) =>
           result.counters?.['calls']?.[`ok ${name}`] === undefined ? [[`ok ${name}`, 1]] : [],
         ),
       ),
@@ -239,4 +240,10 @@ export class SeedJudge {
       counters: addCounters(result.counters, counters),
     };
   }
+}
+
+/** A trial names a step of a journey. The summary counts the journey, which is named after its last write. */
+function functionsAmong(succeeded: ReadonlySet<string>, walk: readonly PlannedCall[]): readonly string[] {
+  const functions = new Set(walk.map(({ op }) => functionOf(op)));
+  return [...functions].filter((name) => succeeded.has(name.replace(/ \(journey \d+\)$/, '')));
 }
