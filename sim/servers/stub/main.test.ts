@@ -19,10 +19,10 @@ async function linesOf(files: Files): Promise<readonly string[]> {
 test('a stub in a CommonJS package, as npm init creates it, is found', async () => {
   const lines = await linesOf({
     'package.json': '{ "type": "commonjs" }',
-    'bank.ts': "export default { 'GET /rate': () => 3 };",
+    'bank.ts': "export default { 'GET /rate': () => 3, '*': () => 4 };",
     'client.mjs': `
       const answer = await fetch('http://bank/rate');
-      console.log(answer.status, await answer.json());`,
+      console.log(answer.status, await answer.json(), await (await fetch('http://bank/a/b')).json());`,
   });
-  expect(lines).toEqual(['200 3']);
+  expect(lines).toEqual(['200 3 4']);
 });

@@ -20,7 +20,10 @@ export type StubAnswer = (
   },
 ) => unknown;
 
-/** The responses of a stub by method and path: `'POST /charges'`, `'GET /charges/:number'`. */
+/**
+ * The responses of a stub by method and path: `'POST /charges'`, `'GET /charges/:number'`. `'*'` answers all
+ * other requests.
+ */
 export interface Answers {
   readonly [route: string]: StubAnswer;
 }
@@ -43,5 +46,6 @@ export function findRoute(
     });
     if (fits) return { answer, params };
   }
-  return null;
+  const other = answers['*'];
+  return other === undefined ? null : { answer: other, params: {} };
 }
