@@ -4,7 +4,7 @@
  * - **The scenario:** {@link scenario}, {@link services}.
  * - **Servers:** {@link postgres}, {@link mongodb}, {@link redis}, {@link sentinel}, {@link smtp},
  *   {@link stub}, {@link balancer}.
- * - **Load:** {@link calls}, {@link openApi}, {@link recorded}.
+ * - **Load:** {@link calls}, {@link openApi}, {@link recorded}, {@link combined}.
  * - **Faults:** {@link production} chooses them. By hand: {@link crashes}, {@link pauses}, {@link
  *   partitions}, {@link deployments}, {@link lostAnswers}, {@link repeatedCalls}, {@link slowStatements}.
  * - **Checks:** {@link healthy}, {@link atomicCalls}, {@link lostUpdates}, {@link atEnd}.
@@ -42,6 +42,7 @@ export { production } from './backend/production/production.ts';
 export type { ProductionOptions } from './backend/production/production.ts';
 export { calls } from './backend/services/calls.ts';
 export type { CallContext, CallFields, CallsOptions } from './backend/services/calls.ts';
+export { combined } from './backend/services/combined.ts';
 export * from './backend/servers/balancer.ts';
 export * from './backend/servers/mongodb.ts';
 export * from './backend/servers/postgres.ts';

@@ -98,7 +98,9 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
     bad(
       name,
       `workload has no function draw; got ${shown(workload)}.`,
-      'Write workload: mix({ put: 1, get: 1 }), or { draw: (context) => … } with your own draw().',
+      Array.isArray(workload)
+        ? 'For several workloads, write workload: combined(first, second).'
+        : 'Write workload: mix({ put: 1, get: 1 }), or { draw: (context) => … } with your own draw().',
     );
   }
   const { tracesRequests } = runtimeOf((process as Partial<System> | undefined) ?? {});
