@@ -84,7 +84,7 @@ function writeScenario(folder: string, { compose, entry, service }: Choices, out
     ...paragraphs('Read:', [app.read.join(', ')]),
     ...paragraphs('Hosts:', hostsOf(app)),
     ...paragraphs('Set-up:', setupOf(app)),
-    ...paragraphs('Calls:', [callsOf(app, folder)]),
+    ...paragraphs('Calls:', [callsOf(app, folder), ...offerOf(app)]),
     ...paragraphs('Login:', loginOf(app, folder)),
     '',
     ...written,
@@ -107,11 +107,12 @@ function paragraphs(head: string, texts: readonly string[]): string[] {
     .map((line, at) => (at === 0 ? head : '').padEnd(column) + line);
 }
 
-function hostsOf({ main, workers, servers }: App): string[] {
+function hostsOf({ main, workers, servers, stubs }: App): string[] {
   return [
     `${main.host}: ${main.run} (found by ${main.from})${servers.length > 0 ? ', two replicas' : ''}`,
     ...workers.map(({ host, run }) => `${host}: ${run}`),
     ...servers.map(({ host, title }) => `${host}: ${title}`),
+    ...stubs.map(({ host, variables }) => `${host}: a stub for ${variables.join(', ')}`),
   ];
 }
 
@@ -124,17 +125,25 @@ function setupOf({ servers, upAndDown, setup }: App): string[] {
   ];
 }
 
-function callsOf({ document, drafted, login, url, firstPath }: App, folder: string): string {
+function callsOf({ document, drafted, login, url, firstPath, apiTests }: App, folder: string): string {
+  const record = `"npx stormglass record -- ${apiTests ?? 'npm test'}"`;
   if (document === undefined)
-    return `only GET ${firstPath}, because no OpenAPI document was found. Record your API tests with "npx stormglass record -- npm test", or add what your users do to ${folder}/client.mjs.`;
+    return `only GET ${firstPath}, because no OpenAPI document was found. Record your API tests with ${record}, or add what your users do to ${folder}/client.mjs.`;
   const where = 'file' in document ? document.file : url + document.path;
   const source =
     drafted.length > 0 && 'file' in document
-      ? `from the routes in your sources, because no OpenAPI document was found. ${where} lists ${drafted.length}. A recording has truer values: "npx stormglass record -- npm test".`
+      ? `from the routes in your sources, because no OpenAPI document was found. ${where} lists ${drafted.length}.${apiTests === undefined ? ` A recording has truer values: ${record}.` : ''}`
       : `from the OpenAPI document at ${where}.`;
   return login === undefined
     ? `${source} If the calls need a login, write it in ${folder}/client.mjs.`
     : source;
+}
+
+function offerOf({ document, apiTests }: App): string[] {
+  if (document === undefined || apiTests === undefined) return [];
+  return [
+    `Your API tests have truer values. Record them with "npx stormglass record -- ${apiTests}". A comment in the scenario shows how to use both.`,
+  ];
 }
 
 function loginOf({ document, login }: App, folder: string): string[] {

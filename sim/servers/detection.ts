@@ -76,6 +76,8 @@ export interface UrlForRun {
   readonly address: string;
   readonly path: string;
   readonly query: string;
+  /** The command of the server's container, if it has one. */
+  readonly words: readonly string[];
 }
 
 /** An option of a command. Its name has its dashes. */

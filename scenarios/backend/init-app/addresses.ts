@@ -1,7 +1,7 @@
 /** Points the variables of an application at the hosts of the scenario. */
 import type { Variables } from './env-files.ts';
 import { schemeOf, serverAmong, serverOfUrl } from './server-kinds.ts';
-import type { Server } from './servers.ts';
+import { commandWords, type Server } from './servers.ts';
 
 /** The application itself. */
 export interface Self {
@@ -102,18 +102,17 @@ function isLinkForMail(name: string, { kind }: Server): boolean {
   return kind.holds === 'mail' && kind.ownVariable?.test(name) !== true;
 }
 
-export function urlOf({ kind, host }: Server, given: string): string {
+export function urlOf(server: Server, given: string): string {
+  const { kind, host } = server;
   const { scheme, login, rest } = urlParts(given);
   const [path = '', query = ''] = rest.split('?');
   const kept = query
     .split('&')
-    .filter(
-      (pair) => pair !== '' && !/^(ssl|tls|secure|channel_binding|host|replicaSet|auth[SM])/i.test(pair),
-    );
+    .filter((pair) => pair !== '' && !/^(ssl|tls|secure|channel_binding|host|auth[SM])/i.test(pair));
   const address = `${host}:${kind.port}`;
   const after = kept.length === 0 ? '' : `?${kept.join('&')}`;
   const user = login.replace(/^[^:@]*/, (name) => name.replace(/[^\w.%-]/g, ''));
-  const parts = { scheme, login: user, address, path, query: after };
+  const parts = { scheme, login: user, address, path, query: after, words: commandWords(server) };
   return kind.urlOf?.(parts) ?? `${kind.name}://${user}${address}${path}${after}`;
 }
 

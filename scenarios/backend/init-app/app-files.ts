@@ -10,6 +10,7 @@ import { localhostFile } from './localhost.ts';
 import { loginText } from './login-text.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
+import { stubFile, stubText } from './stubs.ts';
 import { fitsWorkflow, workflowText } from './workflow-text.ts';
 
 export interface AppFile {
@@ -55,6 +56,11 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
           },
         ]
       : []),
+    ...app.stubs.map((stub) => ({
+      path: stubFile(stub),
+      about: 'the responses of an outside API: fill them in',
+      text: stubText,
+    })),
     ...standInFiles.filter(({ path }) => [...app.modules.values()].includes(`./${path}`)),
     ...(fitsWorkflow(inRepository)
       ? [

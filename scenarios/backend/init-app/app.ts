@@ -21,6 +21,13 @@ export interface AppServer {
   readonly schema: readonly string[];
 }
 
+/** A host that stands in for an outside API. */
+export interface AppStub {
+  readonly host: string;
+  /** The variables that hold its address. */
+  readonly variables: readonly string[];
+}
+
 export interface AppProgram {
   readonly run: string;
   readonly args: readonly string[];
@@ -44,6 +51,7 @@ export interface App {
   /** Variables whose values are not known. */
   readonly open: readonly string[];
   readonly servers: readonly AppServer[];
+  readonly stubs: readonly AppStub[];
   readonly main: AppProgram & { readonly host: string; readonly from: string };
   readonly workers: readonly (AppProgram & { readonly host: string })[];
   /** `http://api:3000` */
@@ -54,6 +62,8 @@ export interface App {
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
   /** The routes of the document that `init app` writes. Empty: it writes none. */
   readonly drafted: readonly CodeRoute[];
+  /** The command that runs the project's API tests, if it has any. */
+  readonly apiTests: string | undefined;
   readonly login: Login | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
   readonly upAndDown: (SqlClient & { readonly folder: string }) | undefined;
@@ -65,6 +75,8 @@ export interface App {
   /** A replacement is a package, or a file beside the scenario. */
   readonly modules: Values;
   readonly addons: readonly string[];
+  /** The other installed addons. The scenario lists them as comments. */
+  readonly otherAddons: readonly string[];
   readonly node: number;
   readonly manager: PackageManager;
   /** A run needs these packages, and the project lacks them. */

@@ -9,7 +9,6 @@ import { neededByCode } from './given-variables.ts';
 import { imageFile, renamedSettings } from './image-files.ts';
 import { findLocalhost, forwardedPorts, localhostFile } from './localhost.ts';
 import { packagesOf, type Manifest } from './manifest.ts';
-import { isMadeUpAddress } from './private-values.ts';
 import { fileOfTool, plainTool, sourceOf } from './program-files.ts';
 import type { Programs } from './programs.ts';
 import type { Project } from './project.ts';
@@ -107,8 +106,7 @@ export class Launcher {
 
   /** Call it after all programs are made. */
   notes(): string[] {
-    const { open, values } = this.environment;
-    const outside = [...values.keys()].filter((name) => isMadeUpAddress(values.get(name)!));
+    const { open } = this.environment;
     return [
       ...(this.#whyLocalhost === undefined
         ? []
@@ -119,11 +117,6 @@ export class Launcher {
         (tool) =>
           `The command ${tool} is not installed. Install the project's packages, and check its path in the scenario.`,
       ),
-      ...(outside.length === 0
-        ? []
-        : [
-            `These addresses are made up, so calls to them fail: ${outside.join(', ')}. To answer one, add a stub() with the name of its host.`,
-          ]),
       ...(open.length === 0
         ? []
         : [

@@ -7,7 +7,7 @@ test.each([
     'MONGO_URI=mongodb+srv://ann:secret@x.example.net/shop?authSource=admin&w=1',
     'mongodb://mongo:27017/shop?w=1',
   ],
-  ['MONGO_URI=mongodb://a:27017,b:27017/shop?replicaSet=main', 'mongodb://mongo:27017/shop'],
+  ['MONGO_URI=mongodb://a:27017,b:27017/shop?replicaSet=main', 'mongodb://mongo:27017/shop?replicaSet=rs0'],
   ['DATABASE_URL=', 'mongodb://mongo:27017/'],
   ['DB_HOST=localhost', 'mongo'],
 ])('%s leads to mongodb()', (line, address) => {

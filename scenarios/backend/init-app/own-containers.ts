@@ -7,6 +7,8 @@ import type { Project } from './project.ts';
 import { imageName, serverKinds, serverOfContainer, sideTool, unsupportedContainer } from './server-kinds.ts';
 
 const usualWord = /^(app|api|web|server|backend)$/;
+/** Such a service is often built from the same folder, but it plays an outside API. */
+const standIn = /(^|[^a-z])(mock(server)?|stub|fake|stand-?in)s?([^a-z]|$)/i;
 
 /**
  * @param service the one that the user has named
@@ -21,7 +23,9 @@ export function ownContainers(
   const unknown = containers.filter(
     (one) => serverOfContainer(one) === undefined && unsupportedContainer(one) === undefined,
   );
-  const built = unknown.filter((one) => hasOwnCode(project, one));
+  const built = unknown.filter(
+    (one) => hasOwnCode(project, one) && (one.name === service || !standIn.test(one.name)),
+  );
   if (service === undefined && built.length > 0) return built;
   const main =
     service === undefined

@@ -4,12 +4,33 @@ import { hostVariable, local, urlParts } from './addresses.ts';
 import { merged, parsed, type Variables } from './env-files.ts';
 import { madeUp, madeUpKey } from './made-up.ts';
 import type { Project } from './project.ts';
-import { schemeOf, serverOfUrl, serverOfVariable } from './server-kinds.ts';
+import { dialectVariable, schemeOf, serverOfUrl, serverOfVariable } from './server-kinds.ts';
 
 /** Only the kind of a real value reaches the result. Other variables get null. */
 export function madeUpFor(project: Project, privateFiles: readonly string[]): Variables {
   const all = privateFiles.map((path) => [...parsed(path, project.read(path))]);
   return merged(...all.map((file) => new Map(file.map(([name, value]) => [name, standIn(name, value)]))));
+}
+
+/**
+ * A few settings of servers are no secret, and a run needs them: a dialect, the number of a database, and
+ * whether there is a replica set. Other variables get null.
+ */
+export function plainSettings(real: Variables): Variables {
+  return new Map([...real].map(([name, value]) => [name, plainSetting(name, value ?? '')]));
+}
+
+function plainSetting(name: string, value: string): string | null {
+  const server = serverOfUrl(value);
+  const { rest } = urlParts(value);
+  if (server?.holds === 'keys' && /^\/\d{1,2}$/.test(rest)) return `${server.name}://localhost${rest}`;
+  if (server?.holds === 'documents' && /[?&]replicaSet=/.test(rest))
+    return `${server.name}://localhost/?replicaSet=`;
+  const kind = serverOfVariable(name);
+  const isNumber = kind?.holds === 'keys' && /(DB|DATABASE|INDEX)$/.test(name) && /^\d{1,2}$/.test(value);
+  const isDialect =
+    kind?.holds === 'tables' && dialectVariable.test(name) && kind.scheme.test(value.replace(/db$/, ''));
+  return isNumber || isDialect ? value : null;
 }
 
 /** The addresses of servers stay, because they are pointed at the simulated hosts later. */

@@ -5,7 +5,8 @@ import { projectNode } from '../../engine/project/project-node.ts';
 import { findAddons } from './addons.ts';
 import { urlOf } from './addresses.ts';
 import { findApiDocument, lacksFields } from './api-document.ts';
-import type { App } from './app.ts';
+import { apiTestCommand } from './api-tests.ts';
+import type { App, AppProgram } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
 import { draftFile, routesToDraft } from './code-routes/draft.ts';
 import { findRoutes } from './code-routes/find-routes.ts';
@@ -13,6 +14,7 @@ import {
   committedVariables,
   exampleFile,
   merged,
+  parsed,
   privateFiles,
   readEnvFile,
   type Grammar,
@@ -35,14 +37,16 @@ import {
   notesOnSize,
 } from './notes.ts';
 import { generateCommand } from './prisma.ts';
-import { madeUpFor, withMadeUpAddresses } from './private-values.ts';
+import { madeUpFor, plainSettings, withMadeUpAddresses } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
 import { packagesForImage, settingsOf } from './server-settings.ts';
 import { deployedServers, findServers, hostName, kindsWithClient } from './servers.ts';
 import { Sources } from './sources.ts';
+import { findStarted, kindsOfStarted, variablesOfStarted } from './started-package.ts';
 import { StepFinder } from './steps.ts';
+import { findStubs } from './stubs.ts';
 
 /** The user has made these choices on the command line. */
 export interface Choices {
@@ -72,11 +76,18 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const names = personal.map((file) => readEnvFile(project, file, grammar));
   const mode = givenVariables(examples, programs, names).get('NODE_ENV')!;
   const committed = withMadeUpAddresses(committedVariables(project, mode, grammar));
-  const given = givenVariables(merged(committed, examples), programs, names);
+  const real = merged(...personal.map((file) => parsed(file, project.read(file))));
+  const plain = [...plainSettings(real)].filter(([, value]) => value !== null);
+  const inFiles = givenVariables(merged(committed, examples), programs, names);
+  const given = merged(inFiles, new Map(plain.filter(([name]) => inFiles.get(name) === null)));
   const standIns = madeUpFor(project, personal);
 
   const hosts = new Set(['localhost', 'client', 'api']);
-  const clients = kindsWithClient(packages, sources);
+  const started = findStarted(project, manifest, sources, programs);
+  const clients = new Set([
+    ...kindsWithClient(packages, sources),
+    ...kindsOfStarted(started, project, merged(given, real)),
+  ]);
   const found = findServers(containers, clients, merged(sources.variables, given), hosts);
   const { servers, notes: onUndeclared } = deployedServers(project, found, programs.main.container, given);
   const routes = findRoutes(sources, given);
@@ -92,7 +103,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     programs,
     containers,
     servers,
-    given,
+    given: merged(given, variablesOfStarted(started, given, servers)),
     standIns,
     folder,
   });
@@ -108,7 +119,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
           folder: migrations.upAndDown,
           ...database!.kind.sqlClient!(packages, quote(urlOf(database!, ''))),
         };
-  const addons = findAddons(project, manifest, sources, isNext(programs));
+  const addons = findAddons(project, manifest, sources, isNext(programs), started);
   const needed = [
     ...servers.flatMap(({ kind }) => kind.needs ?? []),
     ...servers.flatMap(packagesForImage),
@@ -122,12 +133,27 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const ready = checkedPath(programs.main.container?.healthcheck ?? programs.image.healthcheck);
   const settings = servers.map((server) => settingsOf(server, launcher));
   const node = nodeOf(project, programs);
+  // A product that keeps documents makes its indexes and its first data at its start, too.
+  const needsStart = migrations?.needsStart ?? (hasDocuments && started.command !== undefined);
+  const main = launcher.programOf(programs.main.step);
+  const workers = programs.workers.map(({ name, step, container, stopping }) => ({
+    ...launcher.programOf(step, container?.env),
+    host: hostName(name, hosts),
+    stopping: stopping?.options,
+  }));
+  const setup = [
+    ...(needsStart ? [{ ...main, ready: true as const }] : []),
+    ...jobs.map((step) => launcher.programOf(step)),
+  ];
+  const { values } = launcher.environment;
+  const outside = findStubs([values, ...[main, ...workers, ...setup].map(({ env }) => env)], hosts);
+  const withStubs = <P extends AppProgram>(one: P): P => ({ ...one, env: outside.pointed(one.env) });
   return {
     name: hostName(posix.basename(manifest.name) || 'app', new Set()),
     read: ['package.json', ...files, programs.dockerfile, example, ...personal]
       .filter((file): file is string => file !== undefined && project.has(file))
       .map((file) => (project.isPrivate(file) ? `${file} (names only)` : file)),
-    env: launcher.environment.values,
+    env: outside.pointed(values),
     open: launcher.environment.open,
     servers: servers.map((server, i) => ({
       kind: server.kind.name,
@@ -136,24 +162,16 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       options: settings[i]!.options,
       schema: server === database ? migrations!.schema : [],
     })),
+    stubs: outside.stubs,
     main: {
-      ...launcher.programOf(programs.main.step),
+      ...withStubs(main),
       host: 'api',
       from: programs.main.from,
       stopping: programs.main.stopping?.options,
     },
-    workers: programs.workers.map(({ name, step, container, stopping }) => ({
-      ...launcher.programOf(step, container?.env),
-      host: hostName(name, hosts),
-      stopping: stopping?.options,
-    })),
+    workers: workers.map(withStubs),
     copies: launcher.copies,
-    setup: [
-      ...(migrations?.needsStart
-        ? [{ ...launcher.programOf(programs.main.step), ready: true as const }]
-        : []),
-      ...jobs.map((step) => launcher.programOf(step)),
-    ],
+    setup: setup.map(withStubs),
     upAndDown,
     forwarded: launcher.forwarded,
     url: launcher.url,
@@ -161,9 +179,11 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     firstPath: ready ?? healthPath(sources, routes) ?? '/',
     document: usable ?? (drafted.length > 0 ? { file: posix.join(folder, draftFile) } : undefined),
     drafted,
+    apiTests: apiTestCommand(project, manifest),
     login,
     modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),
     addons: addons.allowed,
+    otherAddons: addons.others,
     node: node.seen,
     manager: packageManagerOf(project, manifest),
     missingPackages: [...new Set(needed)].filter((name) => !packages.includes(name.replace(/(.)@.*/, '$1'))),
@@ -173,7 +193,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     ],
     notes: [
       ...notesOnServers(
-        containers.filter((one) => !programs.own.includes(one)),
+        containers.filter((one) => !programs.own.includes(one) && !outside.replaces(one.aliases)),
         manifest,
         given,
         database !== undefined,
@@ -183,6 +203,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       ...settings.flatMap(({ notes }) => notes),
       ...[programs.main, ...programs.workers].flatMap(({ stopping }) => stopping?.notes ?? []),
       ...addons.notes,
+      ...outside.notes,
       ...launcher.notes(),
       ...(migrations?.notes ?? []),
       ...notesOnBuild(project, sources, programs),

@@ -3,11 +3,12 @@ import { posix } from 'node:path';
 import type { App, AppProgram, AppServer } from './app.ts';
 import { draftFile } from './code-routes/draft.ts';
 import { fields, indented, key, list, object, quote } from './literals.ts';
+import { stubFile } from './stubs.ts';
 
 /** @param folder where the scenario is, relative to the project */
 export function scenarioText(app: App, folder: string): string {
   const path = (file: string): string => quote(posix.join(posix.relative(folder, '.'), file));
-  const shared = [...(app.modules.size > 0 ? ['modules'] : []), ...(app.addons.length > 0 ? ['addons'] : [])];
+  const shared = [...(app.modules.size > 0 ? ['modules'] : []), ...(hasAddons(app) ? ['addons'] : [])];
   const program = ({ run, args, env, stopping = {} }: AppProgram, ...more: readonly string[]): string =>
     object([
       `run: ${path(run)}`,
@@ -28,6 +29,7 @@ export function scenarioText(app: App, folder: string): string {
   const replicas = app.servers.length > 0 ? ['replicas: 2'] : [];
   const hosts = [
     ...app.servers.map(server),
+    ...app.stubs.map((stub) => `${key(stub.host)}: stub(${quote(`./${stubFile(stub)}`)}),`),
     `${app.main.host}: ${program(app.main, ...replicas, ...fields([['ready', app.ready]]))},`,
     ...app.workers.map((worker) => `${key(worker.host)}: ${program(worker)},`),
   ];
@@ -51,6 +53,8 @@ export function scenarioText(app: App, folder: string): string {
     'scenario',
     'services',
     ...app.servers.map(({ kind }) => kind),
+    ...(app.stubs.length > 0 ? ['stub'] : []),
+    ...(offersBoth(app) ? ['combined', 'recorded'] : []),
   ]);
   return `import { ${[...imports].sort().join(', ')} } from 'stormglass';
 
@@ -68,11 +72,23 @@ ${indented(hosts.join('\n'), 3)}
 ${indented(options.join('\n'), 3)}
     },
   ),
-  workload: ${workloadOf(app, path)},
+${indented(workloadLines(app, workloadOf(app, path)).join('\n'))}
   faults: production(),
   properties: [...healthy(), atomicCalls()],
 });
 `;
+}
+
+function offersBoth({ document, apiTests }: App): boolean {
+  return document !== undefined && apiTests !== undefined;
+}
+
+function workloadLines(app: App, workload: string): string[] {
+  const offer = [
+    `// To replay your API tests, too, run "npx stormglass record -- ${app.apiTests}", and write:`,
+    `// workload: combined(${workload}, recorded('./journeys.har')),`,
+  ];
+  return [`workload: ${workload},`, ...(offersBoth(app) ? offer : [])];
 }
 
 function workloadOf({ document, drafted, url }: App, path: (file: string) => string): string {
@@ -82,7 +98,8 @@ function workloadOf({ document, drafted, url }: App, path: (file: string) => str
   return `openApi(${quote(url + document.path)}${draft === undefined ? '' : `, { fieldsFrom: ${draft} }`})`;
 }
 
-function constants({ env, open, modules, addons }: App): string[] {
+function constants(app: App): string[] {
+  const { env, open, modules } = app;
   const variables = [
     ...fields(env).map((field) => `${field},`),
     ...open.map((name) => `// ${key(name)}: '',`),
@@ -94,10 +111,20 @@ function constants({ env, open, modules, addons }: App): string[] {
           `// Stand-ins for packages that cannot run here, or are too slow.\nconst modules = ${object(fields(modules))};`,
         ]
       : []),
-    ...(addons.length > 0
-      ? [
-          `// These native addons may load. A run that loads one may have another hash on another machine.\nconst addons = ${list(addons.map(quote))};`,
-        ]
-      : []),
+    ...(hasAddons(app) ? [addonsText(app)] : []),
   ];
+}
+
+function hasAddons({ addons, otherAddons }: App): boolean {
+  return addons.length + otherAddons.length > 0;
+}
+
+function addonsText({ addons, otherAddons }: App): string {
+  const lines = [
+    ...addons.map((name) => `${quote(name)},`),
+    '// Also installed. Allow one only if a run asks for it, and if it opens no sockets and keeps no data:',
+    ...otherAddons.map((name) => `// ${quote(name)},`),
+  ];
+  const all = otherAddons.length === 0 ? list(addons.map(quote)) : `[\n${indented(lines.join('\n'))}\n]`;
+  return `// These native addons may load. With any of them, a run may have another hash on another machine.\nconst addons = ${all};`;
 }

@@ -26,6 +26,9 @@ export function kindHolding(what: Detection['holds']): ServerKind {
  */
 export const documentVariant = `document|${kindHolding('documents').host}`;
 
+/** Among the variables of a database, these say which one it is. */
+export const dialectVariable = /_(DIALECT|TYPE|CLIENT|DRIVER|ENGINE|VENDOR|CONNECTION)$/;
+
 const none = /(?!)/;
 export const notSimulated: readonly Signs[] = [
   {

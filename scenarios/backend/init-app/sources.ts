@@ -37,7 +37,7 @@ export class Sources {
   /** The code fails without these variables. */
   readonly required: ReadonlySet<string>;
 
-  constructor(project: Project) {
+  constructor(project: Pick<Project, 'files' | 'peek'>) {
     const files = project.files.filter((path) => source.test(path) && !notOfTheApplication.test(path));
     let left = maxCharacters;
     for (const file of files.slice(0, maxFiles)) {

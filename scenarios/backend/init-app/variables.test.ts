@@ -263,7 +263,8 @@ TITLE=REAL7`;
     });
     expect(app.open).toEqual(['FRONTEND_URL', 'TITLE']);
     expect(everything(app)).toContain('hideEnvFiles: true,');
-    expect(everything(app)).toContain('calls to them fail: PAY_URL, HOOK_URL, BROKER, SEARCH_HOST.');
+    expect(app.stubs.map(({ host }) => host)).toEqual(['made-up-pay', 'made-up-hook']);
+    expect(everything(app)).toContain('calls to them fail: BROKER, SEARCH_HOST.');
     expect(everything(app)).not.toContain('REAL');
   });
 

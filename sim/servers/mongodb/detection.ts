@@ -15,8 +15,12 @@ export const detection: Detection = {
     /\b(?:mongoose\.(?:connect|createConnection)|new MongoClient|MongoClient\.connect|MongooseModule\.forRoot)\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b/g,
   addons: { computing: ['@mongodb-js/zstd'] },
   migrationTools: { 'migrate-mongo': ['up'] },
-  // Nobody must log in there.
-  urlOf: ({ address, path, query }) => `mongodb://${address}${path || '/'}${query}`,
+  urlOf({ address, path, query, words }) {
+    // A driver refuses a replica set of another name.
+    const name = /--replSet[= ]([\w.-]+)/.exec(words.join(' '))?.[1] ?? 'rs0';
+    // Nobody must log in there.
+    return `mongodb://${address}${path || '/'}${query.replace(/(?<=[?&]replicaSet=)[^&]*/, name)}`;
+  },
   valueFor: (name, value) =>
     /(DB|DATABASE)(_?NAME)?$/i.test(name) && !/USER/i.test(name) && !value ? 'app' : value,
   program: /mongod$/,

@@ -1,0 +1,132 @@
+/** Projects whose application is an installed package, and what stands in for the world around them. */
+import { describe, expect, test } from 'vitest';
+import { appFiles } from './app-files.ts';
+import type { App } from './app.ts';
+import { appOf, envOf, needing, type Files } from './project.test-support.ts';
+import { scenarioText } from './scenario-text.ts';
+
+const packaged = (name: string, manifest: object): Files => ({
+  [`node_modules/${name}/package.json`]: JSON.stringify({ name, ...manifest }),
+});
+
+function product(dependencies: readonly string[], files: Files = {}): App {
+  const kit = packaged('kit', { bin: { kit: 'cli.js' }, ...needing(...dependencies) });
+  return appOf(
+    { ...kit, 'node_modules/kit/cli.js': '', ...files },
+    { scripts: { start: 'kit start' }, ...needing('kit') },
+  );
+}
+
+describe('the database of a started package', () => {
+  test('gets its variables, two replicas and a job', () => {
+    const app = product(['pg'], { '.env': 'DB_HOST=localhost\nDB_PORT=5432\nDB_TYPE=postgresdb' });
+    expect(Object.fromEntries(app.env)).toMatchObject({
+      DB_HOST: 'db',
+      DB_PORT: '5432',
+      DB_TYPE: 'postgresdb',
+    });
+    expect(app.setup).toMatchObject([{ run: 'node_modules/kit/cli.js', args: ['start'], ready: true }]);
+    expect(scenarioText(app, 'stormglass')).toMatch(/db: postgres\(\)[^]*replicas: 2/);
+  });
+
+  const many = ['pg', 'mongodb', 'mysql2', 'sqlite3', 'ioredis'];
+  test.each<[Files, string[]]>([
+    [{}, []],
+    [{ '.env': 'DB_CLIENT=sqlite3\nDB_HOST=localhost' }, []],
+    [{ '.env': 'DB_HOST=localhost\nDB_PORT=3306' }, []],
+    [{ '.env': 'DB_CLIENT=pg\nDB_HOST=localhost' }, ['postgres']],
+    [{ '.env': 'DATABASE_URL=mongodb://localhost/shop' }, ['mongodb']],
+    [{ '.env': 'DB_HOST=localhost\nQUEUE_HOST=localhost' }, ['postgres', 'redis']],
+    [{ 'config/db.json': '{ "client": "postgres" }' }, ['postgres']],
+  ])('is, among many, the one that %j points to', (files, kinds) => {
+    expect(product(many, files).servers.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
+  test('may have its client in a deeper package', () => {
+    const app = product(['kit-data'], {
+      ...packaged('kit-data', needing('pg')),
+      '.env': 'DB_HOST=localhost',
+    });
+    expect(app.servers).toMatchObject([{ kind: 'postgres' }]);
+  });
+
+  test("has the variables of the package's code if the project names none", () => {
+    const code = 'connect(process.env.KIT_DATABASE_URL, process.env.REDIS_URL, process.env.SSO_SECRET)';
+    const { env } = product(['pg', 'ioredis'], { 'node_modules/kit/dist/db.js': code });
+    expect([...env.keys()].sort()).toEqual(['KIT_DATABASE_URL', 'NODE_ENV', 'PORT']);
+    expect(env.get('KIT_DATABASE_URL')).toBe('postgres://app@db:5432/app');
+  });
+});
+
+test('deep addons that compute may load, and the others are comments', () => {
+  const app = product(['tools'], {
+    ...packaged('tools', { ...needing('thumbs', 'rows', 'odd', 'cli'), optionalDependencies: { fast: '1' } }),
+    ...packaged('thumbs', {
+      description: 'Resizes images',
+      optionalDependencies: { 'thumbs-linux-x64': '1' },
+    }),
+    ...packaged('thumbs-linux-x64', {}),
+    'node_modules/thumbs-linux-x64/lib/thumbs.node': '',
+    ...packaged('cli', { description: 'A compiler', optionalDependencies: { 'cli-linux-x64': '1' } }),
+    ...packaged('cli-linux-x64', {}),
+    ...packaged('rows', { description: 'A database with compression', napi: {} }),
+    ...packaged('odd', { napi: {} }),
+    ...packaged('fast', { keywords: ['hash'], napi: {} }),
+  });
+  expect([app.addons, app.otherAddons]).toEqual([
+    ['fast', 'thumbs'],
+    ['odd', 'rows'],
+  ]);
+  expect(scenarioText(app, 'stormglass')).toMatch(/^ {2}'thumbs',\n.*\n {2}\/\/ 'odd',$/m);
+  expect(app.notes.join('\n')).toMatch(/may load.*thumbs.*another hash/);
+});
+
+test('an outside address gets a stub, or a note', () => {
+  const example = `PAYMENTS_API_URL=https://api.payments.example/v1
+REFUNDS_URL=https://api.payments.example/refunds
+FRONTEND_URL=https://shop.example
+CORS_ORIGIN=http://localhost:5173
+BROKER_URL=amqp://broker.example`;
+  const app = appOf({ '.env.example': example });
+  expect(Object.fromEntries(app.env)).toMatchObject({
+    PAYMENTS_API_URL: 'http://payments-api/v1',
+    REFUNDS_URL: 'http://payments-api/refunds',
+    FRONTEND_URL: 'https://shop.example',
+  });
+  expect(scenarioText(app, 'stormglass')).toContain("'payments-api': stub('./payments-api.stub.mjs'),");
+  expect(appFiles(app, 'stormglass', '').map(({ path }) => path)).toContain('payments-api.stub.mjs');
+  expect(app.notes.join('\n')).toContain('calls to them fail: FRONTEND_URL, BROKER_URL.');
+});
+
+test('a mock in the compose file is not the application, and a stub takes its place', () => {
+  const services = {
+    'bank-mock': { build: '.', command: 'node mock.js', ports: ['4010:4010'] },
+    shop: { build: '.', ports: ['3000:3000'], environment: { BANK_URL: 'http://bank-mock:4010' } },
+  };
+  const app = appOf({ 'compose.yaml': JSON.stringify({ services }), 'mock.js': '' });
+  expect(app).toMatchObject({ main: { run: 'src/server.js' }, workers: [], stubs: [{ host: 'bank' }] });
+  expect(app.notes.join('\n')).not.toContain('left out');
+});
+
+test('the number of a Redis database and a replica set are kept from .env, and nothing else', () => {
+  const real =
+    'REDIS_URL=redis://:REAL@REAL.example/3\nREDIS_DB=2\nMONGO_URL=mongodb://REAL/REAL?replicaSet=REAL';
+  expect(envOf({ '.env': real }, needing('ioredis', 'mongodb'))).toMatchObject({
+    REDIS_URL: 'redis://redis:6379/3',
+    REDIS_DB: '2',
+    MONGO_URL: 'mongodb://mongo:27017/?replicaSet=rs0',
+  });
+});
+
+test('a project with a document and API tests is offered both', () => {
+  const document = { 'openapi.json': '{ "openapi": "3.0.0", "paths": { "/a": { "get": {} } } }' };
+  const textWith = (test: string): string =>
+    scenarioText(
+      appOf({ ...document, 'test/a.js': test }, { scripts: { 'test:e2e': 'node --test' } }),
+      'stormglass',
+    );
+  expect(textWith("require('supertest')")).toMatch(
+    /record -- npm run test:e2e.*\n.*workload: combined\(openApi\(.*\), recorded\(/,
+  );
+  expect(textWith("require('assert')")).not.toContain('combined');
+});
