@@ -8,6 +8,7 @@ export class CannotRun extends Error {
   readonly code:
     | 'BAD_SCHEMA'
     | 'BAD_SETUP'
+    | 'BAD_START'
     | 'BAD_OPENAPI'
     | 'BAD_RECORDING'
     | 'BAD_STUB'

@@ -93,5 +93,5 @@ test('half-sent frames of clients take 64 MiB at most', async () => {
 
 test('a stranger cannot write lines of its own into the log', async () => {
   greeted('x\nterm 9: replica 1 leads');
-  await group.noticed(/it belongs to cluster "x\\u000aterm 9/);
+  await group.noticed(/it belongs to cluster "x\\nterm 9/);
 });

@@ -14,9 +14,20 @@ export function visible(text: string): string {
   return text.replaceAll('\r\n', '\n').replace(misleading, escapeOf);
 }
 
-/** The same for a text that must stay in its line: line feeds and tabs are escaped as well. */
+/** The same for a text that must stay in its line: line feeds and tabs become `\n` and `\t`. */
 export function visibleInLine(text: string): string {
-  return text.replace(misleading, escapeOf).replace(/[\n\t]/g, escapeOf);
+  return text.replace(misleading, escapeOf).replaceAll('\n', '\\n').replaceAll('\t', '\\t');
+}
+
+/** For a message of several lines that must fit into one: a blank stands for each line end. */
+export function inOneLine(text: string): string {
+  const lines = visible(text).split('\n');
+  return lines.length === 1
+    ? lines[0]!
+    : lines
+        .map((line) => line.trim())
+        .filter(Boolean)
+        .join(' ');
 }
 
 /** `\u001b` */

@@ -25,6 +25,7 @@ const formats: { readonly [section: string]: Format } = {
   'atomic-untried': untriedLines,
   'atomic-left-out': leftOutLines,
   'atomic-guessed': guessLines,
+  'set-up-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 600)]),
   recorded: (counts) => Object.keys(counts).map((text) => ['recorded', text]),
   'recorded-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 400)]),
   calls: callLines,

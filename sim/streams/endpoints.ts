@@ -56,6 +56,8 @@ export class Endpoints<D extends Data = Uint8Array> {
   readonly #refused = new Set<number>();
   /** How often data has been sent so far. */
   sentData = 0;
+  /** Whether a port has ever had a listener. */
+  hasListened = false;
   watcher: SegmentWatcher<D> | null = null;
   #toFlush: Connection<D>[] = [];
   #lastPort: number;
@@ -118,6 +120,7 @@ export class Endpoints<D extends Data = Uint8Array> {
   listen(port: number, accept: Accept<D>, isLoopback = false): boolean {
     if (this.#listeners.has(port)) return false;
     this.#listeners.set(port, accept);
+    this.hasListened = true;
     if (isLoopback) this.#loopback.add(port);
     else this.#loopback.delete(port);
     return true;

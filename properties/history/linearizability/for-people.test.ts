@@ -6,7 +6,7 @@ import { casRegister } from './models/cas-register.ts';
 
 test('control characters are escaped, and long texts are shortened in the middle', () => {
   expect(forPeople('read k7 → 41, "ä"')).toBe('read k7 → 41, "ä"');
-  expect(forPeople('\u001b[31mred\r\n\u202eback')).toBe('\\u001b[31mred\\u000d\\u000a\\u202eback');
+  expect(forPeople('\u001b[31mred\r\n\u202eback')).toBe('\\u001b[31mred\\u000d\\n\\u202eback');
   const long = forPeople(`${'a'.repeat(100_000)}z`);
   expect(long).toMatch(/^a{240} … a{119}z \(100001 characters\)$/);
 });

@@ -1,5 +1,6 @@
 /** Sends the requests of a dry run in a world of their own, without faults, and with a fixed seed. */
 import type { Property } from '../../../properties/property.ts';
+import { NOT_READY } from '../../../reports/result/tally.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { streamOf } from '../../../sim/random.ts';
@@ -8,6 +9,7 @@ import type { Learner, Scenario, System } from '../../engine/author/scenario.ts'
 import { learn } from '../../engine/run/learning.ts';
 import { listening } from '../../engine/run/listening.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
+import { failedStart } from '../services/failed-start.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
 import type { Script } from './script.ts';
 import { DryRun, type Asking, type Failure, type Verdict } from './dry-run.ts';
@@ -23,6 +25,11 @@ const CRASHES_MAX = 12;
 const START_SECONDS_MAX = 180;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
+
+interface Crash {
+  readonly message: string;
+  readonly details: readonly string[];
+}
 
 /** @param to as in `JourneyCall`. @param variables by their placeholders */
 export function verdictsOf(
@@ -63,17 +70,17 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
     };
     return process;
   };
-  const start = { crashes: [] as string[], seconds: 0, hasResponse: false };
+  const start = { crashes: [] as Crash[], seconds: 0, hasResponse: false };
   const isDead = (): boolean =>
     !start.hasResponse && (start.crashes.length >= CRASHES_MAX || start.seconds >= START_SECONDS_MAX);
   const counting = listening({
     exited: ({ code, message, error, details = error?.details ?? [] }, { node }) => {
       if (code !== 0)
-        start.crashes.push([`${system.hostNames?.[node]} failed: ${message}`, ...details].join('\n  '));
+        start.crashes.push({ message: `${system.hostNames?.[node]} failed: ${message}`, details });
     },
   });
   const world = worldOf({ ...system, client }, REQUESTS_MAX, [counting]);
-  const { unserved = 'the run has ended before' } = runSeed(world, SEED, {
+  const { unserved = 'the run has ended before', refusals = [] } = runSeed(world, SEED, {
     // A program that fails is started again. The seeds judge that.
     plan: { ...world.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
     tellStory: false,
@@ -90,12 +97,13 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
       start.seconds += 1;
     },
   });
-  if (!start.hasResponse && start.crashes.length > 0)
-    throw new CannotRun(
-      'BAD_RECORDING',
-      `${start.crashes.at(-1)}\n  No recorded request got a response.`,
-      'Correct that program, or its `env`.',
-    );
+  const crash = start.crashes.at(-1);
+  if (!start.hasResponse && (crash !== undefined || unserved.startsWith(NOT_READY))) {
+    // A program may catch a refusal, such as that of an addon, print it, and end.
+    const refusal = refusals.find(({ met }) => met === 'printed');
+    if (refusal !== undefined) throw new CannotRun(refusal.code, refusal.message, refusal.next);
+    throw failedStart(crash?.message ?? `${unserved.replace(`${NOT_READY}: `, '')}.`, crash?.details ?? []);
+  }
   while (next.done !== true) next = asking.next(unserved);
   return next.value;
 }

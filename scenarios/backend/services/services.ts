@@ -107,6 +107,7 @@ export function services(
         return programRuntime.aroundRun(work);
       },
       refusalsBefore: () => setUp?.refusals ?? [],
+      warningsBefore: () => setUp?.warnings ?? [],
     },
     runsPrograms: true,
     addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],

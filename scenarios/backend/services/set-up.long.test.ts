@@ -73,7 +73,7 @@ test('a job that fails, or that never ends, is named, and is no violation', asyn
   });
   await expect(ranOf(cafe(from, { setup: [{ run: 'bad.mjs', args: ['up'] }] }))).rejects.toMatchObject({
     code: 'BAD_SETUP',
-    message: expect.stringMatching(/^The set-up failed in .*bad\.mjs up: .*no such column/),
+    message: expect.stringMatching(/^.*no such column\n {2}The set-up failed in .*bad\.mjs up\./),
   });
   await expect(ranOf(cafe(from, { setup: ['idle.mjs'] }))).rejects.toThrow(
     /idle\.mjs has not ended after 10 simulated minutes/,

@@ -2,7 +2,7 @@ import { statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { crashes } from '../../index.ts';
+import { crashes, inMacrotask, runSeed } from '../../index.ts';
 import type { Scenario } from '../../index.ts';
 import { ranOf } from './application.test-support.ts';
 import { files, cafe } from './set-up.test-support.ts';
@@ -50,8 +50,15 @@ test('a job with ready is stopped once it listens and is quiet, and the next one
     import { ask } from './redis.mjs';
     setTimeout(() => createServer().listen(3000), 7_000);
     for (const second of [10, 14]) setTimeout(() => ask('APPEND menu ' + second), second * 1_000);`;
-  const setup = [{ run: 'server.mjs', ready: true }, 'second.mjs'];
-  expect(await menuOf(cafe(folderWith({ ...files, 'server.mjs': server }), { setup }))).toBe('1014,then');
+  const from = folderWith({ ...files, 'server.mjs': server, 'gives-up.mjs': "console.error('no start');" });
+  const setup = ['server.mjs', 'gives-up.mjs', 'second.mjs'].map((run) => ({ run, ready: true }));
+  expect(await menuOf(cafe(from, { setup }))).toBe('1014,then');
+
+  // The job that never listened gets a warning, also from the cache.
+  const cached = await inMacrotask(() => runSeed(cafe(from, { setup }), 1));
+  expect(Object.keys(cached.counters!['set-up-warnings']!)).toEqual([
+    expect.stringMatching(/gives-up\.mjs has ready: true, but ended without listening.*"no start"$/),
+  ]);
 });
 
 test('wrong jobs are refused at once', () => {

@@ -38,7 +38,11 @@ export interface SetUpOrder {
 export type SetUpOutcome =
   | { readonly problem: Pick<CannotRun, 'code' | 'message' | 'next'> }
   /** `data`: by the name of a host, serialized and compressed. `refusals`: the jobs went on after these. */
-  | { readonly data: ReadonlyMap<string, Uint8Array>; readonly refusals: readonly Refusal[] };
+  | {
+      readonly data: ReadonlyMap<string, Uint8Array>;
+      readonly refusals: readonly Refusal[];
+      readonly warnings?: readonly string[];
+    };
 
 /** The result of the set-up's process. Release 0.5.0 and older ones wrote it into the cache as it is. */
 export type SetUpResult = SetUpOutcome & {
@@ -57,6 +61,7 @@ export class SetUp {
   #data: ReadonlyMap<string, SetUpData> | CannotRun | null = null;
   /** Empty until `ensure` has returned. */
   refusals: readonly Refusal[] = [];
+  warnings: readonly string[] = [];
 
   constructor(order: SetUpOrder) {
     this.#order = order;
@@ -82,6 +87,7 @@ export class SetUp {
       const result = resultOf(this.#order);
       this.#data = dataIn(result);
       if ('refusals' in result) this.refusals = result.refusals;
+      if ('warnings' in result) this.warnings = result.warnings;
     }
     if (this.#data instanceof CannotRun) throw this.#data;
   }

@@ -65,6 +65,17 @@ export class JobHosts {
     return { facts: whyNotUp(kernel), missesHost: unknownHosts.size + closedPorts.size > 0 };
   }
 
+  /** A server that catches its own failure may end with code 0, before it has made its tables. */
+  warnings(): string[] {
+    return this.#order.jobs.flatMap(({ ready, command }, i) => {
+      const kernel = this.#kernelOfJob(i);
+      if (!ready || kernel === undefined || kernel.endpoints.hasListened) return [];
+      const printed = whyNotUp(kernel).flatMap((line) => (line.startsWith(' ') ? `"${line.trim()}"` : []));
+      const output = printed.length === 0 ? 'It printed nothing' : `It printed last: ${printed.join(' ')}`;
+      return `the set-up job ${command} has ready: true, but ended without listening. ${output}`;
+    });
+  }
+
   /** The data of the servers, by their names. */
   save(): ReadonlyMap<string, unknown> {
     const data = new Map<string, unknown>();

@@ -9,6 +9,7 @@ import { scenario } from '../../engine/author/define.ts';
 import { EndlessError, orSayWhere } from '../../engine/run/endless.ts';
 import { leavingRefusals, noVerdict } from '../../engine/run/refusals.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
+import { causeFirst } from '../services/failed-start.ts';
 import type { SetUpOrder, SetUpOutcome } from '../services/set-up.ts';
 import { JobHosts } from './job-hosts.ts';
 
@@ -24,9 +25,12 @@ const MEND_SERVER = `${MEND} Your other services do not run during the set-up. I
 export function runJobs(order: SetUpOrder): SetUpOutcome {
   try {
     for (const { kind } of order.servers) definitionOf(kind)?.prepare?.();
-    const { data, refusals } = orSayWhere((eachSecond) => dataAfter(order, eachSecond), PATIENCE_MS);
+    const { data, refusals, warnings } = orSayWhere(
+      (eachSecond) => dataAfter(order, eachSecond),
+      PATIENCE_MS,
+    );
     const packed = [...data].map(([host, one]) => [host, gzipSync(serialize(one), { level: 1 })] as const);
-    return { data: new Map(packed), refusals };
+    return { data: new Map(packed), refusals, warnings };
   } catch (error) {
     if (error instanceof EndlessError)
       return { problem: { code: 'BAD_SETUP', message: error.message, next: MEND } };
@@ -38,6 +42,7 @@ export function runJobs(order: SetUpOrder): SetUpOutcome {
 interface Done {
   readonly data: ReadonlyMap<string, unknown>;
   readonly refusals: readonly Refusal[];
+  readonly warnings: readonly string[];
 }
 
 function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
@@ -70,13 +75,12 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
   if (finding !== undefined) throw refusals.length > 0 ? noVerdict(refusals, result) : failed(hosts, finding);
   if (data === null) throw unfinished(hosts);
   // For the runs, all that the jobs have met was at the start.
-  return { data, refusals: refusals.map((one) => ({ ...one, met: 'start' })) };
+  return { data, refusals: refusals.map((one) => ({ ...one, met: 'start' })), warnings: hosts.warnings() };
 }
 
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {
-  const what = `The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`;
-  const lines = [...what.split('\n'), ...details];
-  return new CannotRun('BAD_SETUP', lines.join('\n  '), job?.ready ? MEND_SERVER : MEND);
+  const where = `The set-up failed${job === undefined ? '' : ` in ${job.command}`}.`;
+  return new CannotRun('BAD_SETUP', causeFirst(message, details, where), job?.ready ? MEND_SERVER : MEND);
 }
 
 function unfinished(hosts: JobHosts): CannotRun {

@@ -1,6 +1,6 @@
 /** Errors in the input of a user: a code, one clear line, and the next step. */
 
-import { visibleInLine } from '../../../core/text/visible.ts';
+import { inOneLine } from '../../../core/text/visible.ts';
 
 /** The error as plain data, so that a worker can send it. */
 export interface InputProblem {
@@ -17,11 +17,11 @@ export interface InputProblem {
 /** Thrown for bad input; commands end with exit code 2. */
 export class InputError extends Error {
   readonly problem: InputProblem;
-  /** @param message may contain user input, so it is escaped for terminals */
+  /** @param message may contain user input, so it is escaped for terminals, and put into one line */
   constructor(code: string, message: string, next: readonly string[], trace?: string) {
-    super(visibleInLine(message));
+    super(inOneLine(message));
     this.name = 'InputError';
-    const reported = { code, message: this.message, next: next.map(visibleInLine) };
+    const reported = { code, message: this.message, next: next.map(inOneLine) };
     this.problem = trace === undefined ? reported : { ...reported, trace };
   }
 }

@@ -212,6 +212,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   );
   const { count } = watchers.counters;
   for (const name of scenario.system.addons ?? []) count('addons', name);
+  for (const text of runtimeOf(scenario.system).warningsBefore?.() ?? []) count('set-up-warnings', text);
   const counting: readonly Counter[] = [
     ...(plan.trials === undefined ? (scenario.mixed?.mixes ?? []) : []).map((mix) =>
       mix.counter(scenario, plan, count),

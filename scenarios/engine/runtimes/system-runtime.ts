@@ -34,6 +34,8 @@ export interface SystemRuntime {
   beginWorld(listener: Handlers | undefined): WorldReview;
   /** The refusals that came before all runs, in the jobs of a set-up. Call it after a run. */
   refusalsBefore?(): readonly Refusal[];
+  /** The warnings about those jobs. Call it within a run. */
+  warningsBefore?(): readonly string[];
   /** Undoes what earlier worlds have left in the thread. @returns whether that may have disturbed a world */
   reset(): boolean;
 }
