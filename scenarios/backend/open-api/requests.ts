@@ -37,6 +37,8 @@ export function drawRequest(
   const headers = drawn('header');
   const cookies = drawn('cookie');
   const { body } = route;
+  const drawnBody = body === null ? undefined : values.any(body.schema, { name: '', owner, depth: 0 });
+  const kinds = route.parameters.flatMap(({ name, kind }) => (kind === undefined ? [] : [[name, kind] as const]));
   return {
     base,
     ...(inPath.length > 0 && { path: Object.fromEntries(inPath) }),
@@ -44,7 +46,8 @@ export function drawRequest(
     ...(headers.length > 0 && { headers: Object.fromEntries(headers) }),
     ...(cookies.length > 0 && { cookies: Object.fromEntries(cookies) }),
     ...(body !== null && body.type !== 'application/json' && { type: body.type }),
-    ...(body !== null && { body: values.any(body.schema, { name: '', owner, depth: 0 }) }),
+    ...(body !== null && { body: drawnBody }),
+    ...(body !== null && route.method !== 'DELETE' && { kinds: Object.fromEntries([...kinds, ...values.kinds]) }),
   };
 }
 

@@ -1,6 +1,7 @@
 /** The routes of a document, in one form for OpenAPI 2 and 3. */
 import type { ApiDocument, Part } from './document.ts';
 import { isPart, listOf } from './document.ts';
+import { kindOf } from './kinds.ts';
 
 export interface Route {
   /** `GET /links/{id}` */
@@ -18,6 +19,8 @@ export interface Parameter {
   readonly place: string;
   readonly isRequired: boolean;
   readonly schema: Part;
+  /** @see kindOf */
+  readonly kind: string | undefined;
   /** How a query holds an object or a list: `a=1&b=2`, `name[a]=1`, `name=1,2`, or as JSON. */
   readonly style: 'exploded' | 'deep' | 'json' | { readonly separator: string };
 }
@@ -92,6 +95,7 @@ function parameterOf(document: ApiDocument, given: Part): Parameter {
     isRequired: required === true,
     // Version 2 has the fields of a schema in the parameter itself.
     schema: schema === undefined ? others : { ...document.follow(schema), ...exampleIn(document, given) },
+    kind: kindOf(document, schema ?? others),
     style: content === undefined ? styleOf(given) : 'json',
   };
 }

@@ -6,9 +6,11 @@ import type { Words } from '../../../sim/distributions.ts';
 import type { CallContext } from '../services/calls.ts';
 import type { Known } from '../services/known-values.ts';
 import { FILE, keysOf } from '../services/known-values.ts';
+import { singular } from '../services/response-values.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { fieldsToSend } from './fields.ts';
+import { kindOf } from './kinds.ts';
 import { flattened } from './schemas.ts';
 import { drawText } from './texts.ts';
 
@@ -26,6 +28,8 @@ const GIVEN =
   /(^|[_-])(ids?|uuid|guid|slug|token|hash|cursor)$|[a-z](Ids?|IDs?|Uuid|Slug|Token|Hash|Cursor)$/;
 /** Such fields name what an earlier call has made, as in a login, and so compete with that call. */
 const REUSED = /e-?mail$|user_?name$|^login$|password$/i;
+/** In `roles: { connect: [{ id }] }`, the id is that of a role. */
+const LINKS = /^(connect|disconnect|set|add|remove|data|where)$/;
 
 export type DrawContext = Pick<CallContext, 'random' | 'unique'>;
 
@@ -37,9 +41,12 @@ export interface Spot {
   readonly depth: number;
   /** Makes the texts in the items of a list differ. */
   readonly suffix?: string;
+  readonly isItem?: true;
 }
 
 export class Values {
+  /** @see HttpCall.kinds */
+  readonly kinds = new Map<string, string>();
   readonly #document: ApiDocument;
   readonly #random: Words;
   readonly #id: string;
@@ -70,7 +77,15 @@ export class Values {
 
   any(given: unknown, spot: Spot): unknown {
     const schema = this.#merged(given);
-    const isOpen = !['object', 'array', 'boolean'].includes(typeOf(schema)) && !('enum' in schema);
+    const type = typeOf(schema);
+    const isSingle = !['object', 'array', 'boolean'].includes(type);
+    const kind = isSingle ? kindOf(this.#document, given) : undefined;
+    if (kind !== undefined) this.kinds.set(spot.name, kind);
+    const isOpen = isSingle && !('enum' in schema);
+    // `roles: [4]` lists ids. A list of plain texts may hold names as well.
+    const mayBeId = type === 'integer' || schema['format'] === 'uuid' || this.#reuses;
+    if (isOpen && spot.isItem === true && mayBeId && !GIVEN.test(spot.name))
+      return { ...this.known(schema, spot), $known: [`${singular(spot.name)}id`] };
     const isKnown = GIVEN.test(spot.name) || (this.#reuses && REUSED.test(spot.name));
     return isOpen && isKnown ? this.known(schema, spot) : this.#fresh(schema, spot);
   }
@@ -108,14 +123,14 @@ export class Values {
     return Object.fromEntries(
       fields.map(([field, inner]) => [
         field,
-        this.any(inner, { name: field, owner: name || owner, depth: depth + 1, suffix }),
+        this.any(inner, { name: field, owner: name === '' || LINKS.test(name) ? owner : name, depth: depth + 1, suffix }),
       ]),
     );
   }
 
   #array(schema: Part, spot: Spot): unknown {
     if (spot.depth > DEPTH_MAX) return [];
-    const inner = { ...spot, depth: spot.depth + 1 };
+    const inner: Spot = { ...spot, depth: spot.depth + 1, isItem: true };
     const tuple = listOf(schema['prefixItems'] ?? schema['items']);
     if (tuple.length > 0) return tuple.map((one) => this.any(one, inner));
     const least = Math.max(numberIn(schema, 'minItems') ?? 0, 1);
@@ -123,7 +138,7 @@ export class Values {
     if (schema['uniqueItems'] !== true) return Array.from({ length }, () => this.any(schema['items'], inner));
     const items = new Map<string, unknown>();
     for (let i = 0; items.size < length && i < length * TRIES_MAX; i += 1) {
-      const item = this.any(schema['items'], { ...inner, suffix: `${spot.suffix ?? ''}x${i}` });
+      const item = this.any(schema['items'], { ...(length > 1 ? { ...spot, depth: inner.depth } : inner), suffix: `${spot.suffix ?? ''}x${i}` });
       items.set(JSON.stringify(item), item);
     }
     return [...items.values()];

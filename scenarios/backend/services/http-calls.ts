@@ -2,6 +2,7 @@
 import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
 import { FILE, FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
+import { EarlierWrites } from './same-values.ts';
 
 interface Fields {
   readonly [name: string]: unknown;
@@ -18,6 +19,11 @@ export interface HttpCall {
   /** The media type of the body. Default: JSON. */
   readonly type?: string;
   readonly body?: unknown;
+  /**
+   * By the name of a field: a name for its schema. Fields of one kind may take each other's values. Without
+   * it, a call keeps its values.
+   */
+  readonly kinds?: { readonly [field: string]: string };
   /** The call returns an `HttpResponse`, whatever its status. Default: it returns a status, or throws. */
   readonly returnsResponse?: true;
 }
@@ -62,8 +68,9 @@ const PNG =
 export class HttpCalls {
   readonly #client: Guest;
   readonly #known = new KnownValues();
+  readonly #writes = new EarlierWrites();
   /** The filled requests, by the planned ones. A fault that repeats a call must send the same values. */
-  readonly #filled = new Map<string, HttpCall>();
+  readonly #filled = new Map<string, { readonly own: HttpCall; readonly call: HttpCall }>();
   /** Counts for each route how many calls in a row have found nothing at a path that no answer had given. */
   readonly #badGuesses = new Map<string, number>();
   #headers: Record<string, string> = {};
@@ -91,8 +98,11 @@ export class HttpCalls {
   async send(route: string, planned: HttpCall): Promise<{ status: number } | HttpResponse> {
     const [method, template] = route.split(/ (.*)/) as [string, string];
     const key = JSON.stringify([route, planned]);
-    const call = this.#filled.get(key) ?? (this.#known.filled(planned, method === 'DELETE') as HttpCall);
-    this.#filled.set(key, call);
+    const thing = ownersOf(template).at(-1) ?? '';
+    const earlier = this.#filled.get(key);
+    const own = earlier?.own ?? (this.#known.filled(planned, method === 'DELETE') as HttpCall);
+    const call = earlier?.call ?? (own.kinds === undefined ? own : this.#writes.fill(route, own, thing));
+    this.#filled.set(key, { own, call });
     const isGuess = call.returnsResponse !== true && hasGuess(planned.path ?? {}, call.path ?? {});
     if (isGuess && (this.#badGuesses.get(route) ?? 0) >= GUESSES_MAX)
       throw new RouteError(0, 'not sent, because no response has given an id for its path');
@@ -117,6 +127,7 @@ export class HttpCalls {
     const mayBeGone = answer.status === 404 || answer.status >= 500;
     if (mayBeGone) this.#known.forget(Object.values(call.path ?? {}).at(-1), ownersOf(template));
     if (isGuess) this.#badGuesses.set(route, mayBeGone ? (this.#badGuesses.get(route) ?? 0) + 1 : 0);
+    if (call.kinds !== undefined) this.#writes.learn(route, call, thing, answer.status, call === own);
     // A redirect is no success: it may lead to the page of a login.
     const location = answer.headers.get('location');
     if (answer.status < 300) this.#learn(method, ownersOf(template), call, location, text);

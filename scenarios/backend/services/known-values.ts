@@ -42,14 +42,22 @@ export function ownersOf(path: string): readonly string[] {
     .map(singular);
 }
 
+/** Each in the singular. */
+export function wordsInName(name: string): readonly string[] {
+  return name.split(/[ _-]|(?<=[a-z])(?=[A-Z])/).map(singular);
+}
+
 /** Where a field or a parameter finds its value, best first. */
 export function keysOf(name: string, owner: string): readonly string[] {
   const own = singular(name);
   const thing = singular(owner);
   const isId = /^(uu|gu)?id$/.test(own);
   const keys = isId ? [thing + own, `${thing}id`, `${thing}uuid`, own] : [thing + own, own];
+  // `sourceAccountId` is an `accountId`.
+  const words = wordsInName(name);
+  const endings = words.slice(1, -1).map((_, i) => words.slice(i + 1).join(''));
   // A parameter `{user}`, or a field `authorId`, may take any id.
-  return [...new Set([...keys, ...(own.endsWith('id') ? ['id'] : [`${own}id`])])];
+  return [...new Set([...keys, ...endings, ...(own.endsWith('id') ? ['id'] : [`${own}id`])])];
 }
 
 /** Whether a drawn value stands in for one that no answer has given. */

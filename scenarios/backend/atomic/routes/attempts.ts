@@ -1,18 +1,25 @@
 /** Sends the drafts of a route until one succeeds, and keeps the successes as a walk. */
 import type { Json } from '../../../../core/observe-requests.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { madeAt } from '../../../../properties/map-entries.ts';
 import type { HttpCall, HttpResponse } from '../../services/http-calls.ts';
+import { wordsOf } from '../../services/needed-calls.ts';
+import type { Field } from '../../services/same-values.ts';
+import { fieldsIn, withValue } from '../../services/same-values.ts';
 import type { PlannedCall } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { withValues } from '../world/references.ts';
+import { restore } from '../world/starts.ts';
 import { rest, waitForPrograms } from '../world/walk.ts';
-import { withValue } from './drafts.ts';
+import { hasEmptyList } from './drafts.ts';
 import type { Path } from './paths.ts';
 import { isRead } from './paths.ts';
+import type { Read, Trace } from './suppliers.ts';
 
 /** Grows while the script goes on, because a failure of a program may end its world. */
 export interface Explored {
   readonly walk: PlannedCall[];
-  /** By the routes that have never succeeded: what their last request got. */
+  /** By the routes that have never succeeded: the refusal of the request that came furthest. */
   readonly refused: Map<string, string>;
 }
 
@@ -24,6 +31,23 @@ export interface Draft {
     readonly key: string;
     readonly values: readonly unknown[];
   }[];
+  /** The places that name a thing, each joined by commas. */
+  readonly settled: readonly string[];
+}
+
+export interface Refusal {
+  readonly status: number;
+  /** With its status. */
+  readonly text: string;
+  /** It has the chosen values, and no choices. */
+  readonly draft: Draft;
+  readonly reads: readonly Read[];
+}
+
+export interface Tried {
+  readonly success: Success | null;
+  /** Of the request that has read most. It has passed the most checks. */
+  readonly refusal: Refusal | null;
 }
 
 export interface Success {
@@ -43,6 +67,15 @@ export class Attempts {
   readonly explored: Explored;
   /** The client that makes the calls. */
   client = 0;
+  /** Counts the requests. */
+  sent = 0;
+  /** By route. */
+  readonly traces = new Map<string, Trace>();
+  /** By the routes that have never succeeded, or only with an empty list. @see Tried.refusal */
+  readonly refusals = new Map<string, Refusal>();
+  readonly #worked = new Set<string>();
+  /** By route: the fields of its last write. */
+  readonly #writes = new Map<string, readonly Field[]>();
   readonly #lab: Lab;
   readonly #programs = new Set<number>();
   /** The body of the response to each call of the walk. */
@@ -55,23 +88,55 @@ export class Attempts {
     this.explored = { walk: [], refused: new Map(paths.map(({ route }) => [route, 'it was not sent'])) };
   }
 
+  writesBeside({ route }: Path): readonly (readonly Field[])[] {
+    return [...this.#writes].flatMap(([other, fields]) => (other === route ? [] : [fields]));
+  }
+
+  /** The value that a planned one has in this world. */
+  valueOf(planned: unknown): unknown {
+    return withValues(planned, this.#responses);
+  }
+
+  /**
+   * Takes back the calls of a script that has made no further route succeed, because each seed repeats the
+   * walk. @returns whether it has done so
+   */
+  *undoIfUseless(script: Script): Script<boolean> {
+    const lab = this.#lab;
+    const { length } = this.#responses;
+    const worked = this.#worked.size;
+    const writes = [...this.#writes];
+    const saved = lab.data.obstacle() === null ? lab.data.save() : null;
+    yield* script;
+    const isUseless = this.#worked.size === worked && this.#responses.length > length;
+    const undoes = saved !== null && isUseless && lab.data.obstacle() === null;
+    if (undoes) {
+      this.explored.walk.length = length;
+      this.#responses.length = length;
+      this.#writes.clear();
+      for (const [route, fields] of writes) this.#writes.set(route, fields);
+      yield* restore(lab, saved);
+    }
+    saved?.release();
+    return undoes;
+  }
+
   /**
    * A success that writes goes before one that does not.
-   * @param fill may add calls to the walk that make what the draft needs
+   * @param drafts each may add calls to the walk that make what it needs
    * @param isUseful false: the success is not kept
    */
-  *succeed(
+  *try(
     path: Path,
-    drafts: readonly HttpCall[],
-    fill: (draft: HttpCall) => Script<Draft>,
+    drafts: readonly (() => Script<Draft>)[],
     isUseful: (data: Json) => boolean = () => true,
-  ): Script<Success | null> {
-    const { refused } = this.explored;
+  ): Script<Tried> {
     const sent = new Set<string>();
     let found: Omit<Success, 'index'> | null = null;
+    let refusal: Refusal | null = null;
     let guess = 0;
-    for (const given of drafts) {
-      const draft = yield* fill(given);
+    for (const fill of drafts) {
+      const draft = yield* fill();
       const choices = draft.choices.map((one) => ({
         ...one,
         position: (this.#chosen.get(one.key) ?? guess) % one.values.length,
@@ -84,9 +149,11 @@ export class Attempts {
       if (sent.size === ATTEMPTS_MAX) break;
       if (sent.has(text)) continue;
       sent.add(text);
-      const { status, data, hasWritten } = yield* this.#send(path, call);
+      const { status, data, hasWritten, reads } = yield* this.#send(path, call);
       if (status === 0 || status >= 300) {
-        if (refused.has(path.route)) refused.set(path.route, refusalOf(status, data));
+        const next = { status, text: refusalOf(status, data), draft: { ...draft, call, choices: [] }, reads };
+        if (refusal === null || reads.length > refusal.reads.length) refusal = next;
+        this.#noteRefusal(path, next);
         if (NOT_FOUND.includes(status) || call.body === undefined) guess += 1;
         continue;
       }
@@ -97,28 +164,58 @@ export class Attempts {
       if (hasWritten || isRead(path)) break;
       guess += 1;
     }
-    if (found === null || !isUseful(found.data)) return null;
-    refused.delete(path.route);
-    this.explored.walk.push({ client: this.client, op: { f: path.route, ...found.call } });
-    this.#responses.push(found.data);
-    return { ...found, index: this.#responses.length - 1 };
+    return { success: found !== null && isUseful(found.data) ? this.#keep(path, found) : null, refusal };
   }
 
-  *#send({ route }: Path, call: HttpCall): Script<HttpResponse & { readonly hasWritten: boolean }> {
+  #noteRefusal({ route }: Path, refusal: Refusal): void {
+    if (this.#worked.has(route) || refusal.reads.length < (this.refusals.get(route)?.reads.length ?? 0)) return;
+    this.refusals.set(route, refusal);
+    if (this.explored.refused.has(route)) this.explored.refused.set(route, refusal.text);
+  }
+
+  #keep(path: Path, { call, data }: Omit<Success, 'index'>): Success {
+    const { route } = path;
+    this.explored.refused.delete(route);
+    // An order without lines takes no stock.
+    if (!hasEmptyList(call)) {
+      this.#worked.add(route);
+      this.refusals.delete(route);
+    }
+    if (call.kinds !== undefined) this.#writes.set(route, fieldsIn(call, path.thing));
+    this.explored.walk.push({ client: this.client, op: operationOf(route, call) });
+    this.#responses.push(data);
+    return { call, data, index: this.#responses.length - 1 };
+  }
+
+  *#send({ route }: Path, call: HttpCall): Script<HttpResponse & { readonly hasWritten: boolean; readonly reads: readonly Read[] }> {
     const lab = this.#lab;
     yield* waitForPrograms(lab, this.#programs);
     const from = lab.steps.answered.length;
-    const sent = lab.call(this.client, withValues({ f: route, ...call }, this.#responses));
+    const sent = lab.call(this.client, this.valueOf(operationOf(route, call)));
+    this.sent += 1;
     yield* lab.until(() => sent.end !== null, CALL_US_MAX);
     yield* rest(lab, sent.id);
-    const hasWritten = lab.steps.answered
-      .slice(from)
-      .some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer');
-    return {
-      ...(sent.end?.isOk === true ? (sent.end.value as HttpResponse) : { status: 0, data: null }),
-      hasWritten,
-    };
+    const steps = lab.steps.answered.slice(from).filter(({ root }) => root.kind !== 'timer');
+    const own = steps.filter(({ root }) => root.kind === 'call' && root.id === sent.id);
+    const response = sent.end?.isOk === true ? (sent.end.value as HttpResponse) : { status: 0, data: null };
+    const commits = steps.flatMap((step) => step.commits);
+    const trace = madeAt(this.traces, route, () => ({ steps: new Set<string>(), commits: new Set<string>() }));
+    for (const { name } of own) trace.steps.add(name);
+    if (response.status > 0 && response.status < 300) for (const area of commits) trace.commits.add(area);
+    return { ...response, hasWritten: commits.length > 0, reads: own.flatMap(readIn) };
   }
+}
+
+/** Without its kinds, the client sends the call as it is. */
+function operationOf(route: string, { kinds: _kinds, ...call }: HttpCall): PlannedCall['op'] {
+  return { f: route, ...call };
+}
+
+/** An update with a condition reads, too. */
+function readIn({ name, reads, hasResult, error, text, values, keys }: Step): readonly Read[] {
+  if (reads.length === 0) return [];
+  const words = wordsOf([text, ...values, ...keys.map(({ key }) => key)].join(' '));
+  return [{ name, areas: reads, hasResult: hasResult && error === undefined, words }];
 }
 
 function isEmpty(data: Json): boolean {

@@ -4,6 +4,7 @@ import type { Json } from '../../../../core/observe-requests.ts';
 import { isObject } from '../../../../properties/atomic/items.ts';
 import type { HttpCall } from '../../services/http-calls.ts';
 import type { Known } from '../../services/known-values.ts';
+import { withValue } from '../../services/same-values.ts';
 
 /** A text, a number or a `Known` in a body or a query. */
 export interface Slot {
@@ -40,10 +41,8 @@ export function withSlot(call: HttpCall, { at, name }: Slot, value: unknown): Ht
   return at.at(-1) === name ? withValue(call, at, value) : withValue(call, at.slice(0, -1), [value]);
 }
 
-export function withValue<T>(holder: T, [key, ...rest]: readonly string[], value: unknown): T {
-  if (key === undefined) return value as T;
-  const inner = withValue((holder as Record<string, unknown>)[key], rest, value);
-  return (Array.isArray(holder) ? holder.with(Number(key), inner) : { ...holder, [key]: inner }) as T;
+export function hasEmptyList({ body }: HttpCall): boolean {
+  return Object.values(body ?? {}).some((one) => Array.isArray(one) && one.length === 0);
 }
 
 /**

@@ -10,15 +10,18 @@ import { streamOf } from '../../../../sim/random.ts';
 import type { Workload } from '../../../engine/author/scenario.ts';
 import type { HttpCall } from '../../services/http-calls.ts';
 import type { Known } from '../../services/known-values.ts';
-import { FROM_LOGIN } from '../../services/known-values.ts';
+import { FROM_LOGIN, wordsInName } from '../../services/known-values.ts';
+import { isReceiver, mayLackData } from '../../services/same-values.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { waitForStart } from '../world/walk.ts';
-import type { Draft, Explored, Success } from './attempts.ts';
+import type { Draft, Explored, Refusal, Success } from './attempts.ts';
 import { Attempts } from './attempts.ts';
 import type { Slot, Style } from './drafts.ts';
 import { inStyle, isKnown, slotsOf, withSlot } from './drafts.ts';
 import type { Parameter, Path } from './paths.ts';
 import { Api, endingSession, fieldIn, inUsableOrder, isRead } from './paths.ts';
+import { Preparation } from './preparation.ts';
+import { decidingReads, suppliersOf } from './suppliers.ts';
 import type { Name } from './things.ts';
 import { bestNames, namesInResponse, namesOfMade } from './things.ts';
 
@@ -27,7 +30,19 @@ import { bestNames, namesInResponse, namesOfMade } from './things.ts';
  */
 type Scope = Map<string, readonly Name[]>;
 
+/** How a route has succeeded after a preparation. */
+interface Prepared {
+  readonly factor: number;
+  /** The things that only its suppliers name. Each preparation needs new ones. */
+  readonly usedUp: readonly string[];
+}
+
 const DRAFTS = 20;
+/** A price or a fee may make a request need more than its own amount. */
+const FACTORS = [1, 20, 1_000];
+const ROUNDS_MAX = 4;
+/** For all preparations that lead nowhere. */
+const WASTED_REQUESTS_MAX = 600;
 const CHANGES_MAX = 8;
 /** Many products begin with one project, workspace or tenant. */
 const USUAL_NAMES = ['default', 1];
@@ -42,11 +57,13 @@ export function* explore(lab: Lab, workload: Workload, pass: number): Script<Exp
   const attempts = new Attempts(lab, api.paths);
   lab.result = attempts.explored;
   yield* waitForStart(lab);
-  const first = new Explorer(api, attempts, draw);
+  const prepared = new Map<Path, Prepared>();
+  const first = new Explorer(api, attempts, draw, prepared);
   yield* first.useNewThings();
   yield* first.useChangedThings();
+  yield* first.prepareRefused();
   attempts.client = 1 % lab.hosts.clients;
-  const second = new Explorer(api, attempts, draw);
+  const second = new Explorer(api, attempts, draw, prepared);
   yield* second.useSameThings();
   yield* second.endSession();
   return attempts.explored;
@@ -62,8 +79,12 @@ class Explorer {
   /** The routes that should make a thing, and have never done so. */
   readonly #failed = new Set<Path>();
   readonly #worked = new Set<Path>();
+  readonly #prepared: Map<Path, Prepared>;
+  /** While there is one, each write is a part of it. */
+  #preparation: Preparation | null = null;
 
-  constructor(api: Api, attempts: Attempts, draw: (path: Path) => HttpCall) {
+  constructor(api: Api, attempts: Attempts, draw: (path: Path) => HttpCall, prepared: Map<Path, Prepared>) {
+    this.#prepared = prepared;
     this.#api = api;
     this.#attempts = attempts;
     this.#draw = draw;
@@ -100,6 +121,109 @@ class Explorer {
     }
   }
 
+  /** A success may show who writes what another route misses. So that one gets a further round. */
+  *prepareRefused(): Script {
+    const attempts = this.#attempts;
+    const writing = inUsableOrder(this.#api.paths).filter((one) => !isRead(one));
+    const triedWith = new Map<Path, string>();
+    let wasted = 0;
+    for (let round = 0; round < ROUNDS_MAX; round += 1)
+      for (const path of writing) {
+        const refusal = attempts.refusals.get(path.route);
+        if (refusal === undefined || !mayLackData(refusal.status) || wasted >= WASTED_REQUESTS_MAX) continue;
+        const helpers = this.#workingHelpers(path, refusal);
+        if (triedWith.get(path) === helpers) continue;
+        const { sent } = attempts;
+        yield* this.#tryFactors(path);
+        const last = attempts.refusals.get(path.route);
+        if (last === undefined) continue;
+        triedWith.set(path, this.#workingHelpers(path, last));
+        wasted += attempts.sent - sent;
+      }
+  }
+
+  #workingHelpers(path: Path, refusal: Refusal): string {
+    const makers = path.parameters.flatMap(({ thing }) => this.#api.makersOf(thing, path));
+    return [...makers, ...this.#suppliers(path, refusal, new Map())]
+      .flatMap(({ route }) => (this.#attempts.refusals.has(route) ? [] : [route]))
+      .join();
+  }
+
+  *#tryFactors(path: Path): Script {
+    for (const factor of FACTORS) {
+      const preparation = new Preparation(this.#attempts, factor);
+      const found = new Map(this.#found);
+      const isUndone = yield* this.#attempts.undoIfUseless(this.#tryFactor(path, preparation));
+      if (isUndone) for (const thing of this.#found.keys()) if (!found.has(thing)) this.#found.delete(thing);
+      if (!this.#attempts.refusals.has(path.route) || !preparation.hasSupplied) return;
+    }
+  }
+
+  *#tryFactor(path: Path, preparation: Preparation): Script {
+    yield* this.#within(preparation, this.#succeed(path, new Map(), 'linked'));
+  }
+
+  *#within<T>(preparation: Preparation, script: Script<T>): Script<T> {
+    this.#preparation = preparation;
+    const result = yield* script;
+    this.#preparation = null;
+    return result;
+  }
+
+  /** Only a route with parameters is bound to the things that its caller has. */
+  *#prepareAgain(path: Path, scope: Scope, { factor, usedUp }: Prepared): Script<Success | null> {
+    const isKept = ([thing, names]: readonly [string, readonly Name[]]): boolean =>
+      names.length === 0 || (path.parameters.length > 0 && !usedUp.includes(thing));
+    const own: Scope = new Map([...scope].filter(isKept));
+    const preparation = new Preparation(this.#attempts, factor);
+    const success = yield* this.#within(preparation, this.#succeed(path, own, 'linked'));
+    for (const [thing, names] of own) if (!scope.has(thing)) scope.set(thing, names);
+    return success;
+  }
+
+  *#prepare(path: Path, scope: Scope, drafts: readonly HttpCall[], preparation: Preparation): Script<Success | null> {
+    const seconds: Scope = new Map();
+    const wasRefused = this.#attempts.refusals.has(path.route);
+    let named: readonly string[] | undefined;
+    const success = yield* preparation.succeed(path, {
+      drafts,
+      fill: (draft) => this.#filled(draft, path, scope, seconds),
+      suppliers: (refusal) => {
+        named ??= [...scope.keys()];
+        return this.#suppliers(path, refusal, scope);
+      },
+      call: (supplier) => this.#supply(supplier, scope),
+    });
+    if (success === null || !wasRefused) return success;
+    const usedUp = [...scope.keys()].filter((thing) => named?.includes(thing) === false);
+    this.#prepared.set(path, { factor: preparation.factor, usedUp });
+    this.#failed.delete(path);
+    return success;
+  }
+
+  #suppliers(path: Path, refusal: Refusal, scope: Scope): readonly Path[] {
+    const { traces } = this.#attempts;
+    const reads = decidingReads(refusal.reads, refusal.text, [...traces.values()]);
+    const writing = inUsableOrder(this.#api.paths).filter((one) => !isRead(one));
+    // A route that has needed a supply itself is likely to use one up.
+    const isLate = (one: Path): boolean => (this.#prepared.get(one)?.usedUp.length ?? 0) > 0;
+    const isMissing = reads.at(-1)?.hasResult === false;
+    return suppliersOf(path, reads, writing, traces, isLate).filter(
+      (one) => isMissing || !(this.#isMaker(one) && scope.has(one.thing)),
+    );
+  }
+
+  #isMaker(path: Path): boolean {
+    return this.#api.makersOf(path.thing, path)[0] === path && (this.#api.makes(path) || path.shape.endsWith('s'));
+  }
+
+  *#supply(supplier: Path, scope: Scope): Script<boolean> {
+    const { length } = this.#attempts.explored.walk;
+    if (this.#isMaker(supplier) && !scope.has(supplier.thing)) yield* this.#make(supplier, scope, 'linked');
+    else yield* this.#succeed(supplier, scope, 'linked');
+    return this.#attempts.explored.walk.length > length;
+  }
+
   /** Each route meets what the routes before it have done. */
   *useSameThings(): Script {
     const scope: Scope = new Map();
@@ -114,25 +238,24 @@ class Explorer {
     for (const path of endingSession(this.#api.paths)) yield* this.#succeed(path, scope, 'small');
   }
 
-  #succeed(
+  *#succeed(
     path: Path,
     scope: Scope,
     style: Style,
     isUseful?: (data: Json) => boolean,
   ): Script<Success | null> {
+    const prepared = this.#prepared.get(path);
+    if (prepared !== undefined && this.#preparation === null) return yield* this.#prepareAgain(path, scope, prepared);
     const isLink = (slot: Slot): boolean => this.#api.makersOf(this.#thingOf(slot, path), path).length > 0;
     const drafts = inStyle(
       Array.from({ length: DRAFTS }, () => this.#draw(path)),
       style,
       isLink,
     ).filter(({ body }) => body === undefined || !isRead(path));
+    if (this.#preparation !== null && !isRead(path)) return yield* this.#prepare(path, scope, drafts, this.#preparation);
     const seconds: Scope = new Map();
-    return this.#attempts.succeed(
-      path,
-      drafts,
-      (draft) => this.#filled(draft, path, scope, seconds),
-      isUseful,
-    );
+    const fills = drafts.map((draft) => () => this.#filled(draft, path, scope, seconds));
+    return (yield* this.#attempts.try(path, fills, isUseful)).success;
   }
 
   /** @param seconds second things of a kind in the path: the parent of a comment is a comment */
@@ -149,14 +272,19 @@ class Explorer {
         });
     }
     let call: HttpCall = { ...draft, returnsResponse: true };
-    for (const slot of slotsOf(draft)) {
+    const settled: string[] = [];
+    const slots = slotsOf(draft);
+    for (const slot of slots) {
       const thing = this.#thingOf(slot, path);
       if (thing === undefined) continue;
       const own = choices.find(({ key }) => key.startsWith(`${thing} `));
-      const isSecond =
-        own !== undefined &&
-        (scope.get(thing)?.length ?? 0) > 0 &&
-        fieldIn(slot.name, thing) !== fieldIn(own.at[1] ?? '', thing);
+      const alike = slots.filter((one) => this.#thingOf(one, path) === thing);
+      const isOther =
+        own === undefined
+          ? isOtherSide(slot, alike, thing)
+          : fieldIn(slot.name, thing) !== fieldIn(own.at[1] ?? '', thing);
+      if (isOther && own === undefined) yield* this.#get(thing, path, scope);
+      const isSecond = isOther && (scope.get(thing)?.length ?? 0) > 0;
       if (own !== undefined && !isSecond) {
         choices.push({ ...own, at: slot.at });
         continue;
@@ -166,9 +294,11 @@ class Explorer {
           thing,
           yield* this.#get(thing, path, new Map([...scope].filter(([one]) => one !== thing))),
         );
-      const names = seconds.get(thing) ?? (yield* this.#get(thing, path, scope));
+      const names = (isSecond ? seconds.get(thing) : undefined) ?? (yield* this.#get(thing, path, scope));
       const [value] = bestNames(names, this.#api.fieldsOf(thing, slot.name), slot.isNumber);
       const parameter = { name: slot.name, thing };
+      // A field `warehouse` may hold an id or a code. Its schema may tell, so it stays open.
+      if (value !== undefined && (isKnown(slot.drawn) || isSecond)) settled.push(slot.at.join());
       if (value !== undefined) call = withSlot(call, slot, value);
       else if (isKnown(slot.drawn))
         choices.push({
@@ -177,7 +307,9 @@ class Explorer {
           values: yield* this.#valuesFor(parameter, slot.drawn, path, scope),
         });
     }
-    return { call, choices };
+    const isMade = ({ thing }: Parameter): boolean => (scope.get(thing) ?? this.#found.get(thing) ?? []).length > 0;
+    const given = path.parameters.filter(isMade).map(({ name }) => `path,${name}`);
+    return { call, choices, settled: [...settled, ...given] };
   }
 
   /** For a thing that no route makes, a value of the login goes first. */
@@ -199,14 +331,14 @@ class Explorer {
     }));
   }
 
-  #thingOf({ name, drawn }: Slot, path: Path): string | undefined {
-    return this.#api.thingOfField(name, isKnown(drawn), path);
+  #thingOf({ at, name, drawn }: Slot, path: Path): string | undefined {
+    return this.#api.thingOfField(name, isKnown(drawn), path, at.slice(1, -1));
   }
 
   /** Makes a thing unless the scope has one. If no route can, it looks for one that exists. */
   *#get(thing: string, user: Path, scope: Scope): Script<readonly Name[]> {
     for (const maker of this.#api.makersOf(thing, user))
-      if (!scope.has(thing) && !this.#failed.has(maker)) yield* this.#make(maker, scope, 'small');
+      if (!scope.has(thing) && (this.#preparation !== null || !this.#failed.has(maker))) yield* this.#make(maker, scope, 'small');
     if (!scope.has(thing) && !this.#found.has(thing)) {
       this.#found.set(thing, []);
       this.#found.set(thing, yield* this.#find(thing, scope));
@@ -243,6 +375,13 @@ class Explorer {
     }
     return [];
   }
+}
+
+/** Of `sourceAccountId` and `targetAccountId`, the second one names another account. */
+function isOtherSide(slot: Slot, alike: readonly Slot[], thing: string): boolean {
+  const sideOf = ({ name }: Slot): string => wordsInName(name).join('').split(thing).slice(0, -1).join();
+  const first = alike.find(({ name }) => !isReceiver(name)) ?? alike[0] ?? slot;
+  return sideOf(slot) !== sideOf(first);
 }
 
 /** Whether a refusal may be about the state of a thing. @param refusal begins with its status */

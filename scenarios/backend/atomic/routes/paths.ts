@@ -1,5 +1,5 @@
 /** Reads from the paths of an API which things it has, and which routes make them. */
-import { ownersOf } from '../../services/known-values.ts';
+import { ownersOf, wordsInName } from '../../services/known-values.ts';
 import { singular } from '../../services/response-values.ts';
 
 export interface Parameter {
@@ -33,11 +33,16 @@ export class Api {
   readonly #things: ReadonlySet<string>;
   /** The things that a route without parameters lists, such as the categories of a shop. */
   readonly #listed: ReadonlySet<string>;
+  /** The things that a POST adds to a collection, even if no path names one of them. */
+  readonly #posted: ReadonlySet<string>;
 
   constructor(routes: readonly string[]) {
     this.paths = routes.map(pathOf);
     this.#parameters = this.paths.flatMap(({ parameters }) => parameters);
     this.#things = new Set(this.#parameters.map(({ thing }) => thing));
+    this.#posted = new Set(
+      this.paths.flatMap((one) => (one.method === 'POST' && one.shape.endsWith('s') ? [one.thing] : [])),
+    );
     this.#listed = new Set(
       this.paths.flatMap((one) => (isRead(one) && one.parameters.length === 0 ? [one.thing] : [])),
     );
@@ -72,17 +77,23 @@ export class Api {
    * The thing that a field of a body names: `segment` for `segments`, `segmentIds` and `parentSegment`. A
    * plain `id` names the last thing of the path, unless the route makes that thing.
    * @param isId whether only the service can make its value
+   * @param holders the fields around it, the outermost first. A plain `id` belongs to the nearest thing
    */
-  thingOfField(name: string, isId: boolean, path: Path): string | undefined {
-    const words = name.split(/[_-]|(?<=[a-z])(?=[A-Z])/).map(singular);
+  thingOfField(name: string, isId: boolean, path: Path, holders: readonly string[] = []): string | undefined {
+    const words = wordsInName(name);
     const named = NAMES.includes(words.at(-1) ?? '') ? words.slice(0, -1) : words;
+    const held = holders.map((one) => (isId && named.length === 0 ? this.thingOfField(`${one}_id`, true, path) : undefined));
+    const nearest = held.findLast((one) => one !== undefined);
+    if (nearest !== undefined) return nearest;
     if (isId && named.join() === 'parent') return this.#things.has(path.thing) ? path.thing : undefined;
     const candidates =
       isId && named.length === 0
         ? path.shape.split('/').map(singular).reverse()
         : named.map((_, i) => named.slice(i).join(''));
+    // A field `email` is no thing of `POST /emails`, but `emailId` and `emails` are.
+    const isName = named.length > 0 && (named.length < words.length || name.endsWith('s'));
     const thing = candidates.find(
-      (one) => this.#things.has(one) || (this.#listed.has(one) && one !== path.thing),
+      (one) => this.#things.has(one) || (one !== path.thing && (this.#listed.has(one) || (isName && this.#posted.has(one)))),
     );
     return thing === path.thing && this.makes(path) ? undefined : thing;
   }

@@ -1,0 +1,20 @@
+/** Names the schema of a field, so that fields of other names can share their values. */
+import { isPart, listOf, type ApiDocument } from './document.ts';
+
+/** Many unrelated texts have such a format. */
+const COMMON_FORMAT = /^(date|time|date-time|password|binary|byte|int\d+|float|double)$/;
+
+/** @returns undefined if the schema has no name, and says too little to tell it from others */
+export function kindOf(document: ApiDocument, given: unknown): string | undefined {
+  if (!isPart(given)) return undefined;
+  // Generators wrap a reference to give it a description, or to allow null.
+  const parts = [given, ...listOf(given['allOf'] ?? given['oneOf'] ?? given['anyOf'])].filter(isPart);
+  const reference = parts.map((one) => one['$ref']).find((one) => typeof one === 'string');
+  if (reference !== undefined) return reference.split('/').at(-1);
+  const { type, format, pattern, minLength, maxLength, enum: choices } = document.follow(given);
+  if (Array.isArray(choices)) return choices.slice(0, 3).join('|');
+  if (typeof pattern === 'string') return pattern;
+  if (typeof format === 'string') return COMMON_FORMAT.test(format) ? undefined : format;
+  const hasLengths = typeof minLength === 'number' && typeof maxLength === 'number';
+  return hasLengths ? `${String(type)} ${minLength}-${maxLength}` : undefined;
+}

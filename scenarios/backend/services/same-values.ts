@@ -1,0 +1,182 @@
+/**
+ * Gives a request the values of earlier ones. A transfer needs the product and the location of one receipt,
+ * although it may call them `sku` and `from`.
+ */
+import type { HttpCall } from './http-calls.ts';
+import type { Known } from './known-values.ts';
+import { wordsInName } from './known-values.ts';
+import { thingNamesIn } from './response-values.ts';
+
+/** A text, a number, or what stands in for one, in a request. */
+export interface Field {
+  readonly at: readonly string[];
+  /** An item of a list has the name of the list. */
+  readonly name: string;
+  /** @see HttpCall.kinds */
+  readonly kind: string | undefined;
+  readonly value: unknown;
+  readonly isNumber: boolean;
+}
+
+/** Such a name says nothing without its thing. */
+const PLAIN = /^(id|uuid|name|code|key|slug|number|type|title)$/;
+const SENDER = /^(from|source|src|origin|sender|payer|debit)$/;
+const RECEIVER = /^(to|target|dest|destination|dst|receiver|recipient|payee|beneficiary|credit)$/;
+/** More of these is no supply of anything. */
+const NO_AMOUNT =
+  /^(id|number|code|price|cost|fee|rate|tax|discount|percent|min|minimum|threshold|reserved|version|year|month|day|priority|position|status|type)$/;
+
+/** @param thing what the route is about: the `code` in `POST /warehouses` is a `warehouse code` */
+export function fieldsIn({ path, query, body, kinds = {} }: HttpCall, thing: string): readonly Field[] {
+  const within = (value: unknown, at: readonly string[]): readonly Field[] => {
+    const isBlank = typeof value === 'object' && value !== null && ('$known' in value || '$from' in value);
+    if (!isBlank && typeof value !== 'string' && typeof value !== 'number')
+      return Object.entries(value ?? {}).flatMap(([key, inner]) => within(inner, [...at, key]));
+    const names = at.slice(1).filter((key) => !/^\d+$/.test(key));
+    const own = names.at(-1) ?? '';
+    const owner = thingNamesIn(names.slice(0, -1)).at(-1) ?? thing;
+    const name = PLAIN.test(own) ? `${owner} ${own}` : own;
+    const kind = Object.hasOwn(kinds, own) ? kinds[own] : undefined;
+    const isNumber = typeof (isBlank ? (value as Partial<Known>).otherwise : value) === 'number';
+    return [{ at, name, kind, value, isNumber }];
+  };
+  return Object.entries({ path, query, body }).flatMap(([part, value]) => within(value, [part]));
+}
+
+export function withValue<T>(holder: T, [key, ...rest]: readonly string[], value: unknown): T {
+  if (key === undefined) return value as T;
+  const inner = withValue((holder as Record<string, unknown>)[key], rest, value);
+  return (Array.isArray(holder) ? holder.with(Number(key), inner) : { ...holder, [key]: inner }) as T;
+}
+
+/** A number that says how much, not which one. */
+export function isAmount({ at, name, value }: Field): boolean {
+  const isOfBody = at[0] === 'body' && !/^\d+$/.test(at.at(-1) ?? '');
+  return isOfBody && typeof value === 'number' && !wordsInName(name).some((word) => NO_AMOUNT.test(word));
+}
+
+/** Whether its name says that something goes there. That side needs no stock and no funds. */
+export function isReceiver(name: string): boolean {
+  return wordsInName(name).some((word) => RECEIVER.test(word));
+}
+
+/** How sure it is that two fields hold the same sort of value. 0: nothing says so. */
+export function likeness(a: Field, b: Field): number {
+  if (isAmount(a) || isAmount(b)) return 0;
+  const isSameKind = a.kind !== undefined && a.kind === b.kind;
+  if (wordsInName(a.name).join('') === wordsInName(b.name).join('')) return isSameKind ? 6 : 5;
+  const [own = '', other = ''] = [a, b].map(({ name }) => subjectOf(name));
+  if (own !== '' && own === other) return isSameKind ? 4 : 3;
+  if (isSameKind) return 2;
+  // A bare `from` may be anything.
+  const mayFit = a.isNumber === b.isNumber && (a.kind === undefined || b.kind === undefined);
+  return mayFit && (own === '' || other === '') ? 1 : 0;
+}
+
+/** `account` for `sourceAccountId`. */
+function subjectOf(name: string): string {
+  return wordsInName(name)
+    .filter((word) => !SENDER.test(word) && !RECEIVER.test(word) && !/^(uu)?id$/.test(word))
+    .join('');
+}
+
+/** The values that a field may take, the likeliest first. @param requests the earlier ones, the best first */
+export function valuesFor(field: Field, requests: readonly (readonly Field[])[]): readonly unknown[] {
+  const alike = requests
+    .flat()
+    .map((one) => ({ value: one.value, score: likeness(field, one) }))
+    .filter(({ score }) => score > 0)
+    .toSorted((a, b) => b.score - a.score);
+  return [...new Map(alike.map(({ value }) => [JSON.stringify(value), value])).values()];
+}
+
+/** Two fields never take the same value: a service refuses a transfer from a place to itself. */
+export function withSameValues(
+  call: HttpCall,
+  fields: readonly Field[],
+  requests: readonly (readonly Field[])[],
+): HttpCall {
+  const taken = new Set<string>();
+  let filled = call;
+  for (const field of fields.toSorted((a, b) => Number(isReceiver(a.name)) - Number(isReceiver(b.name)))) {
+    // Counters give the same id to things of different sorts.
+    const keyOf = (value: unknown): string =>
+      JSON.stringify([typeof value === 'number' ? subjectOf(field.name) : '', value]);
+    const value = valuesFor(field, requests).find((one) => !taken.has(keyOf(one)));
+    if (value === undefined) continue;
+    taken.add(keyOf(value));
+    filled = withValue(filled, field.at, value);
+  }
+  return filled;
+}
+
+/** The requests that share most with these fields come first. Among equals, the order stays. */
+export function mostAlikeFirst(
+  fields: readonly Field[],
+  requests: readonly (readonly Field[])[],
+): readonly (readonly Field[])[] {
+  return requests
+    .map((one) => ({
+      one,
+      shared:
+        one.filter((other) => fields.some((field) => likeness(field, other) > 1)).length +
+        Number(one.some(isAmount) && fields.some(isAmount)),
+    }))
+    .toSorted((a, b) => b.shared - a.shared)
+    .map(({ one }) => one);
+}
+
+const WRITES_MAX = 4;
+/** The service may have changed, so one call in so many keeps its own values. */
+const OWN_EVERY = 4;
+
+/** The successful writes of one client. A route that refuses its drawn values gets theirs. */
+export class EarlierWrites {
+  /** By route, the newest first. */
+  readonly #writes = new Map<string, readonly (readonly Field[])[]>();
+  /** By the routes that have refused their own values: their calls since then. */
+  readonly #calls = new Map<string, number>();
+
+  /** @returns the same object if it keeps its values */
+  fill(route: string, call: HttpCall, thing: string): HttpCall {
+    const count = this.#calls.get(route);
+    if (count === undefined) return call;
+    this.#calls.set(route, count + 1);
+    if ((count + 1) % OWN_EVERY === 0) return call;
+    const fields = fieldsIn(call, thing).filter(({ at }) => at[0] === 'body');
+    const others = [...this.#writes].flatMap(([other, writes]) => {
+      const first = count % writes.length;
+      return other === route ? [] : [...writes.slice(first), ...writes.slice(0, first)];
+    });
+    const writes = mostAlikeFirst(fields, others);
+    // The best write gives all that it can, because its values belong together.
+    const [best = []] = writes;
+    const isShared = (field: Field): boolean => best.some((one) => likeness(field, one) > 1);
+    const shared = withSameValues(call, fields.filter(isShared), [best]);
+    const used = fieldsIn(shared, thing).filter(isShared);
+    const rest = fields.filter((field) => !used.some((one) => isTaken(field, one)));
+    const unused = writes.map((one) => one.filter(({ value }) => !best.some((its) => its.value === value)));
+    const supply = Math.max(...best.filter(isAmount).map(({ value }) => Number(value)));
+    return fields
+      .filter((field) => isAmount(field) && supply > 0 && Number(field.value) > supply)
+      .reduce((one, { at }) => withValue(one, at, supply), withSameValues(shared, rest, unused));
+  }
+
+  /** @param hasOwnValues whether `fill` has left it alone */
+  learn(route: string, call: HttpCall, thing: string, status: number, hasOwnValues: boolean): void {
+    if (status < 300) {
+      const writes = [fieldsIn(call, thing), ...(this.#writes.get(route) ?? [])];
+      this.#writes.set(route, writes.slice(0, WRITES_MAX));
+      if (hasOwnValues) this.#calls.delete(route);
+    } else if (mayLackData(status) && !this.#calls.has(route)) this.#calls.set(route, 0);
+  }
+}
+
+function isTaken(drawn: Field, filled: Field): boolean {
+  return drawn.at.join() === filled.at.join() && drawn.value !== filled.value;
+}
+
+/** Whether other data might turn this refusal into a success. */
+export function mayLackData(status: number): boolean {
+  return [400, 402, 403, 404, 409, 412, 422, 423, 424, 500].includes(status);
+}
