@@ -48,6 +48,9 @@ export function unfinishedLines(
   return names.length === 0 ? [] : [['warning', text], ...listed(names, 'atomic-unfinished')];
 }
 
+const FOR_REFUSED =
+  'To test a refused route, give it what its response asks for: data that is there at the start, a login that may call it, or other values.';
+
 /** @param counts by sentences */
 export function untriedLines(counts: Counts): readonly Line[] {
   const sentences = Object.keys(counts);
@@ -56,6 +59,9 @@ export function untriedLines(counts: Counts): readonly Line[] {
     : [
         ['warning', 'atomicCalls() tries these only beside another route, or not at all:'],
         ...listed(sentences, 'atomic-untried'),
+        ...(sentences.some((one) => one.includes(' never succeeded in '))
+          ? [['', FOR_REFUSED] as const]
+          : []),
       ];
 }
 

@@ -38,7 +38,9 @@ export function drawRequest(
   const cookies = drawn('cookie');
   const { body } = route;
   const drawnBody = body === null ? undefined : values.any(body.schema, { name: '', owner, depth: 0 });
-  const kinds = route.parameters.flatMap(({ name, kind }) => (kind === undefined ? [] : [[name, kind] as const]));
+  const kinds = route.parameters.flatMap(({ name, kind }) =>
+    kind === undefined ? [] : [[name, kind] as const],
+  );
   return {
     base,
     ...(inPath.length > 0 && { path: Object.fromEntries(inPath) }),
@@ -47,7 +49,8 @@ export function drawRequest(
     ...(cookies.length > 0 && { cookies: Object.fromEntries(cookies) }),
     ...(body !== null && body.type !== 'application/json' && { type: body.type }),
     ...(body !== null && { body: drawnBody }),
-    ...(body !== null && route.method !== 'DELETE' && { kinds: Object.fromEntries([...kinds, ...values.kinds]) }),
+    ...(body !== null &&
+      route.method !== 'DELETE' && { kinds: Object.fromEntries([...kinds, ...values.kinds]) }),
   };
 }
 

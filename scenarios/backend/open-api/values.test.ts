@@ -124,3 +124,13 @@ test.each([
 ])('the server %s has the base path "%s"', (url, path) => {
   expect(basePathOf({ servers: [{ url }] })).toBe(path);
 });
+
+test('ids in a list, and in a nested object, are those of their thing', () => {
+  const connect = { type: 'array', items: { required: ['id'], properties: { id: integer } } };
+  const properties = {
+    roles: { type: 'array', items: integer },
+    tags: { required: ['connect'], properties: { connect } },
+  };
+  const [{ roles, tags }] = valuesOf({ required: ['roles', 'tags'], properties }, {}, 1);
+  expect([roles[0].$known[0], tags.connect[0].id.$known[0]]).toEqual(['roleid', 'tagid']);
+});

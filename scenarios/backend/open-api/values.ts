@@ -7,6 +7,7 @@ import type { CallContext } from '../services/calls.ts';
 import type { Known } from '../services/known-values.ts';
 import { FILE, keysOf } from '../services/known-values.ts';
 import { singular } from '../services/response-values.ts';
+import { isReceiver } from '../services/same-values.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { fieldsToSend } from './fields.ts';
@@ -105,7 +106,9 @@ export class Values {
     if (type === 'integer' || type === 'number') return this.#number(schema);
     if (type === 'file' || isFile(schema)) return FILE;
     const names = this.#random.below(3) === 0 ? [spot.name, spot.owner] : [spot.name];
-    return drawText(schema, names, this.#id + (spot.suffix ?? ''), this.#random);
+    // `from` and `to` must differ.
+    const side = isReceiver(spot.name) ? 'b' : '';
+    return drawText(schema, names, this.#id + (spot.suffix ?? '') + side, this.#random);
   }
 
   /** Addresses must mostly be new, or each sign-up but the first would fail. */
@@ -123,7 +126,12 @@ export class Values {
     return Object.fromEntries(
       fields.map(([field, inner]) => [
         field,
-        this.any(inner, { name: field, owner: name === '' || LINKS.test(name) ? owner : name, depth: depth + 1, suffix }),
+        this.any(inner, {
+          name: field,
+          owner: name === '' || LINKS.test(name) ? owner : name,
+          depth: depth + 1,
+          suffix,
+        }),
       ]),
     );
   }
@@ -138,7 +146,10 @@ export class Values {
     if (schema['uniqueItems'] !== true) return Array.from({ length }, () => this.any(schema['items'], inner));
     const items = new Map<string, unknown>();
     for (let i = 0; items.size < length && i < length * TRIES_MAX; i += 1) {
-      const item = this.any(schema['items'], { ...(length > 1 ? { ...spot, depth: inner.depth } : inner), suffix: `${spot.suffix ?? ''}x${i}` });
+      const item = this.any(schema['items'], {
+        ...(length > 1 ? { ...spot, depth: inner.depth } : inner),
+        suffix: `${spot.suffix ?? ''}x${i}`,
+      });
       items.set(JSON.stringify(item), item);
     }
     return [...items.values()];

@@ -76,5 +76,5 @@ export function thingNamesIn(at: Place): readonly string[] {
 
 export function singular(name: string): string {
   const word = name.toLowerCase().replace(/[^a-z0-9]/g, '');
-  return word.replace(/ies$/, 'y').replace(/(?<=ss|us|x|ch|sh)es$|(?<![su])s$/, '');
+  return word.replace(/ies$/, 'y').replace(/(?<=ss|[^ao]us|x|ch|sh)es$|(?<![su])s$/, '');
 }

@@ -64,19 +64,30 @@ export function isReceiver(name: string): boolean {
 export function likeness(a: Field, b: Field): number {
   if (isAmount(a) || isAmount(b)) return 0;
   const isSameKind = a.kind !== undefined && a.kind === b.kind;
+  // An id is no name, and no code.
+  if ((isId(a) && isLabel(b)) || (isLabel(a) && isId(b))) return 0;
+  const isOtherKind = a.kind !== undefined && b.kind !== undefined && !isSameKind;
   if (wordsInName(a.name).join('') === wordsInName(b.name).join('')) return isSameKind ? 6 : 5;
   const [own = '', other = ''] = [a, b].map(({ name }) => subjectOf(name));
-  if (own !== '' && own === other) return isSameKind ? 4 : 3;
+  if (own !== '' && own === other) return isOtherKind ? 1 : 3 + Number(isSameKind);
   if (isSameKind) return 2;
   // A bare `from` may be anything.
-  const mayFit = a.isNumber === b.isNumber && (a.kind === undefined || b.kind === undefined);
+  const mayFit = a.isNumber === b.isNumber && a.kind === b.kind;
   return mayFit && (own === '' || other === '') ? 1 : 0;
+}
+
+function isId({ name }: Field): boolean {
+  return /^(uu)?id$/.test(wordsInName(name).at(-1) ?? '');
+}
+
+function isLabel(field: Field): boolean {
+  return !isId(field) && PLAIN.test(wordsInName(field.name).at(-1) ?? '');
 }
 
 /** `account` for `sourceAccountId`. */
 function subjectOf(name: string): string {
   return wordsInName(name)
-    .filter((word) => !SENDER.test(word) && !RECEIVER.test(word) && !/^(uu)?id$/.test(word))
+    .filter((word) => !SENDER.test(word) && !RECEIVER.test(word) && !PLAIN.test(word))
     .join('');
 }
 

@@ -5,7 +5,7 @@ import { madeAt } from '../../../../properties/map-entries.ts';
 import type { HttpCall, HttpResponse } from '../../services/http-calls.ts';
 import { wordsOf } from '../../services/needed-calls.ts';
 import type { Field } from '../../services/same-values.ts';
-import { fieldsIn, withValue } from '../../services/same-values.ts';
+import { fieldsIn, isAmount, withValue } from '../../services/same-values.ts';
 import type { PlannedCall } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { withValues } from '../world/references.ts';
@@ -98,17 +98,17 @@ export class Attempts {
   }
 
   /**
-   * Takes back the calls of a script that has made no further route succeed, because each seed repeats the
-   * walk. @returns whether it has done so
+   * Takes back the calls of a script that fails and makes no further route succeed, because each seed repeats
+   * the walk.
    */
-  *undoIfUseless(script: Script): Script<boolean> {
+  *undoIfUseless(script: Script<Success | null>): Script<{ success: Success | null; isUndone: boolean }> {
     const lab = this.#lab;
     const { length } = this.#responses;
     const worked = this.#worked.size;
     const writes = [...this.#writes];
     const saved = lab.data.obstacle() === null ? lab.data.save() : null;
-    yield* script;
-    const isUseless = this.#worked.size === worked && this.#responses.length > length;
+    const success = yield* script;
+    const isUseless = success === null && this.#worked.size === worked && this.#responses.length > length;
     const undoes = saved !== null && isUseless && lab.data.obstacle() === null;
     if (undoes) {
       this.explored.walk.length = length;
@@ -118,7 +118,7 @@ export class Attempts {
       yield* restore(lab, saved);
     }
     saved?.release();
-    return undoes;
+    return { success, isUndone: undoes };
   }
 
   /**
@@ -168,7 +168,8 @@ export class Attempts {
   }
 
   #noteRefusal({ route }: Path, refusal: Refusal): void {
-    if (this.#worked.has(route) || refusal.reads.length < (this.refusals.get(route)?.reads.length ?? 0)) return;
+    if (this.#worked.has(route) || refusal.reads.length < (this.refusals.get(route)?.reads.length ?? 0))
+      return;
     this.refusals.set(route, refusal);
     if (this.explored.refused.has(route)) this.explored.refused.set(route, refusal.text);
   }
@@ -187,7 +188,10 @@ export class Attempts {
     return { call, data, index: this.#responses.length - 1 };
   }
 
-  *#send({ route }: Path, call: HttpCall): Script<HttpResponse & { readonly hasWritten: boolean; readonly reads: readonly Read[] }> {
+  *#send(
+    { route }: Path,
+    call: HttpCall,
+  ): Script<HttpResponse & { readonly hasWritten: boolean; readonly reads: readonly Read[] }> {
     const lab = this.#lab;
     yield* waitForPrograms(lab, this.#programs);
     const from = lab.steps.answered.length;
@@ -199,7 +203,12 @@ export class Attempts {
     const own = steps.filter(({ root }) => root.kind === 'call' && root.id === sent.id);
     const response = sent.end?.isOk === true ? (sent.end.value as HttpResponse) : { status: 0, data: null };
     const commits = steps.flatMap((step) => step.commits);
-    const trace = madeAt(this.traces, route, () => ({ steps: new Set<string>(), commits: new Set<string>() }));
+    const trace = madeAt(this.traces, route, () => ({
+      steps: new Set<string>(),
+      commits: new Set<string>(),
+      hasAmount: false,
+    }));
+    trace.hasAmount ||= fieldsIn(call, '').some(isAmount);
     for (const { name } of own) trace.steps.add(name);
     if (response.status > 0 && response.status < 300) for (const area of commits) trace.commits.add(area);
     return { ...response, hasWritten: commits.length > 0, reads: own.flatMap(readIn) };

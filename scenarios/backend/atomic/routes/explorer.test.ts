@@ -3,6 +3,7 @@ import { projectWith } from '../../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { atomicCalls, openApi, redis, scenario, services } from '../../../index.ts';
+import { taskOf } from '../task.ts';
 
 const takes = (properties: object) => ({
   requestBody: { content: { 'application/json': { schema: { properties } } } },
@@ -122,4 +123,70 @@ test('a claim gets a listed category, and is submitted before it is approved', a
   expect(Object.keys(counters!['atomic-untried']!)).toEqual([
     'PUT /folders/{name} never succeeded in the survey (403)',
   ]);
+});
+
+test('a transfer gets the stock of a receipt that was checked and approved, and useless calls are undone', async () => {
+  const needs = (properties: object) => ({
+    post: {
+      requestBody: {
+        content: { 'application/json': { schema: { required: Object.keys(properties), properties } } },
+      },
+    },
+  });
+  const place = { $ref: '#/components/schemas/Place' };
+  const line = { sku: { type: 'string' }, quantity: { type: 'integer', minimum: 1 } };
+  const from = projectWith({
+    'api.mjs': `import { createServer } from 'node:http';
+      import { json } from 'node:stream/consumers';
+      import { Redis } from 'ioredis';
+      const redis = new Redis('redis://redis');
+      async function answer(request) {
+        const [, things, id, action] = request.url.split('/');
+        if (action !== undefined) {
+          const { state, place, sku, quantity } = await redis.hgetall('receipt:' + id);
+          if (state !== { check: 'new', approve: 'check' }[action]) return [409];
+          await redis.hset('receipt:' + id, { state: action });
+          if (action === 'approve') await redis.hincrby('stock', place + sku, quantity);
+          return [200];
+        }
+        const body = await json(request);
+        if (things === 'receipts') {
+          const receipt = { id: crypto.randomUUID() };
+          await redis.hset('receipt:' + receipt.id, { ...body, state: 'new' });
+          return [201, receipt];
+        }
+        const stock = Number(await redis.hget('stock', body.from + body.sku));
+        if (things === 'exports') return [409, { message: 'no licence' }];
+        if (body.from === body.to || stock < body.quantity) return [409];
+        await redis.hincrby('stock', body.from + body.sku, -body.quantity);
+        return [201];
+      }
+      createServer(async (request, response) => {
+        const [status, body] = await answer(request);
+        response.writeHead(status).end(JSON.stringify(body));
+      }).listen(80);`,
+    'openapi.json': JSON.stringify({
+      openapi: '3.0.0',
+      components: { schemas: { Place: { type: 'string' } } },
+      paths: {
+        '/transfers': needs({ to: place, from: place, ...line, quantity: { type: 'integer', minimum: 50 } }),
+        '/exports': needs({ from: place, ...line }),
+        '/receipts': needs({ place, ...line }),
+        '/receipts/{id}/approve': { post: {} },
+        '/receipts/{id}/check': { post: {} },
+      },
+    }),
+  });
+  const world = scenario({
+    name: 'stock',
+    clients: 1,
+    process: services({ redis: redis(), api: './api.mjs' }, { from }),
+    workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
+    properties: [atomicCalls()],
+  });
+  const plan = await inMacrotask(() => world.plan(1));
+  expect(Object.keys(plan.counters!['atomic-untried']!)).toEqual([
+    'POST /exports never succeeded in the survey (409 no licence)',
+  ]);
+  expect(taskOf(plan).walk.length).toBeLessThan(20);
 });

@@ -132,7 +132,7 @@ class Explorer {
         const refusal = attempts.refusals.get(path.route);
         if (refusal === undefined || !mayLackData(refusal.status) || wasted >= WASTED_REQUESTS_MAX) continue;
         const helpers = this.#workingHelpers(path, refusal);
-        if (triedWith.get(path) === helpers) continue;
+        if (triedWith.get(path) === helpers || this.#waitsForMaker(path)) continue;
         const { sent } = attempts;
         yield* this.#tryFactors(path);
         const last = attempts.refusals.get(path.route);
@@ -140,6 +140,15 @@ class Explorer {
         triedWith.set(path, this.#workingHelpers(path, last));
         wasted += attempts.sent - sent;
       }
+  }
+
+  #waitsForMaker(path: Path): boolean {
+    const { refused } = this.#attempts.explored;
+    return path.parameters.some(({ thing }) => {
+      const makers = this.#api.makersOf(thing, path);
+      const isAtHand = makers.includes(path) || (this.#found.get(thing)?.length ?? 0) > 0;
+      return !isAtHand && makers.length > 0 && makers.every(({ route }) => refused.has(route));
+    });
   }
 
   #workingHelpers(path: Path, refusal: Refusal): string {
@@ -152,22 +161,18 @@ class Explorer {
   *#tryFactors(path: Path): Script {
     for (const factor of FACTORS) {
       const preparation = new Preparation(this.#attempts, factor);
-      const found = new Map(this.#found);
-      const isUndone = yield* this.#attempts.undoIfUseless(this.#tryFactor(path, preparation));
-      if (isUndone) for (const thing of this.#found.keys()) if (!found.has(thing)) this.#found.delete(thing);
+      yield* this.#within(preparation, path, new Map());
       if (!this.#attempts.refusals.has(path.route) || !preparation.hasSupplied) return;
     }
   }
 
-  *#tryFactor(path: Path, preparation: Preparation): Script {
-    yield* this.#within(preparation, this.#succeed(path, new Map(), 'linked'));
-  }
-
-  *#within<T>(preparation: Preparation, script: Script<T>): Script<T> {
+  *#within(preparation: Preparation, path: Path, scope: Scope): Script<Success | null> {
+    const found = new Set(this.#found.keys());
     this.#preparation = preparation;
-    const result = yield* script;
+    const { success, isUndone } = yield* this.#attempts.undoIfUseless(this.#succeed(path, scope, 'linked'));
     this.#preparation = null;
-    return result;
+    if (isUndone) for (const thing of this.#found.keys()) if (!found.has(thing)) this.#found.delete(thing);
+    return success;
   }
 
   /** Only a route with parameters is bound to the things that its caller has. */
@@ -176,12 +181,19 @@ class Explorer {
       names.length === 0 || (path.parameters.length > 0 && !usedUp.includes(thing));
     const own: Scope = new Map([...scope].filter(isKept));
     const preparation = new Preparation(this.#attempts, factor);
-    const success = yield* this.#within(preparation, this.#succeed(path, own, 'linked'));
-    for (const [thing, names] of own) if (!scope.has(thing)) scope.set(thing, names);
+    const success = yield* this.#within(preparation, path, own);
+    if (success === null) return null;
+    for (const { thing } of path.parameters)
+      if (!scope.has(thing) && own.has(thing)) scope.set(thing, own.get(thing) ?? []);
     return success;
   }
 
-  *#prepare(path: Path, scope: Scope, drafts: readonly HttpCall[], preparation: Preparation): Script<Success | null> {
+  *#prepare(
+    path: Path,
+    scope: Scope,
+    drafts: readonly HttpCall[],
+    preparation: Preparation,
+  ): Script<Success | null> {
     const seconds: Scope = new Map();
     const wasRefused = this.#attempts.refusals.has(path.route);
     let named: readonly string[] | undefined;
@@ -196,7 +208,9 @@ class Explorer {
     });
     if (success === null || !wasRefused) return success;
     const usedUp = [...scope.keys()].filter((thing) => named?.includes(thing) === false);
-    this.#prepared.set(path, { factor: preparation.factor, usedUp });
+    // Otherwise it has only waited for the route that makes its thing.
+    if (named !== undefined || success.call.kinds !== undefined)
+      this.#prepared.set(path, { factor: preparation.factor, usedUp });
     this.#failed.delete(path);
     return success;
   }
@@ -205,16 +219,21 @@ class Explorer {
     const { traces } = this.#attempts;
     const reads = decidingReads(refusal.reads, refusal.text, [...traces.values()]);
     const writing = inUsableOrder(this.#api.paths).filter((one) => !isRead(one));
-    // A route that has needed a supply itself is likely to use one up.
-    const isLate = (one: Path): boolean => (this.#prepared.get(one)?.usedUp.length ?? 0) > 0;
-    const isMissing = reads.at(-1)?.hasResult === false;
-    return suppliersOf(path, reads, writing, traces, isLate).filter(
-      (one) => isMissing || !(this.#isMaker(one) && scope.has(one.thing)),
+    // A route that was refused an amount is likely to use a supply up.
+    const isLate = (one: Path): boolean =>
+      this.#prepared.has(one) && traces.get(one.route)?.hasAmount === true;
+    const isMissing = (thing: string): boolean =>
+      reads.at(-1)?.hasResult === false && path.parameters.every((one) => one.thing !== thing);
+    const ranked = writing.toSorted((a, b) => Number(isLate(a)) - Number(isLate(b)));
+    return suppliersOf(path, reads, ranked, traces).filter(
+      (one) => isMissing(one.thing) || !(this.#isMaker(one) && scope.has(one.thing)),
     );
   }
 
   #isMaker(path: Path): boolean {
-    return this.#api.makersOf(path.thing, path)[0] === path && (this.#api.makes(path) || path.shape.endsWith('s'));
+    return (
+      this.#api.makersOf(path.thing, path)[0] === path && (this.#api.makes(path) || path.shape.endsWith('s'))
+    );
   }
 
   *#supply(supplier: Path, scope: Scope): Script<boolean> {
@@ -245,14 +264,16 @@ class Explorer {
     isUseful?: (data: Json) => boolean,
   ): Script<Success | null> {
     const prepared = this.#prepared.get(path);
-    if (prepared !== undefined && this.#preparation === null) return yield* this.#prepareAgain(path, scope, prepared);
+    if (prepared !== undefined && this.#preparation === null)
+      return yield* this.#prepareAgain(path, scope, prepared);
     const isLink = (slot: Slot): boolean => this.#api.makersOf(this.#thingOf(slot, path), path).length > 0;
     const drafts = inStyle(
       Array.from({ length: DRAFTS }, () => this.#draw(path)),
       style,
       isLink,
     ).filter(({ body }) => body === undefined || !isRead(path));
-    if (this.#preparation !== null && !isRead(path)) return yield* this.#prepare(path, scope, drafts, this.#preparation);
+    if (this.#preparation !== null && !isRead(path))
+      return yield* this.#prepare(path, scope, drafts, this.#preparation);
     const seconds: Scope = new Map();
     const fills = drafts.map((draft) => () => this.#filled(draft, path, scope, seconds));
     return (yield* this.#attempts.try(path, fills, isUseful)).success;
@@ -307,7 +328,8 @@ class Explorer {
           values: yield* this.#valuesFor(parameter, slot.drawn, path, scope),
         });
     }
-    const isMade = ({ thing }: Parameter): boolean => (scope.get(thing) ?? this.#found.get(thing) ?? []).length > 0;
+    const isMade = ({ thing }: Parameter): boolean =>
+      (scope.get(thing) ?? this.#found.get(thing) ?? []).length > 0;
     const given = path.parameters.filter(isMade).map(({ name }) => `path,${name}`);
     return { call, choices, settled: [...settled, ...given] };
   }
@@ -338,7 +360,8 @@ class Explorer {
   /** Makes a thing unless the scope has one. If no route can, it looks for one that exists. */
   *#get(thing: string, user: Path, scope: Scope): Script<readonly Name[]> {
     for (const maker of this.#api.makersOf(thing, user))
-      if (!scope.has(thing) && (this.#preparation !== null || !this.#failed.has(maker))) yield* this.#make(maker, scope, 'small');
+      if (!scope.has(thing) && (this.#preparation !== null || !this.#failed.has(maker)))
+        yield* this.#make(maker, scope, 'small');
     if (!scope.has(thing) && !this.#found.has(thing)) {
       this.#found.set(thing, []);
       this.#found.set(thing, yield* this.#find(thing, scope));

@@ -82,7 +82,9 @@ export class Api {
   thingOfField(name: string, isId: boolean, path: Path, holders: readonly string[] = []): string | undefined {
     const words = wordsInName(name);
     const named = NAMES.includes(words.at(-1) ?? '') ? words.slice(0, -1) : words;
-    const held = holders.map((one) => (isId && named.length === 0 ? this.thingOfField(`${one}_id`, true, path) : undefined));
+    const held = holders.map((one) =>
+      isId && named.length === 0 ? this.thingOfField(`${one}_id`, true, path) : undefined,
+    );
     const nearest = held.findLast((one) => one !== undefined);
     if (nearest !== undefined) return nearest;
     if (isId && named.join() === 'parent') return this.#things.has(path.thing) ? path.thing : undefined;
@@ -93,7 +95,9 @@ export class Api {
     // A field `email` is no thing of `POST /emails`, but `emailId` and `emails` are.
     const isName = named.length > 0 && (named.length < words.length || name.endsWith('s'));
     const thing = candidates.find(
-      (one) => this.#things.has(one) || (one !== path.thing && (this.#listed.has(one) || (isName && this.#posted.has(one)))),
+      (one) =>
+        this.#things.has(one) ||
+        (one !== path.thing && (this.#listed.has(one) || (isName && this.#posted.has(one)))),
     );
     return thing === path.thing && this.makes(path) ? undefined : thing;
   }

@@ -46,9 +46,10 @@ export class Preparation {
   readonly factor: number;
   readonly #lastRequest: number;
   /** The fields of its successful writes, the newest first. */
-  readonly #writes: (readonly Field[])[] = [];
+  readonly #writes: { readonly path: Path; readonly fields: readonly Field[] }[] = [];
   /** The routes that it works on, the innermost first, each with the fields of its refused request. */
   readonly #waiting: { readonly path: Path; fields: readonly Field[] }[] = [];
+  readonly #failed = new Set<Path>();
   /** The largest amount in the first route. */
   #need = 1;
 
@@ -60,15 +61,19 @@ export class Preparation {
   }
 
   *succeed(path: Path, caller: Caller): Script<Success | null> {
-    if (this.#isSpent || this.#waiting.some((one) => one.path === path)) return null;
+    if (this.#isSpent || this.#failed.has(path) || this.#waiting.some((one) => one.path === path))
+      return null;
     const waiting = { path, fields: [] };
     this.#waiting.unshift(waiting);
     const success = yield* this.#search(waiting, caller);
     this.#waiting.shift();
-    if (success === null) return null;
+    if (success === null) {
+      this.#failed.add(path);
+      return null;
+    }
     const fields = fieldsIn(success.call, path.thing);
     this.hasSupplied ||= fields.some(isAmount);
-    this.#writes.unshift([...this.#idsOfMade(path, success), ...fields]);
+    this.#writes.unshift({ path, fields: [...fields, ...this.#idsOfMade(path, success)] });
     return success;
   }
 
@@ -76,7 +81,15 @@ export class Preparation {
     return this.#attempts.sent >= this.#lastRequest;
   }
 
-  *#search(waiting: { readonly path: Path; fields: readonly Field[] }, caller: Caller): Script<Success | null> {
+  /** A route that took its own values again would make the same thing twice. */
+  #writesBeside(path: Path): readonly (readonly Field[])[] {
+    return this.#writes.flatMap((one) => (one.path === path ? [] : [one.fields]));
+  }
+
+  *#search(
+    waiting: { readonly path: Path; fields: readonly Field[] },
+    caller: Caller,
+  ): Script<Success | null> {
     const { path } = waiting;
     const first = yield* this.#attempts.try(path, this.#firstTries(path, caller));
     if (first.success !== null || this.#waiting.length > DEPTH_MAX) return first.success;
@@ -108,13 +121,18 @@ export class Preparation {
     const prepared = (draft: Draft, turn: number): Draft => {
       const fields = openFields(draft, path);
       const earlier = mostAlikeFirst(fields, this.#attempts.writesBeside(path));
-      const wanted = [...this.#waiting.map((one) => one.fields), ...this.#writes];
-      const sources = isFirstRoute ? [this.#writes, earlier] : [wanted, wanted, this.#writes, []];
+      const writes = this.#writesBeside(path);
+      const wanted = [...this.#waiting.map((one) => one.fields), ...writes];
+      const sources = isFirstRoute ? [writes, earlier] : [wanted, writes, wanted, []];
       const call = withSameValues(draft.call, fields, sources[turn % sources.length] ?? []);
       // The amount may be more than the route takes.
       const keepsAmounts = !isFirstRoute && turn >= FIRST_DRAFTS / 2;
       const choices = draft.choices.filter(({ at }) => valueAt(call, at) === valueAt(draft.call, at));
-      return { ...draft, choices, call: keepsAmounts ? call : this.#withAmounts(call, caller.drafts, isFirstRoute) };
+      return {
+        ...draft,
+        choices,
+        call: keepsAmounts ? call : this.#withAmounts(call, caller.drafts, isFirstRoute),
+      };
     };
     return drafts.map(
       (draft, turn) =>
@@ -127,14 +145,16 @@ export class Preparation {
   /** The same request. Then with what the supplier has given, because only the service can make some values. */
   #laterTries(path: Path, { draft }: Refusal): readonly (() => Script<Draft>)[] {
     const fields = openFields(draft, path);
-    const newest = this.#writes.slice(0, 1);
+    const writes = this.#writesBeside(path);
+    const newest = writes.slice(0, 1);
     const single = fields.flatMap((field) =>
       valuesFor(field, newest)
         .slice(0, 2)
         .filter((value) => JSON.stringify(value) !== JSON.stringify(field.value))
         .map((value) => withValue(draft.call, field.at, value)),
     );
-    const calls = [draft.call, withSameValues(draft.call, fields, newest), ...single.slice(0, CHANGED_VALUES_MAX)];
+    const alike = withSameValues(draft.call, fields, mostAlikeFirst(fields, writes));
+    const calls = [draft.call, alike, ...single.slice(0, CHANGED_VALUES_MAX)];
     return calls.map(
       (call) =>
         function* () {
@@ -174,7 +194,9 @@ export class Preparation {
       .filter(({ field }) => /^(uu)?id$/.test(field))
       .slice(0, 1)
       .map(({ planned: value, isNumber }) => {
-        const kind = /^[\da-f]{8}-[\da-f-]{27}$/i.test(String(this.#attempts.valueOf(value))) ? 'uuid' : undefined;
+        const kind = /^[\da-f]{8}-[\da-f-]{27}$/i.test(String(this.#attempts.valueOf(value)))
+          ? 'uuid'
+          : undefined;
         return { at: [], name: `${path.thing} id`, kind, value, isNumber };
       });
   }
