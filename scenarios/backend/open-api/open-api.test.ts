@@ -210,8 +210,14 @@ test('version 2 has its base path, bodies and forms', () => {
   expect(
     [...new Set(operations.map(({ op }) => JSON.stringify(op)))].sort().map((op) => JSON.parse(op)),
   ).toEqual([
-    { f: 'POST /notes', base: `${url}/api`, type: 'application/x-www-form-urlencoded', body: { stars: 5 } },
-    { f: 'POST /pets', base: `${url}/api`, body: { kind: 'cat' } },
+    {
+      f: 'POST /notes',
+      base: `${url}/api`,
+      kinds: {},
+      type: 'application/x-www-form-urlencoded',
+      body: { stars: 5 },
+    },
+    { f: 'POST /pets', base: `${url}/api`, body: { kind: 'cat' }, kinds: { kind: 'cat' } },
   ]);
 });
 

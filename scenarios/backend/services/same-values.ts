@@ -107,15 +107,17 @@ export function withSameValues(
   fields: readonly Field[],
   requests: readonly (readonly Field[])[],
 ): HttpCall {
-  const taken = new Set<string>();
+  /** By each value that a field has taken: the one that it has given up. */
+  const taken = new Map<string, unknown>();
   let filled = call;
   for (const field of fields.toSorted((a, b) => Number(isReceiver(a.name)) - Number(isReceiver(b.name)))) {
     // Counters give the same id to things of different sorts.
     const keyOf = (value: unknown): string =>
       JSON.stringify([typeof value === 'number' ? subjectOf(field.name) : '', value]);
-    const value = valuesFor(field, requests).find((one) => !taken.has(keyOf(one)));
+    const value =
+      valuesFor(field, requests).find((one) => !taken.has(keyOf(one))) ?? taken.get(keyOf(field.value));
     if (value === undefined) continue;
-    taken.add(keyOf(value));
+    taken.set(keyOf(value), field.value);
     filled = withValue(filled, field.at, value);
   }
   return filled;

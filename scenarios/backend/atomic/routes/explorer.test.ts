@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { projectWith } from '../../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
@@ -188,5 +189,6 @@ test('a transfer gets the stock of a receipt that was checked and approved, and 
   expect(Object.keys(plan.counters!['atomic-untried']!)).toEqual([
     'POST /exports never succeeded in the survey (409 no licence)',
   ]);
-  expect(taskOf(plan).walk.length).toBeLessThan(20);
+  // Each of the two users approves one receipt for its own sake, and one for the transfer.
+  expect(taskOf(plan).walk.filter(({ op }) => functionOf(op).endsWith('approve'))).toHaveLength(4);
 });

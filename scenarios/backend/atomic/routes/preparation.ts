@@ -10,6 +10,7 @@ import {
   fieldsIn,
   isAmount,
   isReceiver,
+  likeness,
   mayLackData,
   mostAlikeFirst,
   valuesFor,
@@ -86,6 +87,18 @@ export class Preparation {
     return this.#writes.flatMap((one) => (one.path === path ? [] : [one.fields]));
   }
 
+  /** The values of the refused requests go before all others. A weak likeness counts only if it is the best. */
+  #withMissedValues(call: HttpCall, fields: readonly Field[]): HttpCall {
+    const missed = this.#waiting.map((one) => one.fields);
+    const isGiven = ({ at, value }: Field): boolean => valueAt(call, at) !== value;
+    const isMissed = (field: Field): boolean => missed.flat().some((one) => likeness(field, one) > 1);
+    return withSameValues(
+      call,
+      fields.filter((field) => isMissed(field) || !isGiven(field)),
+      missed,
+    );
+  }
+
   *#search(
     waiting: { readonly path: Path; fields: readonly Field[] },
     caller: Caller,
@@ -113,7 +126,7 @@ export class Preparation {
     return null;
   }
 
-  /** Drafts take turns: with the values of this preparation, of any earlier write, and with their own. */
+  /** Drafts take turns: with the values that were missed, with those of earlier writes, with their own. */
   #firstTries(path: Path, caller: Caller): readonly (() => Script<Draft>)[] {
     const isFirstRoute = this.#waiting.length === 1;
     const full = caller.drafts.filter((one) => !hasEmptyList(one));
@@ -122,9 +135,9 @@ export class Preparation {
       const fields = openFields(draft, path);
       const earlier = mostAlikeFirst(fields, this.#attempts.writesBeside(path));
       const writes = this.#writesBeside(path);
-      const wanted = [...this.#waiting.map((one) => one.fields), ...writes];
-      const sources = isFirstRoute ? [writes, earlier] : [wanted, writes, wanted, []];
-      const call = withSameValues(draft.call, fields, sources[turn % sources.length] ?? []);
+      const sources = isFirstRoute ? [writes, earlier] : [writes, writes, writes, []];
+      const given = withSameValues(draft.call, fields, sources[turn % sources.length] ?? []);
+      const call = isFirstRoute || turn % 2 === 1 ? given : this.#withMissedValues(given, fields);
       // The amount may be more than the route takes.
       const keepsAmounts = !isFirstRoute && turn >= FIRST_DRAFTS / 2;
       const choices = draft.choices.filter(({ at }) => valueAt(call, at) === valueAt(draft.call, at));
