@@ -189,6 +189,6 @@ test('a transfer gets the stock of a receipt that was checked and approved, and 
   expect(Object.keys(plan.counters!['atomic-untried']!)).toEqual([
     'POST /exports never succeeded in the survey (409 no licence)',
   ]);
-  // Each of the two users approves one receipt for its own sake, and one for the transfer.
-  expect(taskOf(plan).walk.filter(({ op }) => functionOf(op).endsWith('approve'))).toHaveLength(4);
+  // One shows that the route works, and each of the two transfers needs one. None is left of the exports.
+  expect(taskOf(plan).walk.filter(({ op }) => functionOf(op).endsWith('approve'))).toHaveLength(3);
 });

@@ -87,7 +87,7 @@ export class Preparation {
     return this.#writes.flatMap((one) => (one.path === path ? [] : [one.fields]));
   }
 
-  /** The values of the refused requests go before all others. A weak likeness counts only if it is the best. */
+  /** The values of the refused requests go before all others. A guess only fills a gap. */
   #withMissedValues(call: HttpCall, fields: readonly Field[]): HttpCall {
     const missed = this.#waiting.map((one) => one.fields);
     const isGiven = ({ at, value }: Field): boolean => valueAt(call, at) !== value;
@@ -155,7 +155,7 @@ export class Preparation {
     );
   }
 
-  /** The same request. Then with what the supplier has given, because only the service can make some values. */
+  /** The same request. Then with the values of its suppliers: only the service can make an id. */
   #laterTries(path: Path, { draft }: Refusal): readonly (() => Script<Draft>)[] {
     const fields = openFields(draft, path);
     const writes = this.#writesBeside(path);
