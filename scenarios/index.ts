@@ -56,6 +56,7 @@ export { openApi } from './backend/open-api/open-api.ts';
 export type { OpenApiOptions } from './backend/open-api/open-api.ts';
 export { recorded } from './backend/recorded/recorded.ts';
 export type { RecordedOptions } from './backend/recorded/recorded.ts';
+export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './backend/services/signing.ts';
 export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
 

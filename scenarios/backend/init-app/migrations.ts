@@ -31,8 +31,11 @@ interface Reading {
   readonly finder: StepFinder;
   /** The `NODE_ENV` of the jobs. */
   readonly mode: string;
+  /** The command of the package that starts the application, if one does. */
+  readonly product: string | undefined;
 }
 
+const migrationScript = /migrat|schema|(db|database).*(init|setup|sync|up)|(init|setup).?db/i;
 const makingTables =
   /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/;
 
@@ -75,10 +78,10 @@ export function jobsWithoutTables(reading: Reading, started: readonly Step[]): r
 }
 
 function migrationJobs(reading: Reading, started: readonly Step[]): Step[] {
-  const names = /migrat|schema|(db|database).*(init|setup|sync|up)|(init|setup).?db/i;
   return firstFound(
     () => started.filter(isMigration).slice(0, 1),
-    () => fromScripts(reading, names, isMigration),
+    () => fromScripts(reading, migrationScript, isMigration),
+    () => fromScripts(reading, migrationScript, (step) => isOfProduct(reading, step, /migrat/)),
     () => usualCommand(reading),
   );
 }
@@ -87,8 +90,14 @@ function seedJobs(reading: Reading, started: readonly Step[]): Step[] {
   return firstFound(
     () => started.filter(isSeed).slice(0, 1),
     () => fromScripts(reading, /seed/i, isSeed),
+    () => fromScripts(reading, /seed/i, (step) => isOfProduct(reading, step, /seed/)),
     () => prismaSeed(reading),
   );
+}
+
+/** Such as `shop db:migrate`, beside `shop start`. */
+function isOfProduct({ product }: Reading, { tool, args }: Step, verb: RegExp): boolean {
+  return tool !== undefined && tool === product && verb.test(args.join(' ')) && !undoing.test(args.join(' '));
 }
 
 function firstFound<T>(...searches: readonly (() => T[])[]): T[] {
@@ -201,7 +210,7 @@ function initialFiles(project: Project, database?: Container): Pick<Migrations, 
 /** Other files or variables of psql are not simulated. A new database would lack the tables of `schema`. */
 function isPlainSql(project: Project, file: string): boolean {
   const needsMore = /^\\(ir?|include\w*|copy|if|gset|set(?! ON_ERROR_STOP))\s|\b(CREATE|DROP) DATABASE\b/im;
-  return file.endsWith('.sql') && !needsMore.test(project.peek(file));
+  return /\.(pg|p)?sql$/.test(file) && !needsMore.test(project.peek(file));
 }
 
 /** The migrations of Prisma, Drizzle, dbmate and their kind, or one file with all tables. */
@@ -212,11 +221,17 @@ function sqlFiles({ project, manifest, sources, finder }: Reading, taken: readon
     !/(^|[._/-])(down|undo|rollback)\.sql$|\/U\d+__/.test(path);
   const [config = '', drizzle] =
     [...sources.texts].find(([file]) => /(^|\/)drizzle\.config\./.test(file)) ?? [];
-  const named = Object.keys(manifest.scripts)
-    .filter((name) => /migrat/.test(name) && !undoing.test(name))
+  const commands = Object.keys(manifest.scripts)
+    .filter((name) => migrationScript.test(name) && !undoing.test(name))
     .flatMap((name) => finder.stepsOf(['npm', 'run', name]))
-    .filter(({ tool = '' }) => nativeTool.test(tool))
-    .map(({ args }) => optionIn(args, /^(-d|--migrations-dir|--dir)$/));
+    .filter(({ tool = '' }) => nativeTool.test(tool));
+  const named = commands.map(({ tool, args }) =>
+    tool === 'psql' ? undefined : optionIn(args, /^(-d|--migrations-dir|--dir)$/),
+  );
+  const ofPsql = commands
+    .flatMap(({ tool, args }) => (tool === 'psql' && optionIn(args, /^(-f|--file)$/)) || [])
+    .map((file) => posix.normalize(file))
+    .filter((file) => project.has(file) && !taken.includes(file) && isPlainSql(project, file));
   const folders = [
     drizzle && posix.join(posix.dirname(config), /\bout: ['"`](.+?)['"`]/.exec(drizzle)?.[1] ?? 'drizzle'),
     ...named,
@@ -231,6 +246,7 @@ function sqlFiles({ project, manifest, sources, finder }: Reading, taken: readon
     ...[...new Set(folders)].map(
       (folder) => () => (journalOf(project, folder) ?? project.filesIn(folder)).filter(usable),
     ),
+    () => [...new Set(ofPsql)],
     () => (taken.length > 0 ? [] : project.files.filter((path) => usable(path) && whole(path)).slice(0, 1)),
   );
 }

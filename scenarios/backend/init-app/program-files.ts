@@ -1,4 +1,5 @@
 /** Finds the file behind a path or the name of a tool. */
+import { existsSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { z } from 'zod';
 import { slashed } from '../../../sim/platform/real-paths.ts';
@@ -59,8 +60,13 @@ export function plainTool(tool: string): string {
     .replace(/^(sequelize|fastify)-cli$/, '$1');
 }
 
+export function isInstalledFile(project: Project, path: string): boolean {
+  return /^node_modules\/[^.]/.test(path) && existsSync(join(project.root, path));
+}
+
 /** The file of a tool in its package, because pnpm and Windows have shell scripts in node_modules/.bin. */
 export function fileOfTool(project: Project, manifest: Manifest, tool: string): string | undefined {
+  if (isInstalledFile(project, tool)) return tool;
   for (const name of packagesOf(manifest)) {
     const found = installedFor(project, name);
     if (found === undefined) continue;

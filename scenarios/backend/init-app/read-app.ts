@@ -108,7 +108,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     folder,
   });
   const database = servers.find(({ kind }) => kind.holds === 'tables');
-  const reading = { project, manifest, sources, finder, mode };
+  const reading = { project, manifest, sources, finder, mode, product: programs.main.step.tool };
   const migrations = database && findMigrations(reading, programs.steps, database);
   const hasDocuments = servers.some(({ kind }) => kind.holds === 'documents');
   const jobs = migrations?.jobs ?? (hasDocuments ? jobsWithoutTables(reading, programs.steps) : []);

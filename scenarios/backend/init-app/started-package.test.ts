@@ -29,6 +29,33 @@ describe('the database of a started package', () => {
     expect(scenarioText(app, 'stormglass')).toMatch(/db: postgres\(\)[^]*replicas: 2/);
   });
 
+  test('gets its tables and its first rows from the commands of that package', () => {
+    const scripts = {
+      start: 'kit start',
+      migrate: 'kit db:migrate',
+      'migrate:undo': 'kit db:migrate --down',
+      seed: 'kit exec seed.js',
+    };
+    const app = appOf(
+      { ...packaged('kit', { bin: { kit: 'cli.js' }, ...needing('pg') }), 'node_modules/kit/cli.js': '' },
+      { scripts, ...needing('kit') },
+    );
+    expect(app.setup.map(({ args }) => args.join(' '))).toEqual(['db:migrate', 'exec seed.js']);
+  });
+
+  test('is found if a script names a file of the package, and gets the tables of a script with psql', () => {
+    const files = { 'node_modules/@kit/server/main.js': '', 'kit.pgsql': 'CREATE TABLE a ()' };
+    const scripts = { start: 'node node_modules/@kit/server/main.js', migrate: 'psql -d shop -f kit.pgsql' };
+    const app = appOf(
+      { ...packaged('@kit/server', needing('pg')), ...files },
+      { scripts, ...needing('@kit/server') },
+    );
+    expect([app.main.run, app.servers[0]?.schema]).toEqual([
+      'node_modules/@kit/server/main.js',
+      ['kit.pgsql'],
+    ]);
+  });
+
   const many = ['pg', 'mongodb', 'mysql2', 'sqlite3', 'ioredis'];
   test.each<[Files, string[]]>([
     [{}, []],

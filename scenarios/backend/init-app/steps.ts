@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { CommandLine } from './compose.ts';
 import { merged, readEnvFile, type Grammar, type Variables } from './env-files.ts';
 import { jsonIn, type Manifest } from './manifest.ts';
-import { nestEntry, sourceOf, toolOfFile } from './program-files.ts';
+import { fileOfTool, isInstalledFile, nestEntry, sourceOf, toolOfFile } from './program-files.ts';
 import type { Project } from './project.ts';
 import { leadingOptions, optionIn, simpleCommands } from './shell.ts';
 
@@ -190,7 +190,7 @@ export class StepFinder {
       preloads: [...outer.preloads, ...preloads],
     };
     const tool = toolOfFile(path);
-    if (tool !== undefined) return this.#command([tool, ...args], setting);
+    if (tool !== undefined) return this.#inPackage(tool, path, args, setting);
     const file = sourceOf(this.#project, path === '.' ? this.#manifest.main || 'index' : path);
     return [
       {
@@ -200,6 +200,16 @@ export class StepFinder {
         args,
       },
     ];
+  }
+
+  /** A package may have no command, and then a script names its file. */
+  #inPackage(tool: string, path: string, args: readonly string[], setting: Setting): Step[] {
+    const steps = this.#command([tool, ...args], setting);
+    const file = posix.normalize(path);
+    const hasCommand =
+      steps[0]?.tool !== tool || fileOfTool(this.#project, this.#manifest, tool) !== undefined;
+    const isOwnFile = !hasCommand && isInstalledFile(this.#project, file);
+    return isOwnFile ? [{ ...setting, tool: file, args }] : steps;
   }
 }
 

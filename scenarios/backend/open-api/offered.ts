@@ -4,6 +4,7 @@ import { scenario } from '../../engine/author/define.ts';
 import type { Learner, PlannedOperation, Scenario } from '../../engine/author/scenario.ts';
 import { learn } from '../../engine/run/learning.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
+import { failedStart } from '../services/failed-start.ts';
 import { DOWNLOAD } from '../services/http-calls.ts';
 import { ApiDocument, refuse } from './document.ts';
 
@@ -13,7 +14,7 @@ const SECONDS = 90;
 /** Where NestJS, Fastify and swagger-ui-express keep the document of a page. */
 const beside = ['', '-json', '/json', '.json', '/swagger-ui-init.js', '/openapi.json', '/swagger.json'];
 
-/** @throws CannotRun `BAD_OPENAPI` */
+/** @throws CannotRun `BAD_OPENAPI`, `BAD_START` */
 export function offeredAt(address: string, learner: Learner): ApiDocument {
   const urls = beside.map((end) => (end === '' ? address : address.replace(/\/$/, '') + end));
   const round = urls.map((url, i): PlannedOperation => ({
@@ -56,9 +57,8 @@ function textAt(address: string, download: Scenario): string {
       `there is no OpenAPI document at this address: the status was ${answer.status}`,
       'Give openApi() another address, or a file. If the service offers its document only in development, set NODE_ENV in its `env`.',
     );
-  const why =
-    finding === undefined ? [unserved ?? 'no response came'] : [finding.message, ...(finding.details ?? [])];
-  const what = `the document could not be asked for: ${why.join('\n  ').replace(/\.$/, '')}`;
+  if (finding !== undefined) throw failedStart(finding.message, finding.details ?? []);
+  const what = `${(unserved ?? 'no response came').replace(/\.$/, '')}, so the document could not be asked for`;
   return refuse(address, what, 'Correct the program, or its entry in services().');
 }
 

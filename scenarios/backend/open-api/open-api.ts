@@ -1,12 +1,13 @@
 /** A workload that calls the routes of an OpenAPI document. */
 import { inspect } from 'node:util';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { Workload } from '../../engine/author/scenario.ts';
+import type { Learner, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import type { CallFields, CallsOptions } from '../services/calls.ts';
 import { calls } from '../services/calls.ts';
 import { lazyWorkload } from '../services/lazy-workload.ts';
+import { withComputedHeaders, type HeadersOption } from '../services/signing.ts';
 import { ApiDocument, refuse } from './document.ts';
 import { withFieldsFrom } from './missing-fields.ts';
 import { offeredAt } from './offered.ts';
@@ -16,7 +17,7 @@ import { basePathOf, routesOf } from './routes.ts';
 import type { DrawContext } from './values.ts';
 
 /** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
-export interface OpenApiOptions extends CallsOptions {
+export interface OpenApiOptions extends CallsOptions, HeadersOption {
   /**
    * Where the service listens: `http://api:3000`. With a path, that replaces the base path of the document.
    * Default: the host of the document's address.
@@ -47,12 +48,12 @@ export function openApi(source: string, options: OpenApiOptions = {}): Workload 
     ...options,
     ...(fieldsFrom !== undefined && { fieldsFrom: fileOfCaller(openApi, fieldsFrom) }),
   };
-  if (!ADDRESS.test(source)) {
-    const file = fileOfCaller(openApi, source);
-    return lazyWorkload(() => callsOf(ApiDocument.inFile(file), located), true);
-  }
-  const url = options.url ?? new URL(source).origin;
-  return lazyWorkload((learner) => callsOf(offeredAt(source, learner), { ...located, url }), true);
+  const file = ADDRESS.test(source) ? undefined : fileOfCaller(openApi, source);
+  const make = (learner: Learner): Workload =>
+    file === undefined
+      ? callsOf(offeredAt(source, learner), { ...located, url: options.url ?? new URL(source).origin })
+      : callsOf(ApiDocument.inFile(file), located);
+  return withComputedHeaders(lazyWorkload(make, true), options, 'openApi()');
 }
 
 function checkArguments(source: string, options: OpenApiOptions): void {
@@ -61,6 +62,7 @@ function checkArguments(source: string, options: OpenApiOptions): void {
     only: true,
     except: true,
     fieldsFrom: true,
+    headers: true,
     thinkMs: true,
     perSecond: true,
     weights: true,
@@ -81,7 +83,7 @@ function checkArguments(source: string, options: OpenApiOptions): void {
 
 function callsOf(
   document: ApiDocument,
-  { url, only, except = [], fieldsFrom, ...options }: OpenApiOptions,
+  { url, only, except = [], fieldsFrom, headers: _, ...options }: OpenApiOptions,
 ): Workload {
   const listed = routesOf(document);
   const all =

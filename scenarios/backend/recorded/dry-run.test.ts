@@ -160,6 +160,15 @@ test('a refusal that GraphQL returns as data is a failure', () => {
   );
 });
 
+test('so is one in the body of a response with status 200, unless the recorded one had it', () => {
+  const losses = (recorded: object) =>
+    tried([entry('POST /a', {}, recorded)], () => ({ errno: 1000 })).losses;
+  expect([losses({ errno: 0 }), losses({ errno: 7 })]).toEqual([
+    ['POST /a was dropped: it got a refusal with status 200: {"errno":1000}'],
+    [],
+  ]);
+});
+
 test('the dry run waits for the end of a rate limit', () => {
   let freeAtUs = 0;
   const app: App = (_, _body, nowUs) => (nowUs < freeAtUs ? 429 : ((freeAtUs = nowUs + 60e6), 200));

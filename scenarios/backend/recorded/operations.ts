@@ -18,7 +18,7 @@ const proves = /pass|pwd|secret|mail|user_?name|grant|code$|(refresh|id)_?token/
 export function operationName(exchange: Sent, ids: readonly string[] = []): string {
   const segments = exchange.request.target.split('?')[0]!.split('/');
   const isId = (segment: string): boolean =>
-    /^\d|%|@/.test(segment) ||
+    /^\d|%|.@/.test(segment) ||
     looksRandom(segment) ||
     [segment, ...segment.split(/[^\w-]+/)].some((part) => ids.includes(part));
   const isVersion = (i: number): boolean =>
@@ -74,14 +74,25 @@ export function hasSucceeded({ status, request, response }: Exchange): boolean {
 
 /** Such a request names an account that exists, and makes none. */
 export function isLogin(exchange: Exchange): boolean {
-  const name = operationName(exchange).split(/[/ ]/).slice(-2).join(' ');
+  const parts = operationName(exchange).split(/[/ ]/);
+  const name = parts.slice(-2).join(' ');
   if (/regist|sign[_-]?up/i.test(name)) return false;
   if (/log[_-]?in|sign[_-]?in|authenticate/i.test(name)) return true;
-  const changesAccount = /reset|chang|(password|user|account|customer|member)s?$/i.test(name);
-  if (changesAccount || !/auth(?!ors?\b)|session|token|credential/i.test(name)) return false;
+  const changesAccount = /reset|chang|set-?up|create-|(password|user|account|customer|member)s?$/i.test(name);
+  // `/auth/user/emailpass` names who logs in, and how.
+  const isOfAuth =
+    /auth(?!ors?\b)|session|token|credential/i.test(name) ||
+    (parts.at(-3) === 'auth' && exchange.status === 200 && givesToken(exchange));
+  if (changesAccount || !isOfAuth) return false;
   // A request for an API token has such a name, too.
   return fieldsOf(exchange.request).some(
     (field) => field.place !== 'cookie' && proves.test(field.names.at(-1) ?? ''),
+  );
+}
+
+function givesToken({ response }: Exchange): boolean {
+  return fieldsOf(response).some(
+    ({ place, names }) => place === 'cookie' || /token|jwt/i.test(names.at(-1) ?? ''),
   );
 }
 

@@ -159,6 +159,8 @@ describe('a clean recording', () => {
     [entry('GET /a', undefined, {}, { given: { 'set-cookie': `a=1\nsid=${SECRET}; Secure` } }), []],
     [entry('POST /login', { password: `[${SECRET}` }), ['PASSWORD']],
     [entry('POST /api/auth/callback/credentials', { password: SECRET }), ['PASSWORD']],
+    [entry('POST /auth/user/emailpass', { password: SECRET }, { token: TOKEN }), ['PASSWORD']],
+    [entry('POST /auth/user/emailpass/register', { password: SECRET }, { token: TOKEN }), []],
     [entry('PUT /me', { currentPassword: SECRET }), ['CURRENT_PASSWORD']],
     [entry('POST /api/auth/users', { password: SECRET }), []],
     [

@@ -11,6 +11,7 @@ import { fileOfCaller } from '../services/caller-folder.ts';
 import { calls, type CallContext, type CallFields, type CallsOptions } from '../services/calls.ts';
 import type { JourneyCall } from '../services/journeys/journey.ts';
 import { lazyWorkload } from '../services/lazy-workload.ts';
+import { withComputedHeaders, type HeadersOption } from '../services/signing.ts';
 import { cleaned, withoutChosenVariables, type Cleaned } from './clean.ts';
 import { variablesIn } from './credentials.ts';
 import { freshValue } from './fresh.ts';
@@ -23,7 +24,7 @@ import { countersOf, droppedWrites, lossesOf, missingBodies, operationsOf, rawWa
 import { verdictsOf } from './dry-run-world.ts';
 
 /** Options of `recorded()`. */
-export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
+export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'>, HeadersOption {
   /**
    * Where the service listens: `http://api:3000`. Default: the balancer, else `api`, else the first program.
    */
@@ -54,13 +55,15 @@ const MANY_REQUESTS = 40;
 export function recorded(file: string, options: RecordedOptions = {}): Workload {
   checkArguments(file, options);
   const path = fileOfCaller(recorded, file);
-  return lazyWorkload((learner) => workloadOf(replayOf(path, learner, options), options));
+  const workload = lazyWorkload((learner) => workloadOf(replayOf(path, learner, options), options));
+  return withComputedHeaders(workload, options, 'recorded()');
 }
 
 function checkArguments(file: string, options: RecordedOptions): void {
   checkNames('options of recorded()', options, {
     url: true,
     variables: true,
+    headers: true,
     thinkMs: true,
     perSecond: true,
   });

@@ -70,7 +70,7 @@ function signerWith(env: Record<string, string>, compute?: ComputeHeaders) {
     ports: { servers: [0], supervisor },
     cannotRun: vi.fn(),
   };
-  const signer = new Signer(client as unknown as Guest, compute);
+  const signer = new Signer(client as unknown as Guest, compute ? [compute] : []);
   const sign = (headers: readonly (readonly [string, string])[]) =>
     Object.fromEntries(
       signer.headersOf({ method: 'POST', target: '/hook', headers, body: Buffer.from('changed ü') }),

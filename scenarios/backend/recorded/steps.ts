@@ -5,6 +5,7 @@ import {
   fieldKey,
   leadsToLogin,
   redirectOf,
+  refusesInBody,
   type JourneyStep,
 } from '../services/journeys/journey.ts';
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
@@ -57,6 +58,7 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
       status,
       hasErrors: firstError(request, response) !== undefined,
       leadsToLogin: leadsToLogin(status, response),
+      refusesInBody: refusesInBody(response),
       settings: sent[i]!.map(fieldKey).filter((key) => settings.has(key)),
       chosen,
       effect,

@@ -38,7 +38,7 @@ export function lossesOf(
   });
 }
 
-function adviceFor({ request }: Step, variables: ReadonlyMap<string, string>): readonly string[] {
+function adviceFor({ request, effect }: Step, variables: ReadonlyMap<string, string>): readonly string[] {
   const signatures = signaturesOf(request.headers);
   const lacking = variablesIn(request)
     .filter((one) => !variables.has(one) && signatures.every(({ secret }) => secret !== one))
@@ -48,6 +48,9 @@ function adviceFor({ request }: Step, variables: ReadonlyMap<string, string>): r
   const secret = variableOf(signatures[0]?.secret ?? '');
   return [
     ...(lacking.length === 0 ? [] : [`It needs variables: { ${lacking.join(', ')} }`]),
+    ...(effect === 'login' && lacking.length === 0
+      ? ['A run has only the accounts that its set-up makes']
+      : []),
     ...(secret === undefined
       ? []
       : [`Give its secret as ${secret}, in the env of your service or in variables`]),

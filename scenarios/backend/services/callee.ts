@@ -21,8 +21,8 @@ export interface ClientSettings {
   readonly login: string | null;
   /** The names of the hosts whose exports it can call. */
   readonly exporting: readonly string[];
-  /** The option `headers` of the workload. */
-  readonly computeHeaders?: ComputeHeaders | undefined;
+  /** The option `headers` of each workload. */
+  readonly computeHeaders: readonly ComputeHeaders[];
 }
 
 type Exported = (fields: object) => unknown;
@@ -53,7 +53,7 @@ export class Callee {
     this.#warn = warn;
     this.#readiness = new Readiness(client);
     this.#signer = new Signer(client, settings.computeHeaders);
-    this.#http = new HttpCalls(client);
+    this.#http = new HttpCalls(client, this.#signer);
     this.#journeys = new JourneySender(client, this.#signer);
     this.#login = login === null ? null : new Login((attempt) => this.#logIn(login, attempt));
     this.isWaiting = awaited.length > 0 || login !== null;

@@ -11,6 +11,7 @@ import type { Hosts, NamedService } from './hosts.ts';
 import { knowing } from './hosts.ts';
 import type { Awaited } from './readiness.ts';
 import { fileAt, refuse } from './service.ts';
+import type { HeadersOption } from './signing.ts';
 
 /** The program of a client without a module. */
 const EMPTY = { file: '/app/client.cjs', text: '' };
@@ -40,10 +41,18 @@ export function clientsOf(
     restartMs: null,
     staysAlive: true,
   };
-  const client: System['client'] = (ports, _configuration, done) => {
+  const client: System['client'] = (ports, configuration, done) => {
+    const { forClients = [] } = (configuration ?? {}) as { readonly forClients?: readonly HeadersOption[] };
+    const computeHeaders = forClients.flatMap(({ headers }) => headers ?? []);
     const number = ports.node - programs.length;
     const program: Program = { ...common, name: clientName(number + 1) };
-    return clientOf(ports, done, knowing(ports, program), { number, awaited, login, exporting });
+    return clientOf(ports, done, knowing(ports, program), {
+      number,
+      awaited,
+      login,
+      exporting,
+      computeHeaders,
+    });
   };
   if (file === null && exporting.length === 0) return { emptyClient: client };
   return { client, functions: functionsOf(file, exporting, (name) => programs[names.get(name)![0]!]!.entry) };

@@ -25,7 +25,15 @@ export function combined(...workloads: readonly Workload[]): Workload {
     );
   const forSystem = (learner: Learner): Workload =>
     combined(...workloads.map((one, i) => one.forSystem?.(learnerOfPart(learner, i)) ?? one));
+  const ofDocuments = workloads.filter(({ drawRoute }) => drawRoute !== undefined);
+  const drawRoute: Workload['drawRoute'] = (route, context) =>
+    ofDocuments.find(({ functions }) => functions?.includes(route))?.drawRoute?.(route, context);
   const workload: Workload = {
+    forClients: workloads.flatMap(({ forClients = [] }) => forClients),
+    ...(ofDocuments.length > 0 && { drawRoute }),
+    get routes() {
+      return ofDocuments.flatMap((one) => one.routes ?? one.functions ?? []);
+    },
     ...(workloads.some((one) => one.forSystem !== undefined) && { forSystem }),
     get counters() {
       return workloads.reduce<Counters | undefined>((all, one) => addCounters(all, one.counters), undefined);

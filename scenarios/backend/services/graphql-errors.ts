@@ -1,4 +1,4 @@
-/** Finds errors in a parsed response of GraphQL, whose status is 200 even then. */
+/** Finds errors in a parsed response whose status is 200 even then, as that of GraphQL is. */
 
 type Fields = { readonly [name: string]: unknown };
 
@@ -20,6 +20,13 @@ export function errorResult(body: unknown): string | undefined {
     );
   });
   return refusal === undefined ? undefined : messageOf(refusal);
+}
+
+/** Some APIs refuse with a field such as `success: false` or `errno: 1000`. */
+export function saysNo(body: unknown): boolean {
+  const { ok, success, error, errno, errcode } = (body ?? {}) as Fields;
+  const hasCode = [errno, errcode].some((code) => typeof code === 'number' && code !== 0);
+  return body === false || ok === false || success === false || Boolean(error) || hasCode;
 }
 
 function messageOf(error: unknown): string {

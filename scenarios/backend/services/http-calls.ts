@@ -3,6 +3,7 @@ import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
 import { FILE, FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
 import { EarlierWrites } from './same-values.ts';
+import type { Signer } from './signing.ts';
 
 interface Fields {
   readonly [name: string]: unknown;
@@ -67,6 +68,7 @@ const PNG =
 
 export class HttpCalls {
   readonly #client: Guest;
+  readonly #signer: Signer;
   readonly #known = new KnownValues();
   readonly #writes = new EarlierWrites();
   /** The filled requests, by the planned ones. A fault that repeats a call must send the same values. */
@@ -75,8 +77,9 @@ export class HttpCalls {
   readonly #badGuesses = new Map<string, number>();
   #headers: Record<string, string> = {};
 
-  constructor(client: Guest) {
+  constructor(client: Guest, signer: Signer) {
     this.#client = client;
+    this.#signer = signer;
   }
 
   /** @param session what the login has returned */
@@ -116,9 +119,16 @@ export class HttpCalls {
       ...this.#headers,
       ...(call.cookies !== undefined && { cookie: cookieOf(call.cookies, this.#headers['cookie']) }),
     };
-    const answer = await this.#web.fetch(urlOf(template, call), {
+    const url = urlOf(template, call);
+    const signed = this.#signer.headersOf({
       method,
-      headers,
+      target: url.replace(/^\w+:\/\/[^/]+/, ''),
+      headers: Object.entries(headers),
+      body: Buffer.from(typeof body === 'string' ? body : ''),
+    });
+    const answer = await this.#web.fetch(url, {
+      method,
+      headers: Object.fromEntries(signed),
       body,
       redirect: 'manual',
     });

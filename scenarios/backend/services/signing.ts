@@ -7,6 +7,8 @@ import { inspect } from 'node:util';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
+import type { Workload } from '../../engine/author/scenario.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
 
 /** A request that a client is about to send. */
 export interface OutgoingRequest {
@@ -15,7 +17,7 @@ export interface OutgoingRequest {
   readonly path: string;
   /** By their names in lower case. */
   readonly headers: { readonly [name: string]: string };
-  /** As text. Empty if there is none. */
+  /** As text. Empty if there is none, and for an upload of `openApi()`. */
   readonly body: string;
   /** The simulated time, in milliseconds since 1970. */
   readonly now: number;
@@ -26,6 +28,12 @@ export interface OutgoingRequest {
  * it must depend only on its argument: use `now` in place of `Date.now()`.
  */
 export type ComputeHeaders = (request: OutgoingRequest) => { readonly [name: string]: string } | undefined;
+
+/** An option of `recorded()` and `openApi()`. */
+export interface HeadersOption {
+  /** Computes headers for each request, just before it is sent: a signature of its body, for example. */
+  readonly headers?: ComputeHeaders;
+}
 
 /** How to make one signature. Recordings and repros store it. */
 export interface Signature {
@@ -77,23 +85,38 @@ export function hmacOf(
   return createHmac(algorithm, key).update(before).update(body).update(after).digest(encoding);
 }
 
+/** @param caller `recorded()`. @throws ScenarioError if the option is no function */
+export function withComputedHeaders(
+  workload: Workload,
+  { headers }: HeadersOption,
+  caller: string,
+): Workload {
+  if (headers === undefined) return workload;
+  if (typeof headers !== 'function')
+    throw new ScenarioError(
+      `${caller}: headers must be a function; got ${inspect(headers, { depth: -1 })}.`,
+      "Write headers: ({ body }) => ({ 'x-signature': sign(body) }).",
+    );
+  return Object.assign(workload, { forClients: [{ headers }] });
+}
+
 export class MissingSecret extends Error {}
 
 export class Signer {
   readonly #client: Guest;
-  readonly #compute: ComputeHeaders | undefined;
+  readonly #functions: readonly ComputeHeaders[];
 
-  constructor(client: Guest, compute: ComputeHeaders | undefined) {
+  constructor(client: Guest, functions: readonly ComputeHeaders[]) {
     this.#client = client;
-    this.#compute = compute;
+    this.#functions = functions;
   }
 
   /** If the user's function fails, the run ends with `BAD_HEADERS`. @throws MissingSecret */
   headersOf(request: Unsigned): Headers {
     const signatures = signaturesOf(request.headers);
-    if (signatures.length === 0 && this.#compute === undefined) return request.headers;
+    if (signatures.length === 0 && this.#functions.length === 0) return request.headers;
     const now = (this.#client.globals['globalThis'] as typeof globalThis).Date.now();
-    const computed = this.#computed(request, now);
+    const computed = this.#functions.flatMap((compute) => this.#computed(compute, request, now));
     const headers = withHeaders(request.headers, computed);
     const signed = signatures
       .filter(({ header }) => computed.every(([name]) => name !== header))
@@ -101,7 +124,7 @@ export class Signer {
     return withHeaders(headers, signed);
   }
 
-  #computed({ method, target, headers, body }: Unsigned, now: number): Headers {
+  #computed(compute: ComputeHeaders, { method, target, headers, body }: Unsigned, now: number): Headers {
     const wrong = (what: string): never => {
       const error = new CannotRun(
         'BAD_HEADERS',
@@ -114,7 +137,7 @@ export class Signer {
     let result: unknown;
     try {
       const request = { method, path: target, headers: Object.fromEntries(headers), body: String(body), now };
-      result = this.#compute?.(request) ?? {};
+      result = compute(request) ?? {};
     } catch (error) {
       wrong(`threw ${String(error)}`);
     }

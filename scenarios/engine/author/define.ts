@@ -181,7 +181,14 @@ function withUsualDuration(written: WrittenSpec): ScenarioSpec {
 
 function withGeneratedWorkload(spec: ScenarioSpec, learnt: NonNullable<Scenario['learnt']>): ScenarioSpec {
   if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
-  const client = spec.process.client ?? spec.process.emptyClient;
+  const plain = spec.process.client ?? spec.process.emptyClient;
+  const { forClients = [] } = spec.workload;
+  // Such a client is no longer the system's own, so what its runs have learnt is not cached on disk.
+  const client: System['client'] =
+    plain === undefined || forClients.length === 0
+      ? plain
+      : (ports, configuration, ...rest) =>
+          plain(ports, { ...(configuration as object), forClients }, ...rest);
   const system = client === undefined ? spec.process : { ...spec.process, client };
   return { ...spec, process: system, workload: spec.workload.forSystem({ name: spec.name, system, learnt }) };
 }

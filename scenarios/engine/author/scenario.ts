@@ -188,6 +188,10 @@ export interface Workload {
   forSystem?(learner: Learner): Workload;
   /** A workload of routes draws the request of one of them. @internal */
   drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
+  /** The functions that `drawRoute` draws, if it has others, too. Known after the first draw. @internal */
+  readonly routes?: readonly string[];
+  /** Settings for its clients, which a plan cannot hold. @internal */
+  readonly forClients?: readonly object[];
   /** What a generated workload says of itself in the summary. Known after the first draw. @internal */
   readonly counters?: Counters | undefined;
   /**

@@ -48,12 +48,12 @@ const CHANGES_MAX = 8;
 const USUAL_NAMES = ['default', 1];
 
 export function* explore(lab: Lab, workload: Workload, pass: number): Script<Explored> {
-  const { drawRoute, functions } = workload;
-  assert(drawRoute !== undefined && functions !== undefined, 'only the workload of openApi() is explored');
+  const { drawRoute, functions, routes = functions } = workload;
+  assert(drawRoute !== undefined && routes !== undefined, 'only the workload of openApi() is explored');
   let drawn = 0;
   const context = { random: streamOf(1 + pass, 'plan/routes'), unique: () => `c1x${(drawn += 1)}` };
   const draw = ({ route }: Path): HttpCall => inUtc(() => drawRoute(route, context)) as HttpCall;
-  const api = new Api(functions);
+  const api = new Api(routes);
   const attempts = new Attempts(lab, api.paths);
   lab.result = attempts.explored;
   yield* waitForStart(lab);

@@ -2,6 +2,7 @@
  * Learns what `atomicCalls()` must know of a scenario. Each pass through the list has a walk of its own, with
  * a fixed seed. So each worker and each shard gets the same list.
  */
+import { functionOf } from '../../../../properties/services/health/calls.ts';
 import { inUtc } from '../../../../sim/guest/index.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { streamOf } from '../../../../sim/random.ts';
@@ -15,6 +16,7 @@ import type { SurveyOptions } from '../options.ts';
 import { withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
 import type { Explored } from '../routes/attempts.ts';
 import { quietPlan, withTask, type Task } from '../task.ts';
+import type { PlannedCall } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
 import { planWalk } from '../world/walk.ts';
 import { sampleAtLimit, type Climb } from './ladders.ts';
@@ -46,7 +48,7 @@ export class Surveyor {
     // Without any success, the drawn calls at least show what has failed.
     const { walk, refused } =
       explored != null && explored.walk.length > 0
-        ? explored
+        ? { ...explored, walk: [...explored.walk, ...this.#callsBesideRoutes()] }
         : { walk: planWalk(this.#workload, this.#drawn, this.#pass), refused: new Map<string, string>() };
     const survey = this.#learn(
       'what each operation reads and writes',
@@ -121,13 +123,22 @@ export class Surveyor {
     return { name, sample: null, usesMemory: true };
   }
 
+  /** A combined workload may have other calls, too. They come last, because the routes count their calls. */
+  #callsBesideRoutes(): readonly PlannedCall[] {
+    const { routes } = this.#workload;
+    if (routes === undefined) return [];
+    return planWalk(this.#workload, this.#drawn, this.#pass).filter(
+      ({ op }) => !routes.includes(functionOf(op)),
+    );
+  }
+
   #routes(): Explored | null {
     const task: Task = { type: 'routes', walk: [], pass: this.#pass };
-    const { functions = [], drawRoute } = this.#workload;
+    const { functions = [], routes = functions, drawRoute } = this.#workload;
     // Drawn requests stand for the document in the key.
     const context = { random: streamOf(1, 'plan/key'), unique: () => '' };
     const drafts = (): unknown =>
-      functions.map((route) =>
+      routes.map((route) =>
         Array.from({ length: KEY_DRAFTS }, () => inUtc(() => drawRoute?.(route, context))),
       );
     return this.#learn('requests that succeed', drafts, () => this.#run<Explored>(task) ?? null);

@@ -1,6 +1,6 @@
 /** Decides what a response has told its caller. */
 import type { Response } from '../../../../properties/atomic/outcome.ts';
-import { errorResult, listedError } from '../../services/graphql-errors.ts';
+import { errorResult, listedError, saysNo } from '../../services/graphql-errors.ts';
 import type { Resent } from '../../services/resend.ts';
 import { isGraphQl } from '../requests/fields.ts';
 import type { Call } from './lab.ts';
@@ -39,13 +39,8 @@ function httpResponse({ status, grpcStatus, body }: Resent, isOfGraphQl: boolean
   if (listedError(value) !== undefined) return { status: `${status} with errors`, result: 'failed', body };
   if (isOfGraphQl && errorResult(value) !== undefined)
     return { status: `${status} with an error result`, result: 'refused', body };
+  // Such a request may count as not made. Its status is still compared as it is.
   return { status: String(status), result: saysNo(value) ? 'refused' : 'succeeded', body };
-}
-
-/** Such a request may count as not made. Its status is still compared as it is. */
-function saysNo(value: unknown): boolean {
-  const { ok, success, error } = (value ?? {}) as { readonly [name: string]: unknown };
-  return value === false || ok === false || success === false || Boolean(error);
 }
 
 function parsed(body: string): unknown {

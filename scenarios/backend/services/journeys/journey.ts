@@ -1,5 +1,5 @@
 /** A call of `recorded()`. It is plain data, so a repro replays without the recording. */
-import { errorResult, listedError } from '../graphql-errors.ts';
+import { errorResult, listedError, saysNo } from '../graphql-errors.ts';
 import { parsed, type Field, type Message } from './fields.ts';
 
 export interface JourneyCall {
@@ -25,6 +25,8 @@ export interface JourneyStep {
   readonly hasErrors: boolean;
   /** Whether the recorded response redirected to a login page. */
   readonly leadsToLogin?: boolean;
+  /** Whether the recorded response refused in its body, as with `success: false`. */
+  readonly refusesInBody?: boolean;
   /** It belongs to a login. A client keeps the response under this number, for its later journeys. */
   readonly session?: number;
 }
@@ -58,6 +60,10 @@ export function firstError(request: Message, { body }: Message): string | undefi
   // A row of a REST API may have an `errorCode`, too.
   const isGraphQl = /graphql|operationName|"query":\s*"[^"]*\{/.test(request.target + request.body);
   return listedError(result) ?? (isGraphQl ? errorResult(result) : undefined);
+}
+
+export function refusesInBody({ body }: Message): boolean {
+  return /"(ok|success|err\w+)"/.test(body) && saysNo(parsed(body));
 }
 
 /** The address to which a response redirects, without its query. Empty: it is no redirect. */

@@ -7,6 +7,7 @@ import {
   fieldKey,
   IN_TEXT,
   leadsToLogin,
+  refusesInBody,
   type Fresh,
   type JourneyStep,
   type Link,
@@ -51,16 +52,20 @@ export function liveRequest(step: JourneyStep, at: number, given: Given, all: re
 
 /** How the response differs from the recorded one; undefined: it does not. */
 export function mismatchOf(step: JourneyStep, response: LiveResponse): string | undefined {
+  const what = differenceOf(step, response);
+  return what && `${step.name} got ${what.replace(/\s+/g, ' ').replace(/: $/, '').slice(0, SHOWN_MAX)}`;
+}
+
+function differenceOf(step: JourneyStep, response: LiveResponse): string | undefined {
   const { status, body } = response;
-  if (step.leadsToLogin === false && leadsToLogin(status, response))
-    return `${step.name} got a redirect to the login`;
+  if (step.leadsToLogin === false && leadsToLogin(status, response)) return 'a redirect to the login';
+  if (status !== step.status) return `status ${status}, and the recording has ${step.status}: ${body}`;
   const error = step.hasErrors ? undefined : firstError(step.request, response);
-  if (status === step.status && error === undefined) return undefined;
-  const what =
-    status === step.status
-      ? `errors: ${error}`
-      : `status ${status}, and the recording has ${step.status}: ${body}`;
-  return `${step.name} got ${what.replace(/\s+/g, ' ').replace(/: $/, '').slice(0, SHOWN_MAX)}`;
+  if (error !== undefined) return `errors: ${error}`;
+  // A read may show a row that has a field `error`.
+  const isRefused =
+    step.refusesInBody === false && status < 300 && step.method !== 'GET' && refusesInBody(response);
+  return isRefused ? `a refusal with status ${status}: ${body}` : undefined;
 }
 
 function liveValue({ from, value }: Link, given: Given): string | undefined {
