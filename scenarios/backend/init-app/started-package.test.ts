@@ -56,6 +56,14 @@ describe('the database of a started package', () => {
     ]);
   });
 
+  test('does not get the port of a mock beside it', () => {
+    const app = product(['pg'], {
+      'pay-stub.mjs': 'server.listen(8361)',
+      '.env.example': 'PAY_URL=http://127.0.0.1:8361',
+    });
+    expect([app.url, app.stubs]).toEqual(['http://api:3000', [{ host: 'pay', variables: ['PAY_URL'] }]]);
+  });
+
   const many = ['pg', 'mongodb', 'mysql2', 'sqlite3', 'ioredis'];
   test.each<[Files, string[]]>([
     [{}, []],

@@ -19,6 +19,8 @@ const SEED = 1;
 const LENGTH_MS = 3_600_000;
 const REQUESTS_MAX = 20_000;
 
+const LOGGED_MAX = 200;
+
 const RESTART_MS = 1_000;
 /** A system that has given no response after so many crashes, or seconds, does not come up. */
 const CRASHES_MAX = 12;
@@ -73,7 +75,14 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
   const start = { crashes: [] as Crash[], seconds: 0, hasResponse: false };
   const isDead = (): boolean =>
     !start.hasResponse && (start.crashes.length >= CRASHES_MAX || start.seconds >= START_SECONDS_MAX);
+  let logged: string | undefined;
   const counting = listening({
+    printed: ({ text }, { node }) => {
+      const host = system.hostNames?.[node];
+      const line = text.split('\n').find((one) => /error|exception/i.test(one));
+      if (host !== undefined && line !== undefined)
+        logged ??= `${host} printed: ${line.trim().slice(0, LOGGED_MAX)}`;
+    },
     exited: ({ code, message, error, details = error?.details ?? [] }, { node }) => {
       if (code !== 0)
         start.crashes.push({ message: `${system.hostNames?.[node]} failed: ${message}`, details });
@@ -87,9 +96,13 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
     onProgress: heartbeat,
     listener: {
       completed({ value }) {
-        start.hasResponse ||= typeof value === 'object' && value !== null;
+        const result = (value as LiveResponse | string | null) ?? 'the client has ended';
+        start.hasResponse ||= typeof result === 'object';
         if (next.done !== true)
-          next = asking.next((value as LiveResponse | string | null) ?? 'the client has ended');
+          next = asking.next(
+            typeof result === 'object' && logged !== undefined ? { ...result, logged } : result,
+          );
+        logged = undefined;
       },
     },
     eachSecond(run) {

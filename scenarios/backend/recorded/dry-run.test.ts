@@ -71,6 +71,16 @@ test.each([
   });
 });
 
+test('a slug that is a path is new in both places', () => {
+  const pages = new Set<string>();
+  const app: App = (line, { slug }) =>
+    slug === undefined ? (pages.has(line.slice(4)) ? 200 : 404) : (pages.add(slug), 200);
+  expect(tried([entry('POST /pages', { slug: '/news' }), entry('GET /news')], app)).toMatchObject({
+    fresh: ['/news'],
+    losses: [],
+  });
+});
+
 test('a number that must be new keeps its form', () => {
   const once = onlyOnce();
   const app: App = (_, { phone }) => (/^\+49\d{7}$/.test(phone!) ? once(phone) : 400);

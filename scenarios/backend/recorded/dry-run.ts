@@ -207,7 +207,8 @@ export class DryRun {
     if (typeof response === 'string')
       return `${step.name} ${response.startsWith(NOT_SENT) ? '' : 'got no response: '}${response}`;
     const mismatch = mismatchOf(step, response);
-    if (mismatch !== undefined) return mismatch;
+    const logged = response.status >= 500 && response.logged !== undefined ? `. ${response.logged}` : '';
+    if (mismatch !== undefined) return mismatch + logged;
     pass.given.set(at, givenFieldsOf(response));
     this.#worked.add(at);
     return undefined;

@@ -83,7 +83,7 @@ export function chosenValues(
     }
     for (const value of knownAfter(exchange, sent[step]!)) seen.add(value);
     const values = sent[step]!.flatMap(({ place, value }) =>
-      place === 'path' ? [value, ...value.split(/[^\w-]+/)] : value,
+      place === 'path' ? [value, `/${value}`, ...value.split(/[^\w-]+/)] : value,
     );
     return [...new Set(values)].flatMap((value) => chosen.get(value) ?? []);
   });

@@ -15,6 +15,8 @@ import {
 
 export interface LiveResponse extends Message {
   readonly status: number;
+  /** Only in a dry run: the first error that a program has printed meanwhile. */
+  readonly logged?: string;
 }
 
 /** The fields of the live responses, by their steps. */
@@ -57,7 +59,9 @@ export function mismatchOf(step: JourneyStep, response: LiveResponse): string | 
 }
 
 function differenceOf(step: JourneyStep, response: LiveResponse): string | undefined {
-  const { status, body } = response;
+  const { status } = response;
+  // The start of a page says nothing.
+  const body = /<title>([^<]+)<\/title>/i.exec(response.body)?.[1] ?? response.body;
   if (step.leadsToLogin === false && leadsToLogin(status, response)) return 'a redirect to the login';
   if (status !== step.status) return `status ${status}, and the recording has ${step.status}: ${body}`;
   const error = step.hasErrors ? undefined : firstError(step.request, response);
@@ -79,5 +83,7 @@ function liveValue({ from, value }: Link, given: Given): string | undefined {
 /** A segment of a path may join a name with others, as in `user:ann` or `ann.json`. */
 function renamed({ place, value }: Field, fresh: ReadonlyMap<string, string>): string {
   const inParts = (): string => value.replace(/[\w-]+/g, (part) => fresh.get(part) ?? part);
-  return fresh.get(value) ?? (place === 'path' ? inParts() : value);
+  // The slug of a page may be its path.
+  const ofPath = (): string => fresh.get(`/${value}`)?.slice(1) ?? inParts();
+  return fresh.get(value) ?? (place === 'path' ? ofPath() : value);
 }
