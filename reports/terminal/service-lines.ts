@@ -30,9 +30,10 @@ export function callLines(counts: Counts, { counters }: ScenarioTally): Lines {
     ...warnings(
       functions
         .filter(({ ok }) => ok === 0)
-        .map(
-          ({ name, error }) =>
-            `${name} never succeeded, so what it does was not tested${error === undefined ? '' : `. It failed with ${error}`}`,
+        .map(({ name, fail, info, open, error }) =>
+          fail + info + open === 0
+            ? `${name} was not called in these runs, so what it does was not tested`
+            : `${name} never succeeded, so what it does was not tested${error === undefined ? '' : `. It failed with ${error}`}`,
         ),
     ),
     ...warnings(

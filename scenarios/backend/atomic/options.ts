@@ -17,6 +17,7 @@ const KIND_NAMES = [
   'other-users',
   'pools',
   'bursts',
+  'redeliveries',
   'deadlocks',
 ] as const;
 

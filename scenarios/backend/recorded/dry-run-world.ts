@@ -11,6 +11,7 @@ import { listening } from '../../engine/run/listening.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { failedStart } from '../services/failed-start.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
+import { bestVerdicts } from './once.ts';
 import type { Script } from './script.ts';
 import { DryRun, type Asking, type Failure, type Verdict } from './dry-run.ts';
 
@@ -41,24 +42,13 @@ export function verdictsOf(
   to: string,
 ): readonly Verdict[] {
   const { system } = learner;
-  const tried = (known: readonly Failure[]): readonly Verdict[] =>
-    answered(new DryRun(script, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
+  const tried = (own: Script, known: readonly Failure[]): readonly Verdict[] =>
+    answered(new DryRun(own, variables, streamOf(SEED, 'recorded'), known).verdicts(), system, to);
   return learn(learner, {
     what: 'the journeys that work',
     inputs: () => [script.steps, [...variables], to],
-    run: () => withoutSpoilers(script, tried),
+    run: () => bestVerdicts(script, tried),
   });
-}
-
-/** A write that works only once has used something up, such as a row of the set-up. Others may need that. */
-function withoutSpoilers(
-  script: Script,
-  tried: (known: readonly Failure[]) => readonly Verdict[],
-): readonly Verdict[] {
-  const verdicts = tried([]);
-  const failures = [...new Set(verdicts.flatMap((one) => one.failures))];
-  const spoilers = failures.filter(({ at, worksOnce }) => worksOnce && script.steps[at]!.effect === 'write');
-  return spoilers.length > 0 && spoilers.length < failures.length ? tried(spoilers) : verdicts;
 }
 
 /** Each request depends on the responses so far. So the plan has empty calls, which the client fills. */

@@ -70,6 +70,8 @@ export class DryRun {
   readonly #corrections = new Map<number, number>();
   readonly #worked = new Set<number>();
   readonly #sessions = new Map<number, readonly Field[]>();
+  /** What the steps of `Script.once` have given. */
+  readonly #madeOnce = new Map<number, readonly Field[]>();
   /** For each journey, the steps that have failed after a login that was kept. */
   readonly #failedInSession = new Map<Journey, number[]>();
   #passes = 0;
@@ -144,8 +146,9 @@ export class DryRun {
     const session = this.#sessionOf(journey, all);
     const kept = session.every((at) => this.#sessions.has(at)) ? session : [];
     for (const at of kept) pass.given.set(at, this.#sessions.get(at)!);
+    for (const [at, given] of this.#madeOnce) pass.given.set(at, given);
     for (const at of all) {
-      if (kept.includes(at) || !this.#isPossible(at)) continue;
+      if (pass.given.has(at) || !this.#isPossible(at)) continue;
       const why = yield* this.#send(this.#script, at, pass);
       if (why === undefined) continue;
       // The session may have ended.
@@ -170,7 +173,11 @@ export class DryRun {
     }
     // These come last, because the id or the name of another thing may fit by chance.
     const others = [
-      ...withOtherLinks(this.#script, at, [...pass.given.keys()]),
+      ...withOtherLinks(
+        this.#script,
+        at,
+        pass.all.filter((one) => pass.given.has(one)),
+      ),
       ...withRecordedValue(this.#script, at),
     ];
     if (yield* this.#adoptOneOf(others, at, pass)) return true;
@@ -209,7 +216,9 @@ export class DryRun {
     const mismatch = mismatchOf(step, response);
     const logged = response.status >= 500 && response.logged !== undefined ? `. ${response.logged}` : '';
     if (mismatch !== undefined) return mismatch + logged;
-    pass.given.set(at, givenFieldsOf(response));
+    const given = givenFieldsOf(response);
+    pass.given.set(at, given);
+    if (script.once.has(at)) this.#madeOnce.set(at, given);
     this.#worked.add(at);
     return undefined;
   }

@@ -34,7 +34,7 @@ export function journeysOf(script: Script): readonly Journey[] {
     own.length < OWN_MAX && own.filter((at) => isWrite(steps[at]!)).length < WRITES_MAX;
   return sessionsOf(script).flatMap((session) => {
     const parts: number[][] = [];
-    for (const at of session.filter(isNew))
+    for (const at of session.filter((one) => isNew(one) && !script.once.has(one)))
       if (parts.length > 0 && hasRoom(parts.at(-1)!)) parts.at(-1)!.push(at);
       else parts.push([at]);
     return parts.map((own) => ({ own, session }));

@@ -9,6 +9,8 @@ export interface Script {
   readonly steps: readonly Step[];
   /** The values that are new in each call. */
   readonly fresh: ReadonlySet<Chosen>;
+  /** The writes that a run makes only once, with their recorded values. */
+  readonly once: ReadonlySet<number>;
 }
 
 /** All that the calls of a journey need. Steps name each other by their positions in the journey. */
@@ -21,14 +23,19 @@ export interface Form {
 const TOGGLES_MAX = 6;
 
 export function scriptOf(steps: readonly Step[]): Script {
-  return { steps, fresh: new Set(steps.flatMap(({ chosen }) => chosen.filter((one) => one.seemsUnique))) };
+  const fresh = new Set(steps.flatMap(({ chosen }) => chosen.filter((one) => one.seemsUnique)));
+  return { steps, fresh, once: new Set() };
 }
 
 /** The earlier steps that have given or chosen values of this one, and its logins. */
-export function needsOf({ steps, fresh }: Script, at: number): readonly number[] {
+export function needsOf({ steps, fresh, once }: Script, at: number): readonly number[] {
   const { links, chosen, logins } = steps[at]!;
   const choosers = chosen.filter((one) => fresh.has(one)).map(({ step }) => step);
-  return [...links.map(({ from }) => from.step), ...choosers, ...logins].filter((step) => step < at);
+  // Another account must not become the first one.
+  const accounts = [...once].filter((step) => steps[step]!.makesAccount);
+  return [...links.map(({ from }) => from.step), ...choosers, ...logins, ...accounts].filter(
+    (step) => step < at,
+  );
 }
 
 /** In the order of the recording. */
@@ -43,16 +50,17 @@ export function withNeeds(script: Script, some: readonly number[]): readonly num
  * logins are slow and have rate limits. A journey that tests a login or a logout has its own session.
  */
 export function sessionIn(script: Script, all: readonly number[], own: readonly number[]): readonly number[] {
-  const { steps, fresh } = script;
+  const { steps, fresh, once } = script;
   const ended = withNeeds(
     script,
     all.filter((at) => steps[at]!.effect === 'logout'),
   );
   const isShared = (at: number): boolean =>
-    /^(login|none)$/.test(steps[at]!.effect) &&
-    !own.includes(at) &&
-    !ended.includes(at) &&
-    !steps[at]!.chosen.some((one) => fresh.has(one));
+    once.has(at) ||
+    (/^(login|none)$/.test(steps[at]!.effect) &&
+      !own.includes(at) &&
+      !ended.includes(at) &&
+      !steps[at]!.chosen.some((one) => fresh.has(one) && !once.has(one.step)));
   return all
     .filter((at) => steps[at]!.effect === 'login')
     .map((at) => withNeeds(script, [at]))
@@ -117,8 +125,10 @@ export function withRecordedValue(script: Script, at: number): readonly Script[]
 }
 
 /** The values that these steps choose anew in each call. */
-export function freshIn({ steps, fresh }: Script, all: readonly number[]): readonly Chosen[] {
-  return all.flatMap((at) => steps[at]!.chosen.filter((one) => one.step === at && fresh.has(one)));
+export function freshIn({ steps, fresh, once }: Script, all: readonly number[]): readonly Chosen[] {
+  return all.flatMap((at) =>
+    steps[at]!.chosen.filter((one) => one.step === at && fresh.has(one) && !once.has(at)),
+  );
 }
 
 export function formOf(script: Script, all: readonly number[], session: readonly number[]): Form {
@@ -128,6 +138,7 @@ export function formOf(script: Script, all: readonly number[], session: readonly
       effect: _effect,
       logins: _logins,
       variant: _variant,
+      makesAccount: _makesAccount,
       possibleLinks: _possibleLinks,
       links,
       ...step
@@ -140,6 +151,7 @@ export function formOf(script: Script, all: readonly number[], session: readonly
         from: { ...from, step: all.indexOf(from.step) },
       })),
       ...(session.includes(at) && { session: at }),
+      ...(script.once.has(at) && { once: at }),
     };
   });
   return { steps, chosen: freshIn(script, all).map((one) => ({ ...one, step: all.indexOf(one.step) })) };

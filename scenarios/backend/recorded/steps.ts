@@ -8,10 +8,11 @@ import {
   refusesInBody,
   type JourneyStep,
 } from '../services/journeys/journey.ts';
+import { isPassword } from './credentials.ts';
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { linksOf, type GuessedLink, type Links } from './links.ts';
-import { endsSession, hasSucceeded, isLogin, operationName, writes } from './operations.ts';
+import { creates, endsSession, hasSucceeded, isLogin, operationName, writes } from './operations.ts';
 
 /** Steps name each other by their positions in the recording. */
 export interface Step extends JourneyStep, Links {
@@ -22,6 +23,8 @@ export interface Step extends JourneyStep, Links {
   readonly logins: readonly number[];
   /** What tells it from other requests of its operation, such as `status: 'paid'`. */
   readonly variant: string;
+  /** It is a write that sets a password. */
+  readonly makesAccount: boolean;
   /** `none`: it reads, or it was refused. */
   readonly effect: 'none' | 'login' | 'logout' | 'write';
 }
@@ -62,6 +65,7 @@ export function stepsOf(exchanges: readonly Exchange[]): readonly Step[] {
       settings: sent[i]!.map(fieldKey).filter((key) => settings.has(key)),
       chosen,
       effect,
+      makesAccount: effect === 'write' && creates(exchange) && sent[i]!.some(isPassword),
       logins: cookies.flatMap((cookie) => loginOfCookie.get(cookie) ?? []),
       variant: [
         ...branches.map(({ value }) => value),

@@ -7,6 +7,7 @@ import { otherUsers } from './other-users.ts';
 import { ownWork } from './own-work.ts';
 import { pools } from './pools.ts';
 import { race } from './race.ts';
+import { redeliveries } from './redeliveries.ts';
 import { staleReads } from './stale-reads.ts';
 import { startUps } from './start-ups.ts';
 import { timers } from './timers.ts';
@@ -22,6 +23,7 @@ export const trialKinds: readonly TrialKind[] = [
   pools,
   bursts,
   deadlocks,
+  redeliveries,
 ];
 
 export function kindOf({ kind }: { readonly kind: string }): TrialKind {

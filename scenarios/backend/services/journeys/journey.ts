@@ -29,6 +29,8 @@ export interface JourneyStep {
   readonly refusesInBody?: boolean;
   /** It belongs to a login. A client keeps the response under this number, for its later journeys. */
   readonly session?: number;
+  /** It cannot be repeated. All clients of a run share its response, under this number. */
+  readonly once?: number;
 }
 
 /** The key of a link whose value stands inside a text of its request. */

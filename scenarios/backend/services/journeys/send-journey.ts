@@ -6,7 +6,8 @@ import { MissingSecret, type Signer } from '../signing.ts';
 import type { Field, Message } from './fields.ts';
 import { givenFieldsOf } from './in-texts.ts';
 import { isJourney, type JourneyCall } from './journey.ts';
-import { lackOf, liveRequest, mismatchOf, type LiveResponse } from './replay-step.ts';
+import { MadeOnce } from './made-once.ts';
+import { lackOf, liveRequest, mismatchOf, type Given, type LiveResponse } from './replay-step.ts';
 
 /** A single request, with which `recorded()` tries a journey before the seeds. */
 export interface DryRunRequest {
@@ -26,6 +27,8 @@ export const NOT_SENT = 'was not sent, because';
 const START_US = 90_000_000;
 const RESPONSE_MS = 30_000;
 const LOOK_US = 250_000;
+/** One refusal is mostly a session that has ended. */
+const REFUSALS_MAX = 2;
 
 export function isRecorded(fields: object): fields is JourneyCall | DryRunCall {
   return isJourney(fields) || '$dryRun' in fields;
@@ -36,11 +39,15 @@ export class JourneySender {
   readonly #signer: Signer;
   /** What the steps of logins have given, by `JourneyStep.session`. */
   readonly #sessions = new Map<number, readonly Field[]>();
+  readonly #madeOnce: MadeOnce;
   #serverErrors = 0;
+  /** The journeys in a row that have ended with a refusal. */
+  #refusals = 0;
 
   constructor(client: Guest, signer: Signer) {
     this.#client = client;
     this.#signer = signer;
+    this.#madeOnce = new MadeOnce(client);
   }
 
   /**
@@ -51,23 +58,54 @@ export class JourneySender {
     return '$dryRun' in call ? this.#try(call) : this.#travel(call);
   }
 
-  async #travel({ $journey: steps, to, fresh }: JourneyCall): Promise<void> {
+  async #travel(call: JourneyCall): Promise<void> {
+    if (this.#refusals >= REFUSALS_MAX) await this.#makeAgain(call);
+    const steps = call.$journey;
     const given = new Map<number, readonly Field[]>();
     const ofLogin = steps.flatMap(({ session }, i) => (session === undefined ? [] : { session, i }));
     const isLoggedIn = ofLogin.every(({ session }) => this.#sessions.has(session));
     for (const { session, i } of isLoggedIn ? ofLogin : []) given.set(i, this.#sessions.get(session)!);
-    for (const [i, step] of steps.entries()) {
+    for (const [i, { once }] of steps.entries()) {
       if (given.has(i)) continue;
-      const lack = lackOf(step, steps, given);
-      if (lack !== undefined) throw this.#failure(lack, 0);
-      const response = await this.#fetch(to, step.method, liveRequest(step, i, given, fresh));
-      const mismatch = mismatchOf(step, response);
-      if (mismatch !== undefined) throw this.#failure(mismatch, response.status);
-      const isUsed = steps.some(({ links }) => links.some(({ from }) => from.step === i));
-      given.set(i, isUsed || step.session !== undefined ? givenFieldsOf(response) : []);
+      const send = (): Promise<readonly Field[]> => this.#step(call, i, given);
+      const fields = once === undefined ? await send() : await this.#madeOnce.get(once, send);
+      // The rest of the journey cannot be made in this run, and the application is not to blame for that.
+      if (fields === null) return;
+      given.set(i, fields);
       if (i === ofLogin.at(-1)?.i)
         for (const one of ofLogin) this.#sessions.set(one.session, given.get(one.i)!);
     }
+    this.#refusals = 0;
+  }
+
+  /** @returns what later steps may take from its response */
+  async #step(
+    { $journey: steps, to, fresh }: JourneyCall,
+    at: number,
+    given: Given,
+  ): Promise<readonly Field[]> {
+    const step = steps[at]!;
+    const lack = lackOf(step, steps, given);
+    if (lack !== undefined) throw this.#failure(lack, 0);
+    const response = await this.#fetch(to, step.method, liveRequest(step, at, given, fresh));
+    const mismatch = mismatchOf(step, response);
+    if (mismatch !== undefined) throw this.#failure(mismatch, response.status);
+    const isUsed = steps.some(({ links }) => links.some(({ from }) => from.step === at));
+    return isUsed || step.session !== undefined || step.once !== undefined ? givenFieldsOf(response) : [];
+  }
+
+  /** A server may have lost what was made once, as a Redis without a log does. If not, it refuses this. */
+  async #makeAgain(call: JourneyCall): Promise<void> {
+    const steps = call.$journey.slice(0, call.$journey.findLastIndex(({ once }) => once !== undefined) + 1);
+    const given = new Map<number, readonly Field[]>();
+    try {
+      for (const at of steps.keys()) given.set(at, await this.#step(call, at, given));
+      for (const [at, { once }] of steps.entries())
+        if (once !== undefined) this.#madeOnce.set(once, given.get(at)!);
+    } catch (error) {
+      if (!(error instanceof RouteError)) throw error;
+    }
+    if (steps.length > 0) this.#refusals = 0;
   }
 
   /**
@@ -76,6 +114,7 @@ export class JourneySender {
    */
   #failure(why: string, status: number): RouteError {
     if (status >= 500) this.#serverErrors += 1;
+    else if (status !== 429) this.#refusals += 1;
     const keepsSession = status === 429 || (status >= 500 && this.#serverErrors % 2 === 1);
     if (!keepsSession) this.#sessions.clear();
     // Earlier requests of the journey may have had an effect, so its outcome is unknown.
