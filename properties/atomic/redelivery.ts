@@ -9,7 +9,9 @@ import { isTime } from './tokens.ts';
 
 /** A program may count or log each delivery on purpose. */
 const BOOKKEEPING =
-  /hook|deliver|attempt|retr(y|ies)|tries|duplicate|receiv|seen|version|revision|\b_*v$|seq|request|limit|inbox|(^|[_.:\s])id$|[a-z]Id$/i;
+  /hook|deliver(y|ies)|attempt|retr(y|ies)|tries|duplicate|receive\w?_?count|times|seen|version|revision|\b_*v$|seq|requests?_?count|rate.?limit|inbox/i;
+/** Two deliveries may each make a row, and keep its number. */
+const REFERENCE = /(^|[_.])id$|[a-z]Id$/;
 
 /**
  * Finds the numbers that move twice as far, and what is added twice.
@@ -42,7 +44,8 @@ function movedTwice(single: readonly Item[], double: readonly Item[]): readonly 
       action === 'changed' || (kind === 'key' && action === 'added')
         ? fields.flatMap(({ path, before = 0, after }) => {
             const isNumber = [before, after].every((one) => /^-?\d+(\.\d+)?$/.test(String(one)));
-            if (!isNumber || isTime(String(after)) || BOOKKEEPING.test(path)) return [];
+            if (!isNumber || isTime(String(after)) || BOOKKEEPING.test(path) || REFERENCE.test(path))
+              return [];
             const label = path === '' ? name : `${name}: ${path}`;
             const data = kind === 'key' ? dataOfKey(name) : `${shownArea(area)}.${path}`;
             return { place: JSON.stringify([label, key]), label, area, data, before, after };

@@ -4,17 +4,17 @@ import { streamOf } from '../../../sim/random.ts';
 import { mismatchOf } from '../services/journeys/replay-step.ts';
 import { exchangesOf } from './har.ts';
 import { entry } from './entry.test-support.ts';
-import { scriptOf, withNeeds } from './script.ts';
+import { scriptOf, withNeeds, type Script } from './script.ts';
 import { stepsOf } from './steps.ts';
 import { lossesOf } from './summary.ts';
-import { DryRun } from './dry-run.ts';
+import { DryRun, type Failure } from './dry-run.ts';
+import { bestVerdicts } from './once.ts';
 
 type Body = { readonly [name: string]: string };
 type App = (line: string, body: Body, nowUs: number) => number | object;
 
-function tried(entries: readonly object[], app: App) {
-  const steps = stepsOf(exchangesOf(entries));
-  const asking = new DryRun(scriptOf(steps), new Map(), streamOf(1, 'test'), []).verdicts();
+function dryRun(script: Script, known: readonly Failure[], app: App) {
+  const asking = new DryRun(script, new Map(), streamOf(1, 'test'), known).verdicts();
   const sent: string[] = [];
   let [next, nowUs] = [asking.next(), 0];
   while (next.done !== true) {
@@ -24,13 +24,19 @@ function tried(entries: readonly object[], app: App) {
     const [status, data] = typeof result === 'number' ? [result, {}] : [200, result];
     next = asking.next({ status, target: '', headers: [], body: JSON.stringify(data) });
   }
-  const forms = next.value.flatMap(({ form }) => form ?? []);
+  return { sent, verdicts: next.value };
+}
+
+function tried(entries: readonly object[], app: App) {
+  const steps = stepsOf(exchangesOf(entries));
+  const { sent, verdicts } = dryRun(scriptOf(steps), [], app);
+  const forms = verdicts.flatMap(({ form }) => form ?? []);
   return {
     sent,
     forms,
     journeys: forms.map((form) => form.steps.map(({ name }) => name)),
     fresh: forms.flatMap(({ chosen }) => chosen.map(({ value }) => value)),
-    losses: lossesOf(next.value, steps, new Map()),
+    losses: lossesOf(verdicts, steps, new Map()),
   };
 }
 
@@ -161,6 +167,26 @@ test('a request that fails takes only those with it that need it', () => {
       'POST /teams/{id}/files was dropped, with a later request: it got status 404, and the recording has 200: {}',
     ],
   });
+});
+
+test('the first account is made once, and before any other, if only it has the rights', () => {
+  const token = 'a8f3k2j9d7s6h5g4f3d2';
+  const entries = [
+    entry('POST /users', { email: 'ann@example.com', password: 'x' }, { token }),
+    entry('POST /users/guests', { email: 'bob@example.com', password: 'y' }),
+    entry('POST /bans', { token }),
+  ];
+  const newApp = (): App => {
+    let users = 0;
+    return (line, body) =>
+      line === 'POST /bans' ? (body['token'] === 'of-1' ? 200 : 403) : { token: `of-${(users += 1)}` };
+  };
+  const verdicts = bestVerdicts(
+    scriptOf(stepsOf(exchangesOf(entries))),
+    (script, known) => dryRun(script, known, newApp()).verdicts,
+  );
+  expect(verdicts.flatMap(({ dropped }) => dropped)).toEqual([]);
+  expect(verdicts.map(({ form }) => form!.steps[0]!.once)).toEqual(verdicts.map(() => 0));
 });
 
 test('a refusal that GraphQL returns as data is a failure', () => {

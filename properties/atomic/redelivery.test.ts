@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import type { DataChange } from './outcome.ts';
+import { added, charge, key, outcome, roles, row } from './outcomes.test-support.ts';
+import { doubledBy, isHarmful } from './redelivery.ts';
+
+function verdictOf(once: readonly DataChange[], twice: readonly DataChange[], status = 200): string {
+  const rows = doubledBy(outcome([200, null], once), outcome([200, status], twice), roles(), () => false);
+  return rows.length === 0 ? 'passed' : isHarmful(rows, roles()) ? 'violation' : 'warning';
+}
+
+const moved = (table: string, column: string, to: number | string) => [
+  row(table, 1, { [column]: typeof to === 'string' ? '10.00' : 10 }, { [column]: to }),
+];
+const rows = (table: string, count: number) => Array.from({ length: count }, (_, id) => added(table, id));
+
+test.each([
+  ['an amount moves twice', moved('invoices', 'paid', 15), moved('invoices', 'paid', 20), 'violation'],
+  ['a decimal does', moved('products', 'stock', '9.90'), moved('products', 'stock', '9.80'), 'violation'],
+  ['a number that no request reads does', [key('sum', 0, 5)], [key('sum', 0, 10)], 'warning'],
+  ['a row is added twice', rows('items', 1), rows('items', 2), 'warning'],
+  ['a charge is made twice', [charge({ n: 1 })], [charge({ n: 1 }), charge({ n: 1 })], 'warning'],
+  ['an amount moves once', moved('invoices', 'paid', 15), moved('invoices', 'paid', 15), 'passed'],
+  ['attempts are counted', moved('invoices', 'attempts', 11), moved('invoices', 'attempts', 12), 'passed'],
+  ['a version goes up', moved('invoices', '__v', 11), moved('invoices', '__v', 12), 'passed'],
+  ['each delivery is logged', rows('webhook_calls', 1), rows('webhook_calls', 2), 'passed'],
+])('%s', (_, once, twice, expected) => {
+  expect(verdictOf(once, twice)).toBe(expected);
+});
+
+test('a second delivery that is refused has no verdict of its own', () => {
+  expect(verdictOf(rows('items', 1), rows('items', 2), 409)).toBe('passed');
+});
