@@ -40,7 +40,7 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
   };
 }
 
-/** Whether all pairs and kinds of experiments were tried, each function has succeeded, and no write was dropped. */
+/** Whether all pairs and kinds of experiments were tried, and no function or recorded write was lost. */
 export function isCovered(campaign: CampaignTally): boolean {
   const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped } = leftToTry(campaign);
   return [pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped].every(({ length }) => length === 0);

@@ -102,7 +102,8 @@ export function stubFile({ host }: AppStub): string {
 
 export const stubText = `// The responses of an outside API. A function gets the request, and returns data or a Response.
 export default {
-  // 'POST /v1/charges': ({ body, requests }) => ({ id: \`ch_\${requests.length + 1}\`, amount: body.amount }),
+  // 'POST /v1/charges': ({ body, requests }) => ({ id: \`ch_\${requests.length + 1}\`, amount: body.amount
+  // }),
   '*': () => ({}),
 };
 `;

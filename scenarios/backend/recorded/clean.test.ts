@@ -170,7 +170,7 @@ function exchange(line: string, request: Partial<Message>, response: Partial<Mes
   };
 }
 
-/** Cleans and writes a recording that ends with a text which repeats the secret, and reads that file again. */
+/** Cleans and writes a recording whose last text repeats the secret, and reads that file again. */
 function stored(exchanges: readonly Exchange[], secret: string, names: readonly string[]) {
   const echo = names.reduce((text, name) => encodings[name]![0](text), `It was ${secret} then`);
   const { exchanges: clean, variables } = cleaned([

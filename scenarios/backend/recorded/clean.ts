@@ -57,8 +57,8 @@ export function cleaned(exchanges: readonly Exchange[], more: readonly string[] 
 }
 
 /**
- * Stormglass 0.5 has made a variable of a value that a write sets and its response repeats. With a value in its
- * place, the replay can choose a new one. @param supplied by their names
+ * Stormglass 0.5 has made a variable of a value that a write sets and its response repeats. With a value in
+ * its place, the replay can choose a new one. @param supplied by their names
  */
 export function withoutChosenVariables(
   exchanges: readonly Exchange[],

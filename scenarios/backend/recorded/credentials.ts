@@ -1,7 +1,14 @@
 /** Finds the credentials in a recorded request or response. */
 import { isSecret, isSecretName, keyPrefix, looksRandom, pair } from '../../engine/secrets/signs.ts';
 import { readingsOf } from '../services/journeys/encodings.ts';
-import { fieldsOf, isJsonInBase64, parsed, withFields, type Field, type Message } from '../services/journeys/fields.ts';
+import {
+  fieldsOf,
+  isJsonInBase64,
+  parsed,
+  withFields,
+  type Field,
+  type Message,
+} from '../services/journeys/fields.ts';
 import { secretsInTexts, textsOf } from '../services/journeys/in-texts.ts';
 import { variableOf } from '../services/signing.ts';
 import { argumentsOf } from './operations.ts';
@@ -59,7 +66,8 @@ export function withCredentials(message: Message, replace: (field: Field) => str
   const args = argumentsOf({ request: message });
   return withFields(message, (field) => {
     const { names, label } = field;
-    const [outer, own = ''] = [names.at(-2), names.at(-1)];
+    const outer = names.at(-2);
+    const own = names.at(-1) ?? '';
     const others = [
       label,
       outer === 'variables' ? args.get(own) : undefined,

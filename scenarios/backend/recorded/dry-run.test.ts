@@ -77,6 +77,27 @@ test.each([
   });
 });
 
+test('the values that an error names get new ones: in each item of a list, and if a response had shown them', () => {
+  const taken = new Set<string>();
+  const app = (
+    _: string,
+    { name, items = [] }: { name?: string; items?: { sku: string; name: string }[] },
+  ) => {
+    const values = [name ?? [], ...items.map(({ sku }) => sku)].flat();
+    const old = values.find((one) => taken.has(one));
+    if (old !== undefined || items.some((one) => one.name !== 'plain'))
+      return { ok: false, error: `${old} exists` };
+    for (const one of values) taken.add(one);
+    return 200;
+  };
+  const entries = [
+    entry('GET /countries', undefined, [{ label: 'Germany' }]),
+    entry('POST /zones', { name: 'Germany' }),
+    entry('POST /goods', { name: 'Shirt', items: ['S-1', 'S-2'].map((sku) => ({ sku, name: 'plain' })) }),
+  ];
+  expect(tried(entries, app as App)).toMatchObject({ losses: [], fresh: ['Germany', 'Shirt', 'S-1', 'S-2'] });
+});
+
 test('a slug that is a path is new in both places', () => {
   const pages = new Set<string>();
   const app: App = (line, { slug }) =>

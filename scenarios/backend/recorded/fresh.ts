@@ -18,6 +18,10 @@ export interface Chosen {
   /** Its field is called `name`, `slug` or the like. */
   readonly isName: boolean;
   readonly isInPath: boolean;
+  /**
+   * The application had shown it before, as it may show a country whose name a client then gives to a zone.
+   */
+  readonly wasShown?: true;
 }
 
 const address = /^[^\s@]+@[^\s@]+\.\w+$/;
@@ -71,10 +75,16 @@ export function chosenValues(
   const seen = new Set<string>();
   return exchanges.map((exchange, step) => {
     const isFree = ({ value }: Field): boolean => {
-      const chooser = exchanges[chosen.get(value)?.step ?? -1];
+      const earlier = chosen.get(value);
+      const chooser =
+        earlier === undefined || earlier.wasShown === true ? undefined : exchanges[earlier.step];
       return chooser === undefined ? !seen.has(value) : createsAgain(chooser, exchange);
     };
-    const own = mayChoose(exchange, sent[step]!).filter(isFree);
+    const possible = mayChoose(exchange, sent[step]!);
+    const own = possible.filter(isFree);
+    for (const { value, names } of possible)
+      if (seen.has(value) && !chosen.has(value) && uniqueName.test(names.at(-1) ?? ''))
+        chosen.set(value, { value, step, seemsUnique: false, isName: true, isInPath: false, wasShown: true });
     const unique = likelyUnique(own, (value) => uses.get(value)!.length > 1);
     for (const value of new Set(own.map((field) => field.value))) {
       const isInPath = uses.get(value)!.some(({ place }) => place === 'path');

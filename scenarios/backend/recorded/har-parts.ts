@@ -1,4 +1,4 @@
-/** Puts a request or a response together from the parts that the tools keep in different places of an entry. */
+/** Puts a request or a response together from the parts that tools keep in different places. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';

@@ -39,7 +39,7 @@ exec node "$@"
 `;
 }
 
-/** Passes the hook on to children whose `NODE_OPTIONS` a tool such as cross-env replaces. It stands alone, too. */
+/** Passes the hook on to children whose `NODE_OPTIONS` cross-env replaces. It may use nothing outside. */
 function keepHook(load: (id: string) => unknown, file: string, folder: string): void {
   const wrapper = `${folder}/bin:`;
   const path = process.env['PATH'] ?? '';

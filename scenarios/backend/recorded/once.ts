@@ -18,7 +18,7 @@ export function bestVerdicts(given: Script, tried: Try): readonly Verdict[] {
     if (more.length === 0) break;
     const writes = withNeeds(script, more).filter((at) => script.steps[at]!.effect === 'write');
     const next = { ...script, once: new Set([...script.once, ...writes]) };
-    const others = tried(next, []);
+    const others = tried(next, deletionsIn(next));
     if (droppedIn(others) >= droppedIn(verdicts)) break;
     script = next;
     verdicts = others;
@@ -26,7 +26,9 @@ export function bestVerdicts(given: Script, tried: Try): readonly Verdict[] {
   // Such a write has used something up, such as a row of the set-up. Others may need that.
   const failures = failuresOf(verdicts);
   const spoilers = failures.filter(({ at, worksOnce }) => worksOnce && script.steps[at]!.effect === 'write');
-  return spoilers.length > 0 && spoilers.length < failures.length ? tried(script, spoilers) : verdicts;
+  return spoilers.length > 0 && spoilers.length < failures.length
+    ? tried(script, [...deletionsIn(script), ...spoilers])
+    : verdicts;
 }
 
 /** The writes that work only once, if others need them. Else the first account, which is often the admin. */
@@ -40,6 +42,17 @@ function toMakeOnce(script: Script, failures: readonly Failure[]): readonly numb
   const lacksRights = ({ at, why }: Failure): boolean =>
     / got (status 40[13]|errors|a re(fusal|direct))/.test(why) && withNeeds(script, [at]).includes(first);
   return [...single, ...(!once.has(first) && failures.some(lacksRights) ? [first] : [])];
+}
+
+/** Such a request may succeed each time, and still take the thing away from all clients. */
+function deletionsIn({ steps, once }: Script): readonly Failure[] {
+  return steps.flatMap(({ name, links }, at) => {
+    const target = links.findLast(({ key }) => key.startsWith('path'));
+    const isShared = name.startsWith('DELETE ') && target !== undefined && once.has(target.from.step);
+    return isShared && name.endsWith('{id}')
+      ? { at, why: `${name} would delete what a run makes only once`, worksOnce: false }
+      : [];
+  });
 }
 
 function failuresOf(verdicts: readonly Verdict[]): readonly Failure[] {

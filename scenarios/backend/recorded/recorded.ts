@@ -117,7 +117,7 @@ function replayOf(file: string, learner: Learner, options: RecordedOptions): Rep
   return { to, journeys, variables, counters: countersOf(operations, journeys.length, dropped, warnings) };
 }
 
-/** The variables of this process are no input of a run, so only those of the scenario are tried as secrets. */
+/** The variables of this process are no input of a run, so only the given ones are tried as secrets. */
 function cleanedRaw(exchanges: readonly Exchange[], variables: readonly [string, string][]): Cleaned {
   const signed = withSignatures(exchanges, { variables, named: new Map() });
   return cleaned(signed.exchanges, signed.secrets);

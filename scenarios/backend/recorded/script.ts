@@ -70,7 +70,9 @@ export function sessionIn(script: Script, all: readonly number[], own: readonly 
 
 /** Scripts in which other values of this step are new. @param said its error, which may name the value */
 export function withOtherValues(script: Script, at: number, said: string): readonly Script[] {
-  const own = script.steps[at]!.chosen.filter(({ step }) => step === at);
+  const { chosen, request } = script.steps[at]!;
+  const isNamed = ({ value }: Chosen): boolean => said.includes(value);
+  const own = chosen.filter((one) => one.step === at && (one.wasShown !== true || isNamed(one)));
   const fresh = own.filter((one) => script.fresh.has(one));
   const toggled = (some: readonly Chosen[]): Script => {
     const next = new Set(script.fresh);
@@ -79,9 +81,14 @@ export function withOtherValues(script: Script, at: number, said: string): reado
       else next.add(one);
     return { ...script, fresh: next };
   };
-  const singles = [...new Set([...own.filter(({ value }) => said.includes(value)), ...fresh, ...own])];
+  const singles = [...new Set([...own.filter(isNamed), ...fresh, ...own])];
   const kept = own.filter((one) => !fresh.includes(one));
-  const groups = [fresh, kept.filter(({ isName }) => isName), kept].filter(({ length }) => length > 1);
+  // Each item of a list may need a new value, and the error names only the first.
+  const fields = fieldsOf(request);
+  const keysOf = ({ value }: Chosen): string[] => fields.filter((one) => one.value === value).map(fieldKey);
+  const namedKeys = kept.filter(isNamed).flatMap(keysOf);
+  const alike = kept.filter((one) => keysOf(one).some((key) => namedKeys.includes(key)));
+  const groups = [alike, fresh, kept.filter(({ isName }) => isName), kept].filter(({ length }) => length > 1);
   return [...singles.slice(0, TOGGLES_MAX).map((one) => [one]), ...groups].map(toggled);
 }
 

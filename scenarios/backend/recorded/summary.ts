@@ -14,7 +14,7 @@ import type { Step } from './steps.ts';
 import type { Verdict } from './dry-run.ts';
 import type { Operations } from '../../engine/schedule/phases.ts';
 
-/** One warning for each step that has failed. It begins with that step. @param variables by their placeholders */
+/** One warning for each step that has failed. @param variables by their placeholders */
 export function lossesOf(
   verdicts: readonly Verdict[],
   steps: readonly Step[],

@@ -74,8 +74,8 @@ export function formsIn(file: string, content: string): readonly SecretForm[] {
 }
 
 /**
- * dotenv ends a value at any `#`, and takes the last line with a name. Compose and shells end it only at a `#`
- * after a space, `docker run` never does, and some loaders take the first line.
+ * dotenv ends a value at any `#`, and takes the last line with a name. Compose and shells end it only at a
+ * `#` after a space, `docker run` never does, and some loaders take the first line.
  */
 function otherReadingsOf(content: string): readonly { name: string; value: string; reading: string }[] {
   const lines = [...content.matchAll(/^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=[ \t]*(.*?)[ \t]*$/gm)];

@@ -94,7 +94,7 @@ export class JourneySender {
     return isUsed || step.session !== undefined || step.once !== undefined ? givenFieldsOf(response) : [];
   }
 
-  /** A server may have lost what was made once, as a Redis without a log does. If not, it refuses this. */
+  /** A server may have lost what was made once, if it keeps its data in memory. If not, it refuses this. */
   async #makeAgain(call: JourneyCall): Promise<void> {
     const steps = call.$journey.slice(0, call.$journey.findLastIndex(({ once }) => once !== undefined) + 1);
     const given = new Map<number, readonly Field[]>();
