@@ -5,7 +5,7 @@ import { doubledBy, isHarmful } from './redelivery.ts';
 
 function verdictOf(once: readonly DataChange[], twice: readonly DataChange[], status = 200): string {
   const rows = doubledBy(outcome([200, null], once), outcome([200, status], twice), roles(), () => false);
-  return rows.length === 0 ? 'passed' : isHarmful(rows, roles()) ? 'violation' : 'warning';
+  return rows.length === 0 ? 'passed' : isHarmful(rows, roles().read) ? 'violation' : 'warning';
 }
 
 const moved = (table: string, column: string, to: number | string) => [
@@ -18,6 +18,7 @@ test.each([
   ['a decimal does', moved('products', 'stock', '9.90'), moved('products', 'stock', '9.80'), 'violation'],
   ['a number that no request reads does', [key('sum', 0, 5)], [key('sum', 0, 10)], 'warning'],
   ['a row is added twice', rows('items', 1), rows('items', 2), 'warning'],
+  ['so is an entry', rows('ledger_entries', 1), rows('ledger_entries', 2), 'warning'],
   ['a charge is made twice', [charge({ n: 1 })], [charge({ n: 1 }), charge({ n: 1 })], 'warning'],
   ['an amount moves once', moved('invoices', 'paid', 15), moved('invoices', 'paid', 15), 'passed'],
   ['attempts are counted', moved('invoices', 'attempts', 11), moved('invoices', 'attempts', 12), 'passed'],

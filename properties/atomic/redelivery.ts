@@ -9,7 +9,7 @@ import { isTime } from './tokens.ts';
 
 /** A program may count or log each delivery on purpose. */
 const BOOKKEEPING =
-  /hook|deliver(y|ies)|attempt|retr(y|ies)|tries|duplicate|receive\w?_?count|times|seen|version|revision|\b_*v$|seq|requests?_?count|rate.?limit|inbox/i;
+  /hook|deliver(y|ies)|attempt|retr(y|ies)|duplicate|(receive\w?|requests?)_?count|version|revision|rate.?limit|inbox|(?<![a-z])(tries|times|seen|seq|v|stats?)(?![a-z])/i;
 /** Two deliveries may each make a row, and keep its number. */
 const REFERENCE = /(^|[_.])id$|[a-z]Id$/;
 
@@ -33,8 +33,11 @@ export function doubledBy(
   return [...movedTwice(single, double), ...addedTwice(single, double)];
 }
 
-/** A second row may be a record of the delivery. So only a number that requests read is surely wrong. */
-export function isHarmful(rows: readonly Row[], { read }: Roles): boolean {
+/**
+ * A second row may be a record of the delivery. So only a number that requests read is surely wrong.
+ * @param read the areas that a step reads without changing them
+ */
+export function isHarmful(rows: readonly Row[], read: readonly string[]): boolean {
   return rows.some(({ counts, area }) => !counts && isAmong(area, read));
 }
 

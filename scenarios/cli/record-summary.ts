@@ -52,6 +52,7 @@ export function summaryOf(written: Written): string[] {
     ...listed('Look at:', random, 'These long random values remain. They may be secrets:'),
     ['Read it:', 'its bodies may hold other secrets, and personal data.'],
     ['Then:', `in the scenario, import recorded, and write workload: ${callOf(written)}`],
+    ['', 'To keep another workload beside it, put both into combined().'],
   ];
   return lines.flatMap(([head, text]) => hanging(head.padEnd(12), visibleInLine(text)));
 }
@@ -80,13 +81,13 @@ function contentLines({ out, selection: { kept, leftOut }, unreadable, clean }: 
   ];
 }
 
-function replacedLines({ secrets, variables }: Cleaned): readonly Line[] {
+function replacedLines({ secrets, variableNames }: Cleaned): readonly Line[] {
   const byOrigin = group(secrets, ({ origin }) => origin);
   const lines = Object.entries(madeUp).flatMap(([origin, words]): Line[] => {
     const names = new Set(byOrigin.get(origin as Origin)?.map(({ name }) => name));
     return names.size === 0 ? [] : [['Made up:', words([...names].join(', '))]];
   });
-  const names = [...variables.keys()].join(', ');
+  const names = variableNames.join(', ');
   const advice =
     'Each stands for a credential from outside the recording. Give it the value that works after the set-up.';
   return names === '' ? lines : [...lines, ['Variables:', `${names}. ${advice}`]];
@@ -105,7 +106,7 @@ function callOf({ path, signed, named, clean }: Written): string {
   const unknown = signed.headers.flatMap(({ variable, isVerified }) =>
     isVerified || [...named.values()].includes(variable!) ? [] : variable!,
   );
-  const names = [...clean.variables.keys(), ...unknown].map((name) => `${name}: '…'`);
+  const names = [...clean.variableNames, ...unknown].map((name) => `${name}: '…'`);
   const options = names.length === 0 ? '' : `, { variables: { ${names.join(', ')} } }`;
   return `recorded('${path.startsWith('../') ? '' : './'}${path}'${options})`;
 }

@@ -89,7 +89,11 @@ test('it records under a script that sets NODE_OPTIONS, and names what it leaves
   const asCrossEnv = `require('node:child_process').spawn(process.execPath, ['live.cjs'], { env: { NODE_OPTIONS: '--no-warnings' } })`;
   const inShell =
     process.platform === 'win32' ? [] : [['sh', '-c', 'NODE_OPTIONS=--no-warnings node live.cjs']];
-  for (const command of [[process.execPath, '-e', asCrossEnv], ...inShell])
+  for (const command of [
+    [process.execPath, '-e', asCrossEnv],
+    [process.execPath, '-e', asCrossEnv.replace('spawn', 'spawnSync')],
+    ...inShell,
+  ])
     expect(
       inOneLine(runNode(folder, [program, 'record', '--out', 'live.har', '--', ...command]).out),
     ).toMatch(/with 1 request .* Left out: 1 stream of events, 1 WebSocket/);

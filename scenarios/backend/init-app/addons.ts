@@ -38,7 +38,7 @@ const onlyComputes = (name: string): boolean =>
 const computingWords =
   /\b(images?|canvas|svg|png|jpe?g|webp|fonts?|pdf|\w*compil\w+|transpil\w+|bundler|minif\w+|swc|\w*css|sass|pars(er?|ing)|tokeni[sz]\w+|regexp?|xml|markdown|\w*hash\w*|[bs]crypt|argon2|crypto\w*|checksums?|crc\d*\w?|\w*compress\w*|zstd|brotli|encod\w+|codecs?)\b/i;
 const lastingWords =
-  /\b(databases?|db|\w*sql\w*|stor(e|age)|drivers?|clients?|servers?|\w*sockets?|network\w*|tcp|udp|ssh\w*|kafka|queues?|terminals?|pty|serial|usb|profil\w+|metrics|monitor\w*|isolates?|keychain)\b/i;
+  /\b(databases?|db|persist\w*|disks?|key-value|cach(e|ing)|mmap|\w*sql\w*|stor(e|age)|drivers?|clients?|servers?|\w*sockets?|network\w*|tcp|udp|ssh\w*|kafka|queues?|terminals?|pty|serial|usb|profil\w+|metrics|monitor\w*|isolates?|keychain)\b/i;
 /**
  * The command of a product often loads its build tools, also when it only serves. Their file watcher sees
  * only the real disk, which a run does not change.

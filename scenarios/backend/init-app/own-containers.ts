@@ -23,9 +23,9 @@ export function ownContainers(
   const unknown = containers.filter(
     (one) => serverOfContainer(one) === undefined && unsupportedContainer(one) === undefined,
   );
-  const built = unknown.filter(
-    (one) => hasOwnCode(project, one) && (one.name === service || !standIn.test(one.name)),
-  );
+  const withCode = unknown.filter((one) => hasOwnCode(project, one));
+  const real = withCode.filter(({ name }) => name === service || !standIn.test(name));
+  const built = real.length > 0 ? real : withCode;
   if (service === undefined && built.length > 0) return built;
   const main =
     service === undefined

@@ -41,6 +41,7 @@ import { madeUpFor, plainSettings, withMadeUpAddresses } from './private-values.
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
+import { unsupportedContainer } from './server-kinds.ts';
 import { packagesForImage, settingsOf } from './server-settings.ts';
 import { deployedServers, findServers, hostName, kindsWithClient } from './servers.ts';
 import { Sources } from './sources.ts';
@@ -86,7 +87,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const started = findStarted(project, manifest, sources, programs);
   const clients = new Set([
     ...kindsWithClient(packages, sources),
-    ...kindsOfStarted(started, project, merged(given, real)),
+    ...kindsOfStarted(started, project, merged(given, real), Object.keys(manifest.dependencies)),
   ]);
   const found = findServers(containers, clients, merged(sources.variables, given), hosts);
   const { servers, notes: onUndeclared } = deployedServers(project, found, programs.main.container, given);
@@ -146,7 +147,14 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     ...jobs.map((step) => launcher.programOf(step)),
   ];
   const { values } = launcher.environment;
-  const outside = findStubs([values, ...[main, ...workers, ...setup].map(({ env }) => env)], hosts);
+  const withOwnProtocol = containers.flatMap((one) =>
+    unsupportedContainer(one) === undefined ? [] : one.aliases,
+  );
+  const outside = findStubs(
+    [values, ...[main, ...workers, ...setup].map(({ env }) => env)],
+    hosts,
+    withOwnProtocol,
+  );
   const withStubs = <P extends AppProgram>(one: P): P => ({ ...one, env: outside.pointed(one.env) });
   return {
     name: hostName(posix.basename(manifest.name) || 'app', new Set()),

@@ -40,7 +40,11 @@ export function findPort(
     sources.variables.get(variable ?? ''),
     main.container?.ports[0]?.target,
     image.port,
-    sources.first(/\.listen\((?:\{\s*port: )?(\d+)|\bconst (?:port|PORT) = (\d+)/)?.groups.find(Boolean),
+    // A mock of an outside API listens, too.
+    sources
+      .all(/\.listen\((?:\{\s*port: )?(\d+)|\bconst (?:port|PORT) = (\d+)/g)
+      .find(({ file }) => !/mock|stub|fake/i.test(file))
+      ?.groups.find(Boolean),
   ].find(isPort);
   return { port: port ?? '3000', variable: variable ?? 'PORT' };
 }

@@ -64,6 +64,33 @@ describe('the database of a started package', () => {
     expect([app.url, app.stubs]).toEqual(['http://api:3000', [{ host: 'pay', variables: ['PAY_URL'] }]]);
   });
 
+  test.each([
+    ['mongoose', 'MONGO_HOST', ['mongodb']],
+    ['mysql2', 'DB_HOST', []],
+  ])('is none of a library, in a project with %s', (own, name, kinds) => {
+    const files = {
+      ...packaged('kit', needing('pg')),
+      'main.js': "import 'kit';",
+      '.env.example': `${name}=localhost`,
+    };
+    const app = appOf(files, { scripts: { start: 'node main.js' }, ...needing('kit', own) });
+    expect(app.servers.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
+  test('gets no stub for a server with a protocol of its own, or for a link', () => {
+    const lines = [
+      'AWS_ENDPOINT=http://minio:9000',
+      'CDN_URL=https://cdn.example',
+      'LOGIN_DOMAIN=a.example',
+      'API_URL=https://pay.example',
+    ];
+    const app = product(['pg'], { '.env.example': lines.join('\n') });
+    expect(app.stubs.flatMap(({ variables }) => variables)).toEqual(['API_URL']);
+    expect(app.notes.join()).toContain(
+      'no stub, so calls to them fail: AWS_ENDPOINT, CDN_URL, LOGIN_DOMAIN.',
+    );
+  });
+
   const many = ['pg', 'mongodb', 'mysql2', 'sqlite3', 'ioredis'];
   test.each<[Files, string[]]>([
     [{}, []],

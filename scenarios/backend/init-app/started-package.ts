@@ -58,13 +58,18 @@ export function findStarted(
  * The kinds of servers that the started package uses in this project. Many products have clients of several
  * databases, so a client counts only if the project points to its server, or if there is no other choice.
  * @param variables with the values of private files, which do not reach the result
+ * @param own the names of the project's dependencies
  */
 export function kindsOfStarted(
   { command, packages }: Started,
   project: Project,
   variables: Variables,
+  own: readonly string[],
 ): ServerKind[] {
-  if (packages.length === 0) return [];
+  // A project with a client of its own is no mere shell around a product.
+  const isClient = (name: string): boolean =>
+    otherDatabase.test(name) || serverKinds.some((kind) => isDatabase(kind) && kind.package.test(name));
+  if (packages.length === 0 || (command === undefined && own.some(isClient))) return [];
   const names = installedTree(packages).flatMap(({ manifest }) => [manifest.name, ...clientsOf(manifest)]);
   const possible = serverKinds.filter((kind) => names.some((name) => kind.package.test(name)));
   const databases = possible.filter(isDatabase);
@@ -79,7 +84,7 @@ export function kindsOfStarted(
   // A name such as DB_HOST counts as one of the server with tables, but it fits any database.
   const addressed = serverKinds.filter((kind) => isDatabase(kind) && hasAddress(kind));
   const fitting = databases.filter((kind) => addressed.includes(kind));
-  const isOnlyOne = addressed.length > 0 && databases.length === 1;
+  const isOnlyOne = addressed.some(({ holds }) => holds === 'tables') && databases.length === 1;
   const chosen = isOnlyOne ? databases : fitting;
   return [...(chosen.length > 0 || command === undefined ? chosen : onlyDatabaseOf(command)), ...others];
 }

@@ -18,19 +18,23 @@ export interface Stubs {
 const maxStubs = 10;
 /** The application shows such an address to others, or compares it. It does not call it. */
 const link =
-  /^((APP|API|SERVER|BACKEND|ADMIN)_)?(BASE_?|ROOT_|EXTERNAL_)?UR[LI]$|(^|_)(PUBLIC|SITE|WEBSITE|HOME|FRONT_?END|CLIENT_UR[LI]|WEB_UR[LI]|CORS|ORIGINS?|REDIRECT|CALLBACK|RETURN|AUDIENCE|ISSUER|DOMAIN|DOCS?|LOGO|LINK|TERMS|PRIVACY|NEXTAUTH|BETTER_AUTH)(_|$)/i;
+  /^((APP|API|SERVER|BACKEND|ADMIN)_)?(BASE_?|ROOT_|EXTERNAL_)?UR[LI]$|(^|_)(CDN|UI|DASHBOARD|PUBLIC|SITE|WEBSITE|HOME|FRONT_?END|CLIENT_UR[LI]|WEB_UR[LI]|CORS|ORIGINS?|REDIRECT|CALLBACK|RETURN|AUDIENCE|ISSUER|DOMAIN|DOCS?|LOGO|LINK|TERMS|PRIVACY|NEXTAUTH|BETTER_AUTH)(_|$)/i;
 /** These speak HTTP, but no client gets by with the empty responses of a new stub. */
-const ownProtocol = /(^|_)(S3|MINIO|ELASTIC\w*|OPENSEARCH|CLICKHOUSE|PROXY|GRPC)(_|$)/i;
+const ownProtocol =
+  /(^|_)(S3|MINIO|ELASTIC\w*|OPENSEARCH|MEILI\w*|TYPESENSE|SOLR|LOCALSTACK|CLICKHOUSE|PROXY|GRPC)(_|$)/i;
 
 /**
  * @param all the variables of each program
  * @param taken the names of all other hosts. It adds those of the stubs
+ * @param unsupported the names of the containers that no stub can stand in for
  */
-export function findStubs(all: readonly Values[], taken: Set<string>): Stubs {
+export function findStubs(all: readonly Values[], taken: Set<string>, unsupported: readonly string[]): Stubs {
+  const canStub = (name: string, value: string): boolean =>
+    isHttpApi(name, value) && !unsupported.includes(urlParts(value).host);
   const outside = all
     .flatMap((values) => [...values])
     .filter(([name, value]) => isOutside(name, value, taken));
-  const called = outside.filter(([name]) => !link.test(name));
+  const called = outside.filter(([name, value]) => !isLink(name, value));
   const stubs = new Map<string, AppStub>();
   for (const [name, value] of called.filter(([name, value]) => canStub(name, value))) {
     const known = stubs.get(originOf(value));
@@ -48,7 +52,7 @@ export function findStubs(all: readonly Values[], taken: Set<string>): Stubs {
     return stub === undefined ? value : `http://${login}${stub.host}${rest}`;
   };
   const without = outside.filter(
-    ([name, value]) => stubOf(name, value) === undefined && !(link.test(name) && isLocal(value)),
+    ([name, value]) => stubOf(name, value) === undefined && !(isLink(name, value) && isLocal(value)),
   );
   return {
     stubs: [...stubs.values()],
@@ -59,12 +63,21 @@ export function findStubs(all: readonly Values[], taken: Set<string>): Stubs {
 }
 
 function isOutside(name: string, value: string, hosts: ReadonlySet<string>): boolean {
-  const { host, port } = urlParts(value);
+  const { host } = urlParts(value);
   if (host === '' || /\s/.test(host)) return false;
-  if (local.test(host)) return /^https?$/.test(schemeOf(value)) && port !== '';
+  if (local.test(host)) return /^https?$/.test(schemeOf(value));
   if (hosts.has(host)) return false;
   if (schemeOf(value) !== '') return !/^(file|sqlite)/.test(schemeOf(value));
-  return isMadeUpAddress(value) || (hostVariable.test(name) && /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(value));
+  return (
+    isMadeUpAddress(value) ||
+    ((hostVariable.test(name) || /(?<!COOKIE|MAIL|APP|SITE|BASE|ROOT)_DOMAIN$/.test(name)) &&
+      /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(value))
+  );
+}
+
+/** `API_URL` is mostly the application's own address, which has its host by now. */
+function isLink(name: string, value: string): boolean {
+  return (link.test(name) && !name.startsWith('API_')) || /\.(png|jpe?g|svg|gif|webp|ico)$/i.test(value);
 }
 
 function isLocal(value: string): boolean {
@@ -72,8 +85,11 @@ function isLocal(value: string): boolean {
 }
 
 /** A stub speaks only HTTP. A list of addresses has no single place for its name. */
-function canStub(name: string, value: string): boolean {
-  return /^https?:\/\/[^\s,]+$/i.test(value) && !ownProtocol.test(name);
+function isHttpApi(name: string, value: string): boolean {
+  return (
+    /^https?:\/\/[^\s,]+$/i.test(value) &&
+    !ownProtocol.test(`${name}_${urlParts(value).host.replace(/\W/g, '_')}`)
+  );
 }
 
 function originOf(value: string): string {

@@ -1,5 +1,6 @@
 /** Names the schema of a field, so that fields of other names can share their values. */
-import { isPart, listOf, type ApiDocument } from './document.ts';
+import type { Limits } from '../services/same-values.ts';
+import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
 
 /** Many unrelated texts have such a format. */
 const COMMON_FORMAT = /^(date|time|date-time|password|binary|byte|int\d+|float|double)$/;
@@ -17,4 +18,12 @@ export function kindOf(document: ApiDocument, given: unknown): string | undefine
   if (typeof format === 'string') return COMMON_FORMAT.test(format) ? undefined : format;
   const hasLengths = typeof minLength === 'number' && typeof maxLength === 'number';
   return hasLengths ? `${String(type)} ${minLength}-${maxLength}` : undefined;
+}
+
+/** @param schema without references. @returns undefined if it allows any value of its type */
+export function limitsOf(schema: Part): Limits | undefined {
+  const names = ['enum', 'pattern', 'format', 'minLength', 'maxLength', 'minimum', 'maximum'];
+  const own = { ...schema, ...('const' in schema && { enum: [schema['const']] }) } as Part;
+  const given = names.flatMap((name) => (own[name] === undefined ? [] : [[name, own[name]] as const]));
+  return given.length === 0 ? undefined : Object.fromEntries(given);
 }

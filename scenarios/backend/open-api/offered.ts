@@ -1,10 +1,11 @@
 /** Gets a document that a service offers, in a run of its own: without faults, and with a fixed seed. */
+import { NOT_READY } from '../../../reports/result/tally.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Learner, PlannedOperation, Scenario } from '../../engine/author/scenario.ts';
 import { learn } from '../../engine/run/learning.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { failedStart } from '../services/failed-start.ts';
+import { failedStart, neverReady } from '../services/failed-start.ts';
 import { DOWNLOAD } from '../services/http-calls.ts';
 import { ApiDocument, refuse } from './document.ts';
 
@@ -58,6 +59,7 @@ function textAt(address: string, download: Scenario): string {
       'Give openApi() another address, or a file. If the service offers its document only in development, set NODE_ENV in its `env`.',
     );
   if (finding !== undefined) throw failedStart(finding.message, finding.details ?? []);
+  if (unserved?.startsWith(NOT_READY) === true) throw neverReady(unserved);
   const what = `${(unserved ?? 'no response came').replace(/\.$/, '')}, so the document could not be asked for`;
   return refuse(address, what, 'Correct the program, or its entry in services().');
 }

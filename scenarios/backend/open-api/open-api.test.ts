@@ -214,10 +214,17 @@ test('version 2 has its base path, bodies and forms', () => {
       f: 'POST /notes',
       base: `${url}/api`,
       kinds: {},
+      limits: { stars: { minimum: 5, maximum: 5 } },
       type: 'application/x-www-form-urlencoded',
       body: { stars: 5 },
     },
-    { f: 'POST /pets', base: `${url}/api`, body: { kind: 'cat' }, kinds: { kind: 'cat' } },
+    {
+      f: 'POST /pets',
+      base: `${url}/api`,
+      body: { kind: 'cat' },
+      kinds: { kind: 'cat' },
+      limits: { kind: { enum: ['cat'] } },
+    },
   ]);
 });
 

@@ -50,7 +50,10 @@ export function drawRequest(
     ...(body !== null && body.type !== 'application/json' && { type: body.type }),
     ...(body !== null && { body: drawnBody }),
     ...(body !== null &&
-      route.method !== 'DELETE' && { kinds: Object.fromEntries([...kinds, ...values.kinds]) }),
+      route.method !== 'DELETE' && {
+        kinds: Object.fromEntries([...kinds, ...values.kinds]),
+        limits: Object.fromEntries(values.limits),
+      }),
   };
 }
 

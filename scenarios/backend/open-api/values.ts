@@ -7,11 +7,11 @@ import type { CallContext } from '../services/calls.ts';
 import type { Known } from '../services/known-values.ts';
 import { FILE, keysOf } from '../services/known-values.ts';
 import { singular } from '../services/response-values.ts';
-import { isReceiver } from '../services/same-values.ts';
+import { isReceiver, type Limits } from '../services/same-values.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { fieldsToSend } from './fields.ts';
-import { kindOf } from './kinds.ts';
+import { kindOf, limitsOf } from './kinds.ts';
 import { flattened } from './schemas.ts';
 import { drawText } from './texts.ts';
 
@@ -48,6 +48,8 @@ export interface Spot {
 export class Values {
   /** @see HttpCall.kinds */
   readonly kinds = new Map<string, string>();
+  /** @see HttpCall.limits */
+  readonly limits = new Map<string, Limits>();
   readonly #document: ApiDocument;
   readonly #random: Words;
   readonly #id: string;
@@ -82,6 +84,8 @@ export class Values {
     const isSingle = !['object', 'array', 'boolean'].includes(type);
     const kind = isSingle ? kindOf(this.#document, given) : undefined;
     if (kind !== undefined) this.kinds.set(spot.name, kind);
+    const limits = isSingle ? limitsOf(schema) : undefined;
+    if (limits !== undefined) this.limits.set(spot.name, { ...this.limits.get(spot.name), ...limits });
     const isOpen = isSingle && !('enum' in schema);
     // `roles: [4]` lists ids. A list of plain texts may hold names as well.
     const mayBeId = type === 'integer' || schema['format'] === 'uuid' || this.#reuses;

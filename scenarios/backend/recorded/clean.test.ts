@@ -270,6 +270,39 @@ describe('a value that a write sets and a response repeats', () => {
   });
 });
 
+test('a file that is cleaned again keeps its made-up values and its variables apart from the new ones', () => {
+  const first = cleaned(
+    exchangesOf([entry('POST /login', { password: 'old-1234' }, { token: 'a8f3k2j9d7s6h5g4' })]),
+  );
+  const missed = exchangesOf([entry('POST /login', { password: 'new-1234' }, { token: 'z3Nw81YbR6tC0mPq' })]);
+  const { exchanges, variableNames } = cleaned([...missed, ...first.exchanges]);
+  expect([exchanges[1], variableNames]).toEqual([first.exchanges[0], ['PASSWORD', 'PASSWORD_2']]);
+  expect(exchanges[0]!.response.body).not.toBe(exchanges[1]!.response.body);
+});
+
+test.each([
+  json({ token: '/kqpzlmvnrtywb' }),
+  json({ query: '{ me(password: """kqpzlmvnrtywb""") }' }),
+  body('text/html', '<input type="password" id="a" value="kqpzlmvnrtywb">'),
+  body('text/html', '<textarea name="secret">kqpzlmvnrtywb</textarea>'),
+  body('text/html', '<input name=csrf_token value=kqpzlmvnrtywb>'),
+  body('text/html', '<a href="/a;jsessionid=kqpzlmvnrtywb1A2B3C4D5E6F">'),
+  body(
+    'multipart/form-data',
+    '--B\r\nContent-Disposition: form-data; name="a"; filename="a"\r\n\r\n{"password":"kqpzlmvnrtywb"}\r\n--B--',
+  ),
+])('nothing stays of %j', (message) => {
+  expect(harText(cleaned([exchange('POST /login', message, {})]).exchanges, '1')).not.toContain('kqpz');
+});
+
+test('the symbol of a coin, a long id and a large file stay as they are', () => {
+  const rest = `"token":"USDC","id":820982911946154508,"file":"${'QUJD'.repeat(1_500_000)}"}`;
+  const [one] = cleaned([
+    exchange('POST /a', body('application/json', `{"password":"hunter2x",${rest}`), {}),
+  ]).exchanges;
+  expect(one!.request.body.endsWith(`pw!",${rest}`)).toBe(true);
+}, 60_000);
+
 test('the search of the cleaned file names places, and no values', () => {
   const [id, nonce] = ['0b5f8a7e-3c1d-4e2f-9a6b-7c8d9e0f1a2b', 'z3Nw81YbR6tC0mPq5Vd7Hk2J'];
   const raw = exchangesOf([

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import { streamOf } from '../../../sim/random.ts';
 import { ValueSearch } from '../services/journeys/encodings.ts';
 import { fieldsOf, withFields, type Field, type Message } from '../services/journeys/fields.ts';
-import { givenFieldsOf, replacerOf, valuesIn } from '../services/journeys/in-texts.ts';
-import { variableOf } from '../services/signing.ts';
+import { givenFieldsOf, replacerOf } from '../services/journeys/in-texts.ts';
+import { SIGN_HEADER, variableOf } from '../services/signing.ts';
 import { credentialsIn, isPassword, variableName, withCredentials } from './credentials.ts';
 import { ofSameForm } from './fresh.ts';
 import type { Exchange } from './har.ts';
@@ -34,6 +34,8 @@ export interface Cleaned {
   readonly secrets: readonly Secret[];
   /** The credentials that came from outside, by the names of their variables. */
   readonly variables: ReadonlyMap<string, string>;
+  /** With those that the file had already. */
+  readonly variableNames: readonly string[];
 }
 
 /** A shorter value may stand in any text by chance. */
@@ -42,18 +44,34 @@ export const DISTINCT_LENGTH = 8;
 const FIELD_LENGTH = 4;
 /** Two secrets may overlap, or share a piece of base64. One round then replaces only one of them. */
 const ROUNDS_MAX = 4;
+const madeUpEarlier = /^((madeUp|wrong)[\da-f]{24}|Made-Up-\d+-pw!|90000000\d{7})$/;
 
 /** @param more secrets that no name or form shows */
 export function cleaned(exchanges: readonly Exchange[], more: readonly string[] = []): Cleaned {
-  const named = secretsOf(exchanges);
+  const named = secretsOf(exchanges).filter(({ value }) => !madeUpEarlier.test(value));
   const unnamed = more.filter((value) => named.every((one) => one.value !== value));
-  const variables = new Map<string, string>();
-  const replacements = new Map([
-    ...named.map((one, i) => [one.value, replacementOf(one, i, variables)] as const),
-    ...unnamed.map((value, i) => [value, `madeUp${hexOf(named.length + i)}`] as const),
-  ]);
+  // A file that is cleaned again has made-up values and variables already.
+  const sent = exchanges.flatMap(({ request }) =>
+    fieldsOf(request).filter(({ names }) => names[0] !== SIGN_HEADER),
+  );
+  const taken = new Set(
+    [...sent, ...exchanges.flatMap(({ response }) => givenFieldsOf(response))].map(({ value }) => value),
+  );
+  const others = unnamed.map((value): Secret => ({ value, name: '', origin: 'given' }));
+  const replacements = replacementsOf([...named, ...others], taken);
+  const variables = new Map(
+    named.flatMap(({ value, origin }) =>
+      origin === 'outside' ? [[variableOf(replacements.get(value)!)!, value]] : [],
+    ),
+  );
+  const earlier = sent.flatMap(({ value }) => (/^\$\{[A-Z\d_]+\}$/.test(value) ? variableOf(value)! : []));
   const replace = replacer(replacements, ordinaryAmong(replacements, exchanges));
-  return { exchanges: mapMessages(exchanges, replace), secrets: named, variables };
+  return {
+    exchanges: mapMessages(exchanges, replace),
+    secrets: named,
+    variables,
+    variableNames: [...new Set([...earlier, ...variables.keys()])],
+  };
 }
 
 /**
@@ -100,7 +118,9 @@ function secretsOf(exchanges: readonly Exchange[]): readonly Secret[] {
     if (earlier.has(field.value) && !isPassword(field)) return 'given';
     if (!sets(exchange, field)) return 'outside';
     if (isPassword(field)) return 'password';
-    return (lastShown.get(field.value) ?? -1) >= step ? 'chosen' : 'outside';
+    // The signature of a webhook says who sends it, so a token in its body is only data.
+    const isSigned = exchange.request.headers.some(([name]) => name === SIGN_HEADER);
+    return isSigned || (lastShown.get(field.value) ?? -1) >= step ? 'chosen' : 'outside';
   };
   const secrets = new Map<string, Secret>();
   const add = ({ value, names }: Field, origin: Origin): void => {
@@ -110,9 +130,7 @@ function secretsOf(exchanges: readonly Exchange[]): readonly Secret[] {
     for (const field of sent[step]!)
       if (hasSucceeded(exchange) || !working.has(field.value)) add(field, originOf(field, exchange, step));
     for (const value of shown[step]!) earlier.add(value);
-    for (const field of credentialsIn(exchange.response))
-      if (field.value.length >= (field.place === 'body' ? FIELD_LENGTH : DISTINCT_LENGTH))
-        add(field, 'given');
+    for (const field of credentialsIn(exchange.response)) if (mayBeGiven(field)) add(field, 'given');
   }
   return [...secrets.values()];
 }
@@ -122,12 +140,40 @@ function sets(exchange: Exchange, { place, names }: Field): boolean {
   return !isOld && (place === 'body' || place === 'text') && writes(exchange) && !isLogin(exchange);
 }
 
-/** Only the position and the form of a secret reach its replacement. */
-function replacementOf(
-  { value, name, origin }: Secret,
-  position: number,
-  variables: Map<string, string>,
-): string {
+/** A short one counts only if it is a code or a password. */
+function mayBeGiven(field: Field): boolean {
+  const { value } = field;
+  return (
+    value.length >= DISTINCT_LENGTH ||
+    (value.length >= FIELD_LENGTH && (/\d/.test(value) || isPassword(field)))
+  );
+}
+
+/** @param inFile the values that no replacement may have */
+function replacementsOf(
+  secrets: readonly Secret[],
+  inFile: ReadonlySet<string>,
+): ReadonlyMap<string, string> {
+  const taken = new Set(inFile);
+  const replacements = new Map<string, string>();
+  for (const [position, secret] of secrets.entries()) {
+    const attemptOf = (attempt: number): string =>
+      replacementOf(secret, position + (attempt - 1) * secrets.length, attempt);
+    let attempt = 1;
+    while (mustDiffer(secret) && taken.has(attemptOf(attempt))) attempt += 1;
+    taken.add(attemptOf(attempt));
+    replacements.set(secret.value, attemptOf(attempt));
+  }
+  return replacements;
+}
+
+/** A short value has few replacements, and a refused one may equal any other. */
+function mustDiffer({ value, origin }: Secret): boolean {
+  return origin !== 'refused' && (origin !== 'chosen' || /[a-z\d]{6}/i.test(value));
+}
+
+/** Only the position and the form of a secret reach its replacement. @param attempt from 1 */
+function replacementOf({ value, name, origin }: Secret, position: number, attempt: number): string {
   switch (origin) {
     case 'given':
       // A number of JSON must stay one.
@@ -139,19 +185,12 @@ function replacementOf(
     case 'refused':
       return `wrong${hexOf(position)}`.slice(0, value.length);
     case 'outside':
-      return `\${${addVariable(variables, variableName(name), value)}}`;
+      return `\${${variableName(name)}${attempt === 1 ? '' : `_${attempt}`}}`;
   }
 }
 
 function hexOf(position: number): string {
   return createHash('sha256').update(String(position)).digest('hex').slice(0, 24);
-}
-
-function addVariable(variables: Map<string, string>, base: string, value: string): string {
-  let name = base;
-  for (let number = 2; variables.has(name); number += 1) name = `${base}_${number}`;
-  variables.set(name, value);
-  return name;
 }
 
 /**
@@ -201,12 +240,13 @@ function replacer(
   const own = new Map([...replacements].filter(([value]) => !ordinary.has(value)));
   const distinct = new Map([...own].filter(([value]) => value.length >= DISTINCT_LENGTH));
   const inTexts = replacerOf(distinct);
-  const search = new ValueSearch(distinct.keys());
   return (message) => {
     let result = withCredentials(message, ({ value }) => replacements.get(value) ?? value);
     result = withFields(result, ({ value }) => own.get(value) ?? value);
-    for (let round = 0; round < ROUNDS_MAX && valuesIn(result, search).size > 0; round += 1)
+    for (let round = 0, before; round < ROUNDS_MAX && result !== before; round += 1) {
+      before = result;
       result = inTexts(result);
+    }
     return result;
   };
 }

@@ -16,13 +16,14 @@ import { argumentsOf } from './operations.ts';
 const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
 /** Secrets of a person, which no env file has. */
 const ownSecret =
-  /(recovery|backup|pass|scratch)[_-]?codes?$|^t?otp([_-]?code)?$|mnemonic|(seed|recovery)[_-]?phrase|^cv[cv]$/i;
+  /(recovery|backup|pass|scratch)[_-]?codes?$|^t?otp([_-]?code)?$|mnemonic|(seed|recovery)[_-]?phrase/i;
 const time = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/;
 /** A list of links may have names such as `token`. A key in base64 may begin with a slash, too. */
-const plainAddress = /^(?=\/|\w+:)(\w+:\/\/[\w.:-]+)?(\/[a-z_.-]{0,14}|\/v?\d{1,6})*(\?\S*)?$/;
-/** Public keys, and the test cards of Stripe. */
+const plainAddress =
+  /^(?=\w+:|\/$|\/.*(auth|token|log[io]|sign|api|key|user|session|callback|admin|v\d))(\w+:\/\/[\w.:-]+)?(\/[a-z_.-]{0,14}|\/v?\d{1,6})*(\?\S*)?$/;
+/** Public keys, the test cards of Stripe, and the symbols of coins. */
 const publicValue =
-  /^(-----BEGIN (RSA )?(PUBLIC KEY|CERTIFICATE)|ssh-\w+ |(tok|pm_card)_[a-z]{3}[a-zA-Z_]*$)/;
+  /^(-----BEGIN (RSA )?(PUBLIC KEY|CERTIFICATE)|ssh-\w+ |(tok|pm_card)_[a-z]{3}[a-zA-Z_]*$|[A-Z]{3,5}$)/;
 const keyOfThing =
   /^(sort|group|field|cache|object|foreign|partition|flag|feature|url|slug)_?[kK]eys?$|[a-z](For|By)Key$/;
 /** Such a field has the meaning of the one that holds it: `password: { new: … }`. */

@@ -9,7 +9,7 @@ import type { Learner, Scenario, System } from '../../engine/author/scenario.ts'
 import { learn } from '../../engine/run/learning.ts';
 import { listening } from '../../engine/run/listening.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { failedStart } from '../services/failed-start.ts';
+import { failedStart, neverReady } from '../services/failed-start.ts';
 import type { LiveResponse } from '../services/journeys/replay-step.ts';
 import { bestVerdicts } from './once.ts';
 import type { Script } from './script.ts';
@@ -105,7 +105,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string): T {
     // A program may catch a refusal, such as that of an addon, print it, and end.
     const refusal = refusals.find(({ met }) => met === 'printed');
     if (refusal !== undefined) throw new CannotRun(refusal.code, refusal.message, refusal.next);
-    throw failedStart(crash?.message ?? `${unserved.replace(`${NOT_READY}: `, '')}.`, crash?.details ?? []);
+    throw crash === undefined ? neverReady(unserved) : failedStart(crash.message, crash.details);
   }
   while (next.done !== true) next = asking.next(unserved);
   return next.value;

@@ -56,6 +56,17 @@ function keepHook(load: (id: string) => unknown, file: string, folder: string): 
       options.envPairs = [...envPairs.filter((one) => one !== given), `${given} ${option}`];
     return spawn.call(this, options);
   };
+  const module = load('node:child_process') as { [name: string]: (...args: unknown[]) => unknown };
+  const withHook = (argument: unknown): unknown => {
+    const { env } = (argument ?? {}) as { readonly env?: NodeJS.ProcessEnv };
+    const given = env?.['NODE_OPTIONS'] ?? '';
+    if (env === undefined || given.includes(option)) return argument;
+    return { ...(argument as object), env: { ...env, NODE_OPTIONS: `${given} ${option}` } };
+  };
+  for (const name of ['spawnSync', 'execFileSync', 'execSync']) {
+    const original = module[name]!;
+    module[name] = (...args) => original(...args.map(withHook));
+  }
 }
 
 /** Appends one entry of HAR for each response to a file in the folder. It may use nothing outside itself. */

@@ -16,7 +16,8 @@ export interface Leftovers {
 }
 
 const idName = /(^|[_.-]|[a-z](?=[A-Z]))(ids?|uuids?|guids?|Ids?|IDs?|Uuids?)$|etag|idempotency/;
-const longWord = /[\w+/-]{16,}/g;
+const WORD_MAX = 4_000;
+const longWord = /[\w+/-]{16}[\w+/-]*/g;
 
 /** @param raw the exchanges before they were cleaned */
 export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Exchange[]): Leftovers {
@@ -46,7 +47,11 @@ export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Excha
     for (const [word, name] of randomWordsIn(message))
       if (recorded.has(word) && !ids.has(word)) {
         ids.add(word);
-        madeAt(random, name, () => `${name} in ${where}`);
+        madeAt(
+          random,
+          /^(the body|a path)$/.test(name) ? name + where.replace(/\(.*/, '') : name,
+          () => `${name} in ${where}`,
+        );
       }
   }
   return { secrets: [...kept.values()], random: [...random.values()] };
@@ -67,7 +72,8 @@ function wordsOf(text: string): readonly string[] {
   const words = text.match(longWord) ?? [];
   // Base64 has slashes, but in a path they part the words.
   const parts = words.flatMap((word) => (/(^|\/)[a-z-]{3,}\//.test(word) ? word.split('/') : word));
-  return parts.filter(looksRandom);
+  // A longer one is a file.
+  return parts.filter((word) => word.length <= WORD_MAX && looksRandom(word));
 }
 
 function nameOf({ place, names }: Field): string {

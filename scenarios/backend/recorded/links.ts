@@ -36,6 +36,8 @@ interface Given {
 /** A short value such as 1 stands in many responses. Only so many of the last are compared. */
 const CANDIDATES_MAX = 200;
 const OTHERS_MAX = 3;
+/** A longer value is a file. */
+const VALUE_MAX = 20_000;
 /** On the scale of `likeness`. */
 const points = { sameName: 1, made: 1.5, needed: 0.5, sameNoun: 2 };
 
@@ -200,6 +202,7 @@ function isGeneratedId({ field: { place, names, value } }: Given): boolean {
 
 /** No two things get such a value by chance. */
 function isUnique(value: string): boolean {
+  if (value.length > VALUE_MAX) return false;
   return (
     looksRandom(value) ||
     (/^[\w.~+/=:|-]{12,}$/.test(value) && /\d.*\d/.test(value) && !/^\d{4}-\d\d-/.test(value))

@@ -120,6 +120,12 @@ test('each call delivers a new event', () => {
   expect([...fresh].map(({ value }) => value)).toEqual(['msg_1', 'evt_1']);
 });
 
+test('a good signature is made anew also if its request was refused', () => {
+  const one = webhook(providers.Stripe, 400);
+  one.response.headers.push({ name: 'date', value: new Date(THEN * 1_000).toUTCString() });
+  expect(recordingOf([one], known).found).toHaveLength(1);
+});
+
 test('a refused signature, and a token that never changes, are not signed anew', () => {
   const constant = { headers: { 'x-signature': 'ab'.repeat(32) } };
   const entries = [

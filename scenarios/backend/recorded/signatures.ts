@@ -52,12 +52,16 @@ const time = /(?<![\w+/-])[12]\d{9}(\d{3})?(?![\w+/-])/;
 const MISSES_MAX = 20;
 /** Only so many of the latest credentials in the recording are tried. */
 const RECENT_MAX = 50;
+const TOLERANCE_MS = 300_000;
 
 export function withSignatures(exchanges: readonly Exchange[], { variables, named }: Secrets): Signed {
   const headers = new Map<string, SignedHeader>();
   const secrets = new Set<string>();
   const misses = new Map<string, number>();
   const constant = constantHeaders(exchanges);
+  const hasSignatures = exchanges.some(({ request }) =>
+    request.headers.some(([name]) => signatureName.test(name)),
+  );
   const recent: Secret[] = [];
   const signatureOf = (exchange: Exchange, header: Header): Signature | undefined => {
     const [name, value] = header;
@@ -68,7 +72,7 @@ export function withSignatures(exchanges: readonly Exchange[], { variables, name
     const found = verified(schemes, exchange, value, [...variables, ...recent.slice(-RECENT_MAX)]);
     if (found === undefined) misses.set(name, missed + 1);
     // A test of an old or a wrong signature must not get a good one.
-    const mayBeBad = found === undefined || found.signature.message.includes('{time');
+    const mayBeBad = found === undefined || isOld(schemes[0]!, exchange);
     if ((found === undefined && !isNamed) || (mayBeBad && [400, 401, 403].includes(exchange.status)))
       return undefined;
     const variable = found
@@ -84,7 +88,7 @@ export function withSignatures(exchanges: readonly Exchange[], { variables, name
     const { request, response } = exchange;
     const signatures =
       request.body === '' ? [] : request.headers.flatMap((one) => signatureOf(exchange, one) ?? []);
-    const given = hasSucceeded(exchange) ? [request, response].flatMap(credentialsIn) : [];
+    const given = hasSignatures && hasSucceeded(exchange) ? [request, response].flatMap(credentialsIn) : [];
     recent.push(
       ...given.filter(({ place }) => place === 'body').map(({ value }): Secret => [undefined, value]),
     );
@@ -105,6 +109,13 @@ function constantHeaders(exchanges: readonly Exchange[]): ReadonlySet<string> {
     later.some(({ body }) => body !== first!.body),
   );
   return new Set(constant.map(([header]) => header));
+}
+
+/** Whether its time may be too old for the application. Libraries allow five minutes. */
+function isOld({ parts }: Scheme, { response }: Exchange): boolean {
+  const signedMs = Number(parts.get('timeMs') || Number(parts.get('time') || NaN) * 1_000);
+  const date = response.headers.find(([name]) => name === 'date')?.[1] ?? '';
+  return !Number.isNaN(signedMs) && !(Math.abs(Date.parse(date) - signedMs) < TOLERANCE_MS);
 }
 
 /** The likeliest first. Empty: the header has no digest. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { inMacrotask, recorded, scenario, services } from '../../index.ts';
-import { failedStart } from './failed-start.ts';
+import { failedStart, neverReady } from './failed-start.ts';
 
 const exit = 'api failed: exit code 1';
 const printed = (...lines: string[]) => [
@@ -18,11 +18,24 @@ test.each([
   [exit, printed('starting', 'Error: no licence', '…', 'ERROR still open'), 'Error: no licence'],
   [exit, printed('TOKEN is required', 'bye'), 'TOKEN is required'],
   [exit, printed('Invalid settings:', '- TOKEN'), 'Invalid settings: - TOKEN'],
+  [exit, printed('Loading required plugins', 'Connection refused'), 'Connection refused'],
+  [
+    exit,
+    printed('{"msg":"boot failed","err":{"message":"no licence","stack":"Error: no\\n'),
+    'boot failed: no licence',
+  ],
   [exit, ['at a.js:3', lacking], lacking],
   [exit, ['at a.js:3'], exit],
 ])('the first line is the cause: %j %j', (message, details, cause) => {
   const error = failedStart(message, details);
   expect([error.code, error.message.split('\n')[0]]).toEqual(['BAD_START', cause]);
+});
+
+test('so it is if the program has ended without an error', () => {
+  const { message } = neverReady(
+    'api did not listen. It printed last: "starting" "could not start: no licence"',
+  );
+  expect(message.split('\n')[0]).toBe('could not start: no licence');
 });
 
 test('a text of several lines becomes one line of an error, without escapes', () => {

@@ -1,16 +1,14 @@
 /** Words for a program that has failed at its start. Their first line has the cause. */
 import { inOneLine } from '../../../core/text/visible.ts';
+import { NOT_READY } from '../../../reports/result/tally.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 
 const PRINTED = 'It printed last:';
 const VARIABLES = 'It read variables that are not in its environment';
 const CAUSE_MAX = 300;
-/** The likeliest first. */
-const signsOfCause = [
-  /(Error|Exception)( \[\w+\])?: /,
-  /\b(missing|required|must|invalid|not (set|defined|found))\b/i,
-  /\b(error|fatal|fail\w*|cannot|could not)\b/i,
-];
+const thrown = /(Error|Exception)( \[\w+\])?: /;
+const complaint =
+  /\b(missing|is required|must|invalid|not (set|defined|found)|error|fatal|fail\w*|cannot|could not|unable|refused|denied)\b/i;
 
 /**
  * @param message how it has ended, such as `api threw: Error: no licence`
@@ -34,13 +32,29 @@ export function failedStart(message: string, details: readonly string[]): Cannot
   );
 }
 
+/** The same, if a program has not crashed, but never got ready. @param unserved as in the result of a run */
+export function neverReady(unserved: string): CannotRun {
+  const message = `${unserved.replace(`${NOT_READY}: `, '').replace(/\.$/, '')}.`;
+  const printed = (message.split(PRINTED)[1]?.match(/(?<= ").*?(?="[ .])/g) ?? []).map((line) => ` ${line}`);
+  const cause = printed.some((line) => complaint.test(line)) ? causeIn([PRINTED, ...printed]) : undefined;
+  return cause === undefined ? failedStart(message, []) : failedStart(cause, [message]);
+}
+
 function causeIn(details: readonly string[]): string | undefined {
   const after = details.includes(PRINTED) ? details.slice(details.indexOf(PRINTED) + 1) : [];
-  const printed = after.filter((line) => line.startsWith(' ') && /\w/.test(line));
-  const telling = signsOfCause.map((sign) => printed.findLastIndex((line) => sign.test(line)));
+  const printed = after.filter((line) => line.startsWith(' ') && /\w/.test(line)).map(withoutJson);
+  const telling = [thrown, complaint].map((sign) => printed.findLastIndex((line) => sign.test(line)));
   const at = telling.find((index) => index >= 0) ?? printed.length - 1;
   if (at < 0) return details.find((line) => line.startsWith(VARIABLES));
   // A heading such as "Invalid settings:" has its reasons below.
   const end = printed[at]!.trimEnd().endsWith(':') ? printed.length : at + 1;
   return inOneLine(printed.slice(at, end).join('\n')).trim().slice(0, CAUSE_MAX);
+}
+
+/** The messages of a line of pino or winston, which may be cut off. */
+function withoutJson(line: string): string {
+  const messages = line.trim().startsWith('{')
+    ? line.match(/(?<="(?:msg|message)":")(?:\\.|[^"\\])+/g)
+    : null;
+  return messages?.join(': ').replace(/\\n\s*/g, ' ') ?? line;
 }

@@ -2,7 +2,7 @@
 import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
 import { FILE, FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
-import { EarlierWrites } from './same-values.ts';
+import { EarlierWrites, type Limits } from './same-values.ts';
 import type { Signer } from './signing.ts';
 
 interface Fields {
@@ -25,6 +25,8 @@ export interface HttpCall {
    * it, a call keeps its values.
    */
   readonly kinds?: { readonly [field: string]: string };
+  /** By the name of a field: what its schema asks of a value that it takes from another. */
+  readonly limits?: { readonly [field: string]: Limits };
   /** The call returns an `HttpResponse`, whatever its status. Default: it returns a status, or throws. */
   readonly returnsResponse?: true;
 }

@@ -27,6 +27,21 @@ test('a client changes the values of a route only after a refusal, and takes the
   expect(filled()).toBe(transfer);
 });
 
+test.each([
+  [{ enum: ['paid'] }, 'open', 'paid'],
+  [{ maxLength: 4 }, 'opened', 'paid'],
+  [{ pattern: '^p' }, 'open', 'paid'],
+  [{ format: 'hostname' }, 'a@b.example', 'paid'],
+  [{}, 7, 'paid'],
+  [{ maxLength: 4 }, 'open', 'open'],
+])('a field with %j takes %j only if that fits', (status, earlier, expected) => {
+  const writes = new EarlierWrites();
+  const call = { ...callOf({ status: 'paid' }), limits: { status } };
+  writes.learn('POST /tickets', callOf({ status: earlier }), 'ticket', 201, true);
+  writes.learn('PATCH /orders', call, 'order', 409, true);
+  expect(writes.fill('PATCH /orders', call, 'order').body).toEqual({ status: expected });
+});
+
 test('an id finds its thing behind other words, and in the plural', () => {
   expect(keysOf('sourceAccountId', 'transfer')).toContain('accountid');
   expect(['warehouses', 'statuses'].map(singular)).toEqual(['warehouse', 'status']);

@@ -5,7 +5,7 @@
 import type { HttpCall } from './http-calls.ts';
 import type { Known } from './known-values.ts';
 import { wordsInName } from './known-values.ts';
-import { thingNamesIn } from './response-values.ts';
+import { thingNamesIn, valueAt } from './response-values.ts';
 
 /** A text, a number, or what stands in for one, in a request. */
 export interface Field {
@@ -18,6 +18,19 @@ export interface Field {
   readonly isNumber: boolean;
 }
 
+/** The keywords of a schema, by their usual names. */
+export interface Limits {
+  readonly enum?: readonly unknown[];
+  readonly pattern?: string;
+  readonly format?: string;
+  readonly minLength?: number;
+  readonly maxLength?: number;
+  readonly minimum?: number;
+  readonly maximum?: number;
+}
+
+/** These tell the usual formats apart: a UUID, an address, a URL, a date and a time. */
+const FORMS = [/^[\da-f]{8}-[\da-f-]{27}$/i, /@/, /:\/\//, /^\d{4}-\d\d-\d\d/, /\d:\d\d/];
 /** Such a name says nothing without its thing. */
 const PLAIN = /^(id|uuid|name|code|key|slug|number|type|title)$/;
 const SENDER = /^(from|source|src|origin|sender|payer|debit)$/;
@@ -161,18 +174,10 @@ export class EarlierWrites {
       const first = count % writes.length;
       return other === route ? [] : [...writes.slice(first), ...writes.slice(0, first)];
     });
-    const writes = mostAlikeFirst(fields, others);
-    // The best write gives all that it can, because its values belong together.
-    const [best = []] = writes;
-    const isShared = (field: Field): boolean => best.some((one) => likeness(field, one) > 1);
-    const shared = withSameValues(call, fields.filter(isShared), [best]);
-    const used = fieldsIn(shared, thing).filter(isShared);
-    const rest = fields.filter((field) => !used.some((one) => isTaken(field, one)));
-    const unused = writes.map((one) => one.filter(({ value }) => !best.some((its) => its.value === value)));
-    const supply = Math.max(...best.filter(isAmount).map(({ value }) => Number(value)));
-    return fields
-      .filter((field) => isAmount(field) && supply > 0 && Number(field.value) > supply)
-      .reduce((one, { at }) => withValue(one, at, supply), withSameValues(shared, rest, unused));
+    const filled = withValuesOf(mostAlikeFirst(fields, others), call, fields, thing);
+    // A request that breaks the document may get a 500, and the service would be blamed for it.
+    const broken = fields.filter((field) => !fits(valueAt(filled, field.at), field, call));
+    return broken.reduce((one, { at, value }) => withValue(one, at, value), filled);
   }
 
   /** @param hasOwnValues whether `fill` has left it alone */
@@ -182,6 +187,56 @@ export class EarlierWrites {
       this.#writes.set(route, writes.slice(0, WRITES_MAX));
       if (hasOwnValues) this.#calls.delete(route);
     } else if (mayLackData(status) && !this.#calls.has(route)) this.#calls.set(route, 0);
+  }
+}
+
+/** @param writes the best first. It gives all that it can, because its values belong together */
+function withValuesOf(
+  writes: readonly (readonly Field[])[],
+  call: HttpCall,
+  fields: readonly Field[],
+  thing: string,
+): HttpCall {
+  const [best = []] = writes;
+  const isInBest = (field: Field): boolean => best.some((one) => likeness(field, one) > 1);
+  const withBest = withSameValues(call, fields.filter(isInBest), [best]);
+  // The other fields take other values: the target of a transfer is not its source.
+  const filled = fieldsIn(withBest, thing).filter(isInBest);
+  const open = fields.filter((field) => !filled.some((one) => isTaken(field, one)));
+  const otherValues = writes.map((one) =>
+    one.filter(({ value }) => !best.some((its) => its.value === value)),
+  );
+  // No amount is higher than what that write has supplied.
+  const supply = Math.max(...best.filter(isAmount).map(({ value }) => Number(value)));
+  return fields
+    .filter((field) => isAmount(field) && supply > 0 && Number(field.value) > supply)
+    .reduce((one, { at }) => withValue(one, at, supply), withSameValues(withBest, open, otherValues));
+}
+
+/** Whether a field may take this value in place of its drawn one. */
+function fits(value: unknown, { at, value: drawn }: Field, { limits = {} }: HttpCall): boolean {
+  const name = at.findLast((key) => !/^\d+$/.test(key)) ?? '';
+  const {
+    enum: choices,
+    pattern,
+    format,
+    ...bounds
+  } = Object.hasOwn(limits, name) ? (limits[name] ?? {}) : {};
+  const { minLength = 0, maxLength = Infinity, minimum = -Infinity, maximum = Infinity } = bounds;
+  if (typeof value !== typeof drawn || choices?.includes(value) === false) return false;
+  if (typeof value === 'number')
+    return value >= minimum && value <= maximum && (Number.isInteger(value) || !Number.isInteger(drawn));
+  const text = String(value);
+  const hasForm = format === undefined || FORMS.every((form) => form.test(text) === form.test(String(drawn)));
+  return hasForm && text.length >= minLength && text.length <= maxLength && matches(text, pattern);
+}
+
+function matches(text: string, pattern = ''): boolean {
+  try {
+    return new RegExp(pattern, pattern.includes('\\p{') ? 'u' : '').test(text);
+  } catch {
+    // Documents have patterns of other languages, too.
+    return false;
   }
 }
 

@@ -8,9 +8,13 @@ import type { Row } from '../../../../properties/atomic/table.ts';
 import { signaturesOf } from '../../services/signing.ts';
 import * as cases from '../requests/cases.ts';
 import { textOf } from '../requests/fields.ts';
+import type { Survey } from '../requests/operations.ts';
 import * as pairs from '../trials/pairs.ts';
-import type { Request } from '../trial.ts';
+import type { Case, Request } from '../trial.ts';
 import type { Asking, Judge, TrialKind } from './kind.ts';
+
+/** `read`: the areas that some step only reads. A counter that is only raised is not among them. */
+type Redelivery = pairs.PairTrial<Case<Request> & { readonly read: readonly string[] }>;
 
 /** After the likely pairs of requests. */
 const RANK = 4.6;
@@ -18,7 +22,7 @@ const ofProvider = /stripe|hub-signature|shopify|svix|webhook|paddle|slack/;
 
 const nameOf = (route: string): string => nameOfPair(route, 'its second delivery');
 
-export const redeliveries: TrialKind<pairs.PairTrial> = {
+export const redeliveries: TrialKind<Redelivery> = {
   id: 'redeliveries',
   counter: 'atomic-pairs',
 
@@ -28,7 +32,10 @@ export const redeliveries: TrialKind<pairs.PairTrial> = {
       const own = operation.samples
         .filter(({ request, expected }) => expected.writes && isWebhook(request))
         .filter(({ request }) => !pairs.isExcepted(name, [request], settings))
-        .map((sample) => cases.caseOf(sample, [sample.request], [operation], survey));
+        .map((sample) => ({
+          ...cases.caseOf(sample, [sample.request], [operation], survey),
+          read: readIn(survey),
+        }));
       const events = 2 * operation.events + cases.TRIAL_EVENTS;
       const { usesMemory } = operation;
       const listed = { name, cases: own, firstCases: own, usesMemory, rank: RANK, events, trialsPerCase: 2 };
@@ -38,7 +45,7 @@ export const redeliveries: TrialKind<pairs.PairTrial> = {
   *search(subject, judge, progress) {
     for (const given of subject.cases) {
       const schedule = pairs.ordered(0, 1);
-      const trial: pairs.PairTrial = {
+      const trial: Redelivery = {
         kind: redeliveries.id,
         case: given,
         schedule,
@@ -48,7 +55,7 @@ export const redeliveries: TrialKind<pairs.PairTrial> = {
       const outcome = yield trial;
       progress.hasVerdict ||= cases.isAsExpected(given, outcome);
       const rows = yield* compare(trial, outcome, judge);
-      if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, judge.roles) });
+      if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, trial.case.read) });
       progress.left.delete(given);
     }
   },
@@ -89,7 +96,7 @@ export const redeliveries: TrialKind<pairs.PairTrial> = {
       runs: ['twice', 'once', 'before'],
       rows,
     });
-    return { state: 'found', described, isHarmful: isHarmful(rows, judge.roles) };
+    return { state: 'found', described, isHarmful: isHarmful(rows, trial.case.read) };
   },
 
   variantOf: pairs.variantOfPair,
@@ -98,6 +105,14 @@ export const redeliveries: TrialKind<pairs.PairTrial> = {
   isAccepted: ({ case: given }, settings) =>
     pairs.isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
 };
+
+function readIn({ operations, roles }: Survey): readonly string[] {
+  const steps = operations.flatMap(({ statements }) => statements);
+  return common(
+    roles.read,
+    steps.flatMap(({ reads, writes }) => (writes.length === 0 ? reads : [])),
+  );
+}
 
 /** An API may sign its ordinary requests, too. A repeat of those is a new order. */
 function isWebhook({ http, route }: Request): boolean {
@@ -108,11 +123,7 @@ function isWebhook({ http, route }: Request): boolean {
   return isSigned && (/hook/i.test(route) || headers.some(([name]) => isIdempotencyHeader(name)));
 }
 
-function* compare(
-  trial: pairs.PairTrial,
-  twice: Outcome,
-  judge: Judge,
-): Asking<pairs.PairTrial, readonly Row[]> {
+function* compare(trial: Redelivery, twice: Outcome, judge: Judge): Asking<Redelivery, readonly Row[]> {
   const once = yield { ...trial, schedule: pairs.ordered(0) };
   return doubledBy(once, twice, judge.roles, judge.settings.exceptsData);
 }

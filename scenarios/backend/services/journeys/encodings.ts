@@ -2,7 +2,7 @@
  * Finds and replaces values in a text, however they are encoded. It decodes the text layer by layer, because
  * no list has all the ways in which programs escape a value. Inside this file, each character is one byte.
  */
-import { madeAt } from '../../../../properties/map-entries.ts';
+import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
 
 /** The characters `from` … `to` − 1 of a text become `text`. */
 interface Edit {
@@ -16,7 +16,15 @@ interface Decoding {
   readonly text: string;
   /** Turns edits of the decoded text into edits of the encoded one. */
   readonly encoded: (edits: readonly Edit[]) => readonly Edit[];
+  /** After escapes: where these may have completed a run of base64. All other runs were there before. */
+  readonly joints?: readonly number[];
+  /** It is a file, such as a picture, which has no further layer. */
+  readonly isFile?: boolean;
 }
+
+type Layer = Pick<Decoding, 'text' | 'joints' | 'isFile'>;
+
+type Run = readonly [text: string, at: number];
 
 interface Escape {
   readonly pattern: RegExp;
@@ -28,6 +36,8 @@ interface Escape {
 const LAYERS_MAX = 4;
 /** Shorter values cannot be searched. */
 const START_LENGTH = 4;
+/** A longer run that does not decode to text is a file. */
+const FILE_LENGTH = 4_000;
 
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
@@ -49,10 +59,14 @@ const escapes: readonly Escape[] = [
     encode: (text) => JSON.stringify(text).slice(1, -1),
   },
   { pattern: entity, decode: (written) => bytesOf(withoutEntities(written)), encode: withEntities },
+  // A mail breaks the lines of base64.
+  { pattern: /\r?\n(?<=[\w+/-]{60}\r?\n)(?=[\w+/=-])/g, decode: () => '', encode: (text) => text },
 ];
-/** Eight bytes or more. A mail breaks the lines of base64. */
-const base64Run = /(?:[\w+/-]{60,}\r?\n)+[\w+/-]*={0,2}|[\w+/-]{11,}={0,2}/g;
-const hexRun = /[\da-f]{16,}/gi;
+/** Eight bytes or more. With `{11,}`, V8 would overflow its stack on a run of megabytes. */
+const base64Run = /[\w+/-]{11}[\w+/-]*={0,2}/g;
+const inBase64 = /^[\w+/=-]?$/;
+const hexRun = /[\da-f]{16}[\da-f]*/gi;
+const readable = /(?:[\s!-~]|[\xc2-\xf4][\x80-\xbf]{1,3}){8}|^[\s!-~]+$/;
 
 export function withoutEntities(text: string): string {
   return text.replace(entity, (written) => {
@@ -102,14 +116,14 @@ export class ValueSearch {
     if (this.#values.size === 0) return text;
     // Layers that are taken off in another order mostly give the same text.
     const known = Array.from({ length: LAYERS_MAX + 1 }, () => new Map<string, readonly Edit[]>());
-    const editsIn = (own: string, layer: number): readonly Edit[] =>
-      madeAt(known[layer]!, own, () => {
-        const decodings = layer < LAYERS_MAX ? decodingsOf(own) : [];
-        const inner = decodings.flatMap((one) => one.encoded(editsIn(one.text, layer + 1)));
-        return withoutOverlaps([...this.#plainEdits(own, replace), ...inner]);
+    const editsIn = (own: Layer, depth: number): readonly Edit[] =>
+      madeAt(known[depth]!, own.text, () => {
+        const decodings = depth < LAYERS_MAX ? decodingsOf(own) : [];
+        const inner = decodings.flatMap((one) => one.encoded(editsIn(one, depth + 1)));
+        return withoutOverlaps([...this.#plainEdits(own.text, replace), ...inner]);
       });
     const bytes = isBinary ? text : bytesOf(text);
-    const edits = editsIn(bytes, 0);
+    const edits = editsIn({ text: bytes }, 0);
     if (edits.length === 0) return text;
     return isBinary ? edited(bytes, edits) : textOf(edited(bytes, edits));
   }
@@ -130,36 +144,66 @@ export class ValueSearch {
   }
 }
 
-/** The text itself, and each readable text that it holds under layers of encoding. */
+/** The text itself, and each text that it holds under layers of encoding. */
 export function readingsOf(text: string): readonly string[] {
-  const all = new Set([bytesOf(text)]);
-  let newest = [...all];
-  for (let layer = 0; layer < LAYERS_MAX; layer += 1) {
-    const inner = new Set(newest.flatMap(decodingsOf).map((one) => one.text));
-    newest = [...inner].filter((one) => !all.has(one));
-    for (const one of newest) all.add(one);
+  let newest: readonly Layer[] = [{ text: bytesOf(text) }];
+  const all = new Set(newest.map((one) => one.text));
+  for (let depth = 0; depth < LAYERS_MAX; depth += 1) {
+    const inner = newest.flatMap(decodingsOf).filter((one) => one.isFile !== true && !all.has(one.text));
+    newest = firstOfEach(inner, (one) => one.text);
+    for (const one of newest) all.add(one.text);
   }
-  return [...all]
-    .map(textOf)
-    .filter((one, i) => i === 0 || text.includes('\ufffd') || !one.includes('\ufffd'));
+  return [...all].map(textOf);
 }
 
-function decodingsOf(text: string): readonly Decoding[] {
-  const runs = (pattern: RegExp, encoding: 'base64' | 'hex', shifts: readonly number[]): Decoding[] =>
-    [...text.matchAll(pattern)].flatMap(({ 0: run, index }) =>
+function decodingsOf({ text, joints, isFile = false }: Layer): readonly Decoding[] {
+  if (isFile) return [];
+  const runsOf = (pattern: RegExp): readonly Run[] =>
+    [...text.matchAll(pattern)].map(({ 0: run, index }) => [run, index]);
+  const decoded = (runs: readonly Run[], encoding: 'base64' | 'hex', shifts: readonly number[]): Decoding[] =>
+    runs
+      .filter(([run]) => mayHoldText(run, encoding))
       // Other characters may stand before the encoded ones, as in a path.
-      shifts.flatMap((shift) => decodedRun(run.slice(shift), index + shift, encoding) ?? []),
-    );
+      .flatMap(([run, at]) =>
+        shifts.flatMap((shift) => decodedRun(run.slice(shift), at + shift, encoding) ?? []),
+      );
   return [
     ...escapes.flatMap((one) => unescaped(text, one) ?? []),
-    ...runs(base64Run, 'base64', [0, 1, 2, 3]),
-    ...runs(hexRun, 'hex', [0, 1]),
+    ...decoded(joints === undefined ? runsOf(base64Run) : runsAround(text, joints), 'base64', [0, 1, 2, 3]),
+    ...decoded(joints === undefined ? runsOf(hexRun) : [], 'hex', [0, 1]),
   ];
+}
+
+function runsAround(text: string, positions: readonly number[]): readonly Run[] {
+  const runs: Run[] = [];
+  let end = 0;
+  for (const position of positions) {
+    if (position < end) continue;
+    let start = position;
+    while (start > end && inBase64.test(text.charAt(start - 1))) start -= 1;
+    end = position;
+    while (end < text.length && inBase64.test(text.charAt(end))) end += 1;
+    for (const { 0: run, index } of text.slice(start, end).matchAll(base64Run))
+      runs.push([run, start + index]);
+  }
+  return runs;
+}
+
+/** Most runs are ids or words, and decoding them all would take most of the time. */
+function mayHoldText(run: string, encoding: 'base64' | 'hex'): boolean {
+  return encoding === 'hex' ? /(?:[2-7].){4}|[c-e].[89ab]./i.test(run) : /[A-Z][^A-Z]*[A-Z]/.test(run);
 }
 
 /** Undefined: the text has no such escape. */
 function unescaped(text: string, { pattern, decode, encode }: Escape): Decoding | undefined {
-  const plain = text.replace(pattern, decode);
+  const joints: number[] = [];
+  let saved = 0;
+  const plain = text.replace(pattern, (written: string, at: number) => {
+    const own = decode(written);
+    if (inBase64.test(own)) joints.push(at - saved);
+    saved += written.length - own.length;
+    return own;
+  });
   if (plain === text) return undefined;
   const encoded = (edits: readonly Edit[]): readonly Edit[] => {
     const matches = text.matchAll(pattern);
@@ -177,19 +221,26 @@ function unescaped(text: string, { pattern, decode, encode }: Escape): Decoding 
       text: encode(one.text),
     }));
   };
-  return { text: plain, encoded };
+  return { text: plain, encoded, joints };
 }
 
 /** Undefined: it holds no text. */
 function decodedRun(run: string, from: number, encoding: 'base64' | 'hex'): Decoding | undefined {
   const text = Buffer.from(run, encoding).toString('latin1');
-  if (!/(?:[\s!-~]|[\xc2-\xf4][\x80-\xbf]{1,3}){6}/.test(text)) return undefined;
+  const isFile = run.length > FILE_LENGTH && /[^\s!-\xff]/.test(text.slice(16, 200));
+  if (!isFile && !readable.test(text)) return undefined;
   const encoded = (edits: readonly Edit[]): readonly Edit[] => {
     if (edits.length === 0) return [];
     const bytes = Buffer.from(edited(text, edits), 'latin1');
-    return [{ from, to: from + run.length, text: bytes.toString(encoding === 'hex' ? encoding : kindOfBase64(run)) }];
+    return [
+      {
+        from,
+        to: from + run.length,
+        text: bytes.toString(encoding === 'hex' ? encoding : kindOfBase64(run)),
+      },
+    ];
   };
-  return { text, encoded };
+  return { text, encoded, isFile };
 }
 
 /** In order. Of two that begin alike, the longer one stays: it has a whole value, or a whole escape. */

@@ -41,6 +41,9 @@ type Walk = (
 export const LEVELS_MAX = 1_000;
 /** The walk looks for fields inside a text only if at most so many names lead to it. */
 const DEPTH_MAX = 20;
+/** Marks a text that is a number in its JSON. No text has this character. */
+const LONG_NUMBER = '\uffff';
+const markedNumber = /"\uffff(-?\d+)"/g;
 const idList = /^[\w-]+(,[\w-]+)+$/;
 /** These headers describe the transport, and hold no value of the application. */
 const plainHeader = /^(accept.*|content-.*|user-agent|origin|referer|date|vary|cache-control)$/;
@@ -160,16 +163,25 @@ function inBody({ body, isBinary }: Message, type: string, walk: Walk): string {
 
 function inJson(text: string, outer: readonly string[], walk: Walk): string {
   let isChanged = false;
-  const data = parsed(text);
+  const data = parsed(withLongNumbersAsTexts(text));
   const replace = (value: string | number, at: Place): string | number => {
     const names = [...outer, ...at.filter((name) => typeof name === 'string')];
-    const result = walk(String(value), names, labelAt(data, at));
-    if (result === String(value)) return value;
+    const isNumber = typeof value === 'number' || value.startsWith(LONG_NUMBER);
+    const written = String(value).replace(LONG_NUMBER, '');
+    const result = walk(written, names, labelAt(data, at));
+    if (result === written) return value;
     isChanged = true;
-    return typeof value === 'number' && /^-?\d+$/.test(result) ? Number(result) : result;
+    return isNumber && /^-?(0|[1-9]\d*)$/.test(result) ? LONG_NUMBER + result : result;
   };
   const changed = mapValues(data, replace, { depth: LEVELS_MAX, items: Infinity });
-  return isChanged ? JSON.stringify(changed) : text;
+  return isChanged ? JSON.stringify(changed).replace(markedNumber, '$1') : text;
+}
+
+/** The ids of Shopify and its kind have more digits than a number of JavaScript keeps. */
+function withLongNumbersAsTexts(json: string): string {
+  if (!/[:[,]\s*-?\d{16}/.test(json)) return json;
+  const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+  return json.replace(stringOrNumber, (one) => (/^-?\d{16,}$/.test(one) ? `"${LONG_NUMBER}${one}"` : one));
 }
 
 /** For a value in `{ name: 'password', value: … }` or `['password', …]`. */
@@ -187,47 +199,56 @@ function labelAt(data: unknown, at: Place): Pick<Field, 'label'> {
 
 /** Each element that holds only text is a field, and so is each attribute. */
 function inXml(text: string, walk: Walk): string {
-  const inValue = (written: string, name: string, tag: string): string => {
-    const label = /\s(?:name|key|type)=["']([\w.-]+)/i.exec(tag)?.[1];
+  const inValue = (written: string, name: string, label: string | undefined): string => {
     const value = /^<!\[CDATA\[(.*)\]\]>$/s.exec(written)?.[1] ?? withoutEntities(written);
     const isLabel = /^(name|key|type)$/i.test(name);
     const result = walk(value, [name], label === undefined || isLabel ? {} : { label });
     return result === value ? written : withEntities(result);
   };
-  const element = /<(?:[\w-]+:)?([\w.-]+)(?:\s[^<>]*)?>(?:(<!\[CDATA\[[^]*?\]\]>|[^<]+)(?=<\/))?/g;
+  const element =
+    /<(?:[\w-]+:)?([\w.-]+)(?:\s[^<>]*)?>(?:(<!\[CDATA\[(?:(?!<!\[CDATA\[)[^]){0,100000}?\]\]>|[^<]+)(?=<\/))?/g;
   return text.replace(element, (whole, name: string, content: string = '') => {
     const tag = whole.slice(0, whole.length - content.length);
+    const label = /\s(?:name|key|type)=["']([\w.-]+)/i.exec(tag)?.[1];
     const head = tag.replace(
       /(\s(?!xmlns)(?:[\w-]+:)?([\w.-]+)=(["']))(.*?)\3/gs,
       (_, before: string, key: string, quote: string, value: string) =>
-        before + inValue(value, key, tag) + quote,
+        before + inValue(value, key, label) + quote,
     );
-    return content.trim() === '' ? head + content : head + inValue(content, name, tag);
+    return content.trim() === '' ? head + content : head + inValue(content, name, label);
   });
 }
 
 /** Finds the literals among the arguments. Each belongs to the field whose arguments began last. */
 function inGraphQl(text: string, walk: Walk): string {
   let field = '';
-  const part = /\b(\w+)\s*\(|\b(\w+)(\s*:\s*)("(?:\\.|[^"\\])*"|\d+\b)/g;
+  const part = /\b(\w+)\s*\(|\b(\w+)(\s*:\s*)("""[^"]*"""|"(?:\\.|[^"\\])*"|\d+\b)/g;
   return text.replace(part, (whole, called?: string, name?: string, colon?: string, literal?: string) => {
     field = called ?? field;
-    const isValue = literal !== undefined && parsed(literal) !== undefined;
-    return isValue ? name! + colon! + inJson(literal, [field, name!], walk) : whole;
+    const json = literal?.startsWith('"""') === true ? JSON.stringify(literal.slice(3, -3)) : (literal ?? '');
+    const result = parsed(json) === undefined ? json : inJson(json, [field, name!], walk);
+    return result === json ? whole : name! + colon! + result;
   });
 }
 
-/** A page gives values in its hidden inputs, its `meta` tags, and the targets of its links and forms. */
+/** A page gives values in its inputs, its `meta` tags, and the targets of its links and forms. */
 function inHtml(page: string, walk: Walk): string {
-  return page.replace(/<(?:input|meta|a|form)\s[^<>]*>/gi, (tag) => {
+  const inValue = (written: string, tag: string): string => {
     const name = /\sname=["']?([^"'\s>]+)/.exec(tag)?.[1] ?? 'link';
-    const attribute = /(\s(?:value|content|href|action)=)(["'])(.*?)\2/g;
-    return tag.replace(attribute, (whole, key: string, quote: string, written: string) => {
-      const value = withoutEntities(written);
-      const result = walk(value, [name]);
-      return result === value ? whole : key + quote + withEntities(result) + quote;
-    });
-  });
+    const value = withoutEntities(written);
+    const result = walk(value, [name], /\stype=["']?password/i.test(tag) ? { label: 'password' } : {});
+    return result === value ? written : withEntities(result);
+  };
+  const attribute = /(?<=\s(?:value|content|href|action)=)(?:(["'])(.*?)\1|([^\s"'>]+))/g;
+  return page
+    .replace(/<(?:input|meta|a|form)\s[^<>]*>/gi, (tag) =>
+      tag.replace(
+        attribute,
+        (_, quote: string = '', quoted?: string, bare?: string) =>
+          quote + inValue(quoted ?? bare!, tag) + quote,
+      ),
+    )
+    .replace(/(<textarea\s[^<>]*>)([^<]+)/gi, (_, tag: string, text: string) => tag + inValue(text, tag));
 }
 
 function encoded(written: string, change: (text: string) => string): string {
