@@ -2,10 +2,11 @@
 import { group } from 'd3-array';
 import { visibleInLine } from '../../core/text/visible.ts';
 import { counted, exact, hanging } from '../../reports/words/figures.ts';
-import type { Cleaned, Origin } from '../backend/recorded/clean.ts';
+import type { Cleaned } from '../backend/recorded/clean.ts';
 import { journeysOf } from '../backend/recorded/journeys.ts';
 import { leftoversOf } from '../backend/recorded/leftovers.ts';
 import { scriptOf } from '../backend/recorded/script.ts';
+import type { Origin } from '../backend/recorded/secrets.ts';
 import type { Reason, Selection } from '../backend/recorded/select.ts';
 import type { Secrets, Signed, SignedHeader } from '../backend/recorded/signatures.ts';
 import { stepsOf } from '../backend/recorded/steps.ts';

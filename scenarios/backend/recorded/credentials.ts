@@ -13,7 +13,7 @@ import { secretsInTexts, textsOf } from '../services/journeys/in-texts.ts';
 import { variableOf } from '../services/signing.ts';
 import { argumentsOf } from './operations.ts';
 
-const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login/i;
+const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login|hmac/i;
 /** Secrets of a person, which no env file has. */
 const ownSecret =
   /(recovery|backup|pass|scratch)[_-]?codes?$|^t?otp([_-]?code)?$|mnemonic|(seed|recovery)[_-]?phrase/i;

@@ -4,9 +4,10 @@ import { looksRandom } from '../../engine/secrets/signs.ts';
 import { ValueSearch } from '../services/journeys/encodings.ts';
 import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
 import { textsOf, valuesIn } from '../services/journeys/in-texts.ts';
-import { DISTINCT_LENGTH, type Cleaned } from './clean.ts';
+import type { Cleaned } from './clean.ts';
 import type { Exchange } from './har.ts';
 import { operationName } from './operations.ts';
+import { DISTINCT_LENGTH } from './secrets.ts';
 
 export interface Leftovers {
   /** Where a replaced value still stands. No place has a value, because the terminal may be logged. */

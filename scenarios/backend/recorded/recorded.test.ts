@@ -152,6 +152,7 @@ describe('a clean recording', () => {
       entry('GET /a', undefined, {}, { headers: { authorization: `Basic ${btoa(`ann:${SECRET}`)}` } }),
       ['PASSWORD'],
     ],
+    [entry('POST /a', {}, {}, { headers: { 'x-shop-hmac': SECRET }, status: 401 }), []],
     [entry(`GET /a?access_token=${SECRET}`), ['ACCESS_TOKEN']],
     [entry('POST /graphql', { query: `mutation { login(password: "${SECRET}") }` }), ['PASSWORD']],
     [entry('POST /login', { password: SECRET }, {}, { status: 401 }), []],
