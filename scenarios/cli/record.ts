@@ -121,8 +121,8 @@ function nothingIn(from: string | undefined, { leftOut }: Selection): InputError
     ]);
   return from === undefined
     ? new InputError('BAD_RECORDING', 'no Node process of the command served a request of HTTP/1.', [
-        'the server must run in that command, and not in a container',
-        'record loads its hook through NODE_OPTIONS. A script must not replace that for a node that it names by its path',
+        'start the server in that command. A server in a container is not seen',
+        'if a script calls node by its path, it must add to NODE_OPTIONS, and not replace it',
       ])
     : new InputError('BAD_RECORDING', `${from} has no request of HTTP.`, [
         'record again, while you use the application',
