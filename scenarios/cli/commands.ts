@@ -49,6 +49,10 @@ export const commands = {
       seed: text('run only this seed'),
       first: text('first seed, or "random" (1)'),
       'until-covered': flag('run seeds until each pair of production() and atomicCalls() has had its seed'),
+      changed: {
+        type: 'string',
+        describe: 'try only what the changes since this commit or branch can affect (HEAD)',
+      },
       verbose,
       workers,
       shard: text(
@@ -95,6 +99,12 @@ export const commands = {
     options: {
       number: text('its number in the list (none: print the list)'),
       open: flag('write its page, and open that in a browser'),
+      emit: repeated(
+        'script=FILE: write a script that shows the race on real servers; vitest=FILE: write a test; may be repeated',
+      ),
+      'try-fixes': flag(
+        'try a unique index and row locks in the simulated database, and say which one helps',
+      ),
       out: lastOut,
     },
   },
