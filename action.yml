@@ -11,7 +11,7 @@ inputs:
     description: 'run: a campaign. report: adds up what shards wrote; name their folders in arguments.'
     default: run
   arguments:
-    description: 'What stands behind the command, on one line or several, split at spaces: --seeds 200 --shard 1/4'
+    description: 'What stands behind the command, on one line or several, split at spaces: --seeds 200 --shard 1/4. --reporter adds to the reports of the action.'
     default: ''
   working-directory:
     description: The folder to run in.
@@ -52,10 +52,13 @@ runs:
         fi
         # To the end of the input, which `read` counts as an error.
         read -r -d '' -a words <<< "$ARGUMENTS" || true
+        # Of a repeated option, the last value counts. So the user's reporters join the list below.
+        more=$(printf ' %s' "${words[@]}" | sed -nE "s/.* --reporter[ =][\"']?([^ \"']+).*/,\1/p")
+        case " ${words[*]}" in *' --out'[\ =]*) echo '::warning::--out in "arguments" has no effect. Set the input "out".' ;; esac
         # What an earlier step left is not to be taken for this one's.
         rm -f "$OUT/summary.md"
         code=0
-        "${program[@]}" "$COMMAND" "${words[@]}" --reporter terminal,github,junit,markdown,html --out "$OUT" || code=$?
+        "${program[@]}" "$COMMAND" "${words[@]}" --reporter "terminal,github,junit,markdown,html$more" --out "$OUT" || code=$?
         echo "exit-code=$code" >> "$GITHUB_OUTPUT"
         if [ -f "$OUT/summary.md" ]; then cat "$OUT/summary.md" >> "$GITHUB_STEP_SUMMARY"; fi
         exit "$code"

@@ -5,7 +5,7 @@
 spec:
   inputs:
     arguments:
-      description: 'What stands behind `stormglass run`: --seeds 200. Split at spaces.'
+      description: 'What stands behind `stormglass run`: --seeds 200. Split at spaces. --reporter adds to the reports of the component.'
       default: ''
     shards:
       description: Jobs that run in parallel, each on a part of the seeds.
@@ -40,8 +40,15 @@ stormglass:
           process.exit(2);
         }' -- "$[[ inputs.out ]]"
     - $[[ inputs.install ]]
+    - |
+      for word in $STORMGLASS_ARGUMENTS; do
+        case ${word%%=*} in --out | --shard) echo "$word in \"arguments\" has no effect. Set the input \"out\" or \"shards\"." >&2 ;; esac
+      done
+    # Of a repeated option, the last value counts. So the user's reporters join the lists of both jobs.
+    - &more-reporters |
+      more=$(printf ' %s' $STORMGLASS_ARGUMENTS | sed -nE "s/.* --reporter[ =][\"']?([^ \"']+).*/,\1/p")
     - part="${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
-    - npx --no-install stormglass run $STORMGLASS_ARGUMENTS --shard "$part" --reporter terminal,html --out "$[[ inputs.out ]]/${CI_NODE_INDEX:-1}"
+    - npx --no-install stormglass run $STORMGLASS_ARGUMENTS --shard "$part" --reporter "terminal,html$more" --out "$[[ inputs.out ]]/${CI_NODE_INDEX:-1}"
   artifacts:
     when: always
     paths:
@@ -52,9 +59,12 @@ stormglass-report:
   image: $[[ inputs.image ]]
   needs: [stormglass]
   when: always
+  variables:
+    STORMGLASS_ARGUMENTS: $[[ inputs.arguments ]]
   script:
     - $[[ inputs.install ]]
-    - npx --no-install stormglass report "$[[ inputs.out ]]" --reporter terminal,junit,markdown,html --out "$[[ inputs.out ]]"
+    - *more-reporters
+    - npx --no-install stormglass report "$[[ inputs.out ]]" --reporter "terminal,junit,markdown,html$more" --out "$[[ inputs.out ]]"
   artifacts:
     when: always
     expose_as: Stormglass

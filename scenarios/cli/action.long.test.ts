@@ -53,13 +53,14 @@ describe('the script of the action', () => {
 
   test('runs the stormglass of the project, and writes annotations, the summary of the job, JUnit and the exit code', () => {
     const { code, out, summary, output } = runStep({
-      arguments: '--scenario own/violates.mjs --seeds 2 --no-what-if --no-shrink',
+      arguments: '--scenario own/violates.mjs --seeds 2 --no-what-if --no-shrink --reporter sarif',
       out: 'of the job',
     });
     expect(out).toContain('✗ seen — own/violates, seed 1');
     expect(out).toMatch(/^::error file=own\/violates\.mjs,line=\d+,title=seen violated in own\/violates/m);
     expect(summary).toMatch(/^## ✗ Violated\n[\s\S]*```mermaid\nsequenceDiagram\n/);
     expect(existsSync(join(folder, 'of the job/junit.xml'))).toBe(true);
+    expect(existsSync(join(folder, 'of the job/findings.sarif'))).toBe(true);
     expect(code).toBe(1);
     expect(output).toMatch(/^exit-code=1$/m);
   });
