@@ -2,7 +2,8 @@ import { createRequire } from 'node:module';
 import Ajv from 'ajv';
 import { expect, test } from 'vitest';
 import { campaignWith } from '../result/findings.test-support.ts';
-import { formatSarif } from './sarif.ts';
+import type { CampaignTally } from '../result/tally.ts';
+import { formatSarif, type Checkout } from './sarif.ts';
 
 const schema = createRequire(import.meta.url)(
   '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json',
@@ -11,33 +12,109 @@ const ajv = new Ajv({ schemaId: 'auto', format: 'full' });
 ajv.addMetaSchema(createRequire(import.meta.url)('ajv/lib/refs/json-schema-draft-04.json') as object);
 const validate = ajv.compile(schema);
 
-function resultsOf(text: string) {
-  const log = JSON.parse(text) as { runs: { results: object[] }[] };
-  void validate(log);
-  expect(validate.errors).toBeNull();
-  return log.runs[0]!.results;
+const checkout: Checkout = {
+  inRepository: (file) => `my app/${file}`,
+  textAt: (_, line) => (line === 14 ? '  await pay(); ' : null),
+  fingerprintOf: (_, texts) => texts.join(),
+};
+
+interface Run {
+  readonly tool: { readonly driver: { readonly rules: readonly Record<string, { text: string }>[] } };
+  readonly results: readonly { readonly partialFingerprints: { readonly primaryLocationLineHash: string } }[];
 }
 
-test('a finding stands at its line, with a fingerprint and a command', () =>
-  expect(resultsOf(formatSarif(campaignWith({ topic: '14' }), (file) => `my app/${file}`))).toMatchObject([
+function runOf(campaign: CampaignTally): Run {
+  const log = JSON.parse(formatSarif(campaign, checkout)) as { runs: Run[] };
+  void validate(log);
+  expect(validate.errors).toBeNull();
+  return log.runs[0]!;
+}
+
+const alertsOf = (campaign: CampaignTally): string[] =>
+  runOf(campaign).results.map(({ partialFingerprints }) => partialFingerprints.primaryLocationLineHash);
+
+const at = (uri: string, startLine: number, startColumn: number, endColumn: number) => ({
+  physicalLocation: {
+    artifactLocation: { uri },
+    region: { startLine, startColumn, endLine: startLine, endColumn },
+  },
+});
+
+test('a finding stands at the code of its line, with a fingerprint and a command', () =>
+  expect(runOf(campaignWith({ topic: '14' })).results).toMatchObject([
     {
       ruleId: 'committed-durable',
       level: 'error',
       message: { text: expect.stringMatching(/\nRun again: npx stormglass run .* --seed 1$/) },
-      locations: [
-        { physicalLocation: { artifactLocation: { uri: 'my%20app/shop.ts' }, region: { startLine: 14 } } },
-      ],
+      locations: [at('my%20app/shop.ts', 14, 3, 15)],
       partialFingerprints: { 'stormglass/v1': 'id0' },
     },
   ]));
 
-test('a campaign without findings has no results', () =>
-  expect(resultsOf(formatSarif(campaignWith()))).toEqual([]));
+test('the message links to the other lines of a finding', () => {
+  const campaign = campaignWith({});
+  const kind = campaign.scenarios[0]!.kinds[0]!;
+  kind.identity = { ...kind.identity!, places: [...kind.identity!.places, { file: '[id].ts', line: 9 }] };
+  expect(runOf(campaign).results).toMatchObject([
+    {
+      message: { text: expect.stringContaining(String.raw`See also [\[id\].ts:9](1).`) },
+      relatedLocations: [{ id: 1, ...at('my%20app/%5Bid%5D.ts', 9, 1, 1) }],
+    },
+  ]);
+});
+
+test('a finding of the catalogue has a location and an identity, too', () => {
+  const campaign = campaignWith({});
+  delete campaign.scenarios[0]!.kinds[0]!.identity;
+  expect(runOf(campaign).results).toMatchObject([{ locations: [at('my%20app/package.json', 1, 1, 1)] }]);
+  expect(alertsOf(campaign)).toEqual([expect.stringContaining('committed-durable')]);
+});
+
+test('a rule has the texts that GitHub requires, within its limits', () => {
+  const [rule] = runOf(campaignWith({ property: '{\u001b'.repeat(2_000) })).tool.driver.rules;
+  for (const field of ['shortDescription', 'fullDescription', 'help'])
+    expect(rule![field]!.text).toMatch(/^[^]{1,1024}$/);
+});
+
+test('two findings at one line are two alerts', () => {
+  const campaign = campaignWith({ topic: '1' }, { topic: '2' });
+  for (const kind of campaign.scenarios[0]!.kinds)
+    kind.identity = { ...kind.identity!, places: [{ file: 'shop.ts', line: 14 }] };
+  expect(new Set(alertsOf(campaign)).size).toBe(2);
+});
+
+test('one mistake is the same alert, whichever route reaches it first', () => {
+  const alerts = alertsOf(campaignWith({ id: 'pay' }, { id: 'refund' }));
+  expect(alerts).toHaveLength(1);
+  expect(alertsOf(campaignWith({ id: 'refund' }))).toEqual(alerts);
+});
+
+test('a known finding is no result', () => {
+  const campaign = campaignWith({ topic: '1' }, { topic: '14' });
+  const scenario = campaign.scenarios[0]!;
+  scenario.known = scenario.kinds.slice(0, 1);
+  scenario.kinds = scenario.kinds.slice(1);
+  expect(runOf(campaign).results).toMatchObject([{ locations: [at('my%20app/shop.ts', 14, 3, 15)] }]);
+});
+
+test('warnings with other subjects are other alerts', () => {
+  const campaign = campaignWith({});
+  const scenario = campaign.scenarios[0]!;
+  const warning = { ...scenario.kinds[0]!.told, seeds: 1, toRule: 'rule', toSilence: 'except' };
+  scenario.suspicions = ['pay', 'refund'].map((subject) => ({ ...warning, subject }));
+  expect(new Set(alertsOf(campaign)).size).toBe(3);
+  expect(runOf(campaign).results[1]).toMatchObject({
+    level: 'warning',
+    message: { text: expect.stringContaining('\nSilence: except\n') },
+  });
+});
+
+test('a campaign without findings has no results', () => expect(runOf(campaignWith()).results).toEqual([]));
 
 test('the text of a user is no link, no placeholder and no code for a terminal', () => {
-  const text = formatSarif(campaignWith({ message: '[click](1) {0} \u001b[31m' }));
-  expect(text).not.toContain('\u001b');
-  expect(resultsOf(text)).toMatchObject([
+  const campaign = campaignWith({ message: '[click](1) {0} \u001b[31m' });
+  expect(formatSarif(campaign, checkout)).not.toContain('\u001b');
+  expect(runOf(campaign).results).toMatchObject([
     { message: { text: expect.stringContaining(String.raw`\[click\](1) {{0}}`) } },
   ]);
 });

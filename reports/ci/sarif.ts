@@ -1,61 +1,117 @@
-/** The findings of a campaign as SARIF 2.1.0, which code scanning shows in a pull request. */
+/**
+ * The findings of a campaign as SARIF 2.1.0, with all that GitHub's code scanning requires
+ * (https://docs.github.com/code-security/reference/code-scanning/sarif-files/sarif-support).
+ */
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from '../result/findings.ts';
-import type { CodePlace } from '../result/places.ts';
-import { shownRun, type CampaignTally } from '../result/tally.ts';
+import { formatPlace, type CodePlace } from '../result/places.ts';
+import { shownRun, type CampaignTally, type ScenarioTally } from '../result/tally.ts';
 import { rerunCommand } from '../words/commands.ts';
 import { cut, plainJson, visible } from '../words/visible-text.ts';
-import { asItIs, type InRepository } from './for-checkout.ts';
+import type { InRepository } from './for-checkout.ts';
+
+/** What the report needs to know of the user's files. */
+export interface Checkout {
+  readonly inRepository: InRepository;
+  /** Null: the file cannot be read. */
+  textAt(file: string, line: number): string | null;
+  /** A digest of the texts. It stays the same when a line moves that they name. */
+  fingerprintOf(scenario: ScenarioTally, texts: readonly string[]): string;
+}
 
 const messageMax = 1_000;
-const levels = { new: 'error', warning: 'warning', known: 'note' } as const;
+/** With its escapes, the name of a check must fit into a description of 1,024 characters. */
+const nameMax = 200;
 
 /** The file `findings.sarif`. */
-export function formatSarif(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
-  const findings = findingsOf(campaign);
+export function formatSarif(campaign: CampaignTally, checkout: Checkout): string {
+  // Code scanning ignores `suppressions`, and would open an alert for a known finding.
+  const findings = findingsOf(campaign).filter(({ status }) => status !== 'known');
   const checks = [...new Set(findings.map(({ finding }) => finding.property))];
-  const rules = checks.map((id) => ({
-    id,
-    shortDescription: { text: literal(`The check ${id} of Stormglass`) },
-  }));
   const run = {
-    tool: { driver: { name: 'Stormglass', version: campaign.version, rules } },
+    tool: { driver: { name: 'Stormglass', version: campaign.version, rules: checks.map(ruleOf) } },
     invocations: [{ executionSuccessful: campaign.failures.length === 0 && !campaign.interrupted }],
-    results: findings.map((one) => resultOf(one, campaign, inRepository)),
+    columnKind: 'utf16CodeUnits',
+    results: findings.map((one) => resultOf(one, campaign, checkout)),
   };
   const $schema = 'https://json.schemastore.org/sarif-2.1.0.json';
   return `${plainJson({ $schema, version: '2.1.0', runs: [run] }, 1)}\n`;
 }
 
-function resultOf(listed: ListedFinding, campaign: CampaignTally, inRepository: InRepository): object {
+function ruleOf(id: string): object {
+  const name = literal(cut(visible(id), nameMax));
+  return {
+    id,
+    shortDescription: { text: `The check ${name} of Stormglass` },
+    fullDescription: {
+      text: `Stormglass ran the code in a simulation, and its check ${name} reported this. The same seed gives the same run.`,
+    },
+    help: {
+      text: [
+        'To see the finding on your machine, run the command after "Run again".',
+        'To accept an error, run "npx stormglass accept" afterwards, and commit the files that it writes.',
+        'A warning fails no run. To silence it, put the line after "Silence" into the scenario.',
+      ].join('\n'),
+    },
+  };
+}
+
+function resultOf(listed: ListedFinding, campaign: CampaignTally, checkout: Checkout): object {
   const { status, harm, scenario } = listed;
-  const { file, line } = scenario.about;
-  // Code scanning drops a result that has no location.
-  const places = listed.places.length > 0 || file === null ? listed.places : [{ file, line }];
-  const [first, ...related] = places.map((place) => locationOf(place, inRepository));
+  const [first = placeOfScenario(scenario), ...related] = listed.places;
   const [fingerprint] = listed.status === 'warning' ? [] : fingerprintsOf(listed);
   return {
     ruleId: listed.finding.property,
-    level: levels[status],
-    message: { text: messageOf(listed, campaign) },
-    locations: first === undefined ? [] : [first],
-    relatedLocations: related.map((location, i) => ({ id: i + 1, ...location })),
-    ...(fingerprint !== undefined && { partialFingerprints: { 'stormglass/v1': fingerprint } }),
-    ...(status === 'known' && { suppressions: [{ kind: 'external', justification: 'A known finding.' }] }),
+    level: status === 'warning' ? 'warning' : 'error',
+    message: { text: messageOf(listed, related, campaign) },
+    locations: [locationOf(first, checkout)],
+    relatedLocations: related.map((place, i) => ({ id: i + 1, ...locationOf(place, checkout) })),
+    partialFingerprints: {
+      primaryLocationLineHash: alertIdOf(listed, checkout),
+      ...(fingerprint !== undefined && { 'stormglass/v1': fingerprint }),
+    },
     properties: { harm, scenario: scenario.about.name, seed: listed.seed },
   };
 }
 
+/** One result without a location makes code scanning refuse the whole file. The catalogue has no file. */
+function placeOfScenario({ about: { file, line } }: ScenarioTally): CodePlace {
+  return { file: file ?? 'package.json', line };
+}
+
+/**
+ * Code scanning tells the alerts of a rule and a file apart by this alone. If it is missing, `upload-sarif`
+ * hashes the text from the line on, and two findings at one line become one alert.
+ */
+function alertIdOf(listed: ListedFinding, checkout: Checkout): string {
+  const { property, rule = '', id } = listed.finding;
+  const fingerprints = listed.status === 'warning' ? [] : fingerprintsOf(listed);
+  const { subject = '' } = listed.status === 'warning' ? listed.suspicion : listed.finding;
+  // The id may depend on the route that reached the mistake first. The other fingerprints name its lines.
+  return (
+    fingerprints.find((one) => one !== id) ??
+    fingerprints[0] ??
+    checkout.fingerprintOf(listed.scenario, [property, rule, subject])
+  );
+}
+
 /** A reader has the checkout, but not the repro files. */
-function messageOf(listed: ListedFinding, { eventLimitMs }: CampaignTally): string {
+function messageOf(
+  listed: ListedFinding,
+  related: readonly CodePlace[],
+  { eventLimitMs }: CampaignTally,
+): string {
   const run = listed.status === 'warning' ? null : shownRun(listed.kind);
   const command = run === null ? commandOf(listed) : rerunCommand(run, eventLimitMs);
   const cause = causeOf(listed);
-  const parts = [
-    (run ?? listed).finding.message,
-    ...(cause === null ? [] : [cause]),
-    `Run again: ${command}`,
-  ];
-  return parts.map(literal).join('\n');
+  // Code scanning shows a related location only where the message links to it.
+  const links = related.map((place, i) => `[${literal(formatPlace(place))}](${i + 1})`);
+  return [
+    literal((run ?? listed).finding.message),
+    ...(cause === null ? [] : [literal(cause)]),
+    ...(links.length === 0 ? [] : [`See also ${links.join(', ')}.`]),
+    ...(listed.status === 'warning' ? [literal(`Silence: ${listed.suspicion.toSilence}`)] : []),
+    literal(`Run again: ${command}`),
+  ].join('\n');
 }
 
 /** SARIF reads `{0}` as a placeholder (3.11.5), and `[text](1)` as a link (3.11.6). */
@@ -65,16 +121,26 @@ function literal(text: string): string {
     .replaceAll(/[{}]/g, '$&$&');
 }
 
-function locationOf({ file, line }: CodePlace, inRepository: InRepository): object {
-  const path = inRepository(file);
+function locationOf({ file, line }: CodePlace, checkout: Checkout): object {
+  const startLine = line ?? 1;
+  const text = checkout.textAt(file, startLine)?.trimEnd() ?? '';
+  // A pull request shows an alert only if it changes all lines of the region, so that stays on one line.
+  const region = {
+    startLine,
+    startColumn: text.length - text.trimStart().length + 1,
+    endLine: startLine,
+    endColumn: text.length + 1,
+  };
+  return { physicalLocation: { artifactLocation: { uri: uriOf(checkout.inRepository(file)) }, region } };
+}
+
+function uriOf(path: string): string {
   // encodeURIComponent throws on half of a surrogate pair.
   const encoded = path
     .replaceAll(/\p{Surrogate}/gu, '\ufffd')
     .split('/')
     .map(encodeURIComponent)
     .join('/');
-  const uri = /^(\/|[A-Za-z]:\/)/.test(path)
-    ? `file:///${encoded.replace(/^\//, '').replace('%3A', ':')}`
-    : encoded;
-  return { physicalLocation: { artifactLocation: { uri }, region: { startLine: line ?? 1 } } };
+  const isAbsolute = /^(\/|[A-Za-z]:\/)/.test(path);
+  return isAbsolute ? `file:///${encoded.replace(/^\//, '').replace('%3A', ':')}` : encoded;
 }

@@ -13,7 +13,7 @@
  * The result document is written to the same folder: `result.json` (`result-1of4.json` for a shard,
  * `merged.json` for merged shards), also if only `--out` is given.
  */
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { formatAnnotations } from '../../../reports/ci/annotations.ts';
 import { toRunDocument } from '../../../reports/result/json.ts';
 import { formatJunit } from '../../../reports/ci/junit.ts';
@@ -29,6 +29,7 @@ import type { LinkedPage, MissingPage, RunPages } from '../page/run-pages.ts';
 import { campaignPageText } from '../page/campaign-page.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { writeWhole } from '../input/whole-file.ts';
+import { inRepository, openCheckout } from './checkout.ts';
 import { Outlet, sayProblem } from './outlet.ts';
 import { formatSarif } from '../../../reports/ci/sarif.ts';
 
@@ -104,7 +105,7 @@ export async function report(
     if (plan.reporters.has('markdown'))
       written.push(write(plan, 'summary.md', formatMarkdown(tally, inRepository)));
     if (plan.reporters.has('sarif'))
-      written.push(write(plan, 'findings.sarif', formatSarif(tally, inRepository)));
+      written.push(write(plan, 'findings.sarif', formatSarif(tally, openCheckout())));
   }
   const made = plan.reporters.has('html') ? makePages() : null;
   // Await only a promise: while the process exits, asynchronous code no longer runs.
@@ -169,14 +170,4 @@ function write({ out, color }: ReportPlan, name: string, text: string): string |
     sayProblem(reported, color);
     return null;
   }
-}
-
-/**
- * GitHub needs paths relative to the root of the repository, not to the current folder. Readers of other
- * reports need them, too.
- */
-function inRepository(file: string): string {
-  const root = process.env['GITHUB_WORKSPACE'];
-  const path = relative(root === undefined || root === '' ? process.cwd() : root, resolve(file));
-  return (path.startsWith('..') ? file : path).replaceAll('\\', '/');
 }
