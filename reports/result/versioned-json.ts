@@ -3,6 +3,7 @@
  * none.
  */
 import type { z } from 'zod';
+import { conflictMarkerLine } from '../../core/text/merge-conflict.ts';
 
 /** The document in these bytes, or the reason why there is none, as the rest of a sentence. */
 export type Reading<T> =
@@ -30,7 +31,11 @@ export function readVersioned<T>(
   if (text === null || text.includes('\0')) return { problem: `is binary, not ${what}` };
   if (text.trim() === '') return { problem: 'is empty' };
   const data = parse(text);
-  if (data === undefined) return { problem: `is not whole JSON: it was cut, or is no ${none}` };
+  if (data === undefined) {
+    const marker = conflictMarkerLine(text);
+    if (marker !== null) return { problem: `has a merge conflict at line ${marker}: keep one side's file` };
+    return { problem: `is not whole JSON: it was cut, or is no ${none}` };
+  }
   const given = typeof data === 'object' && data !== null ? (data as { schema?: unknown }).schema : undefined;
   if (typeof given === 'number' && given > version) {
     return {

@@ -1,6 +1,7 @@
 /** The files of a project, as `init app` may see them. Paths are relative to its folder, with `/`. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
+import { conflictLine } from '../../../core/text/merge-conflict.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -78,18 +79,15 @@ export class Project {
 
   /** @throws InputError BAD_PROJECT_FILE */
   read(path: string): string {
-    const size = this.#size(path) ?? 0;
-    if (size > maxBytes) throw badFile(path, null, `it has ${size} bytes, and the limit is 1 MB`);
-    try {
-      return decodeText(readFileSync(resolve(this.root, path)));
-    } catch (error) {
-      throw badFile(path, null, `it cannot be read (${(error as NodeJS.ErrnoException).code})`);
-    }
+    const text = this.#text(path);
+    const conflict = conflictLine(text);
+    if (conflict !== null) throw badFile(path, conflict, 'it has a merge conflict');
+    return text;
   }
 
   /** The text of a file that only gives hints. It is empty if the file is missing, private or too large. */
   peek(path: string): string {
-    return (this.#size(path) ?? Infinity) > maxBytes || this.isPrivate(path) ? '' : this.read(path);
+    return (this.#size(path) ?? Infinity) > maxBytes || this.isPrivate(path) ? '' : this.#text(path);
   }
 
   /** The files in a folder and below it, in the order of their names and numbers. */
@@ -99,6 +97,16 @@ export class Project {
     return this.files
       .filter((path) => path.startsWith(prefix))
       .sort((a, b) => (padded(a) < padded(b) ? -1 : 1));
+  }
+
+  #text(path: string): string {
+    const size = this.#size(path) ?? 0;
+    if (size > maxBytes) throw badFile(path, null, `it has ${size} bytes, and the limit is 1 MB`);
+    try {
+      return decodeText(readFileSync(resolve(this.root, path)));
+    } catch (error) {
+      throw badFile(path, null, `it cannot be read (${(error as NodeJS.ErrnoException).code})`);
+    }
   }
 
   #size(path: string): number | undefined {

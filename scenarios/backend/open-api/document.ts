@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, resolve } from 'node:path';
 import type * as Yaml from 'yaml';
+import { conflictLine } from '../../../core/text/merge-conflict.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
@@ -152,6 +153,8 @@ function parsed(text: string, place: string): unknown {
   } catch {
     // YAML includes JSON, and its parser names the line of a mistake.
   }
+  const conflict = conflictLine(text);
+  if (conflict !== null) refuse(`${place}, line ${conflict}`, 'it has a merge conflict', 'Resolve it.');
   const { parseDocument } = require('yaml') as typeof Yaml;
   const document = parseDocument(text, { merge: true, uniqueKeys: false, logLevel: 'silent' });
   const [error] = document.errors;

@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
+import { conflictMarkerLine } from '../../../core/text/merge-conflict.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
@@ -84,6 +85,9 @@ export function readHar(file: string): Recording {
   try {
     data = JSON.parse(decodeText(bytes));
   } catch {
+    const marker = conflictMarkerLine(decodeText(bytes));
+    if (marker !== null)
+      refuse(place, `it has a merge conflict at line ${marker}`, "Keep one side's file, or record again.");
     // The parser's message would quote the file, which may hold a secret.
     refuse(place, 'it is not valid JSON, and may be cut off', 'Export it again.');
   }

@@ -101,7 +101,8 @@ test.each([
     'findings:\n  - check: a\n    scenario: b\n    fingerprints: [../x]\n',
     ':4: fingerprints: must be 12 hex',
   ],
-  ['findings:\n  - check: a\n<<<<<<< HEAD\n', ':3: '],
+  ['findings:\n  - check: a\n<<<<<<< HEAD\n', ':3: the file has a merge conflict'],
+  ['findings:\n  - check: a\n    check: b\n', ':3: this field is there twice'],
   ['findings:\n  - check: *a\n', ':2: a text that begins with * needs quotes'],
   ['\nfinding:\n  - check: a\n', ':3: finding: '],
 ])('a damaged file gets a message with its line: %#', async (text, message) => {

@@ -13,6 +13,7 @@ import {
   type Document,
 } from 'yaml';
 import { z } from 'zod';
+import { conflictMarkerLine } from '../../../core/text/merge-conflict.ts';
 import { decodeText } from '../input/decode-text.ts';
 import { InputError } from '../input/input-error.ts';
 import { writeWhole } from '../input/whole-file.ts';
@@ -53,15 +54,17 @@ export class KnownFile {
   constructor() {
     const bytes = existsSync(knownFile) ? bytesOf(knownFile) : Buffer.from(`${HEADER}findings:\n`);
     this.#hasCrlf = bytes.includes('\r\n');
+    const text = decodeText(bytes);
+    // Before the parser, because some conflicts are valid YAML.
+    const marker = conflictMarkerLine(text);
+    if (marker !== null) throw unmerged(marker);
     const lineCounter = new LineCounter();
     const lineAt = (offset = 0): number => Math.max(1, lineCounter.linePos(offset).line);
     // With this schema every value is a text, also a fingerprint that has only digits.
-    const document = parseDocument(decodeText(bytes), {
-      lineCounter,
-      schema: 'failsafe',
-      prettyErrors: false,
-    });
+    const document = parseDocument(text, { lineCounter, schema: 'failsafe', prettyErrors: false });
     const [error] = document.errors;
+    if (error?.code === 'DUPLICATE_KEY')
+      throw damaged(lineAt(error.pos[0]), 'this field is there twice. A merge may have joined two entries');
     if (error !== undefined) throw damaged(lineAt(error.pos[0]), error.message);
     const alias = firstAlias(document);
     if (alias !== undefined)
@@ -144,5 +147,13 @@ function offsetOf(document: Document, path: readonly PropertyKey[]): number | un
 function damaged(line: number, what: string): InputError {
   return new InputError('BAD_KNOWN_FINDINGS', `${knownFile}:${line}: ${what.replace(/\.$/, '')}.`, [
     'try: mend that line, or delete its entry and accept the finding again',
+  ]);
+}
+
+/** Git writes the lines that two entries share only once, so deleting its markers is not always enough. */
+function unmerged(line: number): InputError {
+  return new InputError('BAD_KNOWN_FINDINGS', `${knownFile}:${line}: the file has a merge conflict.`, [
+    'try: keep the entries of both sides, each with all its fields, and delete the markers',
+    'or:  keep one side, then run and accept again',
   ]);
 }

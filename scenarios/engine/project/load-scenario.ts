@@ -2,9 +2,10 @@
  * Loads scenarios: from the catalogue, from a file (`--scenario FILE`), or from the files of
  * `stormglass.config`. It runs inside workers, so that a file that never finishes loading can be stopped.
  */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { conflictLine } from '../../../core/text/merge-conflict.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
@@ -169,6 +170,13 @@ export async function importFile(
         error.stack,
       );
     }
+    const conflict = conflictLine(readFileSync(file, 'utf8'));
+    if (conflict !== null)
+      throw new InputError(
+        `${code}_THREW`,
+        `${shownPath(file)}:${conflict}: the file has a merge conflict.`,
+        ['try: resolve it'],
+      );
     const text = error instanceof Error ? error.message : String(error);
     const firstLine = (text.split('\n')[0] ?? '').trim().replace(/\.$/, '');
     const stack = error instanceof Error ? (error.stack ?? '') : '';
