@@ -10,7 +10,7 @@ const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/c
   validateWorkflow(text: string): { readonly errors: readonly unknown[] };
 };
 
-test('writes a scenario, a client and a valid workflow, and overwrites nothing', async () => {
+test('writes a scenario, a client and valid workflows, and overwrites nothing', async () => {
   const folder = folderWith({ 'yarn.lock': '', '.env.example': 'DB_HOST=' }, needing('pg', 'kafkajs'));
   const { code, out } = await runCommand(folder, ['init', 'app']);
   expect(code).toBe(0);
@@ -18,8 +18,11 @@ test('writes a scenario, a client and a valid workflow, and overwrites nothing',
   expect(out).toContain('First:      yarn add --dev @electric-sql/pglite@0.6');
   expect(out).toContain('Agents:     npx stormglass init app --agents adds a section to AGENTS.md');
   expect(existsSync(join(folder, 'AGENTS.md'))).toBe(false);
-  expect(readdirSync(join(folder, 'stormglass'))).toEqual(['app.scenario.mjs', 'client.mjs', 'nightly.yml']);
-  expect(validateWorkflow(readFileSync(join(folder, 'stormglass/nightly.yml'), 'utf8')).errors).toEqual([]);
+  expect(out).toContain('move stormglass/pull-requests.yml and nightly.yml to .github/workflows/');
+  const workflows = ['nightly.yml', 'pull-requests.yml'];
+  expect(readdirSync(join(folder, 'stormglass'))).toEqual(['app.scenario.mjs', 'client.mjs', ...workflows]);
+  for (const name of workflows)
+    expect(validateWorkflow(readFileSync(join(folder, 'stormglass', name), 'utf8')).errors).toEqual([]);
   expect(await runCommand(folder, ['init', 'app'])).toMatchObject({
     code: 2,
     err: expect.stringContaining('FILES_EXIST'),

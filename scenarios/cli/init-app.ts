@@ -5,7 +5,7 @@ import { visibleInLine } from '../../core/text/visible.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { wrap } from '../../reports/words/figures.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
-import { appFiles, scenarioFile, workflowFile } from '../backend/init-app/app-files.ts';
+import { appFiles, nightlyFile, pullRequestFile, scenarioFile } from '../backend/init-app/app-files.ts';
 import type { App } from '../backend/init-app/app.ts';
 import { addCommand } from '../backend/init-app/manifest.ts';
 import { Project } from '../backend/init-app/project.ts';
@@ -95,9 +95,9 @@ function writeScenario(folder: string, { compose, entry, service }: Choices, out
       : paragraphs('Yours:', [`${configured} stays as it is; add '${scenario}' to its scenarios`])),
     ...[...install, ...builds].map((command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command),
     `Then:       npx stormglass run${configured === undefined ? '' : ` --scenario ${scenario}`} --seeds 5`,
-    files.some(({ path }) => path === workflowFile)
-      ? `At night:   move ${folder}/${workflowFile} to .github/workflows/`
-      : 'At night:   no workflow was written, because the path of this folder has "${{"',
+    files.some(({ path }) => path === nightlyFile)
+      ? `In CI:      move ${folder}/${pullRequestFile} and ${nightlyFile} to .github/workflows/`
+      : 'In CI:      no workflow was written, because the path of this folder has "${{"',
   ]);
 }
 

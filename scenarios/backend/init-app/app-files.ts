@@ -8,10 +8,12 @@ import { copyingText, imageFile } from './image-files.ts';
 import { object, quote } from './literals.ts';
 import { localhostFile } from './localhost.ts';
 import { loginText } from './login-text.ts';
+import { nightlyWorkflow } from './nightly-workflow.ts';
+import { pullRequestWorkflow } from './pull-request-workflow.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
 import { stubFile, stubText } from './stubs.ts';
-import { fitsWorkflow, workflowText } from './workflow-text.ts';
+import { fitsWorkflow } from './workflow-parts.ts';
 
 export interface AppFile {
   readonly path: string;
@@ -20,7 +22,8 @@ export interface AppFile {
 }
 
 export const scenarioFile = 'app.scenario.mjs';
-export const workflowFile = 'nightly.yml';
+export const nightlyFile = 'nightly.yml';
+export const pullRequestFile = 'pull-requests.yml';
 
 /** @param folder where they go, relative to the project; their paths are relative to it */
 export function appFiles(app: App, folder: string, inRepository: string): AppFile[] {
@@ -62,15 +65,22 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
       text: stubText,
     })),
     ...standInFiles.filter(({ path }) => [...app.modules.values()].includes(`./${path}`)),
-    ...(fitsWorkflow(inRepository)
-      ? [
-          {
-            path: workflowFile,
-            about: 'a GitHub workflow that tries new seeds each night',
-            text: workflowText(app, `${folder}/${scenarioFile}`, inRepository),
-          },
-        ]
-      : []),
+    ...(fitsWorkflow(inRepository) ? workflows(app, `${folder}/${scenarioFile}`, inRepository) : []),
+  ];
+}
+
+function workflows(app: App, scenario: string, inRepository: string): AppFile[] {
+  return [
+    {
+      path: pullRequestFile,
+      about: 'a GitHub workflow that tries changed code',
+      text: pullRequestWorkflow(app, scenario, inRepository),
+    },
+    {
+      path: nightlyFile,
+      about: 'a GitHub workflow that tries new seeds each night',
+      text: nightlyWorkflow(app, scenario, inRepository),
+    },
   ];
 }
 

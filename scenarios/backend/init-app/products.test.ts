@@ -102,7 +102,7 @@ test.each([
 test('no workflow holds a path that GitHub would evaluate', () => {
   const paths = (folder: string) => appFiles(appOf({}), 'stormglass', folder).map(({ path }) => path);
   expect(paths('apps/api')).toContain('nightly.yml');
-  expect(paths('apps/${{ github.sha }}')).not.toContain('nightly.yml');
+  expect(paths('apps/${{ github.sha }}').join()).not.toContain('.yml');
 });
 
 describe('the set-up', () => {

@@ -1,32 +1,14 @@
 /** The text of a GitHub workflow that tries new seeds each night. */
-import { posix } from 'node:path';
 import type { App } from './app.ts';
-import { indented } from './literals.ts';
-import type { PackageManager } from './manifest.ts';
-
-/** GitHub would evaluate such a part of a path, and `defaults.run` allows no expression that escapes it. */
-export function fitsWorkflow(project: string): boolean {
-  return !project.includes('${{');
-}
+import { workflowParts } from './workflow-parts.ts';
 
 /**
  * @param scenario its path in the project
  * @param project the folder of the project in its repository
  */
-export function workflowText(app: App, scenario: string, project: string): string {
-  const inRepository = (path: string): string => JSON.stringify(posix.join(project, path));
-  const { name } = app.manager;
-  const stormglass = name === 'yarn' ? 'yarn stormglass' : 'npx --no-install stormglass';
-  const prepare = indented(
-    [
-      '- uses: actions/checkout@v7',
-      '- uses: actions/setup-node@v6',
-      `  with: { node-version: ${app.node} }`,
-      ...installing(app.manager).map((command) => `- run: ${command}`),
-    ].join('\n'),
-    3,
-  );
-  const build = app.builds.map(({ command }) => `\n      - run: ${command}`).join('');
+export function nightlyWorkflow(app: App, scenario: string, project: string): string {
+  const { stormglass, install, build, inRepository } = workflowParts(app, project);
+  const prepare = `      - uses: actions/checkout@v7\n${install}`;
   const cache = (job: string): string => `path: ${inRepository('stormglass-failing')}
           key: stormglass-failing-\${{ github.run_id }}-\${{ github.run_attempt }}-${job}`;
   const restore = (job: string): string => `- uses: actions/cache/restore@v5
@@ -100,7 +82,8 @@ ${prepare}${build}
         uses: actions/upload-artifact@v7
         with:
           name: part-\${{ matrix.shard }}
-          path: ${inRepository('stormglass-out/part-${{ matrix.shard }}')}
+          # The artifact holds its own folder, because download-artifact makes none for a single artifact.
+          path: ${inRepository('stormglass-out')}
           overwrite: true
   report:
     name: Report
@@ -113,6 +96,7 @@ ${prepare}
       - uses: actions/download-artifact@v7
         with:
           pattern: part-*
+          merge-multiple: true
           path: ${inRepository('stormglass-out')}
       ${restore('report')}
       - name: Keep the 20 newest failures for the next night
@@ -141,11 +125,4 @@ ${prepare}
           path: ${inRepository('stormglass-out')}
           overwrite: true
 `;
-}
-
-function installing({ name, hasLockFile, isPinned }: PackageManager): string[] {
-  if (name === 'npm') return [hasLockFile ? 'npm ci' : 'npm install'];
-  // In CI, pnpm and the newer versions of Yarn keep to the lock file by themselves.
-  const tool = isPinned && name !== 'bun' ? 'corepack && corepack enable' : name;
-  return [`npm install --global --force ${tool}`, `${name} install`];
 }
