@@ -96,6 +96,23 @@ const hashTransformer = {
   },
 };
 
+/** Puts the texts from which scripts for real servers are made in place of the module that reads them. */
+const scriptParts = {
+  name: 'script-parts',
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]script[\\/]read-part\.ts$/ }, () => {
+      const ofServers = inFolder('sim/servers').flatMap((folder) =>
+        ['proxy', 'query'].map((part) => `${folder}/script-${part}.mjs`),
+      );
+      const texts = [...inFolder('scenarios/backend/atomic/script/parts'), ...ofServers]
+        .filter((file) => file.endsWith('.mjs') && existsSync(join(root, file)))
+        .map((file) => [file, readFileSync(join(root, file), 'utf8')]);
+      const contents = `const texts = new Map(${JSON.stringify(texts)});`;
+      return { contents: `${contents} export const readPart = (file) => texts.get(file);`, loader: 'js' };
+    });
+  },
+};
+
 /** Bundles files of the package, named without their extension. */
 const bundle = (files, options) =>
   build({
@@ -111,7 +128,7 @@ const bundle = (files, options) =>
     target: 'node20.19',
     sourcemap: true,
     sourcesContent: false,
-    plugins: [hashTransformer, keepNames],
+    plugins: [hashTransformer, scriptParts, keepNames],
     metafile: true,
     logLevel: 'warning',
     ...options,

@@ -23,6 +23,11 @@ const outputOf = (file: string): string => join(outputs, file.replace(/ts$/, 'js
 const oneByOne: Compiler = {
   name: 'one-by-one',
   setup({ onLoad, onResolve }) {
+    // Files in JavaScript need no compiler, and stay where they are.
+    onResolve({ filter: /^\..*\.mjs$/ }, ({ path, importer, resolveDir }) => ({
+      path: relative(dirname(outputOf(relative(root, importer))), resolve(resolveDir, path)),
+      external: true,
+    }));
     onResolve({ filter: /^\./ }, ({ path, kind }) =>
       kind === 'entry-point' ? undefined : { path: path.replace(/ts$/, 'js'), external: true },
     );

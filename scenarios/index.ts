@@ -57,6 +57,7 @@ export type { OpenApiOptions } from './backend/open-api/open-api.ts';
 export { recorded } from './backend/recorded/recorded.ts';
 export type { RecordedOptions } from './backend/recorded/recorded.ts';
 export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './backend/services/signing.ts';
+export { expectAtomic } from './testing/expect-atomic.ts';
 export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
 

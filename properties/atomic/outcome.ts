@@ -19,6 +19,8 @@ export interface DataChange extends Omit<ChangeFacts, 'kind' | 'expiresAtMs'> {
   /** `response`: the body of a response, if bodies are compared. */
   readonly kind: ChangeFacts['kind'] | 'response';
   readonly area: string;
+  /** As its store names the table or the database of keys. */
+  readonly place?: string;
   /** How long a key had to live when the last request had its response. */
   readonly expiresInMs?: number | undefined;
 }

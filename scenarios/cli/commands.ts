@@ -166,7 +166,9 @@ export const commands = {
       experiments,
       'time-limit': text('stop after this wall time instead, with the smallest run so far'),
       out: folder('folder for the smaller repro (stormglass-out); the given one is not changed'),
-      emit: text('vitest, or vitest=FILE: also write a test that fails until the cause is fixed'),
+      emit: text(
+        'vitest, or vitest=FILE: also write a test that fails until the cause is fixed; script=FILE: as in show',
+      ),
       scenario,
     },
   },

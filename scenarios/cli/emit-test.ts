@@ -1,36 +1,12 @@
 /** `shrink --emit vitest`: writes a test of the shrunk run. */
-import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import { writeTest } from '../engine/campaign/write-test.ts';
-import { InputError } from '../engine/input/input-error.ts';
 import { writeWhole } from '../engine/input/whole-file.ts';
 import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { standardEventsMax } from '../engine/shrink/limits.ts';
 import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
-
-/**
- * Parses `--emit vitest`, or `--emit vitest=FILE`. Returns the path of the test.
- * @param usual the path without FILE
- * @throws InputError BAD_EMIT, or TEST_EXISTS, because people change these files
- */
-export function testTarget(given: string, usual: string): string {
-  const [format, ...rest] = given.split('=');
-  const file = rest.join('=');
-  if (format !== 'vitest' || (rest.length > 0 && file === '')) {
-    throw new InputError('BAD_EMIT', `--emit takes vitest, or vitest=FILE; got "${given}".`, [
-      'try: … --emit vitest=test/found.test.ts',
-    ]);
-  }
-  const path = file === '' ? usual : file;
-  if (existsSync(path)) {
-    throw new InputError('TEST_EXISTS', `${path} exists, and a test that you may have changed is kept.`, [
-      'try: … --emit vitest=FILE, with a new name',
-    ]);
-  }
-  return path;
-}
 
 /** Writes the test, after running it: it fails as the code is. Returns what to say of it. */
 export async function emitTest(

@@ -27,7 +27,9 @@ import { thoroughEventsMax } from '../engine/shrink/limits.ts';
 import { experimentRuns, wallTime } from './arguments.ts';
 import { checkedRef } from './checked-ref.ts';
 import type { ArgumentsOf } from './commands.ts';
-import { emitTest, testTarget } from './emit-test.ts';
+import { emitTarget } from './emit-target.ts';
+import { emitTest } from './emit-test.ts';
+import { emitTrial } from './emit-trial.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 
 /** Processor time of the search, unless the user gives a limit. */
@@ -43,17 +45,26 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   const experiments = experimentRuns(args.experiments);
   const out = args.out ?? config.out ?? standardOut;
   const repro = openRepro(what);
-  if (repro.plan.trials !== undefined)
+  const isTrial = repro.plan.trials !== undefined;
+  if (isTrial && args.emit === undefined)
     throw new InputError(
       'BAD_REPRO',
       `${what} is a trial of atomicCalls(), which has only one or two requests already.`,
-      [`try: npx stormglass replay ${shellWord(what)}`],
+      [`try: npx stormglass replay ${shellWord(what)}; or add --emit vitest to get it as a test`],
     );
   const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
   const name = basename(what).replace(/(\.shrunk)?\.(json|html?)$/i, '');
-  const test = args.emit === undefined ? null : testTarget(args.emit, join(out, `${name}.test.ts`));
+  const target = args.emit === undefined ? null : emitTarget(args.emit, join(out, name));
+  if (target?.format === 'script' && !isTrial)
+    throw new InputError('BAD_EMIT', `${what} is no race of atomicCalls(), so a script cannot force it.`, [
+      'try: … --emit vitest',
+    ]);
   checkWritable(out);
   const ref = await checkedRef(repro, { what, scenario }, watchdogMs);
+  if (isTrial && target !== null) {
+    const { seed, violation: finding } = repro;
+    return emitTrial([target], { ref, watchdogMs, seed, finding, plan: pinnedOf(repro).plan }, outlet);
+  }
   const stop = stopOnSignal();
   const beganMs = performance.now();
   const outcome = await shrinkViolation(
@@ -92,8 +103,8 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   outlet.redraw('');
   if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   printShrunk(explained, repro, ref, what, out, watchdogMs, outlet);
-  if (test !== null && !stop.aborted) {
-    const written = await emitTest(test, ref, outcome, watchdogMs);
+  if (target !== null && !stop.aborted) {
+    const written = await emitTest(target.path, ref, outcome, watchdogMs);
     outlet.say(['', ...wrap(written, columns)]);
   }
   return stop.aborted ? exitCodes.interrupted : exitCodes.violated;

@@ -1,5 +1,5 @@
 /** All that the rest of Stormglass knows of a built-in server. README.md shows one. */
-import type { ChangeFacts } from '../../core/observe-requests.ts';
+import type { ChangeFacts, Json, RequestFacts } from '../../core/observe-requests.ts';
 import type { Guest, Program } from '../guest/index.ts';
 import type { Change } from '../store.ts';
 import type { Protocol } from '../wire/protocol.ts';
@@ -26,6 +26,8 @@ export interface ServerDefinition<Request = unknown> {
   describeChange?(change: Change): ChangeFacts;
   /** Missing: `init app` never writes it into a scenario. */
   readonly detection?: Detection;
+  /** Missing: a script for real servers can neither hold its requests nor read its data. */
+  readonly script?: ScriptFacts;
   /** The server passes requests on. Stories follow them through it, as through any program. */
   readonly isProxy?: boolean;
   /** Loads what the server needs from the real machine, before its first run. */
@@ -34,6 +36,25 @@ export interface ServerDefinition<Request = unknown> {
   makeHost?(guest: Guest): unknown;
   /** Checks a service of this kind against the other hosts of its system. Null: it fits. */
   problemOf?(service: string, programs: readonly Program[]): SystemProblem | null;
+}
+
+/**
+ * For `--emit script`. Two files in the server's folder become parts of such a script: `script-proxy.mjs`
+ * reads the requests of a client, and `script-query.mjs` sends queries.
+ */
+export interface ScriptFacts {
+  /** Its usual address on a developer's machine. @param place as in `Change`, if the script reads there */
+  urlOf(place?: string): string;
+  /** The text that `script-proxy.mjs` gives for this request. */
+  statementOf(text: string, facts: RequestFacts): string;
+  /** The texts that queries find in a row or a document, by field. Missing: it has keys. */
+  fieldsOf?(record: Json): ReadonlyMap<string, string>;
+  /**
+   * A query that only reads.
+   * @param name of a field or a key. Null: the query counts the records
+   * @param statements that programs have sent
+   */
+  queryOf(place: string, name: string | null, statements: readonly string[]): Json;
 }
 
 /** Why services do not fit together. */

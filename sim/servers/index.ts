@@ -1,6 +1,7 @@
 /** The entry point of this folder. Only a server's file of options also imports from that server's folder. */
 export { attachServer } from './attach.ts';
 export { definitionOf, definitions, hasFixedAddress, protocols } from './definitions.ts';
+export type { ScriptFacts } from './definition.ts';
 export type { Argument, Detection, ServerOptions, Signs, SqlClient } from './detection.ts';
 export { kindOf, serverProgram } from './programs.ts';
 export { withServers } from './run-scope.ts';

@@ -96,7 +96,7 @@ function sizedBody(rest: string, length: number): Body {
   return rest.length < length ? null : { text: rest.slice(0, length), length };
 }
 
-function chunkedBody(rest: string): Body {
+export function chunkedBody(rest: string): Body {
   let text = '';
   for (let at = 0; ;) {
     const lineEnd = rest.indexOf('\r\n', at);

@@ -1,7 +1,7 @@
 /** `atomicCalls()`: finds races and half-done requests, with the application as its own model. */
 import type { Property } from '../../../properties/property.ts';
 import type { Planner } from '../../engine/author/experiments.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
 import { halfDoneExceptions } from '../production/suspicions.ts';
 import { trialExperiment } from './list/trial-list.ts';
@@ -32,6 +32,10 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
   checkOptions(options);
   const settingsFor = ({ properties }: Scenario): Settings =>
     settingsOf(options, halfDoneExceptions(properties));
+  const settingsOfPlan = (scenario: Scenario, plan: ScenarioPlan): Settings =>
+    taskOf(plan).isRule === true
+      ? { ...settingsFor(scenario), hasRules: true, isRule: () => true }
+      : settingsFor(scenario);
   const property: Property & Planner & Steerer = {
     id: ID,
     sentence: 'Two requests at once do what they do one after the other, and each does all or nothing.',
@@ -41,11 +45,15 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     goesOn: true,
     watch: () => ({ on: {} }),
     experiments: [trialExperiment({ bodies: options.bodies, skip: options.skip }, settingsFor)],
-    steer: (scenario, plan, world) => labOf(scenario, plan, settingsFor(scenario), world),
+    steer: (scenario, plan, world) => labOf(scenario, plan, settingsOfPlan(scenario, plan), world),
     judge(scenario, plan, first, judging) {
       const task = taskOf(plan);
       if (task.type !== 'trial' && task.type !== 'subjects') return first.result;
-      const judge = { roles: task.roles, hosts: hostsOf(scenario, plan), settings: settingsFor(scenario) };
+      const judge = {
+        roles: task.roles,
+        hosts: hostsOf(scenario, plan),
+        settings: settingsOfPlan(scenario, plan),
+      };
       return task.type === 'trial'
         ? judgeRepro(plan, task, first, judge, judging.run)
         : new SeedJudge(plan, task, first, judge, judging).judge();

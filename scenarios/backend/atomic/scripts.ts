@@ -7,11 +7,13 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Settings } from './options.ts';
 import { withoutTrials } from './requests/operations.ts';
 import { explore } from './routes/explorer.ts';
+import { planScript } from './script/script-world.ts';
 import { climb } from './survey/ladders.ts';
 import { findLimits, type Limit } from './survey/limits.ts';
 import { survey } from './survey/survey.ts';
 import { taskOf, type Task } from './task.ts';
 import type { Case } from './trial.ts';
+import { routesThatWork } from './trials/alone.ts';
 import { tryFresh } from './trials/fresh-world.ts';
 import { searchAll } from './trials/search-world.ts';
 import { Hosts } from './world/hosts.ts';
@@ -86,6 +88,10 @@ function* scriptOf(lab: Lab, task: Task, settings: Settings, { workload }: Scena
     case 'ladder':
       yield* walkTo(lab, task.walk, task.start);
       return yield* climb(lab, task.ladder);
+    case 'alone':
+      return yield* routesThatWork(lab, task);
+    case 'script':
+      return yield* planScript({ lab, roles: task.roles, comparesBody }, task);
     case 'trial':
     case 'subjects': {
       const { roles } = task;

@@ -1,14 +1,20 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
 import type { Roles } from '../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { FurtherRequests } from './script/further-requests.ts';
 import type { Ladder } from './survey/ladders.ts';
 import type { Wanted } from './survey/limits.ts';
 import type { Case, PlannedCall, Start, Subject, Trial } from './trial.ts';
+import type { PairTrial } from './trials/pairs.ts';
 
 /**
  * The value of `ScenarioPlan.trials`. Each world first makes the calls of the walk, as far as it needs them.
  */
-export type Task = { readonly walk: readonly PlannedCall[] } & (
+export type Task = {
+  readonly walk: readonly PlannedCall[];
+  /** Warnings count as violations, so that they get a repro. */
+  readonly isRule?: true;
+} & (
   | { readonly type: 'routes'; readonly pass: number }
   | { readonly type: 'survey' }
   | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }
@@ -32,6 +38,15 @@ export type Task = { readonly walk: readonly PlannedCall[] } & (
       readonly isTold: boolean;
       /** After the trial, the same world runs its references on restored data. */
       readonly hasReferences?: boolean;
+      /** Set in a test: these routes must still succeed alone, and `except` accepts nothing. */
+      readonly mustWork?: readonly string[];
+    }
+  | { readonly type: 'alone'; readonly roles: Roles; readonly trial: Trial }
+  | {
+      readonly type: 'script';
+      readonly roles: Roles;
+      readonly trial: PairTrial;
+      readonly further: FurtherRequests;
     }
 );
 

@@ -26,15 +26,20 @@ const codeLinesMax = 16;
 const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };
 
 export async function show(args: ArgumentsOf<'show'>): Promise<number> {
-  const { config } = await loadConfig(process.cwd());
+  const loaded = await loadConfig(process.cwd());
+  const { config } = loaded;
   const out = args.out ?? config.out ?? standardOut;
   const campaign = await openLastRun(out);
   const outlet = new Outlet(args.color, false);
-  if (args.number === undefined && !args.open) {
+  if (args.number === undefined && !args.open && args.emit === undefined) {
     outlet.say([...formatFindingList(campaign, outlet.style), ...formatUnseen(campaign, outlet.style)]);
     return 0;
   }
   const listed = findingNumbered(campaign, args.number ?? '1');
+  if (args.emit !== undefined) {
+    const { emitFinding } = await import('./emit-finding.ts');
+    return emitFinding(listed, args.emit, { out, config: loaded }, outlet);
+  }
   if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
   const { style } = outlet;
   for (const file of listed.scenario.envFiles ?? []) noteEnvFile(resolve(file));

@@ -320,6 +320,7 @@ export function scenario(written: WrittenSpec): Scenario {
     learnt,
     lastSeed: () => experiments.lastSeed(),
     relatedFunctions: (called) => experiments.relatedFunctions(called),
+    handOver: (asked) => experiments.handOver(asked),
     usualPlan: () => experiments.usualPlan(),
     plan(seed) {
       const plan = experiments.planOf(seed);

@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters, type Counters } from '../../../reports/result/counters.ts';
 import { deal, lastSeedOf, type Dealt, type Offer, type SeedKind, type Turn } from '../schedule/deal.ts';
-import type { Scenario, ScenarioPlan } from './scenario.ts';
+import type { HandedOver, HandOver, Scenario, ScenarioPlan } from './scenario.ts';
 
 export interface PlanContext {
   readonly scenario: Scenario;
@@ -23,6 +23,7 @@ export interface Experiment {
   plan(plan: ScenarioPlan, turn: Turn, context: PlanContext): ScenarioPlan;
   /** All that there is to try, each with the count 0. So the summary knows what is left. */
   listed?(context: PlanContext): Counters;
+  handOver?(asked: HandOver, context: PlanContext): HandedOver;
 }
 
 /** A fault or a property that takes part in the plans. */
@@ -73,6 +74,10 @@ export class Experiments {
 
   relatedFunctions(name: string): readonly string[] {
     return this.#planners.flatMap((one) => one.relatedFunctions?.(name, this.#context) ?? []);
+  }
+
+  handOver(asked: HandOver): HandedOver | undefined {
+    return this.#offered.find((one) => one.handOver !== undefined)?.handOver?.(asked, this.#context);
   }
 
   #offer(): Offer {

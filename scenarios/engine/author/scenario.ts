@@ -263,6 +263,23 @@ export interface ScenarioSpec {
 /** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
 export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & { readonly durationMs?: number };
 
+/** Asks for a file that shows a finding of a trial to others. @internal */
+export interface HandOver {
+  readonly format: 'script' | 'vitest';
+  readonly finding: { readonly message: string; readonly subject?: string | undefined };
+  readonly seed: number;
+  /** That of its repro. A warning has none. */
+  readonly plan?: ScenarioPlan | undefined;
+}
+
+/** @internal */
+export type HandedOver =
+  | { readonly script: string }
+  /** The plan of a test, and whether that fails as the code is. */
+  | { readonly plan: ScenarioPlan; readonly fails: boolean }
+  /** Why there is no such file, as the rest of a sentence. */
+  | { readonly why: string };
+
 /** A checked and complete scenario. Only `scenario()` makes one. */
 export interface Scenario {
   readonly name: string;
@@ -289,6 +306,8 @@ export interface Scenario {
   usualPlan?(): ScenarioPlan;
   /** The functions that use the same data as this one, as far as a baseline run has shown. @internal */
   relatedFunctions?(name: string): readonly string[];
+  /** Undefined: the scenario makes no trials. @internal */
+  handOver?(asked: HandOver): HandedOver | undefined;
   /** @deprecated Nothing reads it. Test doubles for release 0.5.0 may have it. @internal */
   readonly baselineRuns?: Map<string, unknown>;
   /** The results of `learn()` in this thread, by name. @internal */

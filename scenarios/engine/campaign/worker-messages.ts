@@ -8,7 +8,7 @@ import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { Explained } from '../../../reports/story/explanation.ts';
 import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
-import type { ScenarioPlan } from '../author/scenario.ts';
+import type { HandedOver, HandOver, ScenarioPlan } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explored, Violating } from '../explore/explorer.ts';
 import type { FoundSchedule } from '../explore/search.ts';
@@ -136,6 +136,7 @@ export type Request =
    * Write the run as a test that shows this violation. `eventsMax`: of all runs that look for a simple form.
    */
   | (FoundRun & { readonly type: 'write-test'; readonly eventsMax: number })
+  | { readonly type: 'hand-over'; readonly ref: ScenarioRef; readonly asked: HandOver }
   /** Runs schedules of a small world. Without any, it completes the bounds. */
   | {
       readonly type: 'explore';
@@ -192,6 +193,7 @@ export type Reply =
   | { readonly type: 'tried-seeds'; readonly tried: OtherSeeds }
   /** `test`: null if no test shows the violation. `rule`: what must hold, as a sentence. */
   | { readonly type: 'test-written'; readonly test: ExactTest | null; readonly rule: string }
+  | { readonly type: 'handed-over'; readonly handedOver: HandedOver }
   | { readonly type: 'planned'; readonly plan: ScenarioPlan; readonly seedEpoch: number }
   /** Bad input: a file that does not load. */
   | { readonly type: 'refused'; readonly problem: InputProblem }

@@ -186,6 +186,13 @@ export class WorkerService {
           return { type: 'test-written', test, rule };
         };
       }
+      case 'hand-over': {
+        const { asked } = request;
+        if (asked.plan !== undefined)
+          checkFit(scenario, { plan: asked.plan, decisions: [], resolutions: [] });
+        const none = { why: 'the scenario no longer has atomicCalls()' };
+        return () => ({ type: 'handed-over', handedOver: scenario.handOver?.(asked) ?? none });
+      }
       case 'explore': {
         const explorer = await this.#explorer(scenario, request.bounds);
         const { bounds } = explorer;

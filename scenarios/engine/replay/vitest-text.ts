@@ -70,5 +70,6 @@ function specifier(file: string, folder: string): string {
 /** A JavaScript string literal in single quotes. */
 export function literal(text: string): string {
   const inner = JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
-  return `'${inner}'`;
+  // Invisible characters could hide code from a reader.
+  return `'${inner.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, (one) => `\\u{${one.codePointAt(0)!.toString(16)}}`)}'`;
 }

@@ -2,6 +2,7 @@ import type { ServerDefinition } from '../definition.ts';
 import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeCommand, describeResult } from './facts.ts';
+import { script } from './script.ts';
 import { formatMongodb, formatWithoutGreetings, isMongodb } from './wire.ts';
 
 export const mongodb: ServerDefinition<ParsedCommand> = {
@@ -16,4 +17,5 @@ export const mongodb: ServerDefinition<ParsedCommand> = {
   },
   faults: { role: 'database' },
   detection,
+  script,
 };

@@ -4,6 +4,7 @@ import type { ParsedStatement } from './facts.ts';
 import { describeResult, describeStatement } from './facts.ts';
 import { makePostgresHost } from './host.ts';
 import { prepare } from './package.ts';
+import { script } from './script.ts';
 import { formatPostgres, isStartOfPostgres } from './wire.ts';
 
 export const postgres: ServerDefinition<ParsedStatement> = {
@@ -17,6 +18,7 @@ export const postgres: ServerDefinition<ParsedStatement> = {
   },
   faults: { role: 'database' },
   detection,
+  script,
   prepare,
   makeHost: makePostgresHost,
 };

@@ -3,6 +3,7 @@ import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeAnswer, describeChange, describeCommand } from './facts.ts';
 import { problemOfReplica } from './masters.ts';
+import { script } from './script.ts';
 import { formatChunk } from './wire.ts';
 
 export const redis: ServerDefinition<ParsedCommand> = {
@@ -16,5 +17,6 @@ export const redis: ServerDefinition<ParsedCommand> = {
   faults: { role: 'database' },
   describeChange,
   detection,
+  script,
   problemOf: problemOfReplica,
 };

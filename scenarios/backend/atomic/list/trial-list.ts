@@ -5,6 +5,7 @@ import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts'
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
+import { handOver } from '../hand-over.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
 import type { SurveyOptions, Settings } from '../options.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
@@ -39,6 +40,8 @@ export function trialExperiment(
     wideBatches: (context) => listOf(context, 0).wideBatches,
     plan: (_, { index, pass }, context) => listOf(context, pass).planOf(index, listOf(context, 0).length),
     listed: (context) => listOf(context, 0).counters,
+    handOver: (asked, context) =>
+      handOver(asked, context, () => new Surveyor(context, workloadOf(context), 0, options).survey()),
   };
 }
 

@@ -6,6 +6,7 @@ import { kindOf } from '../kinds/index.ts';
 import { progressOf, type Judge, type Verdict } from '../kinds/kind.ts';
 import { withTask, type TaskOf } from '../task.ts';
 import type { Subject, Trial } from '../trial.ts';
+import type { Lab } from '../world/lab.ts';
 import { ID, withFound } from './found.ts';
 import { FreshRuns, resultOf } from './fresh-runs.ts';
 
@@ -25,14 +26,26 @@ export function judgeRepro(
     const alone = { ...task, hasReferences: false };
     return judgeRepro(plan, alone, run(withTask(plan, alone)), judge, run);
   }
-  if (kind.isAccepted(trial, judge.settings)) return result;
+  if (task.mustWork === undefined && kind.isAccepted(trial, judge.settings)) return result;
   const fresh = new FreshRuns(plan, task.walk, judge, run);
   let verdict = fresh.verdictOf(trial, first);
   const isStepGone = kind.aimOf(trial) !== null && resultOf(first)?.outcome.hit === null;
   if (verdict.state === 'passed' && isStepGone) verdict = judgeOtherSteps(trial, fresh);
+  if (verdict.state !== 'found' || !verdict.isHarmful) verdict = brokenRequest(plan, task, run) ?? verdict;
   if (verdict.state === 'undecided')
     return { ...result, undecided: [{ property: ID, message: verdict.why }] };
   return verdict.state === 'passed' ? result : withFound(result, verdict, trial, judge.settings);
+}
+
+/** A trial also passes if its requests no longer do anything. A test must notice that. */
+function brokenRequest(plan: ScenarioPlan, task: TaskOf<'trial'>, run: RunSteered): Verdict | null {
+  const { mustWork = [] } = task;
+  if (mustWork.length === 0) return null;
+  const { result: working = [] } = run(withTask(plan, { ...task, type: 'alone' })).steered as Lab<string[]>;
+  const broken = mustWork.find((route) => !working.includes(route));
+  return broken === undefined
+    ? null
+    : { state: 'undecided', why: `${broken} no longer succeeds, even alone` };
 }
 
 /** The step of a repro is gone, because the code has changed. So the steps that it has now are tried. */

@@ -77,6 +77,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   /** The value that the script has returned. A script may also set it earlier. */
   result: Result | undefined;
   listener: StepListener = {};
+  onTraffic: ((traffic: Traffic) => void) | null = null;
   isInTrial = false;
   isRecorded = false;
   /** The functions whose requests have succeeded in a trial. */
@@ -251,6 +252,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
 
   traffic(traffic: Traffic): void {
     this.gate.hear(traffic);
+    this.onTraffic?.(traffic);
     if (traffic.isSent && this.hosts.isProgram(traffic.host)) this.sends.hear(traffic, this.nowUs);
   }
 

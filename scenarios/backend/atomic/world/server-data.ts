@@ -71,11 +71,14 @@ export class ServerData {
     return keys;
   }
 
-  /** Lets sequences go on with numbers that no other data has. A repeat gets other ones. */
-  moveSequences({ hasShortSerials }: Case, isRepeat: boolean): void {
+  /**
+   * Lets sequences go on with numbers that no other data has. A repeat gets other ones.
+   * @param share how far towards the next sequence each one begins, from 0 to 1
+   */
+  moveSequences({ hasShortSerials }: Case, isRepeat: boolean, share = isRepeat ? 0.5 : 0): void {
     const { first, apart } =
       hasShortSerials === true ? SHORT_SERIALS : { first: FIRST_SERIAL, apart: SERIALS_APART };
-    for (const { store } of this.#servers()) store.moveSequences?.(first + (isRepeat ? apart / 2 : 0), apart);
+    for (const { store } of this.#servers()) store.moveSequences?.(first + Math.floor(apart * share), apart);
   }
 
   /** As in `Outcome`. */
@@ -126,5 +129,5 @@ function changeOf({ name: service, kind: server }: ServiceFacts, change: Change,
       : kind === 'request'
         ? areaOfOutside(service)
         : areaOfTable(service, name);
-  return { ...facts, area, ...(expiresAtMs !== undefined && { expiresInMs: expiresAtMs - nowMs }) };
+  return { ...facts, area, place, ...(expiresAtMs !== undefined && { expiresInMs: expiresAtMs - nowMs }) };
 }

@@ -40,9 +40,9 @@ const programs = {
   padded: [db, { add: fresh }, { file: 'values', env: { COLUMN: 'number' } }],
 };
 
-function scenarioOf(name, isMended) {
+function scenarioOf(name, isMended, MENDED = isMended ? 'yes' : 'no') {
   const [servers, workload, { file = name, env, isInSetUp = false } = {}] = programs[name];
-  const program = { run: `./${file}.mjs`, env: { ...env, MENDED: isMended ? 'yes' : 'no' }, ready: true };
+  const program = { run: `./${file}.mjs`, env: { ...env, MENDED }, ready: true };
   return scenario({
     name: isMended ? 'mended' : 'mistaken',
     clients: 2,
@@ -59,3 +59,5 @@ const { PROGRAM = 'callback' } = process.env;
 
 export const mistaken = scenarioOf(PROGRAM, false);
 export const mended = scenarioOf(PROGRAM, true);
+/** Each route responds with 404. It is a function, so that `run` leaves it out. */
+export const broken = () => scenarioOf(PROGRAM, true, 'broken');

@@ -32,7 +32,7 @@ export function serve(routes) {
     const [, name, id] = request.url.split('/');
     const text = (await request.toArray()).join('');
     const given = { ...JSON.parse(text || '{}'), id, user: request.headers.authorization };
-    const result = await routes[name](given).catch(() => 500);
+    const result = process.env.MENDED === 'broken' ? 404 : await routes[name](given).catch(() => 500);
     if (typeof result === 'number') response.writeHead(result).end();
     else response.end(JSON.stringify(result ?? {}));
   }).listen(80);

@@ -1,0 +1,108 @@
+/** Sends templates in a simulated world, as a script sends them to real servers. */
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { Case } from '../trial.ts';
+import type { Script } from '../world/lab.ts';
+import type { Bench } from '../world/moves.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { restore, waitOrThrow } from '../world/starts.ts';
+import { sendAlone } from '../world/trial-run.ts';
+import { NO_RESPONSE, type Exchange, type Exchanges, type HttpCall } from './exchanges.ts';
+import { fill, valuesAt, type Response, type Values } from './parts/values.mjs';
+import type { Template } from './templates.ts';
+
+export interface Played {
+  readonly response: Response;
+  readonly steps: readonly Step[];
+}
+
+/** Rate limits mostly end after a minute, and those of logins after some minutes. */
+const PAUSES_US = [61_000_000, 901_000_000];
+/** Programs may keep ids in memory. So sequences begin at one of this many numbers, in turn. */
+const SEQUENCE_STARTS = 20;
+
+export class Player {
+  readonly bench: Bench;
+  readonly exchanges: Exchanges;
+  /** False: a 429 only comes from the many requests of the rehearsal, so it waits and tries again. */
+  expectsLimit = true;
+  readonly #case: Case;
+  /** The latest response to each template, by its source. */
+  readonly #responses = new Map<Exchange, Response>();
+  #runs = 0;
+
+  constructor(bench: Bench, exchanges: Exchanges, given: Case) {
+    this.bench = bench;
+    this.exchanges = exchanges;
+    this.#case = given;
+  }
+
+  /** @throws Obstacle */
+  *save(): Script<SavedData> {
+    const { lab } = this.bench;
+    yield* waitOrThrow(lab, () => lab.data.obstacle());
+    return lab.data.save();
+  }
+
+  /**
+   * The next requests get other names, ids and times.
+   * @param data to put back first
+   * @throws Obstacle
+   */
+  *beginRun(data: SavedData | null): Script {
+    const { lab } = this.bench;
+    this.#runs += 1;
+    yield* lab.sleep(1_100_000);
+    if (data === null) return;
+    yield* restore(lab, data);
+    lab.data.moveSequences(this.#case, false, (this.#runs % SEQUENCE_STARTS) / SEQUENCE_STARTS);
+  }
+
+  valuesOf(templates: readonly Template[]): Values {
+    const entries = templates.flatMap(({ live, variables }) => [
+      ...variables.map(({ name, value }) => [name, value] as const),
+      ...live.map(({ name, giver, place }) => {
+        const [value = ''] = foundAt(this.#responses.get(giver) ?? NO_RESPONSE, place) ?? [];
+        return [name, value] as const;
+      }),
+    ]);
+    const tag = String(4_100_017 + 7_919 * this.#runs);
+    return { secret: 'Aa1-5e0c9b7d21f4', ...Object.fromEntries(entries), new: tag };
+  }
+
+  requestOf(template: Template): HttpCall {
+    const { source, texts, headerNames, encoding } = template;
+    const values = this.valuesOf([template]);
+    const [target = '', body = '', ...filled] = texts.map((text) => fill(text, values));
+    const { http } = source.request;
+    const headers = [
+      ...http.headers.filter(([name]) => name === 'host'),
+      ...headerNames.map((name, i) => [name, filled[i] ?? ''] as const),
+    ];
+    const bytes = Buffer.from(body, encoding).toString('latin1');
+    return { ...source.request, http: { ...http, target, headers, body: bytes } };
+  }
+
+  /** Waits for its jobs, too. */
+  *send(template: Template): Script<Played> {
+    const { lab, roles } = this.bench;
+    for (let attempt = 0; ; attempt += 1) {
+      this.exchanges.takeResent();
+      const run = yield* sendAlone(lab, roles, this.requestOf(template), this.#case.quietUs);
+      const [response = NO_RESPONSE] = this.exchanges.takeResent();
+      const pauseUs = PAUSES_US[attempt];
+      this.#responses.set(template.source, response);
+      if (response.status !== '429' || this.expectsLimit || pauseUs === undefined)
+        return { response, steps: run.steps.filter(({ owner }) => owner !== 'stray') };
+      yield* lab.sleep(pauseUs);
+    }
+  }
+}
+
+/** Null: the body is no JSON, although it begins so. */
+export function foundAt(...args: Parameters<typeof valuesAt>): readonly string[] | null {
+  try {
+    return valuesAt(...args);
+  } catch {
+    return null;
+  }
+}

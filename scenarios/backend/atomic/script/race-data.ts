@@ -1,0 +1,177 @@
+/** The steps of a race, as the data at the top of its script. */
+import type { Json } from '../../../../core/observe-requests.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { counted } from '../../../../reports/words/figures.ts';
+import type { Case } from '../trial.ts';
+import type { Hosts } from '../world/hosts.ts';
+import type { ScriptHold } from './hold.ts';
+import type { Place } from './parts/values.mjs';
+import type { Read, Readable } from './reads.ts';
+import type { Rehearsed } from './rehearsal.ts';
+import { mayFail, templatesOf } from './runs.ts';
+import type { Template } from './templates.ts';
+
+export interface ScriptRequest {
+  /** The method and the URL. */
+  readonly to: string;
+  readonly headers?: { readonly [name: string]: string };
+  readonly body?: string;
+  readonly encoding?: 'latin1';
+  /** The live values in its response, by their names. */
+  readonly keep?: { readonly [name: string]: Place };
+  readonly mayFail?: true;
+}
+
+export type ScriptRead = { readonly label: string; readonly isSetOrNot?: true } & (
+  | (ScriptRequest & { readonly at: string; readonly server?: undefined })
+  | { readonly server: string; readonly query: Json }
+);
+
+type ScriptVariable = readonly [name: string, about: string, usual?: string];
+
+export interface ScriptRace {
+  readonly logins: readonly ScriptRequest[];
+  readonly earlier: readonly ScriptRequest[];
+  readonly pair: readonly ScriptRequest[];
+  readonly hold: ScriptHold;
+  readonly reads: readonly ScriptRead[];
+  readonly variables: readonly ScriptVariable[];
+  readonly notes: readonly string[];
+  /** The statuses of A and B: if A goes first, and if B does. */
+  readonly expected: readonly (readonly string[])[];
+  /** The kind of server behind the proxy. */
+  readonly server: string;
+  /** The pause after a request. */
+  readonly waitMs: number;
+  readonly hasJobs: boolean;
+  readonly needsReset: boolean;
+  readonly probe: ScriptRequest;
+}
+
+interface Facts extends Rehearsed {
+  readonly hold: ScriptHold;
+  readonly database: Readable;
+  readonly databases: readonly Readable[];
+  readonly probe: Template | null;
+  readonly hosts: Hosts;
+  readonly given: Case;
+}
+
+const WAIT_MS = 100;
+/** The proxy listens so far above the usual port of its database. */
+const PROXY_PORT_OFFSET = 10_000;
+
+export function raceOf(facts: Facts): ScriptRace {
+  const { steps, runs, hold, database, needsReset, given, probe } = facts;
+  const all = templatesOf(steps);
+  const live = all.flatMap((template) => template.live);
+  const requestOf = (template: Template, url = urlVariableOf(template, facts)): ScriptRequest => {
+    const { source, texts, headerNames, encoding } = template;
+    const [target = '', body = '', ...values] = texts;
+    const host = source.request.http.headers.find(([name]) => name === 'host')?.[1];
+    const headers = headerNames.map((name, i) => [
+      name,
+      values[i]?.replace(`http://${host}`, `{{${url}}}`) ?? '',
+    ]);
+    const kept = live.filter(({ giver }) => giver === source).map(({ name, place }) => [name, place]);
+    return {
+      to: `${source.request.http.method} {{${url}}}${target}`,
+      ...(headers.length > 0 && { headers: Object.fromEntries(headers) as Record<string, string> }),
+      ...(body !== '' && { body }),
+      ...(encoding === 'latin1' && { encoding }),
+      ...(kept.length > 0 && { keep: Object.fromEntries(kept) as Record<string, Place> }),
+    };
+  };
+  const earlierOf = (template: Template): ScriptRequest => ({
+    ...requestOf(template),
+    ...(mayFail(template, steps.undos) && { mayFail: true }),
+  });
+  const readOf = (read: Read): ScriptRead => ({
+    label: read.label,
+    ...(read.route === undefined
+      ? { server: read.server, query: read.query }
+      : { ...requestOf(read.route), at: read.at }),
+    ...(read.isSetOrNot && { isSetOrNot: true }),
+  });
+  const hasJobs =
+    given.hasJobs || given.hasOwnWork === true || runs.some(({ outcome }) => outcome?.hit?.owner === 'job');
+  return {
+    logins: steps.logins.map(earlierOf),
+    earlier: steps.earlier.map(earlierOf),
+    pair: [
+      requestOf(steps.pair[0]),
+      requestOf(steps.pair[1], isOfOneService(facts) ? 'RACE_URL_B' : undefined),
+    ],
+    hold,
+    reads: facts.reads.map(readOf),
+    variables: variablesOf(facts),
+    notes: notesOf(facts),
+    expected: runs.slice(0, 2).map(({ end }) => end.statuses),
+    server: database.server,
+    waitMs: hasJobs ? Math.ceil(given.quietUs / 1_000) : WAIT_MS,
+    hasJobs,
+    needsReset,
+    probe: probe === null ? { to: 'GET {{RACE_URL}}/' } : requestOf(probe),
+  };
+}
+
+/** A script talks to the programs behind a balancer. */
+function urlVariableOf({ source }: Template, { steps, hosts }: Facts): string {
+  const { host } = source.request.http;
+  const { service } = hosts.roleOf(host);
+  const isOfA =
+    hosts.isProxy(host) || service === hosts.roleOf(steps.pair[0].source.request.http.host).service;
+  return isOfA ? 'RACE_URL' : `RACE_URL_OF_${service.toUpperCase().replace(/\W/g, '_')}`;
+}
+
+function isOfOneService(facts: Facts): boolean {
+  return urlVariableOf(facts.steps.pair[1], facts) === 'RACE_URL';
+}
+
+function variablesOf(facts: Facts): readonly ScriptVariable[] {
+  const { steps, reads, database, databases, needsTwo, probe, hosts } = facts;
+  const templates = [steps.pair[0], ...templatesOf(steps), ...(probe === null ? [] : [probe])];
+  const ofPrograms = templates.map((template): ScriptVariable => {
+    const { host, port } = template.source.request.http;
+    return [
+      urlVariableOf(template, facts),
+      `the address of ${hosts.roleOf(host).service}`,
+      `http://127.0.0.1:${port}`,
+    ];
+  });
+  const ofB: ScriptVariable = needsTwo
+    ? ['RACE_URL_B', 'a second instance, without which this race cannot happen']
+    : ['RACE_URL_B', 'a second instance for B, if there is one', '{{RACE_URL}}'];
+  const queries = reads.flatMap((read) => (read.route === undefined ? [read] : []));
+  const ofDatabases = databases.flatMap(({ server, facts: own }): ScriptVariable[] => {
+    const place = queries.find((read) => read.server === server)?.place;
+    if (place === undefined && server !== database.server) return [];
+    return [[`RACE_${server.toUpperCase()}_URL`, 'the real database, with its login', own.urlOf(place)]];
+  });
+  const port = Number(new URL(database.facts.urlOf()).port) + PROXY_PORT_OFFSET;
+  const all: readonly ScriptVariable[] = [
+    ...ofPrograms,
+    ...(isOfOneService(facts) ? [ofB] : []),
+    ...ofDatabases,
+    ['RACE_PROXY_URL', 'where the proxy listens', `tcp://127.0.0.1:${port}`],
+    ...templates.flatMap(({ variables }) => variables.map(({ name, about }) => [name, about] as const)),
+  ];
+  return firstOfEach(all, ([name]) => name);
+}
+
+function notesOf({ allSteps, mails, needsReset, hosts }: Facts): readonly string[] {
+  const outside = allSteps
+    .filter(({ to }) => to === 'outside')
+    .map(({ server, facts }) => `${facts.shape} to ${hosts.roleOf(server).service}`);
+  const effects = [...new Set(outside), ...(mails > 0 ? [`${counted(mails, 'mail')} in a run`] : [])];
+  return [
+    effects.length === 0
+      ? 'In the simulation, they caused no outside call and no mail.'
+      : `With real keys, they have real effects. In the simulation, they caused: ${effects.join('; ')}.`,
+    ...(needsReset
+      ? [
+          'No requests make the data of this race again. Give --reset "COMMAND", which puts back the seed data.',
+        ]
+      : []),
+  ];
+}

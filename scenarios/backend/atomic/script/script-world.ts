@@ -1,0 +1,113 @@
+/** The world that plans a script: it records the requests of a repro, and then rehearses them. */
+import assert from 'node:assert';
+import { areasIn } from '../../../../properties/atomic/steps.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { serviceAt } from '../../../../properties/services/service-at.ts';
+import { definitionOf } from '../../../../sim/servers/index.ts';
+import { SIGN_HEADER } from '../../services/signing.ts';
+import type { TaskOf } from '../task.ts';
+import { isBefore, type Request } from '../trial.ts';
+import type { Hosts } from '../world/hosts.ts';
+import type { Script } from '../world/lab.ts';
+import type { Bench } from '../world/moves.ts';
+import type { SavedData } from '../world/server-data.ts';
+import { prepare, withOwnIds } from '../world/starts.ts';
+import { walk } from '../world/walk.ts';
+import { Exchanges, NO_RESPONSE, type Exchange } from './exchanges.ts';
+import { guess } from './fit.ts';
+import { holdOf } from './hold.ts';
+import { Player } from './player.ts';
+import { raceOf, type ScriptRace } from './race-data.ts';
+import type { Readable } from './reads.ts';
+import { rehearse, type Rehearsed } from './rehearsal.ts';
+import { runEachWay, templatesOf } from './runs.ts';
+import { literalOf, type Template } from './templates.ts';
+
+/** `why` ends a sentence that begins with "No script was written:". */
+export type Planned = { readonly race: ScriptRace } | { readonly race?: undefined; readonly why: string };
+
+/** @throws Obstacle */
+export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planned> {
+  const { lab, roles } = bench;
+  const withIds = <T>(parties: readonly T[]): readonly T[] =>
+    withOwnIds({ ...task.trial.case, parties }, lab).parties as T[];
+  const exchanges = new Exchanges(lab);
+  const player = new Player(bench, exchanges, task.trial.case);
+  let start: SavedData | undefined;
+  yield* walk(lab, task.walk, {
+    *before(position) {
+      if (start === undefined) exchanges.endLogins();
+      start ??= yield* player.save();
+      return isBefore(position, task.trial.case.start);
+    },
+  });
+  assert(start !== undefined, 'the walk has the call at which the trial starts');
+  const trial = { ...task.trial, case: withOwnIds(task.trial.case, lab) };
+  (yield* prepare(lab, roles, trial.case, false)).release();
+  const earlier = exchanges.take().filter(({ request }) => request.http.version === 1);
+
+  const [a, b] = unsent(trial.case.parties);
+  assert(a !== undefined && b !== undefined, 'only a race of two requests of HTTP gets this far');
+  const pair = [literalOf(a), literalOf(b)] as const;
+  const runs = yield* runEachWay(player, trial, { logins: [], earlier: [], undos: [], pair, reads: [] });
+  player.expectsLimit = runs.some(({ end }) => end.statuses.includes('429'));
+  const databaseOf = (host: number): Readable | undefined => readableAt(lab.hosts, host);
+  const outcome = runs.at(-1)?.outcome;
+  const held = outcome && holdOf(outcome, databaseOf);
+  if (held == null) return { why: 'A sends nothing to a database at the place where it must be held' };
+  const alone = (source: Exchange, side: number): Exchange => {
+    const { response = NO_RESPONSE, steps = [] } = runs[side]?.first ?? {};
+    return { ...source, response, commits: areasIn(steps, 'commits') };
+  };
+  const recording = {
+    earlier,
+    pair: [alone(a, 0), alone(b, 1)] as const,
+    runs,
+    reads: unsent(withIds(task.further.reads)),
+    undos: task.further.undos.map((requests) => unsent(withIds(requests))),
+    start,
+  };
+  // A script has one address for each kind of server.
+  const others = lab.hosts.services.flatMap(({ hosts: [host = -1] }) => databaseOf(host) ?? []);
+  const databases = firstOfEach([held.database, ...others], ({ server }) => server);
+  const rehearsed = yield* rehearse(player, trial, recording, databases);
+  const again = rehearsed?.runs.at(-1)?.outcome;
+  const hold = again && holdOf(again, databaseOf);
+  if (rehearsed === null || hold == null)
+    return { why: 'when its requests are sent again, no status, route or query shows the race in each run' };
+  if (templatesOf(rehearsed.steps).some(({ headerNames }) => headerNames.includes(SIGN_HEADER)))
+    return { why: 'it needs a signed request, and a script cannot sign' };
+  const probe = yield* probeOf(player, rehearsed, unsent(task.further.probes), hold.database);
+  return { race: raceOf({ ...rehearsed, ...hold, probe, databases, hosts: lab.hosts, given: trial.case }) };
+}
+
+function unsent(requests: readonly Request[]): readonly Exchange[] {
+  return requests.flatMap((request) =>
+    request.http === undefined ? [] : [{ request, response: NO_RESPONSE, commits: [] }],
+  );
+}
+
+function readableAt({ services }: Hosts, host: number): Readable | undefined {
+  const found = serviceAt(services, host);
+  const facts = found && definitionOf(found.kind)?.script;
+  return found && facts && { service: found.name, server: found.kind, facts };
+}
+
+/** A request that needs no earlier one, writes nothing, and makes a lazy pool connect. */
+function* probeOf(
+  player: Player,
+  { templates, steps }: Rehearsed,
+  sources: readonly Exchange[],
+  { service }: Readable,
+): Script<Template | null> {
+  const known = templatesOf(steps).flatMap(({ variables }) => variables);
+  for (const source of sources) {
+    const probe = guess(templates, source);
+    if (probe.live.length > 0 || probe.hasNames || probe.variables.some((one) => !known.includes(one)))
+      continue;
+    const { steps: own } = yield* player.send(probe);
+    const connects = own.some(({ server }) => player.bench.lab.hosts.roleOf(server).service === service);
+    if (connects && own.every(({ writes, to }) => writes.length === 0 && to !== 'outside')) return probe;
+  }
+  return null;
+}

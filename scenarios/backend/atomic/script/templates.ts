@@ -1,0 +1,250 @@
+/** Turns a recorded request into a template, with placeholders for live ids, new names and credentials. */
+import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
+import { isTime, looksGenerated } from '../../../../properties/atomic/tokens.ts';
+import { groupBy, madeAt } from '../../../../properties/map-entries.ts';
+import type { Exchange } from './exchanges.ts';
+import { giversOf, type Given } from './givers.ts';
+import type { FoundValue, Texts } from './request-values.ts';
+import { escaped, textsOfRequest, valuesOfRequest, wordsIn } from './request-values.ts';
+
+/** A value that the script takes from a response. */
+export interface LiveValue extends Pick<Given, 'giver' | 'place'> {
+  readonly name: string;
+}
+
+/** A credential. */
+export interface Variable {
+  readonly name: string;
+  readonly about: string;
+  /** Its value in the simulation, which no script gets. */
+  readonly value: string;
+}
+
+export interface Template extends Texts {
+  readonly source: Exchange;
+  readonly live: readonly LiveValue[];
+  readonly variables: readonly Variable[];
+  readonly hasNames: boolean;
+}
+
+/** `name`: the parts of a new name, around its placeholder. */
+export type Choice =
+  | { readonly type: 'constant' }
+  | { readonly type: 'live'; readonly given: Given }
+  | {
+      readonly type: 'name';
+      readonly before: string;
+      readonly part: 'new' | 'secret';
+      readonly after: string;
+    };
+
+/** One value of a request, wherever it stands under one label. */
+export interface Slot {
+  readonly key: string;
+  readonly places: readonly FoundValue[];
+  /** The most likely first. None of them is a name that no earlier request has. */
+  readonly choices: readonly Choice[];
+  /** The new name that it could be. Null: it is none. */
+  readonly renamed: Choice | null;
+  readonly isNumber: boolean;
+}
+
+export const CONSTANT: Choice = { type: 'constant' };
+
+const NAME =
+  /name|mail|slug|sku|code|key|title|handle|alias|url|phone|id$|ref|number|coupon|user|login|account/i;
+const PASSWORD = /pass(word|phrase|wd)?(_?confirm\w*)?$|^pwd$/i;
+const SECRET = /authorization|token|secret|api[-_]?key|session|signature|credential/i;
+const ACCOUNT = /mail|user(name)?$|identifier|login/i;
+const OWN_HEADER = /user(?!-agent)|tenant|account|customer|actor|request-id/;
+
+/** What the templates of one script share. */
+export class Templates {
+  /** The requests that may give values. */
+  readonly #earlier: Exchange[] = [];
+  /** By the old value. The key of a number also has its label. */
+  readonly #names = new Map<string, Choice>();
+  /** By the keys of slots. */
+  readonly #chosen = new Map<string, Choice>();
+  readonly #live: LiveValue[] = [];
+  readonly #variables = new Map<string, Variable>();
+
+  slotsOf({ request }: Exchange): readonly Slot[] {
+    const texts = textsOfRequest(request.http);
+    const [path = ''] = request.http.target.split('?');
+    const isKnown = (one: FoundValue): boolean => this.#choicesOf(one, path).length > 1;
+    const all = valuesOfRequest(texts).flatMap((whole) => {
+      const words = isKnown(whole) || isCredential(whole) ? [] : wordsIn(whole, texts);
+      const inner = words.filter((word) => words.length > 1 && (word.kind === 'field' || isKnown(word)));
+      return inner.length > 0 ? inner : [whole];
+    });
+    return [...groupBy(all, keyOf)].map(([key, places], i): Slot => {
+      const [first] = places as [FoundValue];
+      const choices = this.#choicesOf(first, path);
+      const isNew = choices.length === 1 && !this.#chosen.has(key);
+      const renamed = isNew ? renamedOf(first, request.route, this.#names.size + i + 1) : null;
+      return { key, places, choices, renamed, isNumber: isNumber(first) };
+    });
+  }
+
+  /** @param choices one for each slot */
+  templateOf(source: Exchange, slots: readonly Slot[], choices: readonly Choice[]): Template {
+    const own = textsOfRequest(source.request.http);
+    const chosen = slots.flatMap(({ places }, i) =>
+      places.map((place) => ({ place, choice: choices[i] ?? CONSTANT })),
+    );
+    // The same value under two labels is one name.
+    const names = new Map(
+      chosen.flatMap(({ place, choice }) => (choice.type === 'name' ? [[nameKey(place), choice]] : [])),
+    );
+    const logsIn = chosen.some(({ place, choice }) => choice === CONSTANT && PASSWORD.test(place.label));
+    const live = new Set<LiveValue>();
+    const variables = new Set<Variable>();
+    const textOf = (place: FoundValue, given: Choice): string | null => {
+      const choice = given.type === 'name' ? (names.get(nameKey(place)) ?? given) : given;
+      const escape = place.escape === '' ? '' : `|${place.escape}`;
+      if (choice.type === 'name') {
+        const [before, after] = [choice.before, choice.after].map((part) =>
+          asText(escaped(part, place.escape)),
+        );
+        return `${before}{{${choice.part}}}${after}`;
+      }
+      if (choice.type === 'live') {
+        const value = this.#liveValueOf(choice.given, place);
+        live.add(value);
+        return `{{${value.name}${escaped(place.value, place.escape) === place.value && /^[\w-]+$/.test(place.value) ? '' : escape}}}`;
+      }
+      if (!isCredential(place) && !(logsIn && place.kind === 'field' && ACCOUNT.test(place.label)))
+        return null;
+      const variable = this.#variableOf(place, source);
+      variables.add(variable);
+      return `{{${variable.name}${escape}}}`;
+    };
+    const texts = own.texts.map((text, index) => {
+      let result = '';
+      let end = 0;
+      for (const { place, choice } of chosen
+        .filter((one) => one.place.text === index)
+        .sort((a, b) => a.place.from - b.place.from)) {
+        const placeholder = textOf(place, choice);
+        if (placeholder === null) continue;
+        result += asText(text.slice(end, place.from)) + placeholder;
+        end = place.to;
+      }
+      return result + asText(text.slice(end));
+    });
+    return { ...own, texts, source, live: [...live], variables: [...variables], hasNames: names.size > 0 };
+  }
+
+  /** Later requests prefer the same choices. @param gives whether they may use its response */
+  settle(source: Exchange, slots: readonly Slot[], choices: readonly Choice[], gives: boolean): void {
+    for (const [i, { key, places }] of slots.entries()) {
+      const choice = choices[i] ?? CONSTANT;
+      const [first] = places as [FoundValue];
+      if (choice.type === 'name') madeAt(this.#names, nameKey(first), () => choice);
+      if (!isNumber(first) || choice !== CONSTANT) this.#chosen.set(key, choice);
+    }
+    if (gives) this.#earlier.push(source);
+  }
+
+  /** The last one is the constant, unless that is likely. */
+  #choicesOf(found: FoundValue, path: string): readonly Choice[] {
+    const name = this.#names.get(nameKey(found));
+    const isFixed = found.kind === 'header' && /^(content-type|accept)/.test(found.label);
+    if (isFixed) return [CONSTANT];
+    if (name !== undefined)
+      return this.#chosen.get(keyOf(found)) === CONSTANT ? [CONSTANT, name] : [name, CONSTANT];
+    const givers = giversOf(found, path, this.#earlier);
+    const liveOf = (isLikely: boolean): readonly Choice[] =>
+      givers.flatMap((given) => (given.isLikely === isLikely ? [{ type: 'live', given } as const] : []));
+    const earlier = this.#chosen.get(keyOf(found));
+    return [
+      ...new Set([
+        ...(earlier?.type === 'live' ? [earlier] : []),
+        ...liveOf(true),
+        CONSTANT,
+        ...liveOf(false),
+      ]),
+    ];
+  }
+
+  #liveValueOf({ giver, place }: Given, { label }: FoundValue): LiveValue {
+    const known = this.#live.find((one) => one.giver === giver && String(one.place) === String(place));
+    if (known !== undefined) return known;
+    const word = typeof place === 'string' ? (place.split('/').at(-1) ?? '') : label;
+    const taken = ['new', 'secret', ...this.#live.map(({ name }) => name)];
+    const value = { giver, place, name: freeName(word.replace(/\W|^RACE_|^[\d_]+/g, '') || 'id', taken, '') };
+    this.#live.push(value);
+    return value;
+  }
+
+  #variableOf({ value, label, kind }: FoundValue, { request }: Exchange): Variable {
+    return madeAt(this.#variables, value, () => {
+      const word = label
+        .replace(/([a-z])([A-Z])/g, '$1_$2')
+        .replace(/\W+/g, '_')
+        .toUpperCase();
+      const taken = [...this.#variables.values()].map(({ name }) => name);
+      // The script checks the addresses in variables that end in _URL.
+      const name = freeName(`RACE_${word}`.replaceAll('_URL', 'URL'), taken, '_');
+      const what = kind === 'header' || kind === 'cookie' ? kind : 'field';
+      return { name, value, about: `the ${what} ${label} of ${request.route}` };
+    });
+  }
+}
+
+/** The request as it was recorded. */
+export function literalOf(source: Exchange): Template {
+  const own = textsOfRequest(source.request.http);
+  return { ...own, texts: own.texts.map(asText), source, live: [], variables: [], hasNames: false };
+}
+
+export function asText(text: string): string {
+  return text.replaceAll('{{', '{{}}');
+}
+
+function keyOf({ label, value }: FoundValue): string {
+  return `${label} ${value}`;
+}
+
+function nameKey(found: FoundValue): string {
+  return isNumber(found) ? keyOf(found) : found.value;
+}
+
+function isNumber({ value }: FoundValue): boolean {
+  return /^\d{1,9}$/.test(value);
+}
+
+function isCredential({ kind, label, value }: FoundValue): boolean {
+  if (kind === 'cookie') return SECRET.test(label) || looksGenerated(value);
+  if (kind === 'path' || kind === 'word') return false;
+  return PASSWORD.test(label) || (SECRET.test(label) && (kind === 'header' || value.length >= 8));
+}
+
+/** A new name keeps the form of the old one. @param number differs for each name of a script */
+function renamedOf(found: FoundValue, route: string, number: number): Choice | null {
+  const { value, label, kind } = found;
+  const named = (before: string, after: string): Choice => ({ type: 'name', before, part: 'new', after });
+  if (kind === 'field' && PASSWORD.test(label))
+    return { type: 'name', before: '', part: 'secret', after: '' };
+  if (kind === 'word' || kind === 'cookie' || isTime(value) || value.length > 200) return null;
+  if (
+    kind === 'header' &&
+    !OWN_HEADER.test(label) &&
+    !isIdempotencyHeader(label) &&
+    label !== 'authorization'
+  )
+    return null;
+  if (kind === 'path' && route.split(/[ /]/).includes(value) && !NAME.test(label)) return null;
+  if (isNumber(found)) return named(String(number), '');
+  if (/^[\da-f-]{16,}$/i.test(value)) return named('', value.slice(7));
+  if (kind === 'field' && !NAME.test(label) && !/[a-z].*\d|\d.*[a-z]|@/i.test(value)) return null;
+  const end = value.includes('@') ? value.indexOf('@') : value.length;
+  return named(value.slice(0, end), value.slice(end));
+}
+
+function freeName(name: string, taken: readonly string[], joint: string): string {
+  let free = name;
+  for (let i = 2; taken.includes(free); i += 1) free = `${name}${joint}${i}`;
+  return free;
+}
