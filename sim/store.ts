@@ -27,6 +27,18 @@ export interface UniqueKey {
   readonly fields: readonly string[];
 }
 
+/** A unique index that may mend a race. */
+export interface UniqueIndex {
+  /** The table or the collection, without its schema or database. */
+  readonly place: string;
+  /** For people: `members (email)`. */
+  readonly label: string;
+  /** Builds it, in the language of its server. */
+  readonly statement: string;
+  /** The error for a write that it refuses: its code, and a part of its message. */
+  readonly error: { readonly code: string; readonly text: string };
+}
+
 export interface Store {
   /** Why the data cannot be saved now, such as "a transaction is open". Null: it can. */
   obstacle(): string | null;
@@ -41,6 +53,8 @@ export interface Store {
   moveSequences?(first: number, apart: number): void;
   /** Its unique indexes. Listing does not change the run. There must be no obstacle. */
   uniqueKeys?(): readonly UniqueKey[];
+  /** There must be no obstacle. @returns why it cannot be built; null: it was */
+  addUniqueIndex?(index: UniqueIndex): string | null;
   /** The numbers by which it knows its connections, if a statement can store them. */
   sessions?(): readonly number[];
 }
@@ -109,6 +123,7 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
     obstacle,
     isReplica: () => store.isReplica?.() ?? false,
     uniqueKeys: () => store.uniqueKeys?.() ?? [],
+    ...(store.addUniqueIndex !== undefined && { addUniqueIndex: (index) => store.addUniqueIndex!(index) }),
     sessions: () => store.sessions?.() ?? [],
     moveSequences(first, apart) {
       refuse('changed', obstacle());

@@ -66,6 +66,13 @@ function restoringAsProgram(store: Store, { machine, program }: Guest): Store {
     uniqueKeys: () => store.uniqueKeys?.() ?? [],
     sessions: () => store.sessions?.() ?? [],
     moveSequences: (first, apart) => store.moveSequences?.(first, apart),
+    addUniqueIndex(index) {
+      let problem: string | null = 'its server has no unique indexes';
+      machine.betweenEvents(() => {
+        if (store.addUniqueIndex !== undefined) problem = store.addUniqueIndex(index);
+      });
+      return problem;
+    },
     save() {
       const state = store.save();
       return {

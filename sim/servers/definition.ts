@@ -4,6 +4,7 @@ import type { Guest, Program } from '../guest/index.ts';
 import type { Change } from '../store.ts';
 import type { Protocol } from '../wire/protocol.ts';
 import type { Detection } from './detection.ts';
+import type { ServerFixes } from './fixes.ts';
 
 export interface ServerDefinition<Request = unknown> {
   /** The name of its folder, and of the function that scenarios call. */
@@ -24,6 +25,8 @@ export interface ServerDefinition<Request = unknown> {
   };
   /** States what a change in its store means. Default: a record, and the place is its table. */
   describeChange?(change: Change): ChangeFacts;
+  /** Missing: no fix of a race is tried on it. */
+  readonly fixes?: ServerFixes;
   /** Missing: `init app` never writes it into a scenario. */
   readonly detection?: Detection;
   /** The server passes requests on. Stories follow them through it, as through any program. */

@@ -2,6 +2,7 @@
  * Overrides make a server behave better when a seed runs once more: a database isolates transactions more
  * than the programs ask for, or a stub answers well. That shows whether a violation depends on it.
  */
+import type { RowLock } from './fixes.ts';
 
 export interface ServerOverrides {
   /** Some transactions become SERIALIZABLE. */
@@ -15,6 +16,8 @@ export interface ServerOverrides {
    * The transactions that these requests begin wait until no other one is open, unless that takes too long.
    */
   readonly oneByOne?: ReadonlySet<string> | 'all';
+  /** These reads lock their rows. */
+  readonly rowLocks?: readonly RowLock[];
   /** The stub on this host leaves out its nth failure (see `stubFailed`); without `nth`, all of them. */
   readonly answersWell?: { readonly host: number; readonly nth?: number };
 }

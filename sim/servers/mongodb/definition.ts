@@ -2,6 +2,7 @@ import type { ServerDefinition } from '../definition.ts';
 import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeCommand, describeResult } from './facts.ts';
+import { uniqueIndexes } from './unique-indexes.ts';
 import { formatMongodb, formatWithoutGreetings, isMongodb } from './wire.ts';
 
 export const mongodb: ServerDefinition<ParsedCommand> = {
@@ -15,5 +16,6 @@ export const mongodb: ServerDefinition<ParsedCommand> = {
     monitorLines: /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/,
   },
   faults: { role: 'database' },
+  fixes: { uniqueIndexes },
   detection,
 };

@@ -2,9 +2,10 @@
  * Saves the collections of a server. A stored document never changes, so a saved state only has to keep those
  * that were replaced since.
  */
-import type { Change, SavedState, Store, UniqueKey } from '../../store.ts';
+import type { Change, SavedState, Store, UniqueIndex, UniqueKey } from '../../store.ts';
 import type { Row } from '../changes.ts';
 import { changesBetween } from '../changes.ts';
+import { buildIndex } from './build-index.ts';
 import type { Server } from './server.ts';
 import type { Collection } from './storage/collection.ts';
 import { encode } from './values/codec.ts';
@@ -42,6 +43,10 @@ export class SavedDocuments implements Store {
     return [...this.#server.store.collections].flatMap(([place, { indexes }]) =>
       indexes.flatMap(({ isUnique, paths }) => (isUnique ? [{ place, fields: paths }] : [])),
     );
+  }
+
+  addUniqueIndex(index: UniqueIndex): string | null {
+    return buildIndex(this.#server.store, index);
   }
 
   save(): SavedState {

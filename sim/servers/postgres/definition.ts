@@ -2,6 +2,8 @@ import type { ServerDefinition } from '../definition.ts';
 import { detection } from './detection.ts';
 import type { ParsedStatement } from './facts.ts';
 import { describeResult, describeStatement } from './facts.ts';
+import { rowLock } from './fixes/row-locks.ts';
+import { uniqueIndexes } from './fixes/unique-indexes.ts';
 import { makePostgresHost } from './host.ts';
 import { prepare } from './package.ts';
 import { formatPostgres, isStartOfPostgres } from './wire.ts';
@@ -16,6 +18,7 @@ export const postgres: ServerDefinition<ParsedStatement> = {
     describeResult,
   },
   faults: { role: 'database' },
+  fixes: { uniqueIndexes, rowLock },
   detection,
   prepare,
   makeHost: makePostgresHost,

@@ -1,6 +1,6 @@
 /**
- * States what statements and their results mean to checkers and stories. Only this file and `sql.ts` read
- * SQL for its meaning.
+ * States what statements and their results mean to checkers and stories. Only this file, `sql.ts` and
+ * `fixes/` read SQL for its meaning.
  */
 import type {
   PauseWords,
@@ -98,7 +98,7 @@ const COMMENT_OR_VALUE =
   /(--[^\n]*|\/\*.*?\*\/)|("(?:[^"]|"")*")|'(?:[^']|'')*'|(?<![\w$])\$?\d+(?:\.\d+)?\b/gs;
 
 /** `UPDATE jobs SET state = ? WHERE id = ?`. A list of values, or of rows, counts as one. */
-function shapeOf(text: string): string {
+export function shapeOf(text: string): string {
   return text
     .replace(COMMENT_OR_VALUE, (_, comment?: string, name?: string) => (comment ? ' ' : (name ?? '?')))
     .replace(/\s+/g, ' ')

@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Probing } from '../../streams/keep-alive.ts';
 import { simulator } from '../simulator.ts';
+import { withRowLock } from './fixes/row-locks.ts';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Backend, Pause, Server, Step } from './host.ts';
 import { limitIn } from './limits.ts';
@@ -168,7 +169,9 @@ export class Session {
     const stop = traced && this.#shared.server.held.takeStop(traced.id);
     const pause: Pause | null =
       stop === undefined ? this.#drawPause(batch[0]!) : { places: 'rows', nth: stop, ms: STOP_MS };
-    this.#backend.send(Buffer.concat(batch.map(({ bytes }) => bytes)), pause);
+    const { rowLocks = [] } = this.#shared.server.overrides;
+    const messages = batch.map((message) => withRowLock(message, rowLocks, this.#state === 'T'));
+    this.#backend.send(Buffer.concat(messages), pause);
     const isAlone = this.#isolation.beginsAlone(traced, this.#state);
     this.#working = { batch, output: [], request: traced?.id, stop, isAlone, hasPaused: false };
   }

@@ -22,9 +22,19 @@ export function readsAndWrites(text: string, values: readonly string[]): RowFact
   }
 }
 
+/** Empty if the statement has a token that this file does not know. */
+export function tokensIn(text: string): readonly Token[] {
+  try {
+    return tokensOf(text);
+  } catch (error) {
+    if (error === notSimple) return [];
+    throw error;
+  }
+}
+
 const notSimple = new Error('This statement is not simple.');
 
-interface Token {
+export interface Token {
   readonly kind: 'word' | 'name' | 'text' | 'number' | 'parameter' | 'sign' | 'end';
   readonly text: string;
 }

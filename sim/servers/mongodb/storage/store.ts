@@ -30,6 +30,8 @@ export class Store {
   readonly journal: Journal;
   /** Only while a state is saved. @returns whether a state has this document */
   beforeWrite: ((collection: Collection, id: number, doc: Doc | null) => boolean) | null = null;
+  /** Only while a fix is tried. */
+  afterCreate: ((collection: Collection) => void) | null = null;
 
   /** @param onReceipt gets those of `commit` again */
   constructor(journal: Journal, onReceipt: (receipt: Doc) => void) {
@@ -47,6 +49,7 @@ export class Store {
     const ofIds = docOf({ v: int(2), key: docOf({ _id: int(1) }), name: '_id_', collation });
     this.#change({ create: name, options, indexes: [ofIds] });
     const collection = this.collections.get(name)!;
+    this.afterCreate?.(collection);
     for (const transaction of this.transactions) transaction.noteChangeOf(collection);
     return collection;
   }

@@ -2,9 +2,10 @@
  * Saves the data of a server as pages: a copy of the buffers, and the history of its files. Transaction ids
  * and the log go on. They fit each saved page, because all transactions on it had ended.
  */
-import type { Change, SavedState, Store, UniqueKey } from '../../../store.ts';
+import type { Change, SavedState, Store, UniqueIndex, UniqueKey } from '../../../store.ts';
 import type { Row } from '../../changes.ts';
 import { changesBetween } from '../../changes.ts';
+import { buildIndex } from '../fixes/build-index.ts';
 import type { Names } from '../names.ts';
 import type { Query } from '../own-session.ts';
 import { inOwnSession, OWN_PID } from '../own-session.ts';
@@ -126,6 +127,14 @@ export class SavedPages implements Store {
   uniqueKeys(): readonly UniqueKey[] {
     const databases = [DEFAULT_NAME, ...this.#apart(DEFAULT_NAME, otherDatabasesIn)];
     return databases.flatMap((database) => this.#apart(database, uniqueKeysIn));
+  }
+
+  addUniqueIndex(index: UniqueIndex): string | null {
+    const databases = [DEFAULT_NAME, ...this.#apart(DEFAULT_NAME, otherDatabasesIn)];
+    const errors = databases.flatMap((database) =>
+      this.#inSession(database, (run) => buildIndex(run, index)),
+    );
+    return errors.length === 0 ? `there is no table ${index.place}` : (errors.find(Boolean) ?? null);
   }
 
   sessions(): readonly number[] {
