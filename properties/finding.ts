@@ -3,6 +3,7 @@
  * them parses a sentence. The property that finds a violation also writes its sentences, next to its rule.
  */
 import type { Envelope, Observation } from '../core/observe.ts';
+import type { Fixes } from './data/fixes.ts';
 import type { Former, Mistake } from './data/mistake.ts';
 import type { TrialReport } from './data/trial-report.ts';
 
@@ -118,6 +119,8 @@ export interface Violation {
   readonly racing?: { readonly requests: readonly [string, string]; readonly data: string };
   /** The long form of `details`. @internal */
   readonly trial?: TrialReport;
+  /** Set for a race of two requests. @internal */
+  readonly fixes?: Fixes;
   /** It doubles or loses no row, no amount and no request to an outside service. @internal */
   readonly isMinor?: boolean;
   /** Tells findings of one topic apart, such as by their route. The same in every seed. @internal */

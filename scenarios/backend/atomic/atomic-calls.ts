@@ -4,6 +4,7 @@ import type { Planner } from '../../engine/author/experiments.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
 import { halfDoneExceptions } from '../production/suspicions.ts';
+import { tryFixes } from './fixes/try-fixes.ts';
 import { trialExperiment } from './list/trial-list.ts';
 import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './options.ts';
 import { hostsOf, labOf } from './scripts.ts';
@@ -40,6 +41,7 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     acrossGroups: true,
     goesOn: true,
     watch: () => ({ on: {} }),
+    tryFixes: (scenario, asked) => tryFixes(scenario, asked, settingsFor(scenario)),
     experiments: [trialExperiment({ bodies: options.bodies, skip: options.skip }, settingsFor)],
     steer: (scenario, plan, world) => labOf(scenario, plan, settingsFor(scenario), world),
     judge(scenario, plan, first, judging) {

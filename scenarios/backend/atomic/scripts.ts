@@ -4,6 +4,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { Steering } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import { runFixTask } from './fixes/fix-world.ts';
 import type { Settings } from './options.ts';
 import { withoutTrials } from './requests/operations.ts';
 import { explore } from './routes/explorer.ts';
@@ -70,6 +71,8 @@ function* guarded(lab: Lab, task: Task, settings: Settings, scenario: Scenario):
 function* scriptOf(lab: Lab, task: Task, settings: Settings, { workload }: Scenario): Script<unknown> {
   const { comparesBody } = settings;
   switch (task.type) {
+    case 'fix':
+      return yield* runFixTask(lab, task, settings);
     case 'routes':
       assert(workload !== undefined, 'atomicCalls() has refused a scenario without a workload');
       lab.endAtCrashLoop(undefined);

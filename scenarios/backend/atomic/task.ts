@@ -1,6 +1,7 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
 import type { Roles } from '../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { FixTask } from './fixes/fix-world.ts';
 import type { Ladder } from './survey/ladders.ts';
 import type { Wanted } from './survey/limits.ts';
 import type { Case, PlannedCall, Start, Subject, Trial } from './trial.ts';
@@ -9,6 +10,7 @@ import type { Case, PlannedCall, Start, Subject, Trial } from './trial.ts';
  * The value of `ScenarioPlan.trials`. Each world first makes the calls of the walk, as far as it needs them.
  */
 export type Task = { readonly walk: readonly PlannedCall[] } & (
+  | FixTask
   | { readonly type: 'routes'; readonly pass: number }
   | { readonly type: 'survey' }
   | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }

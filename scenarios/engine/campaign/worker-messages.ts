@@ -2,6 +2,7 @@
  * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
  * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
+import type { Fixes } from '../../../properties/data/fixes.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { RecordedOperation } from '../../../properties/history/history.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
@@ -130,6 +131,8 @@ export type Request =
     })
   /** Explains the violation by runs with one change each. A `known` message comes before each run. */
   | (FoundRun & { readonly type: 'experiment'; readonly runsMax: number | undefined })
+  /** Tries the fixes of a race. */
+  | (Omit<FoundRun, 'found'> & { readonly type: 'try-fixes'; readonly seed: number; readonly fixes: Fixes })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
   | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
   /**
@@ -189,6 +192,7 @@ export type Reply =
   | { readonly type: 'answered'; readonly outcome: WhatIfOutcome }
   | { readonly type: 'shrunk'; readonly outcome: ShrinkAnswer }
   | { readonly type: 'experimented'; readonly explained: Explained | null }
+  | { readonly type: 'tried-fixes'; readonly fixes: Fixes }
   | { readonly type: 'tried-seeds'; readonly tried: OtherSeeds }
   /** `test`: null if no test shows the violation. `rule`: what must hold, as a sentence. */
   | { readonly type: 'test-written'; readonly test: ExactTest | null; readonly rule: string }

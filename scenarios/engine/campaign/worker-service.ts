@@ -169,6 +169,8 @@ export class WorkerService {
         const options = { runsMax, onProgress: () => onProgress(), onKnown };
         return () => ({ type: 'experimented', explained: explainRun(scenario, pinned, found, options) });
       }
+      case 'try-fixes':
+        return (await import('./try-fixes.ts')).tryingFixes(scenario, request, onProgress);
       case 'other-seeds': {
         const { tryOtherSeeds } = await import('../shrink/other-seeds.ts');
         const { pinned, found, runsMax, eventsMax } = request;

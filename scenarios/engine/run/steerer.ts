@@ -4,6 +4,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Process } from '../../../core/ports.ts';
+import type { Fixes } from '../../../properties/data/fixes.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Probe } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
@@ -15,6 +16,16 @@ export interface Steerer {
   steer(scenario: Scenario, plan: ScenarioPlan, world: () => World): SteeredWorld;
   /** @param first the run of the plan itself */
   judge(scenario: Scenario, plan: ScenarioPlan, first: SteeredRun, judging: Judging): SeedResult;
+  /** @returns the same fixes, with their verdicts */
+  tryFixes?(scenario: Scenario, asked: FixesToTry): Fixes;
+}
+
+export interface FixesToTry {
+  readonly fixes: Fixes;
+  /** The plan of the finding's repro, and the seed that has found it. */
+  readonly plan: ScenarioPlan;
+  readonly seed: number;
+  readonly run: RunSteered;
 }
 
 export interface Judging {

@@ -10,6 +10,7 @@ import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import { stepAt } from '../../../../properties/atomic/own-work.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
+import { withFixes } from '../fixes/candidates.ts';
 import { conflictOf, type Conflict } from '../list/conflicts.ts';
 import type { Settings } from '../options.ts';
 import * as cases from '../requests/cases.ts';
@@ -117,7 +118,7 @@ export const race: TrialKind<PairTrial> = {
     };
     return {
       state: 'found',
-      described: describeRace(requests, found, outcome, facts),
+      described: withFixes(describeRace(requests, found, outcome, facts), found, outcome, judge),
       isHarmful: isHarmful(found),
     };
   },

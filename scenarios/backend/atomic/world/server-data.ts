@@ -6,7 +6,7 @@ import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/atomic/tokens.ts';
 import type { ServiceFacts } from '../../../../sim/faults.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
-import type { Change, SavedState, Store } from '../../../../sim/store.ts';
+import type { Change, SavedState, Store, UniqueIndex } from '../../../../sim/store.ts';
 import type { World } from '../../../../sim/world.ts';
 import type { Case } from '../trial.ts';
 import type { Hosts } from './hosts.ts';
@@ -69,6 +69,12 @@ export class ServerData {
       for (const { place, fields } of store.uniqueKeys?.() ?? [])
         addAt(keys, areaOfTable(service.name, place), fields);
     return keys;
+  }
+
+  /** There must be no obstacle. @returns why it cannot be built; null: it was */
+  addUniqueIndex(host: number, index: UniqueIndex): string | null {
+    const store = this.#world().storeOf(host);
+    return store?.addUniqueIndex === undefined ? 'its server does not run' : store.addUniqueIndex(index);
   }
 
   /** Lets sequences go on with numbers that no other data has. A repeat gets other ones. */

@@ -1,0 +1,176 @@
+/** Finds the fixes that fit the steps of a race, and what those steps prove. It needs no world. */
+import { common } from '../../../../properties/atomic/areas.ts';
+import type { Described } from '../../../../properties/atomic/findings.ts';
+import { causedSteps, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
+import type { Race } from '../../../../properties/atomic/race.ts';
+import { racingSteps } from '../../../../properties/atomic/racing-steps.ts';
+import { areasIn, isWrite, type Step } from '../../../../properties/atomic/steps.ts';
+import { decidingLines } from '../../../../properties/data/deciding-lines.ts';
+import type { Fix, Fixes } from '../../../../properties/data/fixes.ts';
+import { Plumbing } from '../../../../properties/data/plumbing.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { serviceAt } from '../../../../properties/services/service-at.ts';
+import { definitionOf, type RowLock, type ServerFixes } from '../../../../sim/servers/index.ts';
+import type { UniqueIndex } from '../../../../sim/store.ts';
+import type { Judge } from '../kinds/kind.ts';
+import { isOutside, transactionOf } from './transactions.ts';
+
+/** The value of `Fix.change`. Without any field, it changes nothing. */
+export interface Change {
+  readonly index?: UniqueIndex & { readonly server: number };
+  readonly locks?: readonly RowLock[];
+}
+
+interface RaceSteps {
+  /** Those that the requests have caused while they overlapped. */
+  readonly steps: readonly OwnedStep[];
+  /** The two that decide the race. Null: no request was held. */
+  readonly racing: readonly [OwnedStep, OwnedStep] | null;
+  /** The texts of both requests. */
+  readonly requests: string;
+  fixesOf(server: number): ServerFixes | undefined;
+}
+
+/** A read, and a later write of the same request. */
+type Pair = readonly [read: Step, write: Step];
+
+/** Each candidate costs a world or two. */
+const INDEXES_MAX = 3;
+const LOCKS_MAX = 2;
+
+/** Adds them to the finding of a race. */
+export function withFixes(
+  described: Described,
+  { orders }: Race,
+  together: Outcome,
+  judge: Judge,
+): Described {
+  const { violation } = described;
+  const fixes = fixesFor({
+    steps: causedSteps(together),
+    racing: racingSteps(together, orders, judge.roles.queues),
+    requests: violation.trial?.requests.map(({ text }) => text).join(' ') ?? '',
+    fixesOf: (server) => definitionOf(serviceAt(judge.hosts.services, server)?.kind ?? '')?.fixes,
+  });
+  return { ...described, violation: { ...violation, fixes } };
+}
+
+/** @forTests */
+export function fixesFor(race: RaceSteps): Fixes {
+  const { steps, racing } = race;
+  const held = racing?.[0].owner ?? 0;
+  const own = steps.filter(({ owner }) => owner === held);
+  const others = steps.filter(({ owner }) => owner !== held);
+  const pair = racing?.[0].isLookup === true && isWrite(racing[1]) ? racing : null;
+  return {
+    facts: pair === null ? [] : factsOf(pair, own, race),
+    candidates: [...indexesOf(own, others, race), ...(pair === null ? [] : locksOf(pair, own, others, race))],
+  };
+}
+
+function factsOf(pair: Pair, own: readonly Step[], race: RaceSteps): readonly string[] {
+  const [read, write] = pair;
+  const fixes = race.fixesOf(read.server);
+  if (read.server !== write.server)
+    return ['The read and the write go to different servers, so no transaction covers both.'];
+  if (fixes?.rowLock === undefined) return [];
+  const [readAt, writeAt] = placesOf(pair, race).map(at);
+  const outside = [
+    ...(isOutside(read, own) ? [`The read${readAt} runs outside the request's transaction.`] : []),
+    ...(isOutside(write, own) ? [`The write${writeAt} runs outside the request's transaction.`] : []),
+  ];
+  const [ofRead, ofWrite] = pair.map((step) => transactionOf(step, own));
+  if (ofRead === null) {
+    const subject = ofWrite === null ? 'The read and the write are' : 'The read is';
+    return [...outside, `${subject} in no transaction, so FOR UPDATE cannot help.`];
+  }
+  if (ofRead !== ofWrite && outside.length === 0)
+    return ['The transaction of the read does not include the write.'];
+  if (fixes.rowLock(read, write) === null)
+    return [...outside, `The read${readAt} returns no plain rows, so it cannot have FOR UPDATE.`];
+  if (!read.hasResult) return [...outside, `The read${readAt} finds no row, so FOR UPDATE locks nothing.`];
+  if (outside.length > 0 || read.facts.locks !== undefined) return outside;
+  return ['The read and the write are in one transaction, but the read locks no row.'];
+}
+
+/** An index can only stop a write if the other request writes to the same table. */
+function indexesOf(own: readonly Step[], others: readonly Step[], race: RaceSteps): readonly Fix[] {
+  const shared = common(areasIn(own, 'writes'), areasIn(others, 'writes'));
+  const isDeciding = ([read]: Pair): number => Number(read === race.racing?.[0]);
+  const indexes = [...pairsIn(own), ...pairsIn(others)]
+    .filter(([read, write]) => common(common(write.writes, shared), read.reads).length > 0)
+    .sort((a, b) => isDeciding(b) - isDeciding(a))
+    .flatMap(([read, write]) => {
+      const found = race.fixesOf(read.server)?.uniqueIndexes(read, write, race.requests) ?? [];
+      return found.map((index) => ({ ...index, server: read.server }));
+    });
+  return firstOfEach(indexes, ({ label }) => label)
+    .slice(0, INDEXES_MAX)
+    .map((index) => ({
+      kind: 'unique-index',
+      name: `a unique index on ${index.label}`,
+      statements: [{ text: index.statement }],
+      verdict: 'untried',
+      change: { index } satisfies Change,
+    }));
+}
+
+/** An upsert is both a read and a write. */
+function pairsIn(steps: readonly Step[]): readonly Pair[] {
+  return steps.flatMap((read, i) => {
+    const writes = read.isLookup ? steps.slice(i + 1).filter(isWrite) : read.canStop ? [read] : [];
+    return writes.map((write): Pair => [read, write]);
+  });
+}
+
+/**
+ * Locks the deciding read, or an earlier one of its transaction, such as that of a parent row. A lock only
+ * stops another lock, so the other request's first read of that table gets one, too.
+ */
+function locksOf(pair: Pair, own: readonly Step[], others: readonly Step[], race: RaceSteps): readonly Fix[] {
+  const [deciding, write] = pair;
+  const lockOf = ([read, later]: Pair, steps: readonly Step[]): RowLock | null =>
+    read.isLookup && read.hasResult && read.facts.locks === undefined && transactionOf(read, steps) !== null
+      ? (race.fixesOf(read.server)?.rowLock?.(read, later) ?? null)
+      : null;
+  const locked = (pairs: readonly Pair[], steps: readonly Step[]): { pair: Pair; lock: RowLock }[] =>
+    pairs.flatMap((one) => {
+      const lock = lockOf(one, steps);
+      return lock === null ? [] : [{ pair: one, lock }];
+    });
+  const reads = own
+    .slice(0, own.indexOf(deciding) + 1)
+    .filter((read) => transactionOf(read, own) === transactionOf(deciding, own))
+    .map((read): Pair => [read, write]);
+  const tableOf = ([{ facts }]: Pair): string | undefined => facts.touches?.[0]?.name;
+  const theirs = locked(pairsIn(others), others);
+  return firstOfEach(locked(reads, own).toReversed(), ({ lock }) => lock.shape)
+    .slice(0, LOCKS_MAX)
+    .map((first) => {
+      const second =
+        theirs.find(({ lock }) => lock.shape === first.lock.shape) ??
+        theirs.find((one) => tableOf(one.pair) === tableOf(first.pair));
+      const both = second === undefined ? [first] : [first, second];
+      const statements = firstOfEach(
+        both.map((one) => ({ text: one.lock.statement, place: placesOf(one.pair, race)[0] || undefined })),
+        ({ text, place }) => place ?? text,
+      );
+      const places = statements.flatMap(({ place }) => place ?? []).join(' and ');
+      return {
+        kind: 'row-lock',
+        name: `FOR UPDATE on the ${statements.length === 1 ? 'read' : 'reads'}${at(places)}`,
+        statements,
+        verdict: 'untried',
+        change: { locks: both.map(({ lock }) => lock) } satisfies Change,
+      };
+    });
+}
+
+function placesOf([read, write]: Pair, { steps }: RaceSteps): readonly [string, string] {
+  const { first, check, second } = decidingLines(read, write, new Plumbing(steps), write.handler);
+  return [check ?? (first || read.place), second || write.place];
+}
+
+function at(place: string): string {
+  return place === '' ? '' : ` at ${place}`;
+}

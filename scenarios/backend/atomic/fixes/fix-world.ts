@@ -1,0 +1,121 @@
+/** The script of a world that has a fix, or that shows what happens without one. */
+import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { functionOf } from '../../../../properties/services/health/calls.ts';
+import type { Asking, Judge } from '../kinds/kind.ts';
+import type { Settings } from '../options.ts';
+import { keyOfTrial, type PlannedCall } from '../trial.ts';
+import { tryFresh, type FreshResult } from '../trials/fresh-world.ts';
+import type { PairTrial } from '../trials/pairs.ts';
+import { awaitNextSecond, performTrial, undo } from '../trials/restored-trial.ts';
+import type { Lab, Script } from '../world/lab.ts';
+import type { Bench } from '../world/moves.ts';
+import { Obstacle, prepare, restore, waitOrThrow, withOwnIds } from '../world/starts.ts';
+import { waitForPrograms, waitForStart, walk, walkTo, type Walked } from '../world/walk.ts';
+import type { Change } from './candidates.ts';
+import { effectsOf, type Effects } from './effects.ts';
+import { judgeFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
+
+interface OfTrial {
+  readonly roles: Roles;
+  readonly trial: PairTrial;
+}
+
+export type Work =
+  /** Makes the whole walk. */
+  | { readonly type: 'walk' }
+  /** Makes one trial. */
+  | (OfTrial & { readonly type: 'fresh' })
+  /** These two make all their trials on restored data. */
+  | (OfTrial & { readonly type: 'observe' })
+  | (OfTrial & { readonly type: 'judge'; readonly unfixed: Unfixed });
+
+export interface Results {
+  readonly walk: readonly Effects[];
+  readonly fresh: Outcome;
+  readonly observe: Unfixed | null;
+  readonly judge: FixVerdict;
+}
+
+export interface FixTask extends Pick<Change, 'index'> {
+  readonly type: 'fix';
+  readonly walk: readonly PlannedCall[];
+  readonly work: Work;
+}
+
+/** The result of the lab. `whyNone`: why the work could not be done. */
+export type FixResult = { readonly value: Results[Work['type']] } | { readonly whyNone: string };
+
+export function* runFixTask(lab: Lab, task: FixTask, settings: Settings): Script<FixResult> {
+  try {
+    return yield* resultOf(lab, task, settings);
+  } catch (error) {
+    if (!(error instanceof Obstacle)) throw error;
+    return {
+      whyNone: `the database stays busy (${error.message}), as when a request waits for its own lock`,
+    };
+  }
+}
+
+/** @throws Obstacle */
+function* resultOf(lab: Lab, task: FixTask, settings: Settings): Script<FixResult> {
+  const { index, work } = task;
+  // Programs may make their tables while they start.
+  yield* waitForStart(lab);
+  yield* waitOrThrow(lab, () => lab.data.obstacle());
+  const notBuilt = index === undefined ? null : lab.data.addUniqueIndex(index.server, index);
+  if (notBuilt !== null) return { whyNone: `it cannot be built on the existing data: ${notBuilt}` };
+  if (work.type === 'walk') return { value: yield* effectsOfWalk(lab, task.walk) };
+  const { roles } = work;
+  const bench = { lab, roles, comparesBody: settings.comparesBody };
+  const judge: Judge = { roles, hosts: lab.hosts, settings, isRestoring: true };
+  if (work.type === 'fresh') {
+    yield* tryFresh(
+      bench,
+      { type: 'trial', walk: task.walk, roles, trial: work.trial, isTold: false },
+      judge,
+    );
+    return { value: (lab.result as FreshResult).outcome };
+  }
+  yield* walkTo(lab, task.walk, work.trial.case.start);
+  const trial = { ...work.trial, case: withOwnIds(work.trial.case, lab) };
+  const asking = work.type === 'judge' ? judgeFix(trial, work.unfixed, judge) : observeUnfixed(trial, judge);
+  return { value: yield* answerOnRestoredData<Results['judge' | 'observe']>(bench, trial, asking) };
+}
+
+function* effectsOfWalk(lab: Lab, calls: readonly PlannedCall[]): Script<readonly Effects[]> {
+  const effects: Effects[] = [];
+  yield* walk(lab, calls, {
+    *before() {
+      return true;
+    },
+    after({ planned, status, steps, call }: Walked) {
+      const own = steps.filter(({ root }) => root.kind === 'call' && root.id === call);
+      const what = `in the baseline, a call of ${functionOf(planned.op)}`;
+      effects.push(effectsOf(what, status === 0 ? 'no response' : String(status), own));
+    },
+  });
+  return effects;
+}
+
+function* answerOnRestoredData<T>(bench: Bench, first: PairTrial, asking: Asking<PairTrial, T>): Script<T> {
+  const { lab, roles } = bench;
+  const saved = yield* prepare(lab, roles, first.case, false);
+  const programs = new Set<number>();
+  const known = new Map<string, Outcome>();
+  function* run(trial: PairTrial): Script<Outcome> {
+    yield* waitForPrograms(lab, programs);
+    yield* awaitNextSecond(lab);
+    yield* restore(lab, saved);
+    if (trial.repeat > 0) lab.data.moveSequences(trial.case, true);
+    return yield* undo(bench, yield* performTrial(bench, trial, saved), saved);
+  }
+  let next = asking.next();
+  while (next.done !== true) {
+    const key = keyOfTrial(next.value);
+    const outcome = known.get(key) ?? (yield* run(next.value));
+    known.set(key, outcome);
+    next = asking.next(outcome);
+  }
+  return next.value;
+}

@@ -1,0 +1,150 @@
+import { describe, expect, test } from 'vitest';
+import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
+import { added, outcome, roles, step } from '../../../../properties/atomic/outcomes.test-support.ts';
+import { postgres } from '../../../../sim/servers/postgres/definition.ts';
+import { describeStatement } from '../../../../sim/servers/postgres/facts.ts';
+import type { Asking, Judge } from '../kinds/kind.ts';
+import { settingsOf } from '../options.ts';
+import type { PairTrial } from '../trials/pairs.ts';
+import { Hosts } from '../world/hosts.ts';
+import { fixesFor } from './candidates.ts';
+import { effectsOf, firstDifference } from './effects.ts';
+import { judgeFix, observeUnfixed } from './verdict.ts';
+
+function sql(owner: number, text: string, more: Partial<OwnedStep> = {}): OwnedStep {
+  const { facts } = describeStatement({ text, values: [] });
+  const areas = facts.touches?.map(({ name }) => `db/${name}`) ?? [];
+  const isRead = facts.effect === 'reads';
+  const reads = isRead ? areas : [];
+  return step(owner, text, isRead ? [] : areas, 0, { facts, reads, connection: `${owner}`, ...more });
+}
+
+describe('candidates', () => {
+  const READ = 'SELECT n FROM items WHERE id = 1';
+  const WRITE = 'UPDATE items SET n = 2 WHERE id = 1';
+  const inside = { inTransaction: true };
+
+  /** The last two steps of A decide. */
+  function fixesOf(own: readonly OwnedStep[], others = [sql(1, WRITE)]) {
+    const racing = [own.at(-2)!, own.at(-1)!] as const;
+    const steps = [...own, ...others];
+    const { facts, candidates } = fixesFor({ steps, racing, requests: '', fixesOf: () => postgres.fixes });
+    return [facts, candidates.map(({ statements }) => statements.map(({ text }) => text))];
+  }
+
+  test('without a transaction, nothing fits a lost update', () =>
+    expect(fixesOf([sql(0, READ), sql(0, WRITE)])).toEqual([
+      ['The read and the write are in no transaction, so FOR UPDATE cannot help.'],
+      [],
+    ]));
+
+  test('the reads of both requests get the lock', () =>
+    expect(
+      fixesOf(
+        [sql(0, READ, inside), sql(0, WRITE, inside)],
+        [sql(1, 'SELECT * FROM items', inside), sql(1, WRITE, inside)],
+      ),
+    ).toEqual([
+      ['The read and the write are in one transaction, but the read locks no row.'],
+      [[`${READ} FOR UPDATE`, 'SELECT * FROM items FOR UPDATE']],
+    ]));
+
+  test('a count cannot lock, so the read of its parent does', () => {
+    const insert = 'INSERT INTO seats (item) VALUES (1)';
+    const own = [READ, 'SELECT count(*) FROM seats WHERE item = 1', insert].map((one) => sql(0, one, inside));
+    expect(fixesOf(own, [sql(1, insert)])).toEqual([
+      ['The read returns no plain rows, so it cannot have FOR UPDATE.'],
+      [['CREATE UNIQUE INDEX ON seats (item);'], [`${READ} FOR UPDATE`]],
+    ]);
+  });
+
+  test.each([
+    [{}, { connection: 'other' }, "The write at b.ts:2 runs outside the request's transaction."],
+    [{}, { connection: 'other', ...inside }, 'The transaction of the read does not include the write.'],
+    [{ hasResult: false }, inside, 'The read finds no row, so FOR UPDATE locks nothing.'],
+    [{}, { server: 5 }, 'The read and the write go to different servers, so no transaction covers both.'],
+  ])('a read with %j and a write with %j', (read, write, fact) => {
+    const own = [sql(0, READ, { ...inside, ...read }), sql(0, WRITE, { place: 'b.ts:2', ...write })];
+    expect(fixesOf(own)[0]).toEqual([fact]);
+  });
+});
+
+const CHECK = 'SELECT 1 FROM items WHERE name = 1';
+const INSERT = 'INSERT INTO items (name) VALUES (1)';
+
+test('a call that hides an error, or loses a write, has changed', () => {
+  const differenceTo = (more: Partial<OwnedStep>) =>
+    firstDifference(
+      [effectsOf('A', '200', [sql(0, INSERT)])],
+      [effectsOf('A', '200', [sql(0, INSERT, more)])],
+    );
+  expect(differenceTo({})).toBeNull();
+  expect(differenceTo({ error: 'duplicate' })).toBe('A meets an error: duplicate');
+  expect(differenceTo({ hasResult: false })).toBe('A loses a write: INSERT INTO items (name) VALUES (?)');
+});
+
+describe('the verdict', () => {
+  const request = { client: 0, route: 'add()', call: 'add', op: {} };
+  const trial: PairTrial = {
+    kind: 'race',
+    case: {
+      start: { call: 0, request: 0, then: [] },
+      parties: [request, request],
+      expected: { status: '200', writes: true },
+      quietUs: 0,
+      hasJobs: false,
+      links: [],
+    },
+    schedule: { type: 'overlap', first: 0, hold: { name: CHECK, nth: 1 } },
+    isOnOne: true,
+    repeat: 0,
+  };
+  const hosts = new Hosts([], { servers: 0, clients: 2 } as ConstructorParameters<typeof Hosts>[1]);
+  const judge: Judge = { roles: roles(), hosts, settings: settingsOf({}, []), isRestoring: true };
+  const bySide = (first: number, own: number, other: number) => (first === 0 ? [own, other] : [other, own]);
+  const rowsFor = (statuses: readonly number[]) =>
+    statuses.filter((one) => one === 200).map((_, id) => added('items', id));
+
+  /** `held` is held after its check, and the other request runs meanwhile. */
+  function overlap(held: number, own: number, other = 200): Outcome {
+    const hit = sql(held, CHECK);
+    const late = sql(held, INSERT, own === 200 ? {} : { error: 'duplicate', commits: [] });
+    const steps = [hit, sql(1 - held, CHECK), sql(1 - held, INSERT), late];
+    return { ...outcome(bySide(held, own, other), rowsFor([own, other]), steps), hit, hitUntilUs: 1 };
+  }
+
+  function answer<T>(asking: Asking<PairTrial, T>, together: (held: number) => Outcome): T {
+    let next = asking.next();
+    while (next.done !== true) {
+      const { schedule } = next.value;
+      const [first = 0] = schedule.type === 'order' ? schedule.order.sides : [schedule.first];
+      const steps = [sql(first, CHECK), sql(first, INSERT), sql(1 - first, CHECK)];
+      const order = outcome(bySide(first, 200, 409), rowsFor([200]), steps);
+      next = asking.next(schedule.type === 'order' ? order : together(first));
+    }
+    return next.value;
+  }
+
+  function verdictOf(together: (held: number) => Outcome) {
+    const unfixed = answer(observeUnfixed(trial, judge), (held) => overlap(held, 200));
+    return answer(judgeFix(trial, unfixed!, judge), together);
+  }
+
+  test('a fix helps if the held request always loses', () =>
+    expect(verdictOf((held) => overlap(held, 500))).toEqual({
+      verdict: 'helps',
+      loser: { request: 'A', status: '500', error: 'duplicate' },
+    }));
+
+  test.each<[string, (held: number) => Outcome]>([
+    ['the race remains when B is held', (held) => overlap(held, held === 0 ? 500 : 200)],
+    ['neither request succeeds', (held) => overlap(held, 500, 500)],
+    ['did not reach a step', (held) => ({ ...overlap(held, 500), hit: null })],
+    ['did not overlap', (held) => ({ ...overlap(held, 500), hitUntilUs: 0 })],
+  ])('no fix is reported if: %s', (why, together) =>
+    expect(verdictOf(together)).toMatchObject({ why: expect.stringContaining(why) }),
+  );
+
+  test('a race that does not show without the fix gives nothing to compare with', () =>
+    expect(answer(observeUnfixed(trial, judge), (held) => overlap(held, 409))).toBeNull());
+});

@@ -1,0 +1,16 @@
+/** Reads from the steps of one request which transaction each is in. */
+import type { Step } from '../../../../properties/atomic/steps.ts';
+
+/** The step that has begun its transaction. Null: it is in none. @param own the steps of its request */
+export function transactionOf(step: Step, own: readonly Step[]): Step | null {
+  const earlier = own.slice(0, own.indexOf(step)).filter(({ connection }) => connection === step.connection);
+  const open = earlier.slice(earlier.findLastIndex(({ inTransaction }) => inTransaction !== true) + 1);
+  return open[0] ?? (step.inTransaction === true ? step : null);
+}
+
+/** Whether it is in no transaction, while its request has one open on another connection. */
+export function isOutside(step: Step, own: readonly Step[]): boolean {
+  const earlier = own.slice(0, own.indexOf(step)).filter(({ server }) => server === step.server);
+  const latest = new Map(earlier.map((one) => [one.connection, one]));
+  return transactionOf(step, own) === null && [...latest.values()].some((one) => one.inTransaction === true);
+}
