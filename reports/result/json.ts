@@ -59,6 +59,10 @@ function toListed(listed: ListedFinding): Unwritten<NonNullable<RunDocument['fin
     places,
     cause: causeOf(listed),
     command: commandOf(listed),
+    fixes: finding.fixes && {
+      ...finding.fixes,
+      candidates: finding.fixes.candidates.map(({ change: _, ...fix }) => fix),
+    },
     fingerprints: listed.status === 'warning' ? [] : fingerprintsOf(listed),
   };
 }

@@ -4,6 +4,7 @@
  * that reports tell, so that shards can be added up, and told, later.
  */
 import { z } from 'zod';
+import { fixKinds, fixVerdicts } from '../../properties/data/fixes.ts';
 import { binCount } from './histogram.ts';
 import { byMeasure } from './measures.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
@@ -38,6 +39,24 @@ const violation = z.strictObject({
 
 const side = z.looseObject({ answer: z.string(), reason: z.string(), entry: count.optional() });
 
+/** As in `properties/data/fixes.ts`. */
+const fixes = z.strictObject({
+  facts: z.array(z.string()),
+  candidates: z.array(
+    z.strictObject({
+      kind: z.enum(fixKinds),
+      name: z.string(),
+      statements: z.array(z.strictObject({ text: z.string(), place: z.string().optional() })),
+      verdict: z.enum(fixVerdicts),
+      message: z.string().optional(),
+      loser: z
+        .strictObject({ request: z.string(), status: z.string(), error: z.string().optional() })
+        .optional(),
+      change: z.unknown().optional(),
+    }),
+  ),
+});
+
 /** A finding says what broke, with the observations that prove it. Properties of users may say more. */
 const finding = z.looseObject({
   property: z.string(),
@@ -63,6 +82,7 @@ const finding = z.looseObject({
   expected: side.optional(),
   observed: side.optional(),
   details: z.array(z.string()).optional(),
+  fixes: fixes.optional(),
   /**
    * The client's operation whose answer is wrong: what a right one would have shown, and what it was
    * answered.
@@ -253,6 +273,8 @@ const listed = z.strictObject({
   /** Null: no experiment has measured it. */
   cause: z.string().nullable(),
   command: z.string(),
+  /** Set for a race of two requests. */
+  fixes: fixes.optional(),
   fingerprints,
 });
 

@@ -7,6 +7,7 @@ import {
   type ViolationKind,
 } from '../../../reports/result/tally.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
+import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
 import { formatShortFailure } from '../../../reports/terminal/short/short-failure.ts';
 import { formatShortEnd, formatUntried } from '../../../reports/terminal/short/short-summary.ts';
 import { formatEnd, formatScenario, formatViolations } from '../../../reports/terminal/terminal.ts';
@@ -109,6 +110,7 @@ export class Printer {
       this.#isShort
         ? [...this.#worst(campaign), ...unseen, ...formatShortEnd(campaign, style, { traces, listsUntried })]
         : [
+            ...this.#fixes(campaign),
             ...unseen,
             ...(listsUntried ? formatUntried(campaign) : []),
             ...formatEnd(campaign, style, traces),
@@ -120,6 +122,16 @@ export class Printer {
     const [worst] = newFindingsOf(campaign);
     if (worst === undefined) return [];
     const { folders } = this.#scenarios.find(({ name }) => name === worst.scenario.about.name)!;
-    return [...formatShortFailure(shownRun(worst.kind), new SourceFiles(folders), this.outlet.style), ''];
+    const failure = formatShortFailure(shownRun(worst.kind), new SourceFiles(folders), this.outlet.style);
+    return [...failure, '', ...this.#fixes(campaign)];
+  }
+
+  /** Those of the worst finding, if there is anything to say. */
+  #fixes(campaign: CampaignTally): readonly string[] {
+    const [worst] = newFindingsOf(campaign);
+    const fixes = worst?.finding.fixes;
+    if (fixes === undefined || fixes.facts.length + fixes.candidates.length === 0) return [];
+    const heading = this.#isShort ? [] : ['Finding 1:'];
+    return [...heading, ...formatFixes(fixes, 1, this.outlet.style), ''];
   }
 }

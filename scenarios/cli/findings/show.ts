@@ -7,6 +7,7 @@ import { mistakeOf, placesOf } from '../../../reports/result/places.ts';
 import { shownRun } from '../../../reports/result/tally.ts';
 import { formatCodeFrame } from '../../../reports/terminal/short/code-frame.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
+import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
 import { formatCode } from '../../../reports/terminal/short/short-failure.ts';
 import { formatSuspicionKind } from '../../../reports/terminal/suspicions.ts';
 import { formatKind } from '../../../reports/terminal/why.ts';
@@ -30,7 +31,7 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   const out = args.out ?? config.out ?? standardOut;
   const campaign = await openLastRun(out);
   const outlet = new Outlet(args.color, false);
-  if (args.number === undefined && !args.open) {
+  if (args.number === undefined && !args.open && !args['try-fixes']) {
     outlet.say([...formatFindingList(campaign, outlet.style), ...formatUnseen(campaign, outlet.style)]);
     return 0;
   }
@@ -39,6 +40,8 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   const { style } = outlet;
   for (const file of listed.scenario.envFiles ?? []) noteEnvFile(resolve(file));
   const sources = new SourceFiles(listed.scenario.folders?.map((folder) => resolve(folder)));
+  if (args['try-fixes'])
+    return (await import('./try-fixes.ts')).showTriedFixes(campaign, listed, out, config, outlet);
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
   else {
     const code = formatCodeFrame(placesOf(listed.suspicion), sources, codeLinesMax, style);
@@ -63,6 +66,7 @@ function formatInFull(listed: ListedFailure, sources: SourceFiles, style: Style)
     ...(mayShrink && repro !== null
       ? [`${label('Find cause:')}npx stormglass shrink ${shellWord(repro)}`]
       : []),
+    ...(finding.fixes === undefined ? [] : ['', ...formatFixes(finding.fixes, listed.number, style)]),
     ...kinds
       .slice(1)
       .flatMap(({ property, told }) => [

@@ -1,0 +1,34 @@
+/** The fixes of a race: those that help, those that do not, and what its steps prove. */
+import { hasUntried, type Fix, type Fixes } from '../../../properties/data/fixes.ts';
+import { wrap } from '../../words/figures.ts';
+import type { Style } from '../../words/style.ts';
+import { width } from './width.ts';
+
+/** @param number of the finding */
+export function formatFixes(fixes: Fixes, number: number, style: Style): string[] {
+  const { facts, candidates } = fixes;
+  const helping = candidates.filter(({ verdict }) => verdict === 'helps');
+  const others = candidates.filter((fix) => !helping.includes(fix));
+  const sentences = [
+    ...others.map(({ name, message }) => message ?? `Not tried yet: ${name}.`),
+    ...(candidates.length === 0 ? ['No unique index and no row lock fits this race.'] : []),
+    ...facts,
+  ];
+  return [
+    ...helping.flatMap((fix) => [
+      ...hanging('  Fix: ', fix.message ?? ''),
+      ...fix.statements.map((statement) => `    ${style.strong(lineOf(statement))}`),
+    ]),
+    ...sentences.flatMap((sentence) => hanging('  ', sentence)),
+    ...(hasUntried(fixes) ? [`  Try fixes: npx stormglass show ${number} --try-fixes`] : []),
+  ];
+}
+
+/** It is not wrapped, so that it can be copied. */
+function lineOf({ text, place }: Fix['statements'][number]): string {
+  return (place === undefined ? '' : `${place}: `) + text.replaceAll(/\s*\n\s*/g, ' ').trim();
+}
+
+function hanging(head: string, text: string): string[] {
+  return wrap(text, width - head.length).map((line, i) => (i === 0 ? head : ' '.repeat(head.length)) + line);
+}
