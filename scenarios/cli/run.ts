@@ -50,6 +50,7 @@ import { locate } from '../engine/findings/locate.ts';
 import { applyKnown, coversOfKnown, isCutAtKnown, readKnown } from './findings/known.ts';
 import { LiveFindings } from './findings/live-findings.ts';
 import { Printer } from './findings/printer.ts';
+import { tryFixesOfWorst } from './findings/try-fixes.ts';
 import { checkUntilCovered } from './until-covered.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
@@ -102,6 +103,7 @@ export async function run(
     const own = { ...limits, deadline: args['shrink-time'] === undefined ? deadline : undefined };
     const searches = await shrinkViolations(await shrinking, tally, options, plan.out, own, printer, stop);
     printer.shrunk(searches);
+    await tryFixesOfWorst(tally, options, own, outlet, stop);
     if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   }
   printer.end(tally);
