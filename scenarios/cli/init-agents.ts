@@ -17,6 +17,8 @@ const section = [
   '2. Read `findings` in the JSON. The worst comes first. Each has a `status` ("new", "known" or "warning"),',
   '   a `message`, `places` (a list of `{ file, line }`), a `cause` (one sentence, or null if it was not',
   '   measured) and a `command` that replays it exactly. With `shrink` for `replay`, it measures the cause.',
+  '   A race may have `fixes`. A candidate whose `verdict` is "helps" has ended it in the simulator: apply its',
+  '   `statements`, and heed its `message`. If it is "untried", run `npx stormglass show NUMBER --try-fixes`.',
   '3. Fix the application. Do not change the scenario, its seeds or the known findings to get a pass.',
   "4. Run the finding's `command` until it exits with 0. Then go back to step 1.",
   '5. If `covered` is false, run `npx stormglass run --until-covered` once, to try what is left.',
