@@ -6,6 +6,7 @@ import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
 import { orLost, unexpected, type CampaignOptions } from '../../engine/campaign/campaign.ts';
 import { cpuBudget } from '../../engine/campaign/cpu-budget.ts';
+import { tuneEngine } from '../../engine/campaign/engine.ts';
 import { acquireWorker, WorkerLost, type RunWorker } from '../../engine/campaign/worker-thread.ts';
 import { keepLastRun } from '../../engine/findings/last-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -50,6 +51,7 @@ export async function showTriedFixes(
       throw new InputError('REPRO_NOT_FOUND', `finding ${number} has no repro, on which fixes are tried.`, [
         `try: ${listed.status === 'warning' ? listed.suspicion.toRule : 'fix or accept other findings'}, and run again`,
       ]);
+    tuneEngine();
     const repro = await reproAt(path);
     const watchdogMs = eventLimitOf(undefined, eventLimitMs, repro);
     const ref = await checkedRef(repro, { what: path }, watchdogMs);
