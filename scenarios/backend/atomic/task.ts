@@ -1,6 +1,7 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
 import type { Roles } from '../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { FixTask } from './fixes/fix-world.ts';
 import type { FurtherRequests } from './script/further-requests.ts';
 import type { Ladder } from './survey/ladders.ts';
 import type { Wanted } from './survey/limits.ts';
@@ -15,6 +16,7 @@ export type Task = {
   /** Warnings count as violations, so that they get a repro. */
   readonly isRule?: true;
 } & (
+  | FixTask
   | { readonly type: 'routes'; readonly pass: number }
   | { readonly type: 'survey' }
   | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }
