@@ -157,7 +157,7 @@ const layers = {
     ['author'],
     ['run', 'recording'],
     ['project'],
-    ['replay', 'explore'],
+    ['replay', 'explore', 'changed'],
     ['shrink'],
     ['explain'],
     ['campaign'],

@@ -10,6 +10,7 @@ import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository 
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import { ignoredFor } from '../result/suspicions.ts';
 import { cellsByKind, coverageOf } from '../result/matrix.ts';
+import { isSkipped } from '../result/selection.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';
 import { cut, oneLine, visible } from '../words/visible-text.ts';
 
@@ -115,7 +116,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
     ];
     add('warning', `Warning: ${name(finding.property)} in ${own}, seed ${exact(seed)}`, said.join('\n'));
   }
-  if (tally.seeds === 0) add('warning', `${own} was not run`, 'No seed was run.');
+  if (tally.seeds === 0 && !isSkipped(tally)) add('warning', `${own} was not run`, 'No seed was run.');
   const coverage = coverageOf(tally);
   if (coverage?.state === 'missed') {
     const { untried } = coverage;

@@ -10,8 +10,10 @@ import { counted, exact } from '../words/figures.ts';
 import { countsOf, junitFile, lines, maxMessage, seconds, testCase } from './junit-cases.ts';
 import type { Case, Outcome } from './junit-cases.ts';
 import { cellsByKind, coverageOf, type Cell } from '../result/matrix.ts';
+import { isPartial } from '../result/selection.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
+import { formatSelection } from '../terminal/selection-lines.ts';
 import { formatSuspicionKind } from '../terminal/suspicions.ts';
 import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
@@ -62,6 +64,7 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
   }));
   return [
     ...properties,
+    ...unselectedCase(tally),
     ...knownCases(tally),
     ...suspicionCases(tally),
     ...coverageCase(tally),
@@ -77,6 +80,12 @@ function nameOf(cell: Cell): string {
   const { finding } = cell.kind.told;
   const subject = finding.subject ?? (cell.kind === cell.kinds[0] ? undefined : finding.id);
   return subject === undefined ? cell.property : `${cell.property}: ${subject}`;
+}
+
+function unselectedCase({ changed }: ScenarioTally): Case[] {
+  if (changed?.isAll !== false) return [];
+  const why = lines(['They were not tried.', ...formatSelection(changed)]);
+  return [{ name: 'experiments that no change selects', outcome: { as: 'skipped', why } }];
 }
 
 function knownCases({ known = [] }: ScenarioTally): Case[] {
@@ -123,7 +132,8 @@ function propertyOutcome(
         offIn === 0
           ? ''
           : `Switched off in ${exact(offIn)} of ${counted(tally.seeds, 'seed')}, whose plans break what it assumes${named(assumes)}; passed in the others.`;
-      return { as: 'passed', note };
+      const scope = isPartial(tally) ? 'Only the selected experiments were tried. ' : '';
+      return { as: 'passed', note: (scope + note).trim() };
     }
   }
 }
@@ -153,6 +163,7 @@ function coverageCase(tally: ScenarioTally): Case[] {
     const message = `Not covered in ${counted(tally.seeds, 'seed')}: ${first(untried).join(', ')}.`;
     return [{ name, outcome: { as: 'error', type: 'coverage-not-met', message, body: lines(untried) } }];
   }
+  if (isPartial(tally)) return [{ name, outcome: { as: 'skipped', why: 'Not judged with --changed.' } }];
   const why = `Judged from ${counted(tally.about.minSeeds, 'seed')} on; ${exact(tally.seeds)} were run.`;
   return [{ name, outcome: { as: 'skipped', why } }];
 }

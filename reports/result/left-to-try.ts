@@ -1,5 +1,6 @@
 /** Decides whether a campaign has tried all that its scenarios offer, and what is left. */
 import { sum } from 'd3-array';
+import { isPartial, skippedSeedsOf } from './selection.ts';
 import type { CampaignTally, ScenarioTally } from './tally.ts';
 
 export interface LeftToTry {
@@ -42,6 +43,11 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
 
 /** Whether all pairs and kinds of experiments were tried, and no function or recorded write was lost. */
 export function isCovered(campaign: CampaignTally): boolean {
+  return !campaign.scenarios.some(isPartial) && isSelectionCovered(campaign);
+}
+
+/** The same for the experiments that `--changed` has selected. */
+export function isSelectionCovered(campaign: CampaignTally): boolean {
   const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped } = leftToTry(campaign);
   return [pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped].every(({ length }) => length === 0);
 }
@@ -71,10 +77,8 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
   };
 }
 
-function seedsLeftIn(
-  { lastSeed: last = 0, firstSeed, seeds }: ScenarioTally,
-  { shard }: CampaignTally,
-): number {
+function seedsLeftIn(tally: ScenarioTally, { shard }: CampaignTally): number {
+  const { lastSeed: last = 0, firstSeed, seeds } = tally;
   const upToLast = Math.max(0, Math.floor((last - firstSeed) / shard.of) + 1);
-  return last - Math.min(seeds, upToLast);
+  return last - Math.min(seeds + skippedSeedsOf(tally), upToLast);
 }

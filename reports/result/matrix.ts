@@ -2,6 +2,7 @@
  * The result of each property in each scenario, and of the scenario's coverage: the cells of JUnit's cases
  * and of Markdown's table.
  */
+import { isSkipped } from './selection.ts';
 import { coverageJudged, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
 import { unjudgedIn } from './unjudged.ts';
 
@@ -48,6 +49,8 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
   const kinds = tally.kinds.filter((one) => one.property === property);
   const seeds = new Set(kinds.flatMap((one) => one.seeds)).size;
   if (kinds.length > 0) return { property, state: 'violated', kind: kinds[0]!, kinds, seeds };
+  if (isSkipped(tally))
+    return { property, state: 'switched-off', assumes: [], why: 'No seed had a selected experiment.' };
   const searches = tally.undecided.filter((one) => one.property === property);
   if (searches.length > 0 || tally.seeds === 0) return { property, state: 'undecided', searches };
   const knownIn = new Set(tally.known?.flatMap((one) => (one.property === property ? one.seeds : [])));

@@ -7,7 +7,15 @@ import { exact } from '../words/figures.ts';
 import { ignoredIn } from './counters.ts';
 import { fromRunDocument } from './json.ts';
 import type { RunDocument } from './result.ts';
-import { addTally, campaignHash, emptyTally, type CampaignTally, type ScenarioTally } from './tally.ts';
+import { skippedSeedsOf } from './selection.ts';
+import {
+  addSkippedSeeds,
+  addTally,
+  campaignHash,
+  emptyTally,
+  type CampaignTally,
+  type ScenarioTally,
+} from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
 /** A result document, and what it is called in what is said of it: the path of its file. */
@@ -79,7 +87,8 @@ function open({ name, document }: NamedResult): Part {
   for (const tally of campaign.scenarios) {
     // A test says for itself which seeds it runs.
     if (tally.about.test !== undefined) continue;
-    if (tally.planned !== planned || tally.firstSeed !== first + shard.index - 1 || tally.seeds > planned) {
+    const dealt = tally.planned + skippedSeedsOf(tally);
+    if (dealt !== planned || tally.firstSeed !== first + shard.index - 1 || tally.seeds > planned) {
       throw bad(`the seeds of ${tally.about.name} are not those of its shard`);
     }
   }
@@ -127,9 +136,14 @@ function configurationDifference(a: RunDocument, b: RunDocument): string | null 
     const [ignores, othersIgnore] = [mine, other].map(({ counters }) => JSON.stringify(ignoredIn(counters)));
     if (mine.seeds > 0 && other.seeds > 0 && ignores !== othersIgnore)
       return 'they ignore different findings';
+    if (selected(mine) !== selected(other)) return `--changed has selected other experiments of ${mine.name}`;
     if (demands(mine) !== demands(other)) return `${mine.name} was to watch or to reach something else`;
   }
   return null;
+}
+
+function selected({ changed }: RunDocument['scenarios'][number]): string {
+  return JSON.stringify(changed?.isAll === false ? changed.reasons : null);
 }
 
 function demands(scenario: RunDocument['scenarios'][number]): string {
@@ -199,7 +213,12 @@ function add(campaigns: readonly CampaignTally[]): CampaignTally {
 }
 
 function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): ScenarioTally {
-  for (const tally of tallies) addTally(into, tally);
+  const changed = tallies[0]?.changed;
+  if (changed !== undefined) into.changed = { ...changed, skippedSeeds: 0 };
+  for (const tally of tallies) {
+    addTally(into, tally);
+    addSkippedSeeds(into, skippedSeedsOf(tally));
+  }
   for (const seen of [into.violations, into.undecided]) seen.sort((a, b) => a.seed - b.seed);
   for (const { seeds } of into.kinds) seeds.sort((a, b) => a - b);
   return into;

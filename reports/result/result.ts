@@ -158,6 +158,18 @@ const histogram = z.strictObject({
   ),
 });
 
+/** As `Selection` in `selection.ts`. */
+const selection = z.strictObject({
+  since: z.string(),
+  isAll: z.boolean(),
+  reasons: z.array(
+    z.strictObject({ change: z.string(), why: z.string(), operations: z.array(z.string()).optional() }),
+  ),
+  unreached: z.array(z.string()),
+  pairs: z.strictObject({ selected: count, all: count }).optional(),
+  skippedSeeds: count,
+});
+
 const scenario = z.strictObject({
   name: z.string(),
   /** The user's file that holds it, and the line; null for the catalogue's. */
@@ -172,6 +184,8 @@ const scenario = z.strictObject({
   seeds: count,
   /** Seeds 1 to this one try each kind of experiment and each pair. */
   lastSeed: count.optional(),
+  /** What `--changed` has selected. */
+  changed: selection.optional(),
   /** Set if no call has succeeded in the baseline run. */
   isBaselineIdle: z.literal(true).optional(),
   /** The folders from which its findings name their places. */

@@ -14,6 +14,7 @@ import { addHashes, emptyHash } from './campaign-hash.ts';
 import { whyCallsFailed } from './call-errors.ts';
 import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
+import { isPartial, type Selection } from './selection.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
 import type { CodePlace } from './places.ts';
 
@@ -239,6 +240,8 @@ export interface ScenarioTally {
   seeds: number;
   /** Seeds 1 to this one try each kind of experiment and each pair. Absent: no seed has needed to know it. */
   lastSeed?: number | undefined;
+  /** What `--changed` has selected. @internal */
+  changed?: Selection | undefined;
   /** No call has succeeded in the baseline run. */
   isBaselineIdle?: true | undefined;
   /** The folders from which its findings name their places. Absent without findings. @internal */
@@ -418,6 +421,13 @@ export function addSeed(
   });
 }
 
+/** Adds seeds that have no selected experiment. */
+export function addSkippedSeeds(tally: ScenarioTally, count: number): void {
+  if (tally.changed === undefined) return;
+  tally.changed = { ...tally.changed, skippedSeeds: tally.changed.skippedSeeds + count };
+  tally.planned -= count;
+}
+
 /** Adds what led to a violation. Findings that ended the same run share its last events. */
 export function addLedTo(
   { kinds }: ScenarioTally,
@@ -547,7 +557,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
 
 /** Whether it is judged what fired and was reached: from a scenario's `minSeeds` on. */
 export function coverageJudged(tally: ScenarioTally): boolean {
-  return tally.seeds >= tally.about.minSeeds;
+  return tally.seeds >= tally.about.minSeeds && !isPartial(tally);
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The verdict of a campaign, and the exit code that says it to a shell. */
+import { isSkipped } from './selection.ts';
 import { coverageMissed, type CampaignTally } from './tally.ts';
 
 /**
@@ -38,7 +39,7 @@ export function verdictOf(campaign: CampaignTally): Verdict {
   if (campaign.failures.length > 0) return 'internal-error';
   if (campaign.scenarios.some((s) => s.kinds.length > 0)) return 'violated';
   if (campaign.scenarios.some((s) => s.undecided.length > 0)) return 'undecided';
-  if (campaign.scenarios.some((s) => s.seeds === 0)) return 'undecided';
+  if (campaign.scenarios.some((s) => s.seeds === 0 && !isSkipped(s))) return 'undecided';
   if (campaign.scenarios.some(coverageMissed)) return 'coverage-not-met';
   return 'held';
 }

@@ -2,7 +2,8 @@
 import { sum } from 'd3-array';
 import { shownCall } from '../../core/text/call-names.ts';
 import { findingsOf } from '../result/findings.ts';
-import { isCovered, leftToTry } from '../result/left-to-try.ts';
+import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
+import { isPartial, isSkipped } from '../result/selection.ts';
 import { idleIn, type CampaignTally } from '../result/tally.ts';
 import { unjudgedIn } from '../result/unjudged.ts';
 import { uncalledChecks } from '../result/verdict.ts';
@@ -14,7 +15,11 @@ export function noFailureTitle(campaign: CampaignTally): string {
   const { scenarios } = campaign;
   const hasKnown = findingsOf(campaign).some(({ status }) => status === 'known');
   const isUnjudged = scenarios.some((one) => unjudgedIn(one).length > 0 || idleIn(one) !== null);
-  if (!isCovered(campaign)) return hasKnown ? 'No new failure so far' : 'No failure so far';
+  if (scenarios.length > 0 && scenarios.every(isSkipped)) return 'Nothing was tried';
+  // A selection that was cut short may have no counters yet.
+  const isCut = scenarios.some(isPartial) && !campaign.complete;
+  if (isCut || !isSelectionCovered(campaign)) return hasKnown ? 'No new failure so far' : 'No failure so far';
+  if (scenarios.some(isPartial)) return `No ${hasKnown ? 'new ' : ''}failure in what was selected`;
   if (hasKnown) return 'No new failure';
   if (isUnjudged || uncalledChecks(campaign).length > 0) return 'Not all was checked';
   const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
@@ -30,7 +35,9 @@ export function whatIsLeft(campaign: CampaignTally): string {
     runsLeft === 0 ? 'To try the rest' : `That takes ${counted(runsLeft, 'more run')}, about ${time}`;
   const named = ([first = '', ...others]: readonly string[], noun: string): string =>
     others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, noun);
+  const isSelected = campaign.scenarios.some(isPartial);
   return [
+    isSelected && ' The other experiments were not tried.',
     pairsLeft.length > 0 &&
       ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left.`,
     kindsLeft.length > 0 && ` Not tried yet: ${kindsLeft.map(experimentWords).join(', ')}.`,

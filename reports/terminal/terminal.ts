@@ -19,10 +19,12 @@ import {
   untriedIn,
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
+import { isPartial, isSkipped } from '../result/selection.ts';
 import { unjudgedIn } from '../result/unjudged.ts';
 import { uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { counterLines, warningsOf } from './counter-lines.ts';
+import { formatSelections } from './selection-lines.ts';
 import { formatSuspicions } from './suspicions.ts';
 import { hasTrials } from './trial-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
@@ -36,10 +38,10 @@ const maxSilentNamed = 6;
 const maxOpenNamed = 3;
 
 /** `stormglass 0.1.0 · node 20.20.2 · 2 workers · 16 scenarios × seeds 1–40` */
-export function formatHeader(campaign: CampaignTally, untilCovered = false): string {
+export function formatHeader(campaign: CampaignTally, untilCovered = false, isChanged = false): string {
   const { version, node, workers, scenarios, first, seeds, shard } = campaign;
   const fixed = seeds === 1 ? `seed ${exact(first)}` : `seeds ${exact(first)}–${exact(first + seeds - 1)}`;
-  const range = untilCovered ? 'seeds until all is tried' : fixed;
+  const range = untilCovered ? `seeds until ${isChanged ? 'the changes are' : 'all is'} tried` : fixed;
   const part = shard.of === 1 ? '' : `, shard ${shard.index}/${shard.of}`;
   return `stormglass ${version} · node ${node} · ${counted(workers, 'worker')} · ${counted(scenarios.length, 'scenario')} × ${range}${part}`;
 }
@@ -84,7 +86,9 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
 function mark(tally: ScenarioTally, style: Style): string {
   if (tally.kinds.length + tally.troubled > 0) return style.bad('✗');
   if (tally.undecided.length > 0 || coverageMissed(tally)) return style.warn('?');
-  return tally.seeds < tally.planned || tally.known !== undefined ? style.faint('·') : style.good('✓');
+  return tally.seeds < tally.planned || tally.known !== undefined || isPartial(tally)
+    ? style.faint('·')
+    : style.good('✓');
 }
 
 /**
@@ -229,6 +233,7 @@ export function formatSummary(campaign: CampaignTally, style: Style): string[] {
 
 export function formatFigures(campaign: CampaignTally): string[] {
   return [
+    ...formatSelections(campaign),
     ...hanging(label('properties'), propertiesSentence(campaign)),
     ...hanging(label('faults'), faultsSentence(campaign)),
     ...counterLines(campaign),
@@ -260,9 +265,11 @@ export function verdictSentence(campaign: CampaignTally): string {
     : ` Cut short: ${exact(runs)} of ${exact(sum(campaign, (s) => s.planned))} runs done.`;
   const violations = sum(campaign, (s) => s.kinds.length);
   const open = sum(campaign, (s) => s.undecided.length);
-  const idle = sum(campaign, (s) => (s.seeds === 0 ? 1 : 0));
+  const idle = sum(campaign, (s) => (s.seeds === 0 && !isSkipped(s) ? 1 : 0));
   switch (verdictOf(campaign)) {
     case 'held':
+      if (runs === 0)
+        return `${noFailureTitle(campaign)}: no seed had an experiment that the changes select.`;
       return `${noFailureTitle(campaign)}: ${did}${cut}${whatIsLeft(campaign)}${whatIsUnchecked(campaign)}`;
     case 'violated':
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
@@ -403,7 +410,7 @@ function totals(
 export function formatOpen(campaign: CampaignTally, countsUntried: boolean): string[] {
   const missed = campaign.scenarios.filter(coverageMissed);
   const unjudged = campaign.scenarios.filter(
-    (tally) => !coverageJudged(tally) && untriedIn(tally).length > 0,
+    (tally) => !coverageJudged(tally) && !isPartial(tally) && untriedIn(tally).length > 0,
   );
   const few = sumOf(unjudged, (tally) => untriedIn(tally).length);
   return [

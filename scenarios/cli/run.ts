@@ -40,6 +40,7 @@ import {
   wallTime,
   workerCount,
 } from './arguments.ts';
+import { readChanges, withSelections, type Changed } from './changed.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
@@ -50,7 +51,7 @@ import { locate } from '../engine/findings/locate.ts';
 import { applyKnown, coversOfKnown, isCutAtKnown, readKnown } from './findings/known.ts';
 import { LiveFindings } from './findings/live-findings.ts';
 import { Printer } from './findings/printer.ts';
-import { checkUntilCovered } from './until-covered.ts';
+import { checkUntilCovered, isUntilCovered } from './until-covered.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
 const mainJobSeeds = 10;
@@ -62,20 +63,25 @@ const GRACE_MS = { seeds: 25_000, all: 45_000 };
 
 /** Runs a campaign and prints it; returns the exit code. `introduce` makes the lines before the header. */
 export async function run(
-  args: ArgumentsOf<'run'>,
+  written: ArgumentsOf<'run'>,
   introduce: (options: CampaignOptions) => readonly string[] = () => [],
 ): Promise<number> {
   tuneEngine();
+  const args = { ...written, 'until-covered': isUntilCovered(written) };
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
-  const { options: given, plan, entries } = await prepare(args);
+  const { options: given, plan, entries, changed } = await prepare(args);
   const coverage = args.coverage ? (await import('../engine/coverage/coverage.ts')).coverageOf(given) : null;
   const outlet = wordsOutlet(plan);
   const printer = new Printer(outlet, args, given.scenarios, entries.length === 0);
-  outlet.say([...introduce(given), formatHeader(emptyCampaign(given), args['until-covered']), '']);
+  const header = formatHeader(emptyCampaign(given), args['until-covered'], changed !== undefined);
+  outlet.say([...introduce(given), header, '']);
   const stop = stopOnSignal();
   const known = await coversOfKnown(entries, given, outlet, stop);
-  const options = { ...given, known: new Set(known.flatMap(({ covers }) => covers)) };
+  const beganMs = performance.now();
+  const selected = changed === undefined ? given : await withSelections(given, changed, outlet, stop);
+  const selectingMs = changed === undefined ? 0 : performance.now() - beganMs;
+  const options = { ...selected, known: new Set(known.flatMap(({ covers }) => covers)) };
   const hasDeadline = options.graceMs !== undefined && Number.isFinite(options.timeLimitMs);
   const deadline = hasDeadline ? AbortSignal.timeout(options.timeLimitMs + GRACE_MS.all) : undefined;
   const live = new LiveFindings(outlet, options.scenarios, options.known);
@@ -88,6 +94,7 @@ export async function run(
     perform(asked, plan.out, { printer, live }, stop, onViolation, coverage?.acquire);
   let tally = await attempt(options);
   if (isCutAtKnown(tally, options)) tally = await attempt({ ...options, failFast: false });
+  tally.wallMs += selectingMs;
   await coverage?.collect(stop);
   await applyKnown(
     tally,
@@ -184,6 +191,7 @@ interface Prepared {
   readonly options: CampaignOptions;
   readonly plan: ReportPlan;
   readonly entries: readonly KnownFinding[];
+  readonly changed: Changed | undefined;
 }
 
 /** Checks all input before anything runs. */
@@ -208,6 +216,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
   const entries = await readKnown();
+  const changed = args.changed === undefined ? undefined : readChanges(args.changed, out);
   const { json, color } = args;
   // The header needs the scenarios, and those of a large application take seconds to load.
   const outlet = wordsOutlet({ reporters, json, color });
@@ -236,6 +245,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     options: { ...asked, ...range, graceMs, workers, watchdogMs, scenarios },
     plan,
     entries,
+    changed,
   };
 }
 

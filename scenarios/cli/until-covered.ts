@@ -2,6 +2,12 @@
 import { InputError } from '../engine/input/input-error.ts';
 import type { ArgumentsOf } from './commands.ts';
 
+/** `--changed` runs until its selection is covered, unless the user has chosen the seeds. */
+export function isUntilCovered(args: ArgumentsOf<'run'>): boolean {
+  const hasSeeds = [args.seed, args.seeds, args.first].some((one) => one !== undefined);
+  return args['until-covered'] || (args.changed !== undefined && !hasSeeds);
+}
+
 /** @throws InputError BAD_SEEDS */
 export function checkUntilCovered({ seed, first }: Pick<ArgumentsOf<'run'>, 'seed' | 'first'>): void {
   if (seed === undefined && first === undefined) return;

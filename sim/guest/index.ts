@@ -34,6 +34,8 @@ export { keepVariables, kindOf, onCompiled } from './load/code.ts';
 export { countWith } from './load/counted.ts';
 export type { CountedScript, ScriptWatch } from './load/counted.ts';
 export { exportedNames } from './load/exported.ts';
+export { MARK, markWith } from './load/marked.ts';
+export type { Marking } from './load/marked.ts';
 export { findFrom } from './load/resolve.ts';
 export { cacheFolder } from './load/transform-cache.ts';
 export { transform } from './load/transform.ts';

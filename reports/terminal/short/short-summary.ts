@@ -9,6 +9,7 @@ import { counted, duration, exact } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';
 import { warningsOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
+import { formatSelections } from '../selection-lines.ts';
 import {
   formatLostRepros,
   formatOpen,
@@ -27,6 +28,7 @@ export function formatShortEnd(
 ): string[] {
   const isOpen = campaign.scenarios.some((one) => one.undecided.length + missedIn(one).length > 0);
   const notes = [
+    ...formatSelections(campaign),
     ...formatNotes(campaign),
     ...(isOpen || verdictOf(campaign) === 'held' ? formatOpen(campaign, false) : []),
     ...(campaign.nondeterminism.length > 0 ? nextSteps(campaign) : []),

@@ -5,6 +5,7 @@
 import { sum } from 'd3-array';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { earliestUs } from '../../../sim/targets.ts';
@@ -16,7 +17,7 @@ import type {
   ScenarioPlan,
   Workload,
 } from '../../engine/author/scenario.ts';
-import { learn } from '../../engine/run/learning.ts';
+import { learn, type Lesson } from '../../engine/run/learning.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
@@ -45,22 +46,36 @@ const PAUSE_LEAST_US = 400_000;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
 
+interface Listeners extends Pick<RunOptions, 'onObservation'> {
+  readonly onRecord?: (record: RunRecord) => void;
+}
+
 export function baselineOf(context: PlanContext): BaselineFacts {
   const { scenario } = context;
-  const facts = learn(scenario, {
+  const facts = learn(scenario, baselineLesson(context));
+  // The survey of `atomicCalls()` has tried harder to make them work.
+  if (steererOf(scenario) === undefined) showOperations(facts.operations);
+  return facts;
+}
+
+export function baselineLesson(
+  context: PlanContext,
+  { onRecord, ...options }: Listeners = {},
+): Lesson<BaselineFacts> {
+  const { scenario } = context;
+  return {
     what: 'the baseline run',
     inputs: () => baselinePlanOf(context),
     run() {
       const plan = baselinePlanOf(context);
       const recorder = recorderOf(scenario, plan);
       recorder.wantsStacks = false;
-      runUnjudged(scenario, plan, { recorder });
-      return factsOf(scenario.system, recorder.record(scenario.name, BASELINE_SEED, plan.world));
+      runUnjudged(scenario, plan, { ...options, recorder });
+      const record = recorder.record(scenario.name, BASELINE_SEED, plan.world);
+      onRecord?.(record);
+      return factsOf(scenario.system, record);
     },
-  });
-  // The survey of `atomicCalls()` has tried harder to make them work.
-  if (steererOf(scenario) === undefined) showOperations(facts.operations);
-  return facts;
+  };
 }
 
 export function baselinePlanOf({ scenario, drawn }: PlanContext): ScenarioPlan {

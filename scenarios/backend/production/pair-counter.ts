@@ -33,6 +33,6 @@ export function pairCounter(
 }
 
 /** The same step of a recovery may follow many first faults. It counts once. */
-function nameOfRecovery({ first, second }: Recovery): string {
+export function nameOfRecovery({ first, second }: Recovery): string {
   return `${nameOfPair(second)}, in a ${first === second ? 'retry' : 'recovery'}`;
 }

@@ -28,6 +28,7 @@ import { delayRun, faultRun, type Choices, type Drawn } from './random-runs.ts';
 import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName } from './storms.ts';
 import { sweepOf, type Sweep } from './sweep.ts';
+import { selectableSweep } from './usage.ts';
 
 /** Options of `production()`. */
 export interface ProductionOptions {
@@ -114,6 +115,7 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       const unswept = planning.scenario.workload?.functions?.filter((name) => !withSteps.includes(name));
       return zeroCounts({ pairs: namesOfPairs(sweepFor(planning)), unswept: unswept ?? [] });
     },
+    selectable: selectableSweep(sweepFor),
   };
   const mix: Mix = {
     faults: [...new Set([slow, ...ofSweep, ...ofStorms])],

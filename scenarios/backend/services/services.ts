@@ -132,6 +132,7 @@ export function services(
       };
     }),
     folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],
+    filesOfSetUp: () => setUp?.files ?? [],
     codec: machineCodec(protocols),
     process(ports, configuration) {
       const program = configured(programs[ports.node]!, configuration);

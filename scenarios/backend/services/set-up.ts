@@ -14,7 +14,7 @@ import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Program, Refusal, SetUpData } from '../../../sim/guest/index.ts';
 import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
-import { realFolder } from '../../../sim/platform/real-paths.ts';
+import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
 import { remove } from '../../engine/input/whole-file.ts';
@@ -42,6 +42,8 @@ export type SetUpOutcome =
       readonly data: ReadonlyMap<string, Uint8Array>;
       readonly refusals: readonly Refusal[];
       readonly warnings?: readonly string[];
+      /** The user's files that the jobs have read. */
+      readonly files?: readonly string[];
     };
 
 /** The result of the set-up's process. Release 0.5.0 and older ones wrote it into the cache as it is. */
@@ -62,6 +64,7 @@ export class SetUp {
   /** Empty until `ensure` has returned. */
   refusals: readonly Refusal[] = [];
   warnings: readonly string[] = [];
+  files: readonly string[] = [];
 
   constructor(order: SetUpOrder) {
     this.#order = order;
@@ -88,6 +91,7 @@ export class SetUp {
       this.#data = dataIn(result);
       if ('refusals' in result) this.refusals = result.refusals;
       if ('warnings' in result) this.warnings = result.warnings;
+      if ('files' in result) this.files = result.files;
     }
     if (this.#data instanceof CannotRun) throw this.#data;
   }
@@ -127,7 +131,9 @@ function made(order: SetUpOrder): Made<SetUpOutcome> {
   if (status === 0 && returned != null) {
     const { reads, envFiles = [], ...value } = deserialize(returned) as SetUpResult;
     for (const [path, text] of envFiles) noteEnvFile(path, text);
-    return { value, reads: 'problem' in value ? null : reads };
+    if ('problem' in value) return { value, reads: null };
+    const files = reads.flatMap(([look, path]) => (look === 'content' ? [slashed(path)] : []));
+    return { value: { ...value, files: files.filter((file) => !file.includes('/node_modules/')) }, reads };
   }
   const printed = /^.*Error\b.*/m.exec(String(stderr))?.[0];
   const reason = error?.message ?? printed ?? `it ended with ${signal ?? `code ${status}`}`;

@@ -51,6 +51,14 @@ export function isCutAtKnown(
   return hasNewId && found.every((one) => isAmong(one, [...known]));
 }
 
+/** A run with `--changed` says nothing of a known finding in other files. */
+function wasSought({ scenario, place }: KnownFinding, { scenarios }: CampaignTally): boolean {
+  const changed = scenarios.find(({ about }) => about.name === scenario)?.changed;
+  if (changed?.isAll !== false) return true;
+  const file = place.replace(/:\d+$/, '');
+  return file !== '' && changed.reasons.some(({ change }) => change.includes(`${file}:`));
+}
+
 /** Sets the known findings aside, and runs the repros of those that no run has shown. */
 export async function applyKnown(
   campaign: CampaignTally,
@@ -61,7 +69,7 @@ export async function applyKnown(
 ): Promise<void> {
   if (known.length === 0) return;
   const { setKnownAside, stateOfRepro, unseenOf } = await import('../../engine/findings/apply-known.ts');
-  const left = setKnownAside(campaign, known);
+  const left = setKnownAside(campaign, known).filter(({ entry }) => wasSought(entry, campaign));
   const unseen: UnseenFinding[] = [];
   for (const { entry: one, repro } of left) {
     const ref = scenarios.find(({ name }) => name === one.scenario)?.ref;

@@ -321,6 +321,11 @@ export function scenario(written: WrittenSpec): Scenario {
     lastSeed: () => experiments.lastSeed(),
     relatedFunctions: (called) => experiments.relatedFunctions(called),
     usualPlan: () => experiments.usualPlan(),
+    selecting: {
+      usages: (watch) => experiments.usages(watch),
+      pairs: (only) => experiments.pairs(only),
+      narrow: (plan, seed, only) => experiments.narrow(plan, seed, only),
+    },
     plan(seed) {
       const plan = experiments.planOf(seed);
       const counters = spec.workload?.counters;

@@ -4,6 +4,7 @@ import type { Property } from '../../../properties/property.ts';
 import { addCounters, type Counters } from '../../../reports/result/counters.ts';
 import { deal, lastSeedOf, type Dealt, type Offer, type SeedKind, type Turn } from '../schedule/deal.ts';
 import type { Scenario, ScenarioPlan } from './scenario.ts';
+import type { Only, Selectable, Selecting, Usage, Watch } from './selection.ts';
 
 export interface PlanContext {
   readonly scenario: Scenario;
@@ -23,6 +24,8 @@ export interface Experiment {
   plan(plan: ScenarioPlan, turn: Turn, context: PlanContext): ScenarioPlan;
   /** All that there is to try, each with the count 0. So the summary knows what is left. */
   listed?(context: PlanContext): Counters;
+  /** Without it, `run --changed` makes the seeds of this kind whenever a program loads changed code. */
+  readonly selectable?: Selectable;
 }
 
 /** A fault or a property that takes part in the plans. */
@@ -39,7 +42,7 @@ export interface Planner {
 /** The load and the faults that the scenario draws itself. */
 const asDrawn: Experiment = { kind: 'faults', plan: (plan) => plan };
 
-export class Experiments {
+export class Experiments implements Selecting {
   readonly #planners: readonly Planner[];
   readonly #offered: readonly Experiment[];
   readonly #context: PlanContext;
@@ -73,6 +76,42 @@ export class Experiments {
 
   relatedFunctions(name: string): readonly string[] {
     return this.#planners.flatMap((one) => one.relatedFunctions?.(name, this.#context) ?? []);
+  }
+
+  usages(watch: Watch): readonly Usage[] {
+    return this.#offered.flatMap(({ selectable }) => selectable?.usage(this.#context, watch) ?? []);
+  }
+
+  pairs(only: Only, experiments = this.#offered): ReadonlyMap<string, boolean> {
+    return new Map(
+      experiments.flatMap(({ selectable }) => [...(selectable?.pairs(this.#context, only) ?? [])]),
+    );
+  }
+
+  narrow(plan: ScenarioPlan, seed: number, only: Only): ScenarioPlan | null {
+    const dealt = deal(seed, this.#offer());
+    const [own] = this.#ofKind(dealt.kind).flatMap(({ selectable }) =>
+      selectable === undefined ? [plan] : (selectable.narrow(plan, dealt, this.#context, only) ?? []),
+    );
+    return own === undefined
+      ? null
+      : { ...own, counters: this.#selectedIn(plan.counters, only), isPartial: true };
+  }
+
+  /** The summary must not wait for the pairs and kinds that are not selected. */
+  #selectedIn(counters: Counters = {}, only: Only): Counters {
+    const pairs = this.pairs(only);
+    const isUnused = (kind: string): boolean => {
+      const lists = this.#offered.filter((one) => one.kind === kind && one.selectable !== undefined);
+      return lists.length > 0 && ![...this.pairs(only, lists).values()].includes(true);
+    };
+    return Object.fromEntries(
+      Object.entries(counters).map(([section, counts]) => {
+        const isLeftOut = (name: string): boolean =>
+          section === 'experiments' ? isUnused(name) : pairs.get(name) === false;
+        return [section, Object.fromEntries(Object.entries(counts).filter(([name]) => !isLeftOut(name)))];
+      }),
+    );
   }
 
   #offer(): Offer {

@@ -14,6 +14,7 @@ import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/fault
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import type { Reach } from './reach.ts';
+import type { Selecting } from './selection.ts';
 import type { Mixed } from './fault-mix.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
@@ -75,6 +76,8 @@ export interface System<C = unknown> {
   readonly addons?: readonly string[];
   /** The real folders from which the places of its programs are named. @internal */
   readonly folders?: readonly string[];
+  /** The user's files that the jobs of its set-up have read. Empty before the first run. @internal */
+  readonly filesOfSetUp?: () => readonly string[];
   /** Number of servers, if the system needs an exact one. */
   readonly servers?: number;
   /** Names of the functions that its clients have, if known before a run. */
@@ -285,6 +288,8 @@ export interface Scenario {
    * Seeds 1 to this one try each kind of experiment and each pair. 0: the scenario has no pairs. @internal
    */
   lastSeed?(): number;
+  /** For `run --changed`. @internal */
+  readonly selecting?: Selecting;
   /** A plan with a load, whatever seed 1 tries. @internal */
   usualPlan?(): ScenarioPlan;
   /** The functions that use the same data as this one, as far as a baseline run has shown. @internal */
@@ -335,6 +340,8 @@ export interface ScenarioPlan {
   readonly counters?: Counters;
   /** As `Scenario.lastSeed`, if planning this seed has shown it. A repro does not keep it. @internal */
   readonly lastSeed?: number | undefined;
+  /** Its campaign tries only some experiments. A repro does not keep it. @internal */
+  readonly isPartial?: true;
   /** No call has succeeded in the baseline run. A repro does not keep it. @internal */
   readonly isBaselineIdle?: true;
   /** Outcomes of single messages. A repro keeps them beside its plan. */

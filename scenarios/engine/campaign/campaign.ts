@@ -8,7 +8,8 @@ import assert from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hadAddons } from '../../../reports/result/counters.ts';
 import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
-import { addLedTo, addSeed, emptyTally, noCounts } from '../../../reports/result/tally.ts';
+import { skippedSeedsOf, type Selection } from '../../../reports/result/selection.ts';
+import { addLedTo, addSeed, addSkippedSeeds, emptyTally, noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
@@ -53,6 +54,8 @@ export interface CampaignOptions {
   readonly seeds: number;
   /** The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. */
   readonly untilCovered?: { readonly seedsWithoutPairs: number } | undefined;
+  /** For each scenario, what `--changed` has selected. */
+  readonly selections?: readonly Selection[];
   /** This shard takes the seeds with (seed − first) mod of = index − 1. */
   readonly shard: { readonly index: number; readonly of: number };
   readonly workers: number;
@@ -155,7 +158,7 @@ function endlessFile(sources: readonly Source[], lost: WorkerLost): Error {
 
 /** The outcome of a task that is still to be added up. */
 type Arrival =
-  /** The scenario had ended before this seed. */
+  /** The scenario had ended before this seed, or the seed has no selected experiment. */
   | { readonly type: 'skipped' }
   | {
       readonly type: 'ran';
@@ -352,7 +355,7 @@ class Campaign {
     this.#tasks = scenarios.length * this.#seeds.count;
     if (!this.#hasFailedFast) this.#end = this.#tasks;
     this.#tally.seeds = count;
-    for (const tally of this.#tally.scenarios) tally.planned = this.#seeds.count;
+    for (const tally of this.#tally.scenarios) tally.planned = this.#seeds.count - skippedSeedsOf(tally);
     this.#isOpenEnded = false;
     this.#watch.onSeedCount?.(this.#seeds.count);
   }
@@ -478,6 +481,7 @@ class Campaign {
       this.#unfinished.set(task, { type: 'ran', reply: soFar, ended: true, verified: false });
       this.#showFindings(task, result.findings);
     });
+    if (reply.type === 'skipped') return reply;
     if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
     return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
   }
@@ -604,11 +608,12 @@ class Campaign {
   #fold(task: number): void {
     const arrival = this.#arrived.get(task)!;
     this.#arrived.delete(task);
-    if (arrival.type === 'skipped' || this.#givenUp.has(this.#scenario(task))) return;
+    if (this.#givenUp.has(this.#scenario(task))) return;
     const { ref } = this.#description(task);
     const seed = this.#seed(task);
     const tally = this.#tallyOf(this.#scenario(task));
-    if (arrival.type === 'failed') this.#fail(tally, seed, arrival);
+    if (arrival.type === 'skipped') addSkippedSeeds(tally, 1);
+    else if (arrival.type === 'failed') this.#fail(tally, seed, arrival);
     else {
       const { plan, seedEpoch, difference } = arrival.reply;
       const result = { ...arrival.reply.result, findings: this.#findingsOf(task, arrival.reply.result) };
@@ -688,8 +693,8 @@ export function emptyCampaign(options: CampaignOptions): CampaignTally {
     seeds: options.seeds,
     shard: options.shard,
     ...(options.watchdogMs > defaultWatchdogMs && { eventLimitMs: options.watchdogMs }),
-    scenarios: options.scenarios.map((scenario) =>
-      emptyTally(
+    scenarios: options.scenarios.map((scenario, i) => ({
+      ...emptyTally(
         {
           ...scenario,
           file: scenario.ref.from === 'file' ? shownPath(scenario.ref.file) : null,
@@ -701,7 +706,8 @@ export function emptyCampaign(options: CampaignOptions): CampaignTally {
         seed(0),
         count,
       ),
-    ),
+      ...(options.selections && { changed: options.selections[i] }),
+    })),
     complete: false,
     interrupted: false,
     nondeterminism: [],

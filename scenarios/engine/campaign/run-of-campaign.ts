@@ -19,14 +19,13 @@ export function runOfCampaign(
   const { plan = scenario.plan(seed) } = options;
   // Each trial of `atomicCalls()` has a world of its own.
   const isGoingOn = mayGoOn && goesOn(scenario) && plan.trials === undefined;
+  // The walk of a few trials may end before it has called each function.
+  const functions = plan.isPartial === true ? [] : (scenario.workload?.functions ?? []);
   const completed = (result: SeedResult): SeedResult => ({
     ...result,
     findings: result.findings.map((finding) => withId(scenario, finding)),
     // The summary must also know of functions that no run has called.
-    counters: addCounters(
-      result.counters,
-      zeroCounts({ calls: (scenario.workload?.functions ?? []).map((name) => `ok ${name}`) }),
-    ),
+    counters: addCounters(result.counters, zeroCounts({ calls: functions.map((name) => `ok ${name}`) })),
   });
   const onFinding = (soFar: SeedResult): void => options.onFinding?.(completed(soFar));
   const run = (): SeedResult => runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn, onFinding });

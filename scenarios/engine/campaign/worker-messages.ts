@@ -9,6 +9,8 @@ import type { Explained } from '../../../reports/story/explanation.ts';
 import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
+import type { Changes } from '../changed/git.ts';
+import type { Selected } from '../changed/select.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explored, Violating } from '../explore/explorer.ts';
 import type { FoundSchedule } from '../explore/search.ts';
@@ -70,6 +72,13 @@ export type Request =
   /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
   | { readonly type: 'take-coverage'; readonly isLast: boolean }
   | { readonly type: 'last-seed'; readonly ref: ScenarioRef }
+  /** Find out what these changes select. `isWhole`: as in `Only`. */
+  | {
+      readonly type: 'select';
+      readonly ref: ScenarioRef;
+      readonly changes: Changes;
+      readonly isWhole: boolean;
+    }
   /** Run a seed again, and find the lines of its warnings. */
   | {
       readonly type: 'place-warnings';
@@ -182,6 +191,9 @@ export type Reply =
       readonly uncalled?: readonly string[] | undefined;
     }
   | { readonly type: 'last-seed'; readonly seed: number }
+  | ({ readonly type: 'selected' } & Pick<Selected, 'selection'> & Pick<ScenarioRef, 'only'>)
+  /** The seed has no selected experiment. */
+  | { readonly type: 'skipped' }
   | { readonly type: 'warnings-placed'; readonly places: readonly (readonly string[])[] }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
   | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }

@@ -2,6 +2,7 @@
  * Handles the requests of the main thread: one reply for each. It does not use threads, so tests can call it
  * directly.
  */
+import { serialize } from 'node:v8';
 import { recordInto } from '../../../properties/history/history-handlers.ts';
 import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
@@ -12,6 +13,7 @@ import { onHeartbeat, onOwnWork } from '../../../sim/heartbeat.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
+import { narrowed } from '../changed/narrowed.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
 import { InputError } from '../input/input-error.ts';
@@ -106,7 +108,8 @@ export class WorkerService {
       });
     }
     if (request.type === 'take-coverage') return (await import('./count-code.ts')).taking(request.isLast);
-    const scenario = ignoring(await this.#scenario(request.ref), request.ref.ignore);
+    const selected = narrowed(await this.#scenario(request.ref), request.ref.only);
+    const scenario = ignoring(selected.scenario, request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
     const onProgress = (us = 0): void => this.#beat(us);
     switch (request.type) {
@@ -119,10 +122,18 @@ export class WorkerService {
             seedEpoch,
           };
         };
-      case 'run':
-        if (request.coverage === true)
-          return (await import('./count-code.ts')).counting(() => this.#run(scenario, request));
-        return () => this.#run(scenario, request);
+      case 'run': {
+        const run = (): Reply =>
+          selected.skips(request.seed) ? { type: 'skipped' } : this.#run(scenario, request);
+        return request.coverage === true ? (await import('./count-code.ts')).counting(run) : run;
+      }
+      case 'select': {
+        const { select } = await import('../changed/select.ts');
+        return () => {
+          const { selection, only } = select(scenario, request.ref, request.changes, request.isWhole);
+          return { type: 'selected', selection, only: only === null ? undefined : serialize(only) };
+        };
+      }
       case 'last-seed':
         return () => ({ type: 'last-seed', seed: scenario.lastSeed?.() ?? 0 });
       case 'tell-seed':

@@ -8,6 +8,8 @@ export interface ScenarioRef {
   readonly exportName: string;
   /** Texts of findings that the runs of its seeds go on past. */
   readonly ignore?: readonly string[];
+  /** Its seeds try only this part. An `Only` as bytes, because masks for secrets would change its names. */
+  readonly only?: Uint8Array | undefined;
 }
 
 /**

@@ -51,6 +51,21 @@ export function learn<T>(learner: Learner, lesson: Lesson<T>): T {
   return value;
 }
 
+/** Makes the run in any case, inside `around`. Its value serves this command, but is not stored on disk. */
+export function learnAgain<T>(learner: Learner, lesson: Lesson<T>, around: (run: () => T) => T): T {
+  // They may need runs of their own.
+  const inputs = lesson.inputs();
+  const value = inPhase('learn', lesson.what, () => around(lesson.run));
+  const usual = caching;
+  stopStoring();
+  try {
+    learn(learner, { ...lesson, inputs: () => inputs, run: () => value });
+  } finally {
+    caching = usual;
+  }
+  return value;
+}
+
 function cachedOrRun<T>(learner: Learner, name: string, lesson: Lesson<T>): T {
   const inputs = lesson.inputs();
   const run = (): T => inPhase('learn', lesson.what, lesson.run);

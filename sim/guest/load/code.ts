@@ -17,6 +17,7 @@ import { CAUGHT, withReportedCatches } from './catches.ts';
 import { countedHead, isCounted, type Origin } from './counted.ts';
 import { isScript, withOwnImports, withPlainImports } from './dynamic-imports.ts';
 import { globalNames } from './global-parameters.ts';
+import { MARK, markable, reportMark } from './marked.ts';
 import { transformed } from './transform-cache.ts';
 import type { Import } from './transform.ts';
 import { syntaxNames } from './transform.ts';
@@ -55,7 +56,7 @@ export function onCompiled(listener: typeof compiled): void {
 export function codeOf(file: string): Code {
   let code = codes.get(file);
   if (code === undefined) {
-    codes.set(file, (code = ownWork(() => compile(file))));
+    codes.set(file, (code = ownWork(() => compiledBy(file, readSource(file), (one) => compile(file, one)))));
     heartbeat();
     compiled(codes.size);
   }
@@ -69,7 +70,7 @@ const changed = new Map<string, { readonly text: string; readonly code: Code }>(
 export function moduleFrom(target: string, text: string): Code {
   const known = changed.get(target);
   if (known?.text === text) return known.code;
-  const code = ownWork(() => compile(target, text, 'module'));
+  const code = ownWork(() => compiledBy(target, text, (one) => compile(target, one, 'module')));
   changed.set(target, { text, code });
   return code;
 }
@@ -78,7 +79,9 @@ export function moduleFrom(target: string, text: string): Code {
 export function codeFrom(file: string, text: string, isWrapped = false): Code {
   const known = changed.get(file);
   if (known?.text === text) return known.code;
-  const code = ownWork(() => (isWrapped ? wrapped(file, text) : compile(file, text, 'commonjs')));
+  const compileText = (one: string): Code =>
+    isWrapped ? wrapped(file, one) : compile(file, one, 'commonjs');
+  const code = ownWork(() => compiledBy(file, text, compileText));
   changed.set(file, { text, code });
   return code;
 }
@@ -110,6 +113,13 @@ function findKind(file: string): Kind {
   return ending === '.js' && isScript(text) ? 'commonjs' : 'module';
 }
 
+function compiledBy(file: string, source: string, compileText: (text: string) => Code): Code {
+  const plain = compileText(source);
+  if (file.includes('/node_modules/')) return plain;
+  const current = markable(file, source, plain, compileText);
+  return { ...plain, make: (...globals) => current().make(...globals) };
+}
+
 /** A function around a module is called with what Node's own has. */
 function wrapped(file: string, text: string): Code {
   const body = `return (${text.replace(/;\s*$/, '')}).call(this, exports, require, module, __filename, __dirname);`;
@@ -117,7 +127,7 @@ function wrapped(file: string, text: string): Code {
   return { imports: [], exports: null, awaits: false, make };
 }
 
-function compile(file: string, source = readSource(file), kind = kindOf(file)): Code {
+function compile(file: string, source: string, kind = kindOf(file)): Code {
   const text = withPlainImports(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
   if (kind === 'commonjs' && extname(file) !== '.jsx' && !/ts/.test(extname(file)))
     return {
@@ -177,8 +187,8 @@ function withReports(
   return (...globals) => {
     const guest = currentGuest();
     if (guest !== null && texts.length > 0) expectSometimes(guest, texts);
-    if (guest === null || isPlain || !hasLines(guest)) return plain(...globals);
-    return (told ??= ownWork(reporting))(...globals, caught);
+    if (guest === null || isPlain || !hasLines(guest)) return plain(...globals, reportMark);
+    return (told ??= ownWork(reporting))(...globals, reportMark, caught);
   };
 }
 
@@ -188,7 +198,7 @@ function scriptOf(file: string, text: string, kind: Kind, awaits: boolean, count
   const parameters = kind === 'module' && !/ts/.test(extname(file)) ? syntax : all;
   const own = `${awaits ? 'async ' : ''}function (${parameters.join(', ')})`;
   // V8 compiles a function in parentheses at once, and so parses its text only once.
-  const head = `(${globalNames.join(', ')}, ${CAUGHT}) { return (${own} {`;
+  const head = `(${globalNames.join(', ')}, ${MARK}, ${CAUGHT}) { return (${own} {`;
   const before =
     counted === undefined
       ? `(function ${head}`

@@ -52,7 +52,7 @@ export function isCounted(file: string): boolean {
   return false;
 }
 
-function isApplication({ ports, program }: Guest, file: string): boolean {
+export function isApplication({ ports, program }: Guest, file: string): boolean {
   const isStandIn = program.modules?.some(({ standIn }) => standIn === file) === true;
   return ports.servers.includes(ports.node) && !isBuiltInProgram(program.entry) && !isStandIn;
 }

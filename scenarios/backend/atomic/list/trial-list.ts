@@ -2,17 +2,19 @@
 import type { Counters } from '../../../../reports/result/counters.ts';
 import type { Experiment, PlanContext } from '../../../engine/author/experiments.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { Only } from '../../../engine/author/selection.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
-import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
+import { SEED_EVENTS, type Turn } from '../../../engine/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
 import type { SurveyOptions, Settings } from '../options.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
 import { Surveyor } from '../survey/learn-survey.ts';
-import { withTask } from '../task.ts';
+import { taskOf, withTask } from '../task.ts';
 import type { Subject } from '../trial.ts';
 import { ID } from '../trials/found.ts';
 import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './batches.ts';
+import { involves, usageIn } from './usage.ts';
 
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
 const HEAD_SUBJECTS = 5;
@@ -39,6 +41,14 @@ export function trialExperiment(
     wideBatches: (context) => listOf(context, 0).wideBatches,
     plan: (_, { index, pass }, context) => listOf(context, pass).planOf(index, listOf(context, 0).length),
     listed: (context) => listOf(context, 0).counters,
+    selectable: {
+      usage(context, watch) {
+        const survey = new Surveyor(context, workloadOf(context), 0, options).survey(watch);
+        return usageIn(survey, watch.marks);
+      },
+      pairs: (context, only) => listOf(context, 0).pairs(only),
+      narrow: (plan, turn, context, only) => listOf(context, turn.pass).narrow(plan, turn, only),
+    },
   };
 }
 
@@ -89,6 +99,27 @@ class TrialList {
     const hurry = isLongFirst && { stopsAtSuspect: true, head: HEAD_SUBJECTS };
     const quiet = { ...this.#surveyor.quiet, ...(harmlessRefusals.length > 0 && { harmlessRefusals }) };
     return withTask(quiet, { type: 'subjects', walk, roles, subjects, whyNone, ...hurry });
+  }
+
+  pairs({ actors }: Only): ReadonlyMap<string, boolean> {
+    return new Map(this.#subjects.map((one) => [one.name, involves(one, actors, this.#survey)]));
+  }
+
+  narrow(plan: ScenarioPlan, { index, pass }: Turn, only: Only): ScenarioPlan | null {
+    const task = taskOf(plan);
+    if (task.type !== 'subjects') return plan;
+    const pairs = this.pairs(only);
+    const entries = this.#batches.flat().filter(({ name }) => pairs.get(name) === true);
+    // The deep trials include the wide ones. If they are few, a seed for those would only repeat the walk.
+    const skipsWide = only.isWhole && pass === 0 && eventsOf(entries) <= SEED_EVENTS;
+    const subjects = task.subjects.filter(
+      (one) =>
+        (pairs.get(one.name) ?? involves(one, only.actors, this.#survey)) &&
+        (one.depth === 'all' || !skipsWide),
+    );
+    // Without any pair, the walk still shows whether the changed operations work.
+    const onlyWalks = entries.length === 0 && only.actors.length > 0 && index === 0;
+    return subjects.length > 0 || onlyWalks ? { ...plan, trials: { ...task, subjects } } : null;
   }
 
   get counters(): Counters {

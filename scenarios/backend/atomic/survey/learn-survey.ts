@@ -8,7 +8,8 @@ import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { streamOf } from '../../../../sim/random.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import { learn } from '../../../engine/run/learning.ts';
+import { learn, learnAgain } from '../../../engine/run/learning.ts';
+import type { Watch } from '../../../engine/author/selection.ts';
 import { probesIn } from '../../../engine/run/refusals.ts';
 import type { SteeredRun } from '../../../engine/run/steerer.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
@@ -42,8 +43,8 @@ export class Surveyor {
     this.quiet = quietPlan(this.#drawn);
   }
 
-  /** All that the first trials need. */
-  survey(): Survey {
+  /** All that the first trials need. @param watch gets the run of the survey, even if that is cached */
+  survey(watch?: Watch): Survey {
     const explored = this.#workload.drawRoute && this.#routes();
     // Without any success, the drawn calls at least show what has failed.
     const { walk, refused } =
@@ -62,6 +63,7 @@ export class Surveyor {
         const harmlessRefusals = result.findings.length === 0 ? probesIn(this.#context.scenario, result) : [];
         return { ...surveyed, harmlessRefusals };
       },
+      watch,
     );
     if (survey.whyNone !== undefined) return survey;
     const skipped = limitsToFind(survey)
@@ -144,13 +146,10 @@ export class Surveyor {
     return this.#learn('requests that succeed', drafts, () => this.#run<Explored>(task) ?? null);
   }
 
-  #learn<T>(what: string, inputs: () => unknown, run: () => T): T {
-    return learn(this.#context.scenario, {
-      what,
-      pass: this.#pass,
-      inputs: () => [this.quiet, inputs()],
-      run,
-    });
+  #learn<T>(what: string, inputs: () => unknown, run: () => T, watch?: Watch): T {
+    const { scenario } = this.#context;
+    const lesson = { what, pass: this.#pass, inputs: () => [this.quiet, inputs()], run };
+    return watch === undefined ? learn(scenario, lesson) : learnAgain(scenario, lesson, watch.around);
   }
 
   /** @returns undefined if a program has failed */

@@ -8,6 +8,7 @@ import type { Background, Roles, Seen } from '../../../../properties/atomic/role
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
 import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { beginWork, REST } from '../../../engine/changed/marker.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { Settings } from '../options.ts';
 import { responseIn } from '../requests/cases.ts';
@@ -64,6 +65,7 @@ export function* survey(
 ): Script<Survey> {
   const log = new WalkLog(lab);
   yield* walk(lab, calls, log);
+  beginWork(REST);
   const startUps = startUpsOf(lab, log.all[0]?.walked.fromUs ?? 0);
   const { events: walkEvents, wallMs } = lab;
   const uniqueKeys = lab.data.obstacle() === null ? lab.data.uniqueKeys() : new Map();
@@ -83,6 +85,7 @@ export function* survey(
   const byOperation = [...log.byOperation()];
   for (const [i, [name, logged]] of byOperation.entries()) {
     showProgress(`operation ${i + 1} of ${byOperation.length}`);
+    beginWork(name);
     const request = exampleOf({ instances: logged });
     const asksDatabase = logged.some((one) =>
       ownSteps(one, learnt).some(({ sender }) => lab.hosts.isClient(sender)),
@@ -113,6 +116,7 @@ export function* survey(
   const system = { roles, uniqueKeys, periodUs, hasMail: lab.hosts.hasMail, comparesBody };
   const operations: Operation[] = [];
   for (const draft of drafts) {
+    beginWork(draft.name);
     const operation = operationOf(withoutMiddleware(draft, roles), system);
     const isReader = !skips('stale-reads') && operation.samples.length === 0 && isSafe(exampleOf(operation));
     operations.push(
@@ -144,6 +148,7 @@ export function* survey(
   lab.result = surveyed;
   if (skips('timers') || operations.every(({ samples }) => samples.length === 0)) return surveyed;
   untried.push(ENDED);
+  beginWork(REST);
   const { jobs: scheduledJobs, queues } = yield* findPeriodicWork(lab, surveyed, idle);
   untried.splice(untried.indexOf(ENDED), 1);
   return { ...surveyed, scheduledJobs, roles: { ...roles, queues: withAll(roles.queues, queues) } };

@@ -3,6 +3,7 @@ import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { beginWork } from '../../../engine/changed/marker.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
 import { isJourney } from '../../services/journeys/journey.ts';
 import { fieldsOf, routeOf, USER } from '../requests/fields.ts';
@@ -10,7 +11,7 @@ import { wordsOf } from '../../services/needed-calls.ts';
 import type { Instance } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
-import type { Position, Request } from '../trial.ts';
+import { keyOfPosition, type Position, type Request } from '../trial.ts';
 import type { Visitor, Walked } from '../world/walk.ts';
 
 export interface Logged extends Instance {
@@ -44,12 +45,13 @@ export class WalkLog implements Visitor {
     this.#lab = lab;
   }
 
-  *before({ call }: Position): Script<boolean> {
+  *before(position: Position): Script<boolean> {
+    beginWork(keyOfPosition(position));
     const { data, gate } = this.#lab;
     const obstacle = data.obstacle();
     this.obstacle ??= obstacle;
     this.#saved = obstacle === null ? data.save() : null;
-    if (call === 0 && obstacle === null) this.first ??= data.save();
+    if (position.call === 0 && obstacle === null) this.first ??= data.save();
     this.#known = new Set(gate.words);
     return true;
   }
