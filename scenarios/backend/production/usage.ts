@@ -9,7 +9,7 @@ import { requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { PlanContext } from '../../engine/author/experiments.ts';
 import { functionsOf } from '../../engine/author/selection.ts';
 import type { Mark, Only, Selectable, Usage, Watch } from '../../engine/author/selection.ts';
-import { beginWork, REST, START } from '../../engine/changed/marker.ts';
+import { beginWork, REST, START } from '../../engine/changed/work.ts';
 import { learnAgain } from '../../engine/run/learning.ts';
 import type { BaselineFacts } from './baseline-facts.ts';
 import { baselineLesson, baselineOf } from './baseline-run.ts';
@@ -65,7 +65,7 @@ function usage(context: PlanContext, watch: Watch): Usage {
       requests = requestsOf(record);
     },
   });
-  const facts = learnAgain(context.scenario, lesson, watch.around);
+  const facts = learnAgain(context.scenario, lesson, watch.around, ({ hasWorked }) => hasWorked);
   assert(requests !== undefined, 'the baseline run has been made');
   return usageIn(facts, requests, watch.marks);
 }

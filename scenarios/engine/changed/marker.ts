@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { bisectRight } from 'd3-array';
-import { MARK, markWith, type Marking } from '../../../sim/guest/index.ts';
+import { isOwnCode, MARK, markWith, type Marking } from '../../../sim/guest/index.ts';
 import { isIn, slashed } from '../../../sim/platform/real-paths.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
 import { mapUrlIn, sourceMapAt, textOf, type SourceMap } from '../../../sim/platform/source-map.ts';
@@ -11,18 +11,8 @@ import { shownPath } from '../input/shown-path.ts';
 import type { CodeEdit } from './edits.ts';
 import type { Loads } from './effects.ts';
 import { partAt, partsOf, type Part } from './functions.ts';
-
-/** The work until a run names another one. */
-export const START = 'start';
-/** The time in which no operation runs. */
-export const REST = 'rest';
-
-let work = START;
-
-/** The functions that run from now on belong to this work. No run depends on it. */
-export function beginWork(name: string): void {
-  work = name;
-}
+import { CODE } from './git.ts';
+import { beginWork, currentWork, START } from './work.ts';
 
 /** Gives the part of a changed file that a position of a loaded text was made from. */
 type Origin = (offset: number) => Part | undefined;
@@ -56,6 +46,7 @@ export class Marker implements Watch, Marking, Loads {
   }
 
   ran(id: number, cause: string | undefined, loop: string | undefined): void {
+    const work = currentWork();
     const key = `${work}\n${cause}\n${loop}`;
     const mark = this.#marks.get(key) ?? { work, cause, loop, functions: new Set<number>() };
     this.#marks.set(key, mark);
@@ -69,7 +60,8 @@ export class Marker implements Watch, Marking, Loads {
   /** Call it after the runs. @param ofSetUp the files that the jobs of the set-up have read */
   finish(ofSetUp: readonly string[]): void {
     for (const [file, source] of this.#skipped) this.#originsOf(file, source, this.byScenario);
-    for (const file of ofSetUp) this.#originsOf(file, textOf(file) ?? '', this.bySetUp);
+    for (const file of ofSetUp.filter((one) => CODE.test(one) && !isOwnCode(one)))
+      this.#originsOf(file, textOf(file) ?? '', this.bySetUp);
   }
 
   textOf(file: string, given: string): string {

@@ -61,6 +61,8 @@ function effectsIn(
   if (usages.length === 0)
     return all('only atomicCalls() and the fault sweep can tell what a change affects');
   if (usages.some(({ hasWorked }) => !hasWorked)) return all('the system fails even without faults');
+  // The programs are packages, or another installation of Stormglass has loaded them.
+  if (marker.byServices.size === 0) return all('no file of the programs could be watched');
   ownWork(() => marker.finish(scenario.system.filesOfSetUp?.() ?? []));
   return edits.flatMap((edit) => effectsOf(edit, { loads: marker, usages, named: new Set(named) }));
 }

@@ -51,11 +51,20 @@ export function learn<T>(learner: Learner, lesson: Lesson<T>): T {
   return value;
 }
 
-/** Makes the run in any case, inside `around`. Its value serves this command, but is not stored on disk. */
-export function learnAgain<T>(learner: Learner, lesson: Lesson<T>, around: (run: () => T) => T): T {
+/**
+ * Makes the run in any case, inside `around`. Its value serves this command, but is not stored on disk.
+ * @param hasWorked false: `around` may be to blame, so the value serves nobody else
+ */
+export function learnAgain<T>(
+  learner: Learner,
+  lesson: Lesson<T>,
+  around: (run: () => T) => T,
+  hasWorked: (value: T) => boolean,
+): T {
   // They may need runs of their own.
   const inputs = lesson.inputs();
   const value = inPhase('learn', lesson.what, () => around(lesson.run));
+  if (!hasWorked(value)) return value;
   const usual = caching;
   stopStoring();
   try {

@@ -7,8 +7,14 @@ import {
   type Mark,
   type Usage,
 } from '../../../engine/author/selection.ts';
-import { REST, START } from '../../../engine/changed/marker.ts';
-import type { Operation, ScheduledJob, Survey, Timer } from '../requests/operations.ts';
+import { REST, START } from '../../../engine/changed/work.ts';
+import {
+  hasWorked,
+  type Operation,
+  type ScheduledJob,
+  type Survey,
+  type Timer,
+} from '../requests/operations.ts';
 import { keyOfPosition, type Subject } from '../trial.ts';
 
 const nameOfTimer = ({ lines }: Timer): string => `timer ${lines[0]}`;
@@ -53,7 +59,7 @@ export function usageIn(survey: Survey, marks: readonly Mark[]): Usage {
     actors,
     atStart: functionsOf(marks.filter((mark) => mark.work === START && !isOfTimer(mark))),
     ran: functionsOf(marks),
-    hasWorked: survey.whyNone === undefined && survey.working > 0,
+    hasWorked: hasWorked(survey),
   };
 }
 

@@ -147,6 +147,10 @@ export function mayWrite(operation: Operation): boolean {
   return !isSafe(exampleOf(operation));
 }
 
+export function hasWorked({ whyNone, working }: Survey): boolean {
+  return whyNone === undefined && working > 0;
+}
+
 export function withoutTrials(walk: readonly PlannedCall[], whyNone?: string): Survey {
   const roles = { idle: [], routine: [], jobs: [], read: [], caches: [], queues: [], incidental: [] };
   const nothing = { operations: [], ids: [], walkEvents: 0, working: 0, failing: new Map(), untried: [] };

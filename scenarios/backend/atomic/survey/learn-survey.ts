@@ -8,13 +8,13 @@ import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { streamOf } from '../../../../sim/random.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import { learn, learnAgain } from '../../../engine/run/learning.ts';
+import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts';
 import type { Watch } from '../../../engine/author/selection.ts';
 import { probesIn } from '../../../engine/run/refusals.ts';
 import type { SteeredRun } from '../../../engine/run/steerer.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
 import type { SurveyOptions } from '../options.ts';
-import { withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
+import { hasWorked, withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
 import type { Explored } from '../routes/attempts.ts';
 import { quietPlan, withTask, type Task } from '../task.ts';
 import type { PlannedCall } from '../trial.ts';
@@ -51,7 +51,7 @@ export class Surveyor {
       explored != null && explored.walk.length > 0
         ? { ...explored, walk: [...explored.walk, ...this.#callsBesideRoutes()] }
         : { walk: planWalk(this.#workload, this.#drawn, this.#pass), refused: new Map<string, string>() };
-    const survey = this.#learn(
+    const lesson = this.#lesson<Survey>(
       'what each operation reads and writes',
       () => [walk, this.#options],
       () => {
@@ -63,8 +63,10 @@ export class Surveyor {
         const harmlessRefusals = result.findings.length === 0 ? probesIn(this.#context.scenario, result) : [];
         return { ...surveyed, harmlessRefusals };
       },
-      watch,
     );
+    const { scenario } = this.#context;
+    const survey =
+      watch === undefined ? learn(scenario, lesson) : learnAgain(scenario, lesson, watch.around, hasWorked);
     if (survey.whyNone !== undefined) return survey;
     const skipped = limitsToFind(survey)
       .filter((wanted) => this.#skips(wanted))
@@ -146,10 +148,12 @@ export class Surveyor {
     return this.#learn('requests that succeed', drafts, () => this.#run<Explored>(task) ?? null);
   }
 
-  #learn<T>(what: string, inputs: () => unknown, run: () => T, watch?: Watch): T {
-    const { scenario } = this.#context;
-    const lesson = { what, pass: this.#pass, inputs: () => [this.quiet, inputs()], run };
-    return watch === undefined ? learn(scenario, lesson) : learnAgain(scenario, lesson, watch.around);
+  #learn<T>(what: string, inputs: () => unknown, run: () => T): T {
+    return learn(this.#context.scenario, this.#lesson(what, inputs, run));
+  }
+
+  #lesson<T>(what: string, inputs: () => unknown, run: () => T): Lesson<T> {
+    return { what, pass: this.#pass, inputs: () => [this.quiet, inputs()], run };
   }
 
   /** @returns undefined if a program has failed */

@@ -8,7 +8,7 @@ import type { Background, Roles, Seen } from '../../../../properties/atomic/role
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
 import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { beginWork, REST } from '../../../engine/changed/marker.ts';
+import { beginWork, REST } from '../../../engine/changed/work.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { Settings } from '../options.ts';
 import { responseIn } from '../requests/cases.ts';

@@ -3,7 +3,7 @@ import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
-import { beginWork } from '../../../engine/changed/marker.ts';
+import { beginWork } from '../../../engine/changed/work.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
 import { isJourney } from '../../services/journeys/journey.ts';
 import { fieldsOf, routeOf, USER } from '../requests/fields.ts';
