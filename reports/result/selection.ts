@@ -31,7 +31,7 @@ export function isPartial({ changed }: Selected): boolean {
   return changed?.isAll === false;
 }
 
-/** Whether no seed had a selected experiment. */
+/** Whether all its seeds were skipped. */
 export function isSkipped(tally: Selected): boolean {
   return isPartial(tally) && tally.planned === 0;
 }

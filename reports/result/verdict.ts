@@ -1,6 +1,6 @@
 /** The verdict of a campaign, and the exit code that says it to a shell. */
 import { isSkipped } from './selection.ts';
-import { coverageMissed, type CampaignTally } from './tally.ts';
+import { coverageMissed, type CampaignTally, type ScenarioTally } from './tally.ts';
 
 /**
  * Exit codes by verdict: 0 held, 1 violated, 2 bad input (never a verdict), 3 not to be trusted, 4 open, 130
@@ -29,6 +29,12 @@ export function uncalledChecks({ scenarios }: CampaignTally): readonly string[] 
   return [...new Set(checks)];
 }
 
+/** A campaign that ends early may have skipped its first seeds, and not have come to the selected ones. */
+export function lacksRuns(tally: ScenarioTally, { complete }: CampaignTally): boolean {
+  const needsNone = isSkipped(tally) && (complete || tally.changed?.reasons.length === 0);
+  return tally.seeds === 0 && !needsNone;
+}
+
 /**
  * Nondeterminism outweighs a violation: what cannot be replayed proves nothing. A campaign that ran nothing
  * of a scenario is undecided, never held.
@@ -39,7 +45,7 @@ export function verdictOf(campaign: CampaignTally): Verdict {
   if (campaign.failures.length > 0) return 'internal-error';
   if (campaign.scenarios.some((s) => s.kinds.length > 0)) return 'violated';
   if (campaign.scenarios.some((s) => s.undecided.length > 0)) return 'undecided';
-  if (campaign.scenarios.some((s) => s.seeds === 0 && !isSkipped(s))) return 'undecided';
+  if (campaign.scenarios.some((s) => lacksRuns(s, campaign))) return 'undecided';
   if (campaign.scenarios.some(coverageMissed)) return 'coverage-not-met';
   return 'held';
 }

@@ -19,9 +19,9 @@ import {
   untriedIn,
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
-import { isPartial, isSkipped } from '../result/selection.ts';
+import { isPartial } from '../result/selection.ts';
 import { unjudgedIn } from '../result/unjudged.ts';
-import { uncalledChecks, verdictOf } from '../result/verdict.ts';
+import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { counterLines, warningsOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
@@ -265,7 +265,7 @@ export function verdictSentence(campaign: CampaignTally): string {
     : ` Cut short: ${exact(runs)} of ${exact(sum(campaign, (s) => s.planned))} runs done.`;
   const violations = sum(campaign, (s) => s.kinds.length);
   const open = sum(campaign, (s) => s.undecided.length);
-  const idle = sum(campaign, (s) => (s.seeds === 0 && !isSkipped(s) ? 1 : 0));
+  const idle = sum(campaign, (s) => (lacksRuns(s, campaign) ? 1 : 0));
   switch (verdictOf(campaign)) {
     case 'held':
       if (runs === 0)

@@ -16,19 +16,20 @@ export interface Changed {
   readonly changes: Changes;
 }
 
-/** The campaign meets the same problem, and reports it. */
-const UNKNOWN = {
-  isAll: true,
-  reasons: [{ change: 'all changes', why: 'the runs that show what they affect did not end' }],
-  unreached: [],
+/** If the selection fails, all is selected. The campaign then meets the same problem, and reports it. */
+const ALL = {
+  selection: {
+    isAll: true,
+    reasons: [{ change: 'all changes', why: 'the runs that show what they affect did not end' }],
+    unreached: [],
+  },
+  only: undefined,
 };
 
 /** @param ref empty: none was given @throws InputError NO_REPOSITORY, BAD_REF */
 export function readChanges(ref: string, out: string): Changed {
   const own = [out, standardOut, knownFile, knownFolder].map((path) => slashed(resolve(path)));
-  // With `--out .`, the folder also has the code.
-  const apart = own.filter((path) => path !== realFolder());
-  return { since: ref || 'HEAD', changes: changesSince(ref, realFolder(), apart) };
+  return { since: ref || 'HEAD', changes: changesSince(ref, realFolder(), own) };
 }
 
 /** The options of a campaign that tries only what is selected. The time for that counts towards its limit. */
@@ -60,8 +61,7 @@ export async function withSelections(
     // The campaign goes on with this worker, which has loaded the programs.
     if (reply instanceof WorkerLost) await worker.stop();
     else worker.release();
-    const { selection = UNKNOWN, only = undefined } =
-      reply instanceof WorkerLost || reply?.type !== 'selected' ? {} : reply;
+    const { selection, only } = reply instanceof WorkerLost || reply?.type !== 'selected' ? ALL : reply;
     scenarios.push({ ...scenario, ref: { ...ref, only } });
     selections.push({ since, ...selection, skippedSeeds: 0 });
   }

@@ -43,7 +43,8 @@ export function changesSince(ref: string, folder: string, own: readonly string[]
     const [, , blob, , status] = raw[i]!.split(' ');
     blobs.set(pathOf(raw[i + 1]!), status === 'A' ? null : blob!);
   }
-  const isOwn = (file: string): boolean => own.some((one) => isIn(file, one) && !isIn(top, one));
+  // With `--out .`, that folder also has the code.
+  const isOwn = (file: string): boolean => own.some((one) => isIn(file, one) && !isIn(folder, one));
   const files = [...blobs]
     .filter(([file]) => !isOwn(file) && !/\/node_modules(\/|$)/.test(file.slice(top.length)))
     .sort(([a], [b]) => (a < b ? -1 : 1))
