@@ -35,13 +35,14 @@ export function whatIsLeft(campaign: CampaignTally): string {
     runsLeft === 0 ? 'To try the rest' : `That takes ${counted(runsLeft, 'more run')}, about ${time}`;
   const named = ([first = '', ...others]: readonly string[], noun: string): string =>
     others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, noun);
-  const isSelected = campaign.scenarios.some(isPartial);
+  const since = campaign.scenarios.find(isPartial)?.changed?.since;
+  const flag = since === undefined ? '--until-covered' : `--changed ${oneLine(since, 60)}`;
   return [
-    isSelected && ' The other experiments were not tried.',
+    since !== undefined && ' The other experiments were not tried.',
     pairsLeft.length > 0 &&
       ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left.`,
     kindsLeft.length > 0 && ` Not tried yet: ${kindsLeft.map(experimentWords).join(', ')}.`,
-    pairsLeft.length + kindsLeft.length > 0 && ` ${rest}: npx stormglass run --until-covered.`,
+    pairsLeft.length + kindsLeft.length > 0 && ` ${rest}: npx stormglass run ${flag}.`,
     pairsNotTried.length > 0 && ` ${counted(pairsNotTried.length, 'pair')} could not be tried.`,
     neverSucceeded.length > 0 && ` ${named(neverSucceeded, 'function')} never succeeded.`,
     dropped.length > 0 &&
