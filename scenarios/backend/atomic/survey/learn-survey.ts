@@ -8,12 +8,13 @@ import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { streamOf } from '../../../../sim/random.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import { learn } from '../../../engine/run/learning.ts';
+import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts';
+import type { Watch } from '../../../engine/author/selection.ts';
 import { probesIn } from '../../../engine/run/refusals.ts';
 import type { SteeredRun } from '../../../engine/run/steerer.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
 import type { SurveyOptions } from '../options.ts';
-import { withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
+import { hasWorked, withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
 import type { Explored } from '../routes/attempts.ts';
 import { quietPlan, withTask, type Task } from '../task.ts';
 import type { PlannedCall } from '../trial.ts';
@@ -42,15 +43,15 @@ export class Surveyor {
     this.quiet = quietPlan(this.#drawn);
   }
 
-  /** All that the first trials need. */
-  survey(): Survey {
+  /** All that the first trials need. @param watch gets the run of the survey, even if that is cached */
+  survey(watch?: Watch): Survey {
     const explored = this.#workload.drawRoute && this.#routes();
     // Without any success, the drawn calls at least show what has failed.
     const { walk, refused } =
       explored != null && explored.walk.length > 0
         ? { ...explored, walk: [...explored.walk, ...this.#callsBesideRoutes()] }
         : { walk: planWalk(this.#workload, this.#drawn, this.#pass), refused: new Map<string, string>() };
-    const survey = this.#learn(
+    const lesson = this.#lesson<Survey>(
       'what each operation reads and writes',
       () => [walk, this.#options],
       () => {
@@ -63,6 +64,9 @@ export class Surveyor {
         return { ...surveyed, harmlessRefusals };
       },
     );
+    const { scenario } = this.#context;
+    const survey =
+      watch === undefined ? learn(scenario, lesson) : learnAgain(scenario, lesson, watch.around, hasWorked);
     if (survey.whyNone !== undefined) return survey;
     const skipped = limitsToFind(survey)
       .filter((wanted) => this.#skips(wanted))
@@ -145,12 +149,11 @@ export class Surveyor {
   }
 
   #learn<T>(what: string, inputs: () => unknown, run: () => T): T {
-    return learn(this.#context.scenario, {
-      what,
-      pass: this.#pass,
-      inputs: () => [this.quiet, inputs()],
-      run,
-    });
+    return learn(this.#context.scenario, this.#lesson(what, inputs, run));
+  }
+
+  #lesson<T>(what: string, inputs: () => unknown, run: () => T): Lesson<T> {
+    return { what, pass: this.#pass, inputs: () => [this.quiet, inputs()], run };
   }
 
   /** @returns undefined if a program has failed */
