@@ -2,7 +2,7 @@
 import { common } from '../../../../properties/atomic/areas.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { exampleOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';
-import { partnersOfOtherOperation } from '../requests/partners.ts';
+import { distanceOf, partnersOfOtherOperation } from '../requests/partners.ts';
 import type { Case, Request } from '../trial.ts';
 
 export interface FurtherRequests {
@@ -50,8 +50,14 @@ export function furtherRequestsOf(
       .slice(0, ROUTES_MAX)
       .map(forSameRows);
   const safe = others.filter((one) => !mayWrite(one));
+  // A route may read through a view, or a function of the database.
+  const ofSameThings = safe
+    .filter((one) => /[*{]/.test(one.name) && common(one.reads, written).length === 0)
+    .flatMap((one) =>
+      forSameRows(one).filter((read) => own.some(({ request }) => distanceOf(request, read, one) === 0)),
+    );
   return {
-    reads: using('reads', safe).flat(),
+    reads: [...using('reads', safe).flat(), ...ofSameThings.slice(0, ROUTES_MAX)],
     undos: using('writes', others.filter(mayWrite)),
     probes: safe.filter(({ reads, writes }) => reads.length > 0 && writes.length === 0).map(exampleOf),
   };

@@ -1,6 +1,6 @@
 const ESCAPES = { '': String, json: (text) => JSON.stringify(text).slice(1, -1), url: encodeURIComponent };
 export const isSuccess = (status) => /^[23]\d\d$/.test(status);
-export const shapeOf = (sql) => sql.replace(/('[^']*'|[\w$-]*\d[\w-]*)(, ?)?/g, '?').replace(/[\s?]+/g, ' ');
+export const shapeOf = (sql) => sql.replace(/(('[^']*'|[\w$-]*\d[\w-]*)(, ?)?)+/g, '?').replace(/\s+/g, ' ');
 
 /** `{{id}}` is a value, and `{{}}` stands for two braces. */
 export const fill = (text, values) =>
