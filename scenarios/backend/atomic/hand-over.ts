@@ -32,7 +32,7 @@ export function handOver(asked: HandOver, context: PlanContext, surveyOf: () => 
   if (planned?.race !== undefined) return { script: scriptText(asked.finding.message, planned.race) };
   if (findingsOf(plan, context).length === 0) return { why: 'the repro no longer fails' };
   return {
-    why: planned?.why ?? 'a program failed while the requests were sent again, or kept its data locked',
+    why: planned?.why ?? 'a program failed or hung when the requests were sent again',
   };
 }
 

@@ -72,7 +72,7 @@ function formatInFull(listed: ListedFailure, sources: SourceFiles, style: Style)
       ? [`${label('Find cause:')}npx stormglass shrink ${shellWord(repro)}`]
       : []),
     ...(finding.rule === 'race' && repro !== null
-      ? [`${label('Real servers:')}npx stormglass show ${listed.number} --emit script=race.mjs`]
+      ? [`${label('Script:')}npx stormglass show ${listed.number} --emit script=race.mjs`]
       : []),
     ...(finding.fixes === undefined ? [] : ['', ...formatFixes(finding.fixes, listed.number, style)]),
     ...kinds

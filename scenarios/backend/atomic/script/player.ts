@@ -1,11 +1,14 @@
 /** Sends templates in a simulated world, as a script sends them to real servers. */
 import type { Step } from '../../../../properties/atomic/steps.ts';
+import { crash } from '../../../../sim/nemesis/crashes.ts';
+import { RESTART_MS } from '../task.ts';
 import type { Case } from '../trial.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
-import { restore, waitOrThrow } from '../world/starts.ts';
+import { Obstacle, restore, waitOrThrow } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
+import { waitForPrograms, waitForStart } from '../world/walk.ts';
 import { NO_RESPONSE, type Exchange, type Exchanges, type HttpCall } from './exchanges.ts';
 import { fill, valuesAt, type Response, type Values } from './parts/values.mjs';
 import type { Template } from './templates.ts';
@@ -82,13 +85,34 @@ export class Player {
     return { ...source.request, http: { ...http, target, headers, body: bytes } };
   }
 
-  /** Waits for its jobs, too. */
+  /** The responses since the last call. @throws Obstacle if a program hangs */
+  takeResponses(): readonly Response[] {
+    const responses = this.exchanges.takeResent();
+    if (responses.includes(NO_RESPONSE)) throw new Obstacle('a request got no response');
+    return responses;
+  }
+
+  *restartPrograms(): Script {
+    const { lab } = this.bench;
+    const listening = new Set<number>();
+    yield* waitForPrograms(lab, listening);
+    const programs = lab.hosts.services
+      .flatMap(({ hosts }) => hosts)
+      .filter((host) => lab.hosts.isProgram(host));
+    const end = lab.steering.inject(crash, programs, null);
+    yield* lab.sleep(RESTART_MS * 1_000);
+    end();
+    yield* waitForPrograms(lab, listening);
+    yield* waitForStart(lab);
+  }
+
+  /** Waits for its jobs, too. @throws Obstacle */
   *send(template: Template): Script<Played> {
     const { lab, roles } = this.bench;
     for (let attempt = 0; ; attempt += 1) {
       this.exchanges.takeResent();
       const run = yield* sendAlone(lab, roles, this.requestOf(template), this.#case.quietUs);
-      const [response = NO_RESPONSE] = this.exchanges.takeResent();
+      const [response = NO_RESPONSE] = this.takeResponses();
       const pauseUs = PAUSES_US[attempt];
       this.#responses.set(template.source, response);
       if (response.status !== '429' || this.expectsLimit || pauseUs === undefined)

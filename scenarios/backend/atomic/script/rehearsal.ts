@@ -8,7 +8,7 @@ import { isSafe } from '../requests/operations.ts';
 import type { PairTrial } from '../trials/pairs.ts';
 import type { Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
-import { restore } from '../world/starts.ts';
+import { Obstacle, restore } from '../world/starts.ts';
 import type { Exchange } from './exchanges.ts';
 import { fit, guess, NAMINGS, type Naming } from './fit.ts';
 import type { Player } from './player.ts';
@@ -51,19 +51,21 @@ const SHORTENINGS_MAX = 24;
 /** So many of the requests that a first run does not need are tried for later runs. */
 const ONE_MORE_MAX = 3;
 
-/** Null: no script shows the race. @throws Obstacle */
+/** @returns why there is no script, as the rest of a sentence. @throws Obstacle */
 export function* rehearse(
   player: Player,
   trial: PairTrial,
   recording: Recording,
   databases: readonly Readable[],
-): Script<Rehearsed | null> {
+): Script<Rehearsed | string> {
   let withReset: Rehearsed | null = null;
+  let leftOut: Exchange | undefined;
   const tried = new Set<string>();
   for (const naming of NAMINGS) {
     if (naming === 'none' && withReset !== null) break;
     const rehearsal = new Rehearsal(player, trial, recording, databases);
     const steps = yield* rehearsal.fitAll(naming);
+    leftOut ??= rehearsal.leftOut[0];
     const key = JSON.stringify(steps && [...steps.earlier, ...steps.pair].map(({ texts }) => texts));
     if (steps === null || tried.has(key)) continue;
     tried.add(key);
@@ -71,10 +73,15 @@ export function* rehearse(
     if (found?.needsReset === false) return found;
     withReset ??= found;
   }
-  return withReset;
+  if (withReset !== null) return withReset;
+  return leftOut === undefined
+    ? 'when its requests are sent again, no status, route or query shows the race in each run'
+    : `${leftOut.request.route} does not work when it is sent again with live ids`;
 }
 
 class Rehearsal {
+  /** The requests for which no template works. */
+  readonly leftOut: Exchange[] = [];
   readonly #player: Player;
   readonly #recording: Recording;
   readonly #databases: readonly Readable[];
@@ -93,30 +100,33 @@ class Rehearsal {
     this.#start = recording.start;
   }
 
-  /** A request for which no template works is left out. Null: that is one of the pair. */
+  /** Null: one of the pair is left out. */
   *fitAll(naming: Naming): Script<Steps | null> {
     const player = this.#player;
     const all: Template[] = [];
     yield* player.beginRun(this.#start);
     for (const source of this.#recording.earlier) {
-      const template = yield* fit(player, this.#templates, source, { naming, gives: true });
+      const template = yield* this.#fit(source, naming, true);
       if (template !== null) all.push(template);
     }
     const saved = yield* player.save();
-    const a = yield* fit(player, this.#templates, this.#recording.pair[0], { naming, gives: false });
+    const a = yield* this.#fit(this.#recording.pair[0], naming, false);
     yield* restore(player.bench.lab, saved);
-    const b = yield* fit(player, this.#templates, this.#recording.pair[1], { naming, gives: false });
+    const b = yield* this.#fit(this.#recording.pair[1], naming, false);
     saved.release();
     this.#all = all;
     return a && b && this.#stepsWith(all.filter(mayMatter), [a, b]);
   }
 
+  *#fit(source: Exchange, naming: Naming, gives: boolean): Script<Template | null> {
+    const template = yield* fit(this.#player, this.#templates, source, { naming, gives });
+    if (template === null) this.leftOut.push(source);
+    return template;
+  }
+
   /** @param mayReset whether a script that needs `--reset` will do */
   *prove(whole: Steps, mayReset: boolean): Script<Rehearsed | null> {
-    const player = this.#player;
-    yield* player.beginRun(this.#start);
-    for (const login of this.#all.filter(isLogin)) yield* player.send(login);
-    this.#start = yield* player.save();
+    yield* this.#logIn();
     const { isOnOne } = this.#trial;
     this.#trial = { ...this.#trial, isOnOne: true };
     const needsTwo = !(yield* this.#isAsRecorded(whole));
@@ -134,6 +144,25 @@ class Rehearsal {
       if (proof !== null) return { ...proof, ...rest, needsReset: true };
     }
     return null;
+  }
+
+  *#logIn(): Script {
+    const player = this.#player;
+    yield* player.beginRun(this.#recording.start);
+    for (const login of this.#all.filter(isLogin)) yield* player.send(login);
+    this.#start = yield* player.save();
+  }
+
+  /** A program that leaks connections hangs after so many requests. A script sends far fewer. */
+  *#withRestart<T>(attempt: () => Script<T>): Script<T> {
+    try {
+      return yield* attempt();
+    } catch (error) {
+      if (!(error instanceof Obstacle)) throw error;
+      yield* this.#player.restartPrograms();
+      yield* this.#logIn();
+      return yield* attempt();
+    }
   }
 
   /** Adds the requests whose responses these need. */
@@ -155,7 +184,11 @@ class Rehearsal {
     };
   }
 
-  *#isAsRecorded(steps: Steps): Script<boolean> {
+  #isAsRecorded(steps: Steps): Script<boolean> {
+    return this.#withRestart(() => this.#runsAsRecorded(steps));
+  }
+
+  *#runsAsRecorded(steps: Steps): Script<boolean> {
     yield* this.#player.beginRun(this.#start);
     if ((yield* sendEarlier(this.#player, steps)) === null) return false;
     for (const way of WAYS.toReversed()) {
@@ -228,7 +261,7 @@ class Rehearsal {
       .filter(({ live }) => live.every(isKnown));
     // A read may fill a cache, and so change the race.
     for (const reads of routes.length > 0 ? [routes, []] : [[]]) {
-      const played = yield* this.#runAll({ ...steps, reads }, hasReset);
+      const played = yield* this.#withRestart(() => this.#runAll({ ...steps, reads }, hasReset));
       const chosen = played && chooseReads(played.runs, reads, this.#databases, this.#player.bench.roles);
       if (played === null || chosen === null) continue;
       const used = chosen.flatMap(({ route }) => route ?? []);

@@ -105,7 +105,7 @@ export function* runPair(player: Player, trial: PairTrial, steps: Steps, way: Wa
     exchanges.takeResent();
     const { run } = yield* performTrial(bench, { ...trial, case: { ...trial.case, parties } }, saved);
     const outcome = run.outcome([]);
-    const end = yield* look(exchanges.takeResent().map(({ status }) => status));
+    const end = yield* look(player.takeResponses().map(({ status }) => status));
     return { way, end, outcome, steps: outcome.steps.filter(({ owner }) => owner !== 'stray') };
   }
   function* inOrder(side: 0 | 1): Script<Run> {

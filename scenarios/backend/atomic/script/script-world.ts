@@ -26,6 +26,8 @@ import { literalOf, type Template } from './templates.ts';
 /** `why` ends a sentence that begins with "No script was written:". */
 export type Planned = { readonly race: ScriptRace } | { readonly race?: undefined; readonly why: string };
 
+const NO_HOLD = 'A sends nothing to a database at the place where it must be held';
+
 /** @throws Obstacle */
 export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planned> {
   const { lab, roles } = bench;
@@ -54,7 +56,7 @@ export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planne
   const databaseOf = (host: number): Readable | undefined => readableAt(lab.hosts, host);
   const outcome = runs.at(-1)?.outcome;
   const held = outcome && holdOf(outcome, databaseOf);
-  if (held == null) return { why: 'A sends nothing to a database at the place where it must be held' };
+  if (held == null) return { why: NO_HOLD };
   const alone = (source: Exchange, side: number): Exchange => {
     const { response = NO_RESPONSE, steps = [] } = runs[side]?.first ?? {};
     return { ...source, response, commits: areasIn(steps, 'commits') };
@@ -71,10 +73,10 @@ export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planne
   const others = lab.hosts.services.flatMap(({ hosts: [host = -1] }) => databaseOf(host) ?? []);
   const databases = firstOfEach([held.database, ...others], ({ server }) => server);
   const rehearsed = yield* rehearse(player, trial, recording, databases);
-  const again = rehearsed?.runs.at(-1)?.outcome;
+  if (typeof rehearsed === 'string') return { why: rehearsed };
+  const again = rehearsed.runs.at(-1)?.outcome;
   const hold = again && holdOf(again, databaseOf);
-  if (rehearsed === null || hold == null)
-    return { why: 'when its requests are sent again, no status, route or query shows the race in each run' };
+  if (hold == null) return { why: NO_HOLD };
   if (templatesOf(rehearsed.steps).some(({ headerNames }) => headerNames.includes(SIGN_HEADER)))
     return { why: 'it needs a signed request, and a script cannot sign' };
   const probe = yield* probeOf(player, rehearsed, unsent(task.further.probes), hold.database);

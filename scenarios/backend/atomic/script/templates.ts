@@ -81,7 +81,7 @@ export class Templates {
     return [...groupBy(all, keyOf)].map(([key, places], i): Slot => {
       const [first] = places as [FoundValue];
       const choices = this.#choicesOf(first, path);
-      const isNew = choices.length === 1 && !this.#chosen.has(key);
+      const isNew = choices.length === 1 && (isNumber(first) || !this.#chosen.has(key));
       const renamed = isNew ? renamedOf(first, request.route, this.#names.size + i + 1) : null;
       return { key, places, choices, renamed, isNumber: isNumber(first) };
     });
@@ -142,7 +142,7 @@ export class Templates {
       const choice = choices[i] ?? CONSTANT;
       const [first] = places as [FoundValue];
       if (choice.type === 'name') madeAt(this.#names, nameKey(first), () => choice);
-      if (!isNumber(first) || choice !== CONSTANT) this.#chosen.set(key, choice);
+      this.#chosen.set(key, choice);
     }
     if (gives) this.#earlier.push(source);
   }
@@ -160,7 +160,7 @@ export class Templates {
     const earlier = this.#chosen.get(keyOf(found));
     return [
       ...new Set([
-        ...(earlier?.type === 'live' ? [earlier] : []),
+        ...(earlier === undefined || earlier.type === 'name' ? [] : [earlier]),
         ...liveOf(true),
         CONSTANT,
         ...liveOf(false),
