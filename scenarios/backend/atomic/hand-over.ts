@@ -9,7 +9,7 @@ import type { Survey } from './requests/operations.ts';
 import { furtherRequestsOf } from './script/further-requests.ts';
 import { scriptText } from './script/script-text.ts';
 import type { Planned } from './script/script-world.ts';
-import { taskOf, withTask, type Task, type TaskOf } from './task.ts';
+import { taskOf, withTask, type Task, type TaskOf, type WorkingRoute } from './task.ts';
 import type { PairTrial } from './trials/pairs.ts';
 import type { Lab } from './world/lab.ts';
 
@@ -69,11 +69,12 @@ function asRule(plan: ScenarioPlan): ScenarioPlan {
 
 /** The test also checks that each request which works alone today goes on to work. */
 function testOf(given: ScenarioPlan, task: Task, context: PlanContext): HandedOver {
-  const working =
-    task.type === 'trial'
-      ? resultOf<readonly string[]>(withTask(given, { ...task, type: 'alone' }), context)
-      : [];
-  const plan = task.type === 'trial' ? withTask(given, { ...task, mustWork: working ?? [] }) : given;
+  let plan = given;
+  if (task.type === 'trial') {
+    const mustWork = resultOf<readonly WorkingRoute[]>(withTask(given, { ...task, type: 'alone' }), context);
+    // If a request crashes its program even alone, the test must only show that.
+    plan = withTask(given, { ...task, mustWork: mustWork ?? [] });
+  }
   return { plan, fails: findingsOf(plan, context).length > 0 };
 }
 

@@ -40,8 +40,8 @@ export type Task = {
       readonly isTold: boolean;
       /** After the trial, the same world runs its references on restored data. */
       readonly hasReferences?: boolean;
-      /** Set in a test: these routes must still succeed alone, and `except` accepts nothing. */
-      readonly mustWork?: readonly string[];
+      /** Set in a test: these routes must still work, all steps are tried, and `except` accepts nothing. */
+      readonly mustWork?: readonly WorkingRoute[];
     }
   | { readonly type: 'alone'; readonly roles: Roles; readonly trial: Trial }
   | {
@@ -51,6 +51,12 @@ export type Task = {
       readonly further: FurtherRequests;
     }
 );
+
+/** A route that succeeds alone. */
+export interface WorkingRoute {
+  readonly route: string;
+  readonly writes: boolean;
+}
 
 export type TaskOf<Type extends Task['type']> = Extract<Task, { readonly type: Type }>;
 

@@ -21,13 +21,15 @@ export type Edit =
 
 const DOCUMENT =
   /\.(mdx?|rst|adoc|png|jpe?g|gif|webp|svg|ico|pdf|s?css)$|\/(LICEN[CS]E|README|CHANGELOG|NOTICE|AUTHORS|CODEOWNERS)(\.txt)?$/i;
+const TEMPLATE = /(^|\/)(src|templates?|views?|prompts?|e?mails?)\/(.*\/)?(?!README)[^/]*\.mdx?$/i;
 const MIGRATION = /(^|\/)(migrations?|migrate)\//i;
 export const TEST = /\.(test|spec|e2e-spec)\.[cm]?[jt]sx?$|\/__tests__\//;
 
 /** Null: the change has no effect on a program. */
 export function editOf({ file, before, after }: ChangedFile): Edit | null {
   const other = (why: string): Edit => ({ type: 'other', file, why });
-  if (DOCUMENT.test(file)) return null;
+  if (DOCUMENT.test(file))
+    return TEMPLATE.test(shownPath(file)) ? other('a program may read it as a template') : null;
   if (SQL.test(file)) {
     const tables = changedTables(before ?? '', after ?? '');
     if (tables === null) return other('a changed statement may affect any table');

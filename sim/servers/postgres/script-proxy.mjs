@@ -3,7 +3,8 @@ import { protocols } from './proxy.mjs';
 protocols.postgres = {
   port: 5432,
   option: ['sslmode', 'disable'],
-  writes: /\b(insert into|update .* set|delete from|merge into|call|commit)\b/i,
+  writes:
+    /\b(insert into|update .* set|delete from|merge into|call|commit)\b|^end|^select [\w.]+\((?!.*from)/i,
   // The first message has no type.
   lengthOf: (bytes) => (bytes.length < 5 ? 5 : bytes[0] ? 1 + bytes.readUInt32BE(1) : bytes.readUInt32BE()),
   statementOf(message, prepared) {

@@ -10,7 +10,7 @@ protocols.postgres.query = async (url, sql) => {
   const md5 = (text, salt) => createHash('md5').update(text).update(salt).digest('hex');
   const [hello, rows] = [`n=,r=${randomUUID()}`, []];
   write('', `\0\x03\0\0user\0${user}\0database\0${name || user}\0\0`);
-  for (let message; (message = await next()).toString('latin1', 0, 1) !== 'C';) {
+  for (let message; !/^C.{4}SELECT/s.test((message = await next()));) {
     // A number is a step of the login.
     const step = message.toString('latin1', 0, 1).replace('R', message[8]);
     if (step === '3') write('p', `${password}\0`);

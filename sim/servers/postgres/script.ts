@@ -17,9 +17,12 @@ export const script: ScriptFacts = {
 
   queryOf(place, column, statements) {
     const [table = '', outer, database] = place.split('.').reverse();
+    const select = `SELECT ${column === null ? 'count(*)' : quoted(column)} FROM`;
+    if (outer === undefined) return `${select} ${quoted(table)}`;
     // A place of two parts begins with a schema or with a database. Statements name only schemas.
     const isNamed = statements.some((text) => text.replaceAll('"', '').includes(`${outer}.${table}`));
-    const schema = outer !== undefined && (isNamed || database !== undefined) ? `${quoted(outer)}.` : '';
-    return `SELECT ${column === null ? 'count(*)' : quoted(column)} FROM ${schema}${quoted(table)}`;
+    return isNamed || database !== undefined
+      ? `${select} ${quoted(outer)}.${quoted(table)}`
+      : `SET search_path = ${quoted(outer)}, public; ${select} ${quoted(table)}`;
   },
 };

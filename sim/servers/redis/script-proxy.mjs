@@ -18,11 +18,11 @@ export function parseResp(bytes, at = 0) {
 protocols.redis = {
   port: 6379,
   // It lists the commands that only read, because there are fewer of them.
-  writes:
-    /^(?!(H?M?GET(ALL)?|\w*(EXISTS|TTL|SCAN|LEN|CARD|RANGE\w*|MEMBERS?|SCORE)|PING|INFO|CLIENT|WATCH)\b)/,
+  writes: /^(?!(H?M?GET(ALL)?|\w*(EXISTS|TTL|SCAN|LEN|CARD|RANGE\w*|MEMBERS?|SCORE)|WATCH)\b)/,
   lengthOf: (bytes) => parseResp(bytes)[1],
   statementOf(message) {
     const [name = '', key = '', , firstKey = ''] = parseResp(message)[0];
+    if (/^(auth|hello|select|client|info|ping|quit)$/i.test(name)) return null;
     // A driver sends a script as its text or as its digest.
     return /^(eval|fcall)/i.test(name) ? `EVAL ${firstKey}` : `${name.toUpperCase()} ${key}`;
   },

@@ -33,7 +33,7 @@ export interface ScriptRace {
   readonly logins: readonly ScriptRequest[];
   readonly earlier: readonly ScriptRequest[];
   readonly pair: readonly ScriptRequest[];
-  readonly hold: ScriptHold;
+  readonly hold: ScriptHold & { readonly isOfJob?: true };
   readonly reads: readonly ScriptRead[];
   readonly variables: readonly ScriptVariable[];
   readonly notes: readonly string[];
@@ -43,7 +43,8 @@ export interface ScriptRace {
   readonly server: string;
   /** The pause after a request. */
   readonly waitMs: number;
-  readonly hasJobs: boolean;
+  /** Whether an order changes what the reads find. */
+  readonly changesData: boolean;
   readonly needsReset: boolean;
   readonly probe: ScriptRequest;
 }
@@ -87,14 +88,14 @@ export function raceOf(facts: Facts): ScriptRace {
     ...(mayFail(template, steps.undos) && { mayFail: true }),
   });
   const readOf = (read: Read): ScriptRead => ({
-    label: read.label,
+    label: read.label.replace(/\p{C}/gu, ' '),
     ...(read.route === undefined
       ? { server: read.server, query: read.query }
       : { ...requestOf(read.route), at: read.at }),
     ...(read.isSetOrNot && { isSetOrNot: true }),
   });
-  const hasJobs =
-    given.hasJobs || given.hasOwnWork === true || runs.some(({ outcome }) => outcome?.hit?.owner === 'job');
+  const isOfJob = runs.some((run) => run.isOfJob === true);
+  const hasJobs = given.hasJobs || given.hasOwnWork === true || isOfJob;
   return {
     logins: steps.logins.map(earlierOf),
     earlier: steps.earlier.map(earlierOf),
@@ -102,14 +103,14 @@ export function raceOf(facts: Facts): ScriptRace {
       requestOf(steps.pair[0]),
       requestOf(steps.pair[1], isOfOneService(facts) ? 'RACE_URL_B' : undefined),
     ],
-    hold,
+    hold: { ...hold, ...(isOfJob && { isOfJob }) },
     reads: facts.reads.map(readOf),
     variables: variablesOf(facts),
     notes: notesOf(facts),
     expected: runs.slice(0, 2).map(({ end }) => end.statuses),
     server: database.server,
     waitMs: hasJobs ? Math.ceil(given.quietUs / 1_000) : WAIT_MS,
-    hasJobs,
+    changesData: facts.reads.some((read) => read.changes),
     needsReset,
     probe: probe === null ? { to: 'GET {{RACE_URL}}/' } : requestOf(probe),
   };
@@ -159,7 +160,9 @@ function variablesOf(facts: Facts): readonly ScriptVariable[] {
   return firstOfEach(all, ([name]) => name);
 }
 
-function notesOf({ allSteps, mails, needsReset, hosts }: Facts): readonly string[] {
+function notesOf({ steps, allSteps, mails, needsReset, hosts }: Facts): readonly string[] {
+  const texts = templatesOf(steps).flatMap(({ texts: own }) => own);
+  const date = /\b\d{4}-\d\d-\d\d(?!\d)/.exec(texts.join(' '))?.[0];
   const outside = allSteps
     .filter(({ to }) => to === 'outside')
     .map(({ server, facts }) => `${facts.shape} to ${hosts.roleOf(server).service}`);
@@ -168,6 +171,9 @@ function notesOf({ allSteps, mails, needsReset, hosts }: Facts): readonly string
     effects.length === 0
       ? 'In the simulation, they caused no outside call and no mail.'
       : `With real keys, they have real effects. In the simulation, they caused: ${effects.join('; ')}.`,
+    ...(date === undefined
+      ? []
+      : [`They have fixed dates, such as ${date}. Change them if they are too old.`]),
     ...(needsReset
       ? [
           'No requests make the data of this race again. Give --reset "COMMAND", which puts back the seed data.',

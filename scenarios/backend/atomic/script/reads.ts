@@ -11,7 +11,12 @@ import { foundAt } from './player.ts';
 import type { Look, Run } from './runs.ts';
 import { asText, type Template } from './templates.ts';
 
-export type Read = { readonly label: string; readonly isSetOrNot?: true } & (
+export type Read = {
+  readonly label: string;
+  readonly isSetOrNot?: true;
+  /** Set if it was chosen: whether an order changes what it finds. */
+  readonly changes?: boolean;
+} & (
   | { readonly route: Template; readonly at: string }
   | { readonly route?: undefined; readonly server: string; readonly place: string; readonly query: Json }
 );
@@ -68,7 +73,7 @@ export function chooseReads(
   for (const tier of tiers)
     for (let best = bestIn(tier); best !== undefined; best = bestIn(tier)) {
       const taken = best;
-      chosen.push(taken.read);
+      chosen.push({ ...taken.read, changes: references.some((look) => taken.cellOf(look) !== 'unchanged') });
       left = left.filter((look) => !differs(taken, look));
     }
   return left.some((look) => mustDiffer.includes(look)) ? null : chosen;
@@ -123,7 +128,7 @@ function pathsIn(value: Json, keys: readonly string[]): readonly string[] {
   );
 }
 
-/** Two tiers: the data that requests read, and the rest. */
+/** Three tiers: the data that requests read, other data, and logs. */
 function ofQueries(
   runs: readonly Run[],
   looks: readonly Look[],
@@ -141,16 +146,16 @@ function ofQueries(
         change.kind === 'key' ? [ofKey(change, values, database)] : ofRecord(change, database, statements);
       return found.map((candidate) => ({
         candidate,
-        isRead: roles.read.includes(change.area) && !isLog(change.area),
+        tier: isLog(change.area) ? 2 : Number(!roles.read.includes(change.area)),
       }));
     }),
   );
   const distinct = firstOfEach(all, ({ candidate }) => JSON.stringify(candidate.read));
   const rankOf = ({ read }: Candidate): number =>
     read.label.endsWith(': count') ? 0 : read.isSetOrNot ? 2 : 1;
-  return [true, false].map((wanted) =>
+  return [0, 1, 2].map((wanted) =>
     distinct
-      .flatMap(({ candidate, isRead }) => (isRead === wanted ? [candidate] : []))
+      .flatMap(({ candidate, tier }) => (tier === wanted ? [candidate] : []))
       .sort((a, b) => rankOf(a) - rankOf(b)),
   );
 }

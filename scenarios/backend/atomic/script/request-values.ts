@@ -69,11 +69,19 @@ export function valuesOfRequest({ texts, headerNames }: Texts): readonly FoundVa
 /** The words of a longer value, such as a query of GraphQL or a link. */
 export function wordsIn(whole: FoundValue, { texts }: Texts): readonly FoundValue[] {
   const raw = texts[whole.text]?.slice(whole.from, whole.to) ?? '';
-  return [...raw.matchAll(/(?<!\\)[\w.@+-]+/g)].map(({ 0: word, index }, i, all) => ({
-    ...found(whole.text, whole.from + index, word, '', all[i - 1]?.[0] ?? whole.label),
-    // A text in quotes is an argument.
-    kind: raw[index - 1] === '"' && raw[index + word.length] === '\\' ? 'field' : 'word',
-  }));
+  // A text in quotes is an argument.
+  return [...raw.matchAll(/(?<=[:=]\s*\\")([^\\]+)(?=\\")|(?<!\\)[\w.@+-]+/g)].map(
+    ({ 0: word, 1: quoted, index }, i, all) => ({
+      ...found(
+        whole.text,
+        whole.from + index,
+        word,
+        quoted === undefined ? '' : 'json',
+        all[i - 1]?.[0] ?? whole.label,
+      ),
+      kind: quoted === undefined ? 'word' : 'field',
+    }),
+  );
 }
 
 export function escaped(value: string, escape: FoundValue['escape']): string {

@@ -44,6 +44,8 @@ export interface Run {
   readonly steps: readonly Step[];
   /** Of the overlap. */
   readonly outcome?: Outcome;
+  /** A had its response while it was held, so the hold has hit work that follows it. */
+  readonly isOfJob?: boolean;
 }
 
 export const WAYS: readonly Way[] = [0, 1, 'together'];
@@ -103,10 +105,17 @@ export function* runPair(player: Player, trial: PairTrial, steps: Steps, way: Wa
   function* together(): Script<Run> {
     const parties = pair.map((template) => player.requestOf(template));
     exchanges.takeResent();
+    const { answered } = bench.lab.steps;
+    const from = answered.length;
     const { run } = yield* performTrial(bench, { ...trial, case: { ...trial.case, parties } }, saved);
     const outcome = run.outcome([]);
     const end = yield* look(player.takeResponses().map(({ status }) => status));
-    return { way, end, outcome, steps: outcome.steps.filter(({ owner }) => owner !== 'stray') };
+    const [ofA] = answered
+      .slice(from)
+      .filter(({ sender }) => bench.lab.hosts.isClient(sender))
+      .sort((a, b) => a.takenUs - b.takenUs);
+    const isOfJob = ofA !== undefined && ofA.answeredUs < outcome.hitUntilUs;
+    return { way, end, outcome, isOfJob, steps: outcome.steps.filter(({ owner }) => owner !== 'stray') };
   }
   function* inOrder(side: 0 | 1): Script<Run> {
     const first = yield* player.send(pair[side]);

@@ -32,7 +32,7 @@ const race: ScriptRace = {
   ],
   server: 'postgres',
   waitMs: 5,
-  hasJobs: false,
+  changesData: false,
   needsReset: false,
   probe: { to: 'GET {{RACE_URL}}/' },
 };
@@ -139,6 +139,17 @@ test('without an overlap there is no verdict', async () => {
 
 test('a request that no longer works gives no verdict', async () => {
   expect(await (await start(async () => 404)).connected()).toMatch(/^2: .*got 404,404, and not 200,409/);
+});
+
+test('a crash in an order gives no verdict', async () => {
+  const crashing = async (query: Query): Promise<number> => ((await query(SAFE_UPDATE)) > 0 ? 200 : 500);
+  expect(await (await start(crashing)).connected()).toMatch(/^2: .*got 200,500/);
+});
+
+test('reads that see no change give no verdict', async () => {
+  const reads = [{ label: 'stock', to: 'GET {{RACE_URL}}/stock', at: 'n' }];
+  const { connected } = await start(racy, ['--yes'], {}, { ...race, reads, changesData: true });
+  expect(await connected()).toMatch(/^2: .*see no change/);
 });
 
 test('it follows no redirect', async () => {

@@ -17,7 +17,7 @@ const OWN_LINES = ['finding', 'logins', 'earlier', 'pair', 'hold', 'reads', 'var
 export function scriptText(finding: string, race: ScriptRace): string {
   const parts = partsOf(race).map(readPart);
   const code = parts.map((text) => text.replace(IMPORT, '').replace(/^export /gm, ''));
-  return [`${HEAD}\n${dataOf({ finding, ...race })}`, importsOf(parts), ...code].join('\n');
+  return `${HEAD}\n${dataOf({ finding, ...race })}\n${importsOf(parts)}\n${code.join('')}`;
 }
 
 function partsOf({ server, reads }: ScriptRace): readonly string[] {
@@ -47,13 +47,13 @@ function importsOf(parts: readonly string[]): string {
   return lines.join('');
 }
 
-/** Each request has one line. */
+/** Each request has one line. The script prints the variables, so one line will do for them. */
 function dataOf(race: object): string {
   const entries = Object.entries(race);
   const lines = entries
     .filter(([name]) => OWN_LINES.includes(name))
     .flatMap(([name, value]: [string, unknown]) =>
-      Array.isArray(value) && value.length > 1
+      Array.isArray(value) && value.length > 1 && name !== 'variables'
         ? [`  ${name}: [`, ...value.map((one) => `    ${codeOf(one)},`), '  ],']
         : [`  ${name}: ${codeOf(value)},`],
     );

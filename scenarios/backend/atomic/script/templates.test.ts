@@ -114,6 +114,13 @@ test('credentials that no request has made become variables', () => {
   expect(JSON.parse(fill(texts[1]!, values))).toEqual({ email: 'a@b.c', password: 'a "\\ one' });
 });
 
+test('a password inside a query of GraphQL becomes a variable', () => {
+  const { texts } = textsOfLast(
+    exchange('POST /graphql', { query: 'mutation { login(password: "S3cret! pw") }' }),
+  );
+  expect(texts[1]).toBe(String.raw`{"query":"mutation { login(password: \"{{RACE_PASSWORD|json}}\") }"}`);
+});
+
 test.each(['{{new}} {{RACE_URL}} {{}} {{{x}}} é', '{{{{'])('the text %s of a user stays as it is', (text) => {
   const { texts } = textsOfLast(exchange('POST /notes', { text }));
   expect(JSON.parse(fill(texts[1]!, { new: '1', RACE_URL: '2' }))).toEqual({ text });

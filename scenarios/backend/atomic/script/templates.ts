@@ -2,6 +2,7 @@
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { isTime, looksGenerated } from '../../../../properties/atomic/tokens.ts';
 import { groupBy, madeAt } from '../../../../properties/map-entries.ts';
+import { masked } from '../../../engine/secrets/mask.ts';
 import type { Exchange } from './exchanges.ts';
 import { giversOf, type Given } from './givers.ts';
 import type { FoundValue, Texts } from './request-values.ts';
@@ -53,8 +54,9 @@ export const CONSTANT: Choice = { type: 'constant' };
 
 const NAME =
   /name|mail|slug|sku|code|key|title|handle|alias|url|phone|id$|ref|number|coupon|user|login|account/i;
-const PASSWORD = /pass(word|phrase|wd)?(_?confirm\w*)?$|^pwd$/i;
-const SECRET = /authorization|token|secret|api[-_]?key|session|signature|credential/i;
+const PASSWORD = /pass(word|phrase|wd|code)?(\d|_?confirm\w*)?$|^(pwd|pin|otp)$/i;
+const SECRET =
+  /\bauth\b|authorization|token|secret|(api|access|admin|private)[-_]?key|jwt|session|credential/i;
 const ACCOUNT = /mail|user(name)?$|identifier|login/i;
 const OWN_HEADER = /user(?!-agent)|tenant|account|customer|actor|request-id/;
 
@@ -216,9 +218,11 @@ function isNumber({ value }: FoundValue): boolean {
 }
 
 function isCredential({ kind, label, value }: FoundValue): boolean {
+  // An env file has it.
+  if (masked(value) !== value) return true;
   if (kind === 'cookie') return SECRET.test(label) || looksGenerated(value);
-  if (kind === 'path' || kind === 'word') return false;
-  return PASSWORD.test(label) || (SECRET.test(label) && (kind === 'header' || value.length >= 8));
+  if (kind === 'header') return (SECRET.test(label) || /key|sign/.test(label)) && !isIdempotencyHeader(label);
+  return kind === 'field' && (PASSWORD.test(label) || (SECRET.test(label) && value.length >= 8));
 }
 
 /** A new name keeps the form of the old one. @param number differs for each name of a script */

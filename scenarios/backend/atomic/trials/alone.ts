@@ -1,28 +1,35 @@
 /** The script of a world that sends each request of a trial alone. */
-import type { TaskOf } from '../task.ts';
+import { causedSteps, hasSucceeded } from '../../../../properties/atomic/outcome.ts';
+import { areasIn } from '../../../../properties/atomic/steps.ts';
+import { isSafe } from '../requests/operations.ts';
+import type { TaskOf, WorkingRoute } from '../task.ts';
 import type { Request } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { prepare, restore, withOwnIds } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
 import { walkTo } from '../world/walk.ts';
 
-/** @returns the routes that succeed. @throws Obstacle */
+/** @throws Obstacle */
 export function* routesThatWork(
   lab: Lab,
   { walk, roles, trial }: TaskOf<'alone'>,
-): Script<readonly string[]> {
+): Script<readonly WorkingRoute[]> {
   if (requestsIn(trial.case.parties).length === 0) return [];
   yield* walkTo(lab, walk, trial.case.start);
   const given = withOwnIds(trial.case, lab);
   const saved = yield* prepare(lab, roles, given, false);
-  const working = new Set<string>();
+  const working: WorkingRoute[] = [];
   for (const request of requestsIn(given.parties)) {
-    if (working.has(request.route)) continue;
-    const run = yield* sendAlone(lab, roles, request, given.quietUs);
-    if (run.outcome([]).responses[0]?.result === 'succeeded') working.add(request.route);
+    const { route } = request;
+    if (working.some((one) => one.route === route)) continue;
+    const outcome = (yield* sendAlone(lab, roles, request, given.quietUs)).outcome([]);
+    // A fix may do without a cache.
+    const isData = (area: string): boolean => ![...roles.incidental, ...roles.caches].includes(area);
+    const writes = areasIn(causedSteps(outcome), 'commits').some(isData) && !isSafe(request);
+    if (hasSucceeded(outcome, 0)) working.push({ route, writes });
     yield* restore(lab, saved);
   }
-  return [...working];
+  return working;
 }
 
 /** Some kinds of trials wrap their requests. */

@@ -4,7 +4,7 @@ import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
 import { progressOf, type Judge, type Verdict } from '../kinds/kind.ts';
-import { withTask, type TaskOf } from '../task.ts';
+import { withTask, type TaskOf, type WorkingRoute } from '../task.ts';
 import type { Subject, Trial } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
 import { ID, withFound } from './found.ts';
@@ -31,6 +31,11 @@ export function judgeRepro(
   let verdict = fresh.verdictOf(trial, first);
   const isStepGone = kind.aimOf(trial) !== null && resultOf(first)?.outcome.hit === null;
   if (verdict.state === 'passed' && isStepGone) verdict = judgeOtherSteps(trial, fresh);
+  else if (verdict.state === 'passed' && task.mustWork !== undefined && kind.aimOf(trial) !== null) {
+    // A second check before the write only moves the race.
+    const elsewhere = judgeOtherSteps(trial, fresh);
+    if (elsewhere.state === 'found') verdict = elsewhere;
+  }
   if (verdict.state !== 'found' || !verdict.isHarmful) verdict = brokenRequest(plan, task, run) ?? verdict;
   if (verdict.state === 'undecided')
     return { ...result, undecided: [{ property: ID, message: verdict.why }] };
@@ -41,11 +46,18 @@ export function judgeRepro(
 function brokenRequest(plan: ScenarioPlan, task: TaskOf<'trial'>, run: RunSteered): Verdict | null {
   const { mustWork = [] } = task;
   if (mustWork.length === 0) return null;
-  const { result: working = [] } = run(withTask(plan, { ...task, type: 'alone' })).steered as Lab<string[]>;
-  const broken = mustWork.find((route) => !working.includes(route));
-  return broken === undefined
-    ? null
-    : { state: 'undecided', why: `${broken} no longer succeeds, even alone` };
+  const { result: working = [] } = run(withTask(plan, { ...task, type: 'alone' })).steered as Lab<
+    WorkingRoute[]
+  >;
+  for (const { route, writes } of mustWork) {
+    const now = working.find((one) => one.route === route);
+    if (now === undefined || (writes && !now.writes))
+      return {
+        state: 'undecided',
+        why: `${route} no longer ${now === undefined ? 'succeeds' : 'writes'}, even alone`,
+      };
+  }
+  return null;
 }
 
 /** The step of a repro is gone, because the code has changed. So the steps that it has now are tried. */

@@ -8,21 +8,17 @@ import { race } from './race.mjs';
 import { changeOf, explains, fill, isSuccess, responseOf, shapeOf, textsOf, valuesAt } from './values.mjs';
 
 const values = { secret: `Aa1-${randomUUID().slice(-12)}` };
-let requestMs = 0;
 const urlOf = (server) => values[`RACE_${server.toUpperCase()}_URL`];
-const say = (text) => console.log(text.replace(/(?!\n)\p{C}/gu, ' '));
-
-function end(code, text) {
-  release();
-  say(text);
-  process.exit(code);
-}
+const say = (text) => console.log(text.replace(/(?!\n)\p{C}/gu, ' ').replace(/(\?\S*password=)[^&]*/, '$1*'));
+const end = (code, text) => (release(), say(text), process.exit(code));
+let requestMs = 0;
 
 async function send({ to, headers = {}, body, encoding }) {
   const [method, url] = fill(to, values).split(' ');
   const options = { method, redirect: 'manual', signal: AbortSignal.timeout(30_000) };
   options.headers = Object.entries(headers).map(([name, value]) => [name, fill(value, values)]);
-  const response = await fetch(url, { ...options, body: body && Buffer.from(fill(body, values), encoding) });
+  options.body = body && Buffer.from(fill(body, values), encoding);
+  const response = await fetch(url, options).catch((error) => assert.fail(`${to}: ${error.cause ?? error}`));
   assert(response.status !== 429 || race.expected.flat().includes('429'), `${to} has met a rate limit.`);
   return responseOf(response.status, [...response.headers], await response.text());
 }
@@ -40,57 +36,74 @@ async function prepare() {
   const logins = flags.reset || !values.new ? race.logins : [];
   values.new = String(randomInt(1e6, 1e7));
   for (const { keep = {}, mayFail, ...request } of [...logins, ...race.earlier]) {
-    const response = await send(request);
+    const response = await send(request).finally(() => sleep(race.waitMs));
     for (const [name, at] of Object.entries(keep)) values[name] = valuesAt(response, at)[0];
     const hasWorked = isSuccess(response.status) && Object.keys(keep).every((name) => values[name]);
     assert(hasWorked || mayFail, `${request.to} got ${response.status} ${response.body.slice(0, 200)}`);
-    await sleep(race.waitMs);
   }
   const readAll = () => sleep(race.waitMs).then(() => Promise.all(race.reads.map(read)));
   const before = await readAll();
   return async (statuses) => [...statuses, ...(await readAll()).map((now, i) => changeOf(before[i], now))];
 }
 
-/** Returns the run of both requests, that of the first alone, and the statements of the first. */
+/** Returns the run of both requests, that of the first alone, and a hold before each write of the first. */
 async function inOrder(first) {
-  const [look, statuses, seen, beganMs] = [await prepare(), ['-', '-'], [], Date.now()];
+  const [look, got, seen, beganMs] = [await prepare(), ['-', '-'], [], Date.now()];
   proxy.onStatement = (statement) => seen.push(shapeOf(statement));
-  statuses[first] = (await send(race.pair[first])).status;
+  got[first] = (await send(race.pair[first])).status;
   requestMs = Math.max(requestMs, Date.now() - beganMs);
-  const [alone, statements, expected] = [await look(statuses), [...seen], race.expected[first]];
-  statuses[1 - first] = (await send(race.pair[1 - first])).status;
+  const [alone, writes] = [await look(got), seen.filter((statement) => protocol.writes.test(statement))];
+  got[1 - first] = (await send(race.pair[1 - first])).status;
   // A fix may refuse the second request.
-  const fits = (one, i) => isSuccess(one) === isSuccess(expected[i]) || (i !== first && /^4(?!01)/.test(one));
-  assert(statuses.every(fits), `With ${'AB'[first]} first, A and B got ${statuses}, and not ${expected}.`);
-  return [await look(statuses), alone, statements];
+  const fits = (own, old, i) => (isSuccess(own) ? isSuccess(old) : i !== first && /^4(?!01)|err/.test(own));
+  const isAsBefore = race.expected[first].every((old, i) => got[i] === old || fits(got[i], old, i));
+  assert(isAsBefore, `With ${'AB'[first]} first, A and B got ${got}, and not ${race.expected[first]}.`);
+  const nthOf = (text, i) => writes.slice(0, i + 1).filter((other) => other.startsWith(text)).length;
+  return [await look(got), alone, writes.map((before, i) => ({ before, nth: nthOf(before, i) }))];
 }
 
-/** Holds a statement of A, or its result, while B runs. Null: A did not send it, or both were refused. */
-async function together({ before, after, nth }) {
-  let [look, seen, isOver] = [await prepare(), 0, false];
+/** Holds a statement of A, or its result, while B runs. Returns the run, and whether they did overlap. */
+async function together({ before, after, nth, isOfJob }) {
+  let [look, seen, isOverA, isOverB, isQueued] = [await prepare(), 0];
   // A background job may send the same statement. So all of them wait, until that of A must be among them.
-  proxy.onStatement = (statement, client, server) => {
-    if (shapeOf(statement).startsWith(before ?? after) && ++seen >= nth) hold(before ? server : client);
-  };
-  const a = send(race.pair[0]).finally(() => (isOver = true));
-  while (held.length === 0 && !isOver) await sleep(10);
+  proxy.onStatement = (statement, client, server) =>
+    shapeOf(statement).startsWith(before ?? after) && ++seen >= nth && hold(before ? server : client);
+  const a = send(race.pair[0]).finally(() => (isOverA = true));
+  while (held.length === 0 && !isOverA) await sleep(10);
   await sleep(race.waitMs + requestMs);
-  proxy.onStatement = () => {};
-  const b = held.length > 0 ? send(race.pair[1]) : a;
-  // B may wait for a lock that A has.
+  proxy.onStatement = (_, ...sockets) => (isQueued ||= sockets.some((socket) => held.includes(socket)));
+  const b = send(race.pair[1]).finally(() => (isOverB = true));
   await Promise.race([b.then(() => sleep(race.waitMs)), sleep(1_000 + race.waitMs + requestMs)]);
-  const wasHeld = held.length > 0 && (race.hasJobs || !isOver);
-  release();
-  const statuses = [(await a).status, (await b).status];
-  if (wasHeld) say(`B ran while A was held ${before ? 'before' : 'after'} ${(before ?? after).slice(0, 70)}`);
-  return wasHeld && statuses.some(isSuccess) ? look(statuses) : null;
+  const [wasHeld, hasWaited] = [release() > 0 && (isOfJob || !isOverA), !isOverB];
+  const got = [(await a).status, (await b).status];
+  // B may wait for a lock of A. But it must not wait for A's connection, or until A has a timeout.
+  const isForced = wasHeld && got.some(isSuccess) && !(hasWaited && (isQueued || got[0] >= 500));
+  if (isForced) say(`A was held ${before ? 'before' : 'after'} ${(before ?? after).slice(0, 70)}: ${got}`);
+  return [await look(got), isForced];
 }
 
-process.on('uncaughtException', ({ message, cause }) => end(2, `Error: ${message} ${cause?.message ?? ''}`));
+/** Tries the holds until one shows a race. A fix often removes the first one, or only moves the race. */
+async function compare(holds) {
+  const [[forwards, onlyA, writes], [backwards, onlyB]] = [await inOrder(0), await inOrder(1)];
+  const orders = [forwards, backwards, onlyA, onlyB, ['-', '-', ...race.reads.map(() => 'unchanged')]];
+  const seesData = orders.some((order) => order.slice(2).some((cell) => cell !== 'unchanged'));
+  assert(seesData || !race.changesData, 'The reads see no change. Does the application use this database?');
+  let last;
+  for (const at of holds ?? [race.hold, ...writes]) {
+    const [run, isForced] = await together(at);
+    const isRace = !orders.some((order) => explains(order, run));
+    if (isRace || isForced) last = { run, forwards, backwards, isRace, at };
+    if (isRace) break;
+  }
+  return last ?? assert.fail('No overlap was forced. If B shares a connection with A, set RACE_URL_B.');
+}
+
+process.on('uncaughtException', ({ message }) => end(2, `Error: ${message}`));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => end(2, 'Interrupted.'));
 const options = { yes: { type: 'boolean' }, 'allow-remote': { type: 'boolean' }, reset: { type: 'string' } };
-const flags = parseArgs({ options }).values;
-const lines = [...race.logins, ...race.earlier, ...race.pair].map(({ to, body = '' }) => `  ${to} ${body}`);
+const [flags, protocol] = [parseArgs({ options }).values, protocols[race.server]];
+const sent = [race.probe, ...race.logins, ...race.earlier, ...race.pair, ...race.reads];
+const lines = sent.map(({ to, body = '', query }) => `  ${to ?? `query ${JSON.stringify(query)}`} ${body}`);
 say([race.finding, '', 'It sends, in several runs:', ...lines, '', ...race.notes, ''].join('\n'));
 for (const [name, about, usual] of race.variables) say(`${name}: ${about} (${usual ?? 'required'})`);
 if (!flags.yes) end(2, '\nNothing was sent. These requests write data, so they need --yes.');
@@ -100,21 +113,17 @@ for (const [name, , usual] of race.variables) {
   const host = name.includes('_URL') && !flags['allow-remote'] ? new URL(values[name]).hostname : '[::1]';
   assert(/^(localhost|127(\.\d+){3}|\[::1\])$/.test(host), `The host ${host} needs --allow-remote.`);
 }
-
-const protocol = protocols[race.server];
 say(`\nStart the application with ${startProxy(values.RACE_PROXY_URL, urlOf(race.server), protocol)}`);
 say('Waiting for its connection. If it connects only when needed, send it a request.');
-while (!((await send(race.probe).catch(() => null)) && proxy.hasClient)) await sleep(500);
-const [[forwards, onlyA, statements], [backwards, onlyB]] = [await inOrder(0), await inOrder(1)];
-const isRace = (run) => run && ![forwards, backwards, onlyA, onlyB].some((order) => explains(order, run));
-let run = await together(race.hold);
-// A fix often removes that statement, or only moves the race.
-for (const [i, before] of statements.entries()) {
-  const nth = statements.slice(0, i + 1).filter((other) => other.startsWith(before)).length;
-  if (!isRace(run) && protocol.writes.test(before)) run = (await together({ before, nth })) ?? run;
-}
-assert(run, 'No overlap was forced: no statement of A could be held, or both requests were refused.');
+for (const probe of [race.probe, ...race.pair.map(({ to }) => ({ to: `GET ${/\{\{\w+\}\}/.exec(to)}/` }))])
+  while (!((await send(probe).catch(() => null)) && proxy.hasClient)) await sleep(500);
+
+const { run, forwards, backwards, isRace, at } = await compare();
 const labels = ['response to A', 'response to B', ...race.reads.map(({ label }) => label)];
 const rowOf = (i) => ({ together: run[i], 'A then B': forwards[i], 'B then A': backwards[i] });
 console.table(Object.fromEntries(labels.map((label, i) => [label, rowOf(i)])));
-end(isRace(run) ? 1 : 0, isRace(run) ? 'The race has happened: neither order gives this.' : 'No race.');
+// Others may have changed the data meanwhile.
+const isOnlyData = isRace && [forwards, backwards].some((order) => explains(order, run.slice(0, 2)));
+const again = isOnlyData && (await compare([at]));
+assert(!again || (again.isRace && `${again.run}` === `${run}`), 'A second try has given other data.');
+end(isRace ? 1 : 0, isRace ? 'The race has happened: neither order gives this.' : 'No race.');

@@ -3,7 +3,7 @@ import { connect, createServer } from 'node:net';
 export const protocols = {};
 export const held = [];
 export const hold = (socket) => held.push(socket) && socket.cork();
-export const release = () => held.splice(0).forEach((socket) => socket.uncork());
+export const release = () => held.splice(0).map((socket) => socket.uncork()).length;
 export const proxy = { hasClient: false, onStatement: () => {} };
 const hostOf = (url) => url.hostname.replace(/^\[|\]$/g, '');
 export const connectTo = (url, port) => connect({ host: hostOf(url), port: url.port || port, noDelay: true });
