@@ -33,7 +33,7 @@ export interface Rehearsed {
   readonly steps: Steps;
   readonly reads: readonly Read[];
   readonly runs: readonly Run[];
-  /** Of one whole run. */
+  /** Of all runs, with their earlier requests. */
   readonly allSteps: readonly Step[];
   readonly mails: number;
   /** No requests make the state again. */

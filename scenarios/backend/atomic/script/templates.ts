@@ -28,16 +28,26 @@ export interface Template extends Texts {
   readonly hasNames: boolean;
 }
 
-/** `name`: the parts of a new name, around its placeholder. */
+/** The parts of a new name, around its placeholder. */
+interface NewName {
+  readonly type: 'name';
+  readonly before: string;
+  readonly part: 'new' | 'secret';
+  readonly after: string;
+}
+
 export type Choice =
   | { readonly type: 'constant' }
   | { readonly type: 'live'; readonly given: Given }
-  | {
-      readonly type: 'name';
-      readonly before: string;
-      readonly part: 'new' | 'secret';
-      readonly after: string;
-    };
+  | NewName;
+
+/** The text that stands in place of a value. */
+interface Filled {
+  readonly place: FoundValue;
+  readonly text: string;
+  readonly live?: LiveValue;
+  readonly variable?: Variable;
+}
 
 /** One value of a request, wherever it stands under one label. */
 export interface Slot {
@@ -92,50 +102,41 @@ export class Templates {
   /** @param choices one for each slot */
   templateOf(source: Exchange, slots: readonly Slot[], choices: readonly Choice[]): Template {
     const own = textsOfRequest(source.request.http);
-    const chosen = slots.flatMap(({ places }, i) =>
-      places.map((place) => ({ place, choice: choices[i] ?? CONSTANT })),
-    );
-    // The same value under two labels is one name.
-    const names = new Map(
-      chosen.flatMap(({ place, choice }) => (choice.type === 'name' ? [[nameKey(place), choice]] : [])),
-    );
+    const chosen = slots
+      .flatMap(({ places }, i) => places.map((place) => ({ place, choice: choices[i] ?? CONSTANT })))
+      .sort((a, b) => a.place.from - b.place.from);
     const logsIn = chosen.some(({ place, choice }) => choice === CONSTANT && PASSWORD.test(place.label));
-    const live = new Set<LiveValue>();
-    const variables = new Set<Variable>();
-    const textOf = (place: FoundValue, given: Choice): string | null => {
-      const choice = given.type === 'name' ? (names.get(nameKey(place)) ?? given) : given;
-      const escape = place.escape === '' ? '' : `|${place.escape}`;
+    const filled = chosen.flatMap(({ place, choice }): Filled[] => {
       if (choice.type === 'name') {
-        const [before, after] = [choice.before, choice.after].map((part) =>
-          asText(escaped(part, place.escape)),
+        // The same value under two labels is one name.
+        const first = chosen.find(
+          (one) => one.choice.type === 'name' && nameKey(one.place) === nameKey(place),
         );
-        return `${before}{{${choice.part}}}${after}`;
+        return [{ place, text: nameText((first?.choice ?? choice) as NewName, place) }];
       }
       if (choice.type === 'live') {
-        const value = this.#liveValueOf(choice.given, place);
-        live.add(value);
-        return `{{${value.name}${escaped(place.value, place.escape) === place.value && /^[\w-]+$/.test(place.value) ? '' : escape}}}`;
+        const live = this.#liveValueOf(choice.given, place);
+        return [
+          { place, live, text: placeholderOf(live.name, /^[\w-]+$/.test(place.value) ? '' : place.escape) },
+        ];
       }
-      if (!isCredential(place) && !(logsIn && place.kind === 'field' && ACCOUNT.test(place.label)))
-        return null;
+      if (!isCredential(place) && !(logsIn && place.kind === 'field' && ACCOUNT.test(place.label))) return [];
       const variable = this.#variableOf(place, source);
-      variables.add(variable);
-      return `{{${variable.name}${escape}}}`;
-    };
-    const texts = own.texts.map((text, index) => {
-      let result = '';
-      let end = 0;
-      for (const { place, choice } of chosen
-        .filter((one) => one.place.text === index)
-        .sort((a, b) => a.place.from - b.place.from)) {
-        const placeholder = textOf(place, choice);
-        if (placeholder === null) continue;
-        result += asText(text.slice(end, place.from)) + placeholder;
-        end = place.to;
-      }
-      return result + asText(text.slice(end));
+      return [{ place, variable, text: placeholderOf(variable.name, place.escape) }];
     });
-    return { ...own, texts, source, live: [...live], variables: [...variables], hasNames: names.size > 0 };
+    return {
+      ...own,
+      source,
+      texts: own.texts.map((text, i) =>
+        withPlaceholders(
+          text,
+          filled.filter(({ place }) => place.text === i),
+        ),
+      ),
+      live: [...new Set(filled.flatMap(({ live }) => live ?? []))],
+      variables: [...new Set(filled.flatMap(({ variable }) => variable ?? []))],
+      hasNames: choices.some(({ type }) => type === 'name'),
+    };
   }
 
   /** Later requests prefer the same choices. @param gives whether they may use its response */
@@ -149,7 +150,6 @@ export class Templates {
     if (gives) this.#earlier.push(source);
   }
 
-  /** The last one is the constant, unless that is likely. */
   #choicesOf(found: FoundValue, path: string): readonly Choice[] {
     const name = this.#names.get(nameKey(found));
     const isFixed = found.kind === 'header' && /^(content-type|accept)/.test(found.label);
@@ -203,6 +203,22 @@ export function literalOf(source: Exchange): Template {
 
 export function asText(text: string): string {
   return text.replaceAll('{{', '{{}}');
+}
+
+/** @param filled in their order in the text */
+function withPlaceholders(text: string, filled: readonly Filled[]): string {
+  const pieces = filled.map(
+    (one, i) => asText(text.slice(filled[i - 1]?.place.to ?? 0, one.place.from)) + one.text,
+  );
+  return pieces.join('') + asText(text.slice(filled.at(-1)?.place.to ?? 0));
+}
+
+function placeholderOf(name: string, escape: FoundValue['escape']): string {
+  return escape === '' ? `{{${name}}}` : `{{${name}|${escape}}}`;
+}
+
+function nameText({ before, part, after }: NewName, { escape }: FoundValue): string {
+  return `${asText(escaped(before, escape))}{{${part}}}${asText(escaped(after, escape))}`;
 }
 
 function keyOf({ label, value }: FoundValue): string {
