@@ -266,7 +266,7 @@ export interface ScenarioSpec {
 /** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
 export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & { readonly durationMs?: number };
 
-/** Asks for a file that shows a finding of a trial to others. @internal */
+/** Asks for a file that shows a finding of a trial to others. */
 export interface HandOver {
   readonly format: 'script' | 'vitest';
   readonly finding: { readonly message: string; readonly subject?: string | undefined };
@@ -275,7 +275,6 @@ export interface HandOver {
   readonly plan?: ScenarioPlan | undefined;
 }
 
-/** @internal */
 export type HandedOver =
   | { readonly script: string }
   /** The plan of a test, and whether that fails as the code is. */

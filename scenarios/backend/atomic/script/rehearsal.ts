@@ -252,7 +252,9 @@ class Rehearsal {
     return [short, ...withUndos, ...withOneMore, ...longer, ...(short.logins.length > 0 ? [loggingIn] : [])];
   }
 
-  /** Makes all runs as the script does. Null: they differ from the recorded ones, or no read shows the race. */
+  /**
+   * Makes all runs as the script does. Null: they differ from the recorded ones, or no read shows the race.
+   */
   *#proofOf(steps: Steps, hasReset: boolean): Script<Proof | null> {
     const isKnown = ({ giver }: Template['live'][number]): boolean =>
       [...steps.earlier, ...this.#all.filter(isLogin)].some(({ source }) => source === giver);
