@@ -80,4 +80,4 @@ test('only the webhook that credits an event twice is found', async () => {
     calls: { 'ok POST /notes': expect.any(Number) },
     'atomic-pairs': { 'POST /careful + its second delivery': 1 },
   });
-}, 60_000);
+});

@@ -46,6 +46,8 @@ export interface FixTask extends Pick<Change, 'index'> {
 /** The result of the lab. `whyNone`: why the work could not be done. */
 export type FixResult = { readonly value: Results[Work['type']] } | { readonly whyNone: string };
 
+const RATE_WINDOW_US = 61_000_000;
+
 export function* runFixTask(lab: Lab, task: FixTask, settings: Settings): Script<FixResult> {
   try {
     return yield* resultOf(lab, task, settings);
@@ -98,6 +100,10 @@ function* effectsOfWalk(lab: Lab, calls: readonly PlannedCall[]): Script<readonl
   return effects;
 }
 
+function isLimited({ responses }: Outcome): boolean {
+  return responses.some((one) => one?.status === '429');
+}
+
 function* answerOnRestoredData<T>(bench: Bench, first: PairTrial, asking: Asking<PairTrial, T>): Script<T> {
   const { lab, roles } = bench;
   const saved = yield* prepare(lab, roles, first.case, false);
@@ -113,7 +119,14 @@ function* answerOnRestoredData<T>(bench: Bench, first: PairTrial, asking: Asking
   let next = asking.next();
   while (next.done !== true) {
     const key = keyOfTrial(next.value);
-    const outcome = known.get(key) ?? (yield* run(next.value));
+    let outcome = known.get(key) ?? (yield* run(next.value));
+    // A rate limiter in memory counts all these runs. The first two are the orders, and show what is usual.
+    const hasMetLimit =
+      known.size >= 2 && isLimited(outcome) && ![...known.values()].slice(0, 2).some(isLimited);
+    if (hasMetLimit) {
+      yield* lab.sleep(RATE_WINDOW_US);
+      outcome = yield* run(next.value);
+    }
     known.set(key, outcome);
     next = asking.next(outcome);
   }

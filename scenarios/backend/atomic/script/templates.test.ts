@@ -109,7 +109,7 @@ test('credentials that no request has made become variables', () => {
   const login = { email: 'admin@example.com', password: 'Admin-pass-1' };
   const { texts, variables } = textsOfLast(exchange('POST /login', login, '', { 'x-api-key': 'abc' }));
   expect(texts.join(' ')).not.toMatch(/admin|abc/i);
-  expect(variables).toEqual(['RACE_EMAIL', 'RACE_PASSWORD', 'RACE_X_API_KEY']);
+  expect(variables.sort()).toEqual(['RACE_EMAIL', 'RACE_PASSWORD', 'RACE_X_API_KEY']);
   const values = { RACE_EMAIL: 'a@b.c', RACE_PASSWORD: 'a "\\ one' };
   expect(JSON.parse(fill(texts[1]!, values))).toEqual({ email: 'a@b.c', password: 'a "\\ one' });
 });

@@ -3,7 +3,7 @@ import { atomicCalls, calls, mongodb, postgres, scenario, services } from 'storm
 
 const { PROGRAM = 'index' } = process.env;
 const fresh = ({ unique }) => ({ id: unique() });
-const hasDocuments = PROGRAM === 'documents';
+const hasDocuments = ['documents', 'limited'].includes(PROGRAM);
 
 export default scenario({
   name: 'club',
@@ -11,7 +11,11 @@ export default scenario({
   process: services(
     {
       db: hasDocuments ? mongodb() : postgres({ schema: './schema.sql' }),
-      api: { run: hasDocuments ? './documents.mjs' : './sql.mjs', env: { PROGRAM }, replicas: 2 },
+      api: {
+        run: hasDocuments ? './documents.mjs' : './sql.mjs',
+        env: { PROGRAM },
+        replicas: PROGRAM === 'limited' ? 1 : 2,
+      },
     },
     { client: '../parties/client.mjs' },
   ),
