@@ -25,6 +25,7 @@ import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { oneSeed } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { checkedRef } from './checked-ref.ts';
+import { replayOtherSeeds } from './replay-other-seeds.ts';
 import { eventLimitOf } from './event-limit.ts';
 import { exportTargets, writeExports } from './export-file.ts';
 import { KnownInReplay } from './findings/allow-known.ts';
@@ -109,7 +110,6 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0 || repro.plan.trials !== undefined)
     return code;
   if (known?.hasAllowed(repro.violation) === true) return code;
-  const { replayOtherSeeds } = await import('./replay-other-seeds.ts');
   const { what, scenario } = args;
   return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs, known }, outlet);
 }

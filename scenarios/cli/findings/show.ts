@@ -21,7 +21,9 @@ import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
 import type { ArgumentsOf } from '../commands.ts';
+import { emitFinding } from './emit-finding.ts';
 import { findingNumbered } from './numbers.ts';
+import { showTriedFixes } from './try-fixes.ts';
 
 const codeLinesMax = 16;
 const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };
@@ -37,16 +39,12 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
     return 0;
   }
   const listed = findingNumbered(campaign, args.number ?? '1');
-  if (args.emit !== undefined) {
-    const { emitFinding } = await import('./emit-finding.ts');
-    return emitFinding(listed, args.emit, { out, config: loaded }, outlet);
-  }
+  if (args.emit !== undefined) return emitFinding(listed, args.emit, { out, config: loaded }, outlet);
   if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
   const { style } = outlet;
   for (const file of listed.scenario.envFiles ?? []) noteEnvFile(resolve(file));
   const sources = new SourceFiles(listed.scenario.folders?.map((folder) => resolve(folder)));
-  if (args['try-fixes'])
-    return (await import('./try-fixes.ts')).showTriedFixes(campaign, listed, out, config, outlet);
+  if (args['try-fixes']) return showTriedFixes(campaign, listed, out, config, outlet);
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
   else {
     const code = formatCodeFrame(placesOf(listed.suspicion), sources, codeLinesMax, style);

@@ -14,6 +14,7 @@ import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { narrowed } from '../changed/narrowed.ts';
+import { select } from '../changed/select.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
 import { InputError } from '../input/input-error.ts';
@@ -34,10 +35,11 @@ import { verifySeed } from '../run/verify-run.ts';
 import { placeWarnings } from '../run/place-warnings.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import type { OtherSeeds } from '../shrink/other-seeds.ts';
+import { tryOtherSeeds, type OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
+import { tryingFixes } from './try-fixes.ts';
 import { inPhase, onStatus } from '../schedule/phases.ts';
 import { withSeeks } from '../run/seeking-plan.ts';
 
@@ -127,13 +129,11 @@ export class WorkerService {
           selected.skips(request.seed) ? { type: 'skipped' } : this.#run(scenario, request);
         return request.coverage === true ? (await import('./count-code.ts')).counting(run) : run;
       }
-      case 'select': {
-        const { select } = await import('../changed/select.ts');
+      case 'select':
         return () => {
           const { selection, only } = select(scenario, request.ref, request.changes, request.isWhole);
           return { type: 'selected', selection, only: only === null ? undefined : serialize(only) };
         };
-      }
       case 'last-seed':
         return () => ({ type: 'last-seed', seed: scenario.lastSeed?.() ?? 0 });
       case 'tell-seed':
@@ -181,9 +181,8 @@ export class WorkerService {
         return () => ({ type: 'experimented', explained: explainRun(scenario, pinned, found, options) });
       }
       case 'try-fixes':
-        return (await import('./try-fixes.ts')).tryingFixes(scenario, request, onProgress);
+        return tryingFixes(scenario, request, onProgress);
       case 'other-seeds': {
-        const { tryOtherSeeds } = await import('../shrink/other-seeds.ts');
         const { pinned, found, runsMax, eventsMax } = request;
         const onRun = (tried: OtherSeeds, seed: number): void =>
           this.#sendPart({ type: 'seed-begins', tried, seed });
