@@ -175,6 +175,7 @@ export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-
 
 /* The built-in Raft. */
 export { catalogue } from './raft/catalogue/index.ts';
+export { plantedScenario } from './raft/bugs/planted-scenario.ts';
 export { serveScenario } from './serve/scenario.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';

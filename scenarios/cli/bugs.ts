@@ -6,8 +6,7 @@ import { tuneEngine } from '../engine/campaign/engine.ts';
 import { bugs as planted } from '../raft/bugs/all.ts';
 import type { PlantedBug } from '../raft/bugs/bug.ts';
 import { catchBug, withoutBug, type Catch } from '../raft/bugs/catch.ts';
-import { InputError } from '../engine/input/input-error.ts';
-import { nearest } from '../../core/text/nearest.ts';
+import { bugNamed } from '../raft/bugs/planted-scenario.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 
@@ -38,14 +37,8 @@ function row(...cells: readonly string[]): string {
  */
 export function bugs(ids: readonly string[], json: boolean, outlet: Outlet): number {
   tuneEngine();
-  for (const id of ids) {
-    if (planted.some((bug) => bug.id === id)) continue;
-    const known = planted.map((bug) => bug.id);
-    throw new InputError('UNKNOWN_BUG', `there is no planted bug "${id}".`, [
-      `nearest: ${nearest(id, known, 3).join(', ')}`,
-    ]);
-  }
-  const wanted = ids.length === 0 ? planted : planted.filter((bug) => ids.includes(bug.id));
+  const named = ids.map(bugNamed);
+  const wanted = ids.length === 0 ? planted : planted.filter((bug) => named.includes(bug));
   const hunts: Hunt[] = [];
   outlet.say([row('bug', 'reported by', 'in', 'seed', 'seeds', 'seconds', '  without it')]);
   for (const bug of wanted) {

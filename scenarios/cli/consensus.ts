@@ -2,12 +2,10 @@
 import { counted } from '../../reports/words/figures.ts';
 import type { Style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import { bugs as planted } from '../raft/bugs/all.ts';
 import { plant } from '../raft/bugs/bug.ts';
+import { bugNamed } from '../raft/bugs/planted-scenario.ts';
 import { Narrator, type Chapter, type Line } from './consensus/narrator.ts';
 import { demonstration } from './consensus/script.ts';
-import { InputError } from '../engine/input/input-error.ts';
-import { nearest } from '../../core/text/nearest.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
@@ -54,14 +52,7 @@ function verdictOf(result: SeedResult, properties: readonly string[], paint: Sty
  * @throws InputError `UNKNOWN_BUG`
  */
 export function consensus(seed: number, bug: string | undefined, json: boolean, outlet: Outlet): number {
-  const mistake = bug === undefined ? undefined : planted.find(({ id }) => id === bug);
-  if (bug !== undefined && mistake === undefined) {
-    const known = planted.map(({ id }) => id);
-    const near = nearest(bug, known, 3);
-    throw new InputError('UNKNOWN_BUG', `there is no planted bug "${bug}".`, [
-      near.length === 0 ? 'try: npx stormglass consensus --plant no-fence' : `nearest: ${near.join(', ')}`,
-    ]);
-  }
+  const mistake = bug === undefined ? undefined : bugNamed(bug);
   const paint = outlet.style;
   const say = (lines: readonly string[]): void => {
     if (!json) outlet.say(lines);

@@ -12,5 +12,6 @@ test('in a project, it says that it runs the scenarios of the project', async ()
   const { code, out } = await runCommand(folder, []);
   expect(out).toMatch(/^Runs the scenarios of this project in a simulated world\./);
   expect(out).toContain('✓ tickets');
+  expect(out).not.toContain('planted');
   expect(code).toBe(0);
 });

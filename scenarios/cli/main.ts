@@ -111,7 +111,7 @@ async function main(words: readonly string[]): Promise<number> {
       false,
       (y) => y,
       async ({ color, debug }) => {
-        exitCode = await (await import('./run.ts')).runMainJob(color, debug);
+        exitCode = await (await import('./main-job.ts')).runMainJob(color, debug);
       },
     );
   for (const [name, command] of Object.entries<Command>(commands)) {

@@ -1,7 +1,4 @@
-/**
- * `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios,
- * or over the catalogue.
- */
+/** `stormglass run`: runs a campaign. */
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
@@ -54,8 +51,6 @@ import { Printer } from './findings/printer.ts';
 import { tryFixesOfWorst } from './findings/try-fixes.ts';
 import { checkUntilCovered, isUntilCovered } from './until-covered.ts';
 
-/** Seeds for each scenario if no command is given, so that it takes less than a minute. */
-const mainJobSeeds = 10;
 /** Processor time of the search for smaller runs. */
 const standardShrinkMs = 30_000;
 const totalPerShrinkMs = 4;
@@ -298,35 +293,4 @@ async function perform(
   } finally {
     progress.end();
   }
-}
-
-function introduceMainJob({ scenarios }: CampaignOptions): string[] {
-  const what = scenarios.every(({ ref }) => ref.from === 'catalogue')
-    ? [
-        'No scenarios are configured. To test your backend: npx stormglass init app',
-        '',
-        'Runs a real Raft cluster with clients in a simulated world. Each scenario below',
-        'tries other faults,',
-      ]
-    : ['Runs the scenarios of this project in a simulated world. Each scenario below', 'is tried'];
-  return [
-    ...what.slice(0, -1),
-    `${what.at(-1)} with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties passed,`,
-    '✗ violated (replay the seed to see why), ? undecided.',
-    '',
-  ];
-}
-
-/** Runs `stormglass` without a command. Returns the exit code. */
-export function runMainJob(color: boolean | undefined, debug: boolean): Promise<number> {
-  const usual = {
-    json: false,
-    shrink: true,
-    'what-if': false,
-    'fail-fast': false,
-    verbose: false,
-    coverage: false,
-    'until-covered': false,
-  };
-  return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, introduceMainJob);
 }

@@ -7,7 +7,7 @@ import type { LoadedConfig } from '../engine/project/config.ts';
 import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { serveName } from '../engine/project/scenario-ref.ts';
+import { plantedId, serveName } from '../engine/project/scenario-ref.ts';
 import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
 
 /**
@@ -25,7 +25,12 @@ export async function selectScenarios(
   const own = userSources(file, config);
   const sources: Source[] =
     own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue', names }];
-  return pick(names, await describeSources(sources, acquire, watchdogMs));
+  const known = await describeSources(sources, acquire, watchdogMs);
+  const missing = names.find((name) => !known.some((scenario) => scenario.name === name));
+  const id = plantedId(missing ?? '');
+  // It throws, and names the nearest bugs.
+  if (id !== undefined) (await import('../raft/bugs/planted-scenario.ts')).bugNamed(id);
+  return pick(names, known);
 }
 
 /** @param file the value of `--scenario` */

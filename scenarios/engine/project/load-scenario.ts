@@ -11,7 +11,7 @@ import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { importTypeScript } from './import-typescript.ts';
-import { serveName, sourceOf } from './scenario-ref.ts';
+import { plantedId, serveName, sourceOf } from './scenario-ref.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from './scenario-ref.ts';
 
 const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
@@ -83,7 +83,23 @@ async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScena
     },
     scenario: entry.scenario,
   }));
-  return names.includes(serveName) ? [...all, await (serve ??= loadServe())] : all;
+  if (names.includes(serveName)) all.push(await (serve ??= loadServe()));
+  const ids = new Set(names.flatMap((name) => plantedId(name) ?? []));
+  return ids.size === 0 ? all : [...all, ...(await loadPlanted([...ids]))];
+}
+
+/** Leaves out unknown ids, because a scenario of the user may have such a name. */
+async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
+  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
+  const { isPlanted, plantedScenario } = await import('../../raft/bugs/planted-scenario.ts');
+  const file = 'scenarios/raft/bugs/planted-scenario.js';
+  return ids
+    .filter(isPlanted)
+    .map(plantedScenario)
+    .map((scenario) => ({
+      ref: { from: 'catalogue', name: scenario.name, file, exportName: 'default' },
+      scenario,
+    }));
 }
 
 /** Like a scenario of a module, it is made once in each thread, and keeps its baseline run. */

@@ -18,6 +18,14 @@ export interface ScenarioRef {
  */
 export const serveName = 'serve';
 
+/** The catalogue has a scenario `planted/ID` for each planted bug. These fail, so they run only if named. */
+export const plantedPrefix = 'planted/';
+
+/** The id of the bug in the name of such a scenario; undefined for other names. */
+export function plantedId(name: string): string | undefined {
+  return name.startsWith(plantedPrefix) ? name.slice(plantedPrefix.length) : undefined;
+}
+
 /** `names`: the scenarios that the user has asked for. */
 export type Source =
   | { readonly from: 'catalogue'; readonly names?: readonly string[] }

@@ -1,6 +1,6 @@
 /** Generates a Vitest file that runs one seed with `expectHolds`. */
 import { isAbsolute, relative, resolve } from 'node:path';
-import { serveName } from '../project/scenario-ref.ts';
+import { plantedId, serveName } from '../project/scenario-ref.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 
 /** Time limit of the test in ms, as source text. A run takes seconds, on a busy machine up to a minute. */
@@ -43,6 +43,11 @@ export function scenarioImport(ref: ScenarioRef, folder: string, ...more: readon
   const vitest = "import { test } from 'vitest';";
   if (ref.from === 'catalogue' && ref.name === serveName)
     return { imports: [fromPackage('expectHolds', 'serveScenario'), vitest], expression: 'serveScenario()' };
+  const bug = ref.from === 'catalogue' ? plantedId(ref.name) : undefined;
+  if (bug !== undefined) {
+    const expression = `plantedScenario(${literal(bug)})`;
+    return { imports: [fromPackage('expectHolds', 'plantedScenario'), vitest], expression };
+  }
   if (ref.from === 'catalogue') {
     const expression = `catalogue.find(({ name }) => name === ${literal(ref.name)})!.scenario`;
     return { imports: [fromPackage('catalogue', 'expectHolds'), vitest], expression };
