@@ -2,7 +2,7 @@
 import type { InferredOptionType, Options } from 'yargs';
 import { standardSeeds } from './arguments.ts';
 import { groupCommands } from './group/commands.ts';
-import { flag, folder, needed, repeated, several, text, usual } from './option-kinds.ts';
+import { flag, folder, needed, repeated, several, text, under, usual } from './option-kinds.ts';
 import type { Command } from './option-kinds.ts';
 
 const json = flag('print one JSON document to standard output');
@@ -28,9 +28,8 @@ export const commands = {
     options: {
       example: {
         describe:
-          'app: the backend in this folder; services: an example with a shop and a lock; protocol: an example of processes that exchange messages',
+          'app: the backend in this folder; services: an example with a shop and a lock; protocol: an example of processes that exchange messages (protocol)',
         choices: ['app', 'services', 'protocol'],
-        default: 'protocol',
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
       package: text('with app: the backend in a workspace, by its name or folder (detected)'),
@@ -45,40 +44,45 @@ export const commands = {
     about: 'run your scenarios with many seeds, and report what breaks',
     options: {
       names: several('scenarios to run (all)'),
-      seeds: text(`number of seeds for each scenario (${standardSeeds})`),
-      seed: text('run only this seed'),
-      first: text('first seed, or "random" (1)'),
-      'until-covered': flag('run seeds until each pair of production() and atomicCalls() has had its seed'),
-      changed: {
-        type: 'string',
-        describe: 'try only what the changes since this commit or branch can affect (HEAD)',
-      },
-      verbose,
-      workers,
-      shard: text(
-        'i/n: run part i of n, to split the seeds over machines; auto or auto/n: from GitLab or Kubernetes',
-      ),
-      'time-limit': text('start no new seed after this time: 60s, 5m'),
-      verify: text('1/n: check every nth seed for nondeterminism with two more runs'),
-      'event-limit': eventLimit,
-      reporter,
-      'what-if': whatIf,
-      shrink: usual(
-        'look for the smallest run of each kind of violation, and for its cause (--no-shrink: off)',
-      ),
-      'shrink-time': text('processor time for shrinking (30s); with experiments, 4 times that'),
-      experiments,
-      out: folder('folder for repro files, the result and reports (stormglass-out)'),
-      scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
-      json,
-      coverage: flag('report which lines of your services ran, also in coverage/ in the --out folder'),
-      ignore,
-      'fail-fast': flag('end each run at its first finding, and stop at the first seed with a new one'),
+      ...under('What to try:', {
+        'until-covered': flag('run seeds until each pair of production() and atomicCalls() has had its turn'),
+        'time-limit': text('start no new seed after this time: 60s, 5m'),
+        changed: {
+          type: 'string',
+          describe: 'try only what the changes since this commit or branch can affect (HEAD)',
+        },
+        seeds: text(`number of seeds for each scenario (${standardSeeds})`),
+        scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
+      }),
+      ...under('Output:', {
+        verbose,
+        coverage: flag('report which lines of your services ran, also in coverage/ in the --out folder'),
+        reporter,
+        json,
+        out: folder('folder for repro files, the result and reports (stormglass-out)'),
+      }),
+      ...under('After a finding:', {
+        'fail-fast': flag('end each run at its first finding, and stop at the first seed with a new one'),
+        ignore,
+        shrink: usual(
+          'look for the smallest run of each kind of violation, and for its cause (--no-shrink: off)',
+        ),
+        'shrink-time': text('processor time for shrinking (30s); with experiments, 4 times that'),
+        experiments,
+        'what-if': whatIf,
+      }),
+      ...under('Seeds and machines:', {
+        seed: text('run only this seed'),
+        first: text('first seed, or "random" (1)'),
+        shard: text(
+          'i/n: run part i of n, to split the seeds over machines; auto or auto/n: from GitLab or Kubernetes',
+        ),
+        workers,
+        verify: text('1/n: check every nth seed for nondeterminism with two more runs'),
+        'event-limit': eventLimit,
+      }),
     },
-    example: [
-      '$0 run --scenario shop.scenario.ts --seeds 10',
-      'try the scenario of this file with ten seeds',
-    ],
+    example: ['$0 run --until-covered', 'try all that is left'],
   },
   record: {
     about: 'note the requests that the command after -- serves, for recorded()',

@@ -33,6 +33,19 @@ test('the help of a command says what it does, and lists no other command', asyn
   expect(out).not.toContain('Commands');
 });
 
+test('run --help groups its flags, and begins with those that choose what to try', async () => {
+  const { out } = await runCommand(folder, ['run', '--help']);
+  const flagsUnder = (heading: string) =>
+    out
+      .split('\n\n')
+      .find((group) => group.startsWith(heading))!
+      .match(/(?<=^ {2})--\S+/gm);
+  const first = ['--until-covered', '--time-limit', '--changed', '--seeds', '--scenario'];
+  expect(out.match(/(?<=^ {2})--\S+/gm)!.slice(0, 5)).toEqual(first);
+  expect(flagsUnder('What to try:')).toEqual(first);
+  expect(flagsUnder('Options:')).toEqual(['--color', '--debug', '--version', '--help']);
+});
+
 test('the changelog begins with the version that --version prints', async () => {
   const [, newest] = /^## (\S+)/m.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'))!;
   expect((await runCommand(folder, ['--version'])).out.trim()).toBe(newest);

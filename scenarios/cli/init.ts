@@ -1,5 +1,7 @@
 /** `stormglass init`: writes an example and its test into the user's project, ready to run. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { hanging } from '../../reports/words/figures.ts';
+import { serverDependency } from '../backend/init-app/backends.ts';
 import { projectNode, type ProjectNode } from '../engine/project/project-node.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
@@ -17,11 +19,13 @@ interface PackageFile {
 
 /**
  * Writes all files or none.
+ * @param named undefined: the user has named no example
  * @param given a folder below the current one
  * @throws InputError `NO_PACKAGE` | `BAD_PACKAGE` | `BAD_FOLDER` | `FILES_EXIST` | `OUT_NOT_WRITABLE`:
  *   nothing was written
  */
-export function init(kind: keyof typeof examples, given: string, outlet: Outlet): number {
+export function init(named: keyof typeof examples | undefined, given: string, outlet: Outlet): number {
+  const kind = named ?? 'protocol';
   const node = projectNode(process.cwd());
   const example = examples[kind](node.major);
   const installed = installedIn('package.json');
@@ -38,9 +42,25 @@ export function init(kind: keyof typeof examples, given: string, outlet: Outlet)
     'The test:   npx vitest run',
     `A campaign: npx stormglass run${configured === undefined ? '' : ` --scenario ${folder}/${example.scenario}`}`,
     ...example.next,
-    'For your own backend: npx stormglass init app',
+    ...aboutBackend(named === undefined ? backendDependency() : undefined),
   ]);
   return exitCodes.held;
+}
+
+/** A project that `init app` cannot read still gets its example. */
+function backendDependency(): string | undefined {
+  try {
+    return serverDependency(realpathSync('.'));
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+function aboutBackend(dependency: string | undefined): string[] {
+  if (dependency === undefined) return ['For your own backend: npx stormglass init app'];
+  const note = `This project depends on ${dependency}, so it seems to be a backend. The files above are an example of a protocol, and do not test it. To test your backend, delete them, and run:`;
+  return ['', ...hanging('Note:       ', note), '            npx stormglass init app'];
 }
 
 function aboutNode({ major, file }: ProjectNode): string {

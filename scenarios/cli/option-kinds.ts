@@ -45,3 +45,10 @@ export const folder = (describe: string) =>
       throw new Error('--out takes a folder; got ""');
     },
   }) as const;
+
+/** `--help` lists these options under the heading. */
+export function under<O extends Command['options']>(heading: string, options: O): O {
+  return Object.fromEntries(
+    Object.entries(options).map(([name, option]) => [name, { ...option, group: heading }]),
+  ) as O;
+}

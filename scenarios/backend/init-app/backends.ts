@@ -6,7 +6,7 @@ import { Project } from './project.ts';
 import { serverKinds } from './server-kinds.ts';
 import { chooseStart, startScripts } from './start-command.ts';
 import { StepFinder } from './steps.ts';
-import type { Member, Workspace } from './workspace.ts';
+import { findWorkspace, type Member, type Workspace } from './workspace.ts';
 
 const framework =
   /^(express|fastify|koa|hono|restify|polka|h3|elysia|graphql-yoga|socket\.io|@(hapi\/hapi|nestjs\/core|adonisjs\/core|apollo\/server|feathersjs\/feathers|grpc\/grpc-js))$/;
@@ -30,6 +30,15 @@ export function isApplication(root: Project): boolean {
       Object.keys(readManifest(root).dependencies).some(serves) &&
       startsProgram(root, true))
   );
+}
+
+/** The first dependency that marks a backend, in this folder or in a package of its workspace. */
+export function serverDependency(folder: string): string | undefined {
+  const workspace = findWorkspace(folder);
+  const members = workspace?.folder === folder ? workspace.members : [];
+  return [folder, ...members.map((member) => member.folder)]
+    .flatMap((one) => Object.keys(readManifest(new Project(one)).dependencies))
+    .find(serves);
 }
 
 function serves(name: string): boolean {
