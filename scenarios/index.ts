@@ -20,9 +20,9 @@
  * });
  * ```
  *
- * The rest serves protocols of your own, running systems and the built-in Raft. The checkers of the Raft and
- * the models of histories stay exported here, but they belong to {@link "stormglass/properties"}: import them
- * from there.
+ * The rest serves protocols of your own, running systems and the built-in Raft: docs/reference/exports.md.
+ * Single checkers of the Raft and the models of histories belong to {@link "stormglass/properties"}. They stay
+ * exported here, but editors mark them as deprecated.
  *
  * @module stormglass
  */
@@ -193,5 +193,40 @@ export type {
 } from './raft/replica/replica-system.ts';
 export type { Group } from '../core/groups/host.ts';
 
-/* Properties. The checkers of the Raft are among them; `stormglass/properties` is their home. */
+/* Properties that scenarios use. */
+export {
+  allDone,
+  atMostHolders,
+  atMostOnce,
+  barrierProperties,
+  checkNotes,
+  evidence,
+  inOrder,
+  inSequence,
+  linearizable,
+  lockProperties,
+  lostUpdates,
+  nothingLost,
+  processAlive,
+  progress,
+  property,
+  raftSafety,
+} from '../properties/index.ts';
+export type {
+  AllDoneOptions,
+  AtMostHoldersOptions,
+  AtMostOnceOptions,
+  Evidence,
+  Finding,
+  InOrderOptions,
+  InSequenceOptions,
+  LostUpdatesOptions,
+  Model,
+  Note,
+  NothingLostOptions,
+  Property,
+  Violation,
+} from '../properties/index.ts';
+
+/* The build marks all others as deprecated in this entry (build/moved-exports.mjs). */
 export * from '../properties/index.ts';
