@@ -310,7 +310,7 @@ export default tseslint.config(
       'sim/servers/list.ts',
       'scenarios/index.ts',
       'core/released-protocols.ts',
-      // The text of the README's example.
+      // The text of the example of `init services`.
       'scenarios/cli/payments-template.ts',
     ],
     plugins: { stormglass: { rules: { 'server-names': serverNames } } },

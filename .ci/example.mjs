@@ -1,5 +1,5 @@
 /**
- * Follows the example of the README in the current folder, where the package, express and ioredis are
+ * Follows the example of `init services` in the current folder, where the package, express and ioredis are
  * installed: found, replayed, mended. It needs no shell, so it runs on every system. Its last line is the
  * hash of seed 1.
  */

@@ -59,7 +59,7 @@ jobs:
       # This also builds.
       - run: npm ci --no-audit --no-fund
       - run: node dist/scenarios/dev/golden/main.js
-      - name: The README's first example, with the installed package
+      - name: The example of init services, with the installed package
         run: |
           mkdir ../example
           npm pack --ignore-scripts --pack-destination ../example

@@ -49,17 +49,32 @@ describe('init in an empty project', () => {
     expect((await stormglass('run', '--seeds', '50', '--workers', '1')).out).toContain('Passed: 50 runs');
   });
 
-  test('writes the services of README.md', async () => {
+  test('writes the services of its recipe', async () => {
     installPackage(folder, 'express', 'ioredis');
     writeFileSync(join(folder, '.nvmrc'), '20\n');
     const said = (await stormglass('init', 'services')).out;
     expect(said).toContain('npm install --save-dev express ioredis vitest');
     expect(said).toContain('the services see Node 20, from .nvmrc');
-    const readme = readFileSync(join(root, 'README.md'), 'utf8');
+    const recipe = readFileSync(join(root, 'docs/recipes/double-charge.md'), 'utf8');
     for (const path of ['shop.ts', 'payments.scenario.ts'])
-      expect(readme).toContain(readFileSync(join(folder, 'stormglass', path), 'utf8'));
-    const [pay] = /^\/\*\* Some people[^]*?^\}/m.exec(readme)!;
+      expect(recipe).toContain(readFileSync(join(folder, 'stormglass', path), 'utf8'));
+    const [pay] = /^\/\*\* Some people[^]*?^\}/m.exec(recipe)!;
     expect(readFileSync(join(folder, 'stormglass/customer.ts'), 'utf8')).toContain(pay);
+  });
+
+  test('in a backend, writes its example, and suggests init app', async () => {
+    const said = async (...words: string[]) =>
+      (await stormglass('init', ...words)).out.replaceAll(/\s+/g, ' ');
+    expect(await said('--dir', 'plain')).not.toContain('Note:');
+    writeFileSync(join(folder, 'package.json'), '{ "dependencies": { "lodash": "4", "fastify": "5" } }');
+    expect(await said()).toMatch(/Note: This project depends on fastify, .* npx stormglass init app $/);
+    expect(files()).toContain('stormglass/tickets.ts');
+    expect(await said('protocol', '--dir', 'named')).not.toContain('Note:');
+
+    writeFileSync(join(folder, 'package.json'), '{ "workspaces": ["apps/*"] }');
+    mkdirSync(join(folder, 'apps/api'), { recursive: true });
+    writeFileSync(join(folder, 'apps/api/package.json'), '{ "name": "api", "dependencies": { "pg": "8" } }');
+    expect(await said('--dir', 'workspace')).toContain('depends on pg,');
   });
 
   test('names the package manager of the project', async () => {

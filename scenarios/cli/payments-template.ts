@@ -1,6 +1,6 @@
 /**
  * `init services` writes a shop of ordinary code that charges some orders twice, and the scenario that finds
- * it. README.md shows the same files.
+ * it. docs/recipes/double-charge.md shows the same files.
  */
 import type { Example } from './init-templates.ts';
 

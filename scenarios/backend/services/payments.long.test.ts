@@ -1,5 +1,5 @@
 /**
- * The example of README.md and of `init services`. A race within one host shows its bug, and so does a pause
+ * The example of `init services`. A race within one host shows its bug, and so does a pause
  * of a host.
  */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

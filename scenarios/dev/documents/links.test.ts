@@ -62,7 +62,9 @@ test('every page that a source, a script or a document names exists', () => {
   const mentions = files
     .filter((path) => /\.([cm]?[jt]s|ya?ml|md)$|^\.ci\//.test(path))
     .flatMap((from) =>
-      [...read(from).matchAll(/(?<![\w/-])(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)].map(([, file, anchor]) => ({
+      [
+        ...read(from).matchAll(/(?<=^|[^\w/-]|node_modules\/stormglass\/)(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g),
+      ].map(([, file, anchor]) => ({
         from,
         file: file!,
         anchor,
@@ -76,6 +78,11 @@ test('the README links to the index, and the index to every page', () => {
   expect(linksOf('README.md').map(({ file }) => file)).toContain('docs/README.md');
   const listed = linksOf('docs/README.md').map(({ file }) => file);
   expect(pages.filter((page) => !listed.includes(page))).toEqual(['docs/README.md']);
+});
+
+test('a page shows every picture, or links to it', () => {
+  const linked = ['README.md', ...pages].flatMap(linksOf).map(({ file }) => file);
+  expect(files.filter((path) => path.startsWith('docs/pictures/') && !linked.includes(path))).toEqual([]);
 });
 
 test('the commands that install the package name its version', () => {

@@ -1,33 +1,72 @@
-/** The shop of `init services` fails as README.md shows, and holds with its fix. */
-import { readFileSync, rmSync } from 'node:fs';
+/** The commands of README.md, in their order. `.ci/install` runs those that install the package. */
+import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { program, root, runNode } from '../../cli/installed-package.test-support.ts';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { withRealServer } from '../../../sim/servers/postgres/testing/real-server.test-support.ts';
+import { root } from '../../cli/installed-package.test-support.ts';
+import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
+import { scriptRunner } from '../programs/real-servers.test-support.ts';
 import { expectCaptures } from './captures.test-support.ts';
 import { ampleTime, markedBlocks, projectOf } from './manual.test-support.ts';
+import { expectPicture } from './pictures.test-support.ts';
 
-const project = projectOf([], ['express', 'ioredis']);
+const readme = readFileSync(join(root, 'README.md'), 'utf8');
+const project = projectOf([], ['express', 'pg', '@electric-sql']);
+const browser = testBrowser();
+const at = (name: string): string => join(project.folder, name);
 
-test('the shop charges twice, until it sends an idempotency key', async () => {
-  // `npm init -y` writes the same type.
-  project.write('package.json', '{ "name": "mine", "version": "1.0.0", "type": "commonjs" }\n');
+/** Runs the commands of Stormglass in a block, and checks their captures. Returns their exit codes. */
+async function follow(block: string): Promise<(number | null)[]> {
+  const commands = markedBlocks('commands', readme)
+    .get(block)!
+    .match(/(?<=^npx stormglass )[^#\n]*/gm)!;
+  const codes = [];
+  for (const command of commands.map((one) => one.trim())) {
+    const { code, out } = await project.run(command.startsWith('run') ? `${command} ${ampleTime}` : command);
+    const name = `npx stormglass ${command}`;
+    if (markedBlocks('capture', readme).has(name)) expectCaptures(['README.md'], name, out);
+    codes.push(code);
+  }
+  return codes;
+}
+
+beforeAll(() => {
+  rmSync(at('stormglass.config.mjs'));
+  cpSync(join(root, 'scenarios/dev/examples/club'), project.folder, { recursive: true });
   project.write('.nvmrc', '20\n');
-  rmSync(join(project.folder, 'stormglass.config.mjs'));
-  await project.run('init services');
-  const { code, out } = await project.run(`run --seeds 10 --workers 1 ${ampleTime}`);
-  expectCaptures(['README.md'], 'npx stormglass run --seeds 10', out);
-  expect(code).toBe(1);
-  expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(45);
+});
 
-  const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  const shop = readFileSync(join(project.folder, 'stormglass/shop.ts'), 'utf8');
-  project.write(
-    'stormglass/shop.ts',
-    shop.replace(/await fetch.*\n/, markedBlocks('fix', readme).get('shop.ts')!),
-  );
-  const [, replay] = /Replay: +npx stormglass (.*)/.exec(readme)!;
-  // The process of `project.run` has loaded the shop before its fix.
-  const runAnew = (command: string) => runNode(project.folder, [program, ...command.split(' ')]);
-  expect(runAnew(replay!)).toMatchObject({ code: 0, out: expect.stringContaining('passes now') });
-  expect(runAnew('run --seeds 10 --workers 1').out).toContain('Passed: 10 runs');
+test('init app and run find the race of the club, and show writes its script', async () => {
+  expect(await follow('backend')).toEqual([0, 1]);
+  expect(await follow('script')).toEqual([0]);
+});
+
+describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
+  test('of the race has the text of its page', async () => {
+    expect(await project.run('show 1 --open')).toMatchObject({ code: 0 });
+    await expectPicture(browser, 'race', at('stormglass-out/finding-1.html'), 762);
+  });
+});
+
+withRealServer((postgres) => {
+  test('has that race, too', async () => {
+    await postgres.run('psql', '-f', at('migrations/001-members.sql'));
+    const port = await postgres.run('printenv', 'PGPORT');
+    const application = { file: at('server.js'), env: (DATABASE_URL: string) => ({ DATABASE_URL }) };
+    const variables = { RACE_POSTGRES_URL: `postgres://postgres@127.0.0.1:${port}/postgres` };
+    const { code, out } = await (await scriptRunner(at('race.mjs'), application, variables))();
+    expectCaptures(['README.md'], 'node race.mjs --yes', out);
+    expect(code).toBe(1);
+  });
+});
+
+test('Raft passes, and its planted bug fails, replays and gets a page', async () => {
+  expect(await follow('raft')).toEqual([0, 1, 1, 0]);
+  expect(readFileSync(at('stormglass-out/finding-1.html'), 'utf8')).toContain('linearizable-register');
+});
+
+test('the line for CI writes its reports', async () => {
+  const [, command] = /^- run: npx stormglass (.*)$/m.exec(readme)!;
+  expect(await project.run(command!.replace(/--seeds \d+/, '--seeds 2'))).toMatchObject({ code: 0 });
+  expect(readFileSync(at('stormglass-out/junit.xml'), 'utf8')).toContain('linearizable-register');
 });

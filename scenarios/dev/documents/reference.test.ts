@@ -123,22 +123,27 @@ test('the table of models lists every name, with operations of that model', () =
 });
 
 describe('the command line', () => {
-  const [start, ...sections] = pageOf('command-line').split(/^## /m);
-  const flagsIn = (section: string, title = 'option'): string[] =>
-    sorted(namesIn(section, title).map((flag) => /^--(?:no-)?([\w-]+)/.exec(flag)![1]!));
+  const page = pageOf('command-line');
+  const [start = '', ...sections] = page.split(/^#{2,4} /m);
+  const flagsIn = (text: string): string[] =>
+    sorted([...text.matchAll(/`--(?:no-)?([\w-]+)/g)].map(([, flag]) => flag!));
+  /** A command has a section, or a row in the table of the built-in Raft. */
+  const entries = new Map([
+    ...sections.filter((text) => text.startsWith('`')).map((text) => [quoted(text)[0]!, text] as const),
+    ...rowsOf(page, 'command').map(([name, , flags]) => [quoted(name!)[0]!, flags!] as const),
+  ]);
+  const ofGroups = flagsIn(/^Commands that connect to a real group .*/m.exec(page)![0]);
 
   test('the page has every command, and the options of all', () => {
-    expect(namesIn(start!, 'command')).toEqual(sorted(Object.keys(commands)));
-    expect(sorted(sections.map((section) => quoted(section)[0]!))).toEqual(sorted(Object.keys(commands)));
-    expect(flagsIn(start!)).toEqual(sorted([...Object.keys(commonOptions), 'help', 'version']));
+    expect(sorted(entries.keys())).toEqual(sorted(Object.keys(commands)));
+    expect(flagsIn(start)).toEqual(sorted([...Object.keys(commonOptions), 'help', 'version']));
   });
 
   test.each(Object.entries<Command>(commands))('%s has these options', (name, { options, words = '' }) => {
     const positional: readonly string[] = words.match(/[\w-]+/g) ?? [];
     const flags = Object.keys(options).filter((one) => !positional.includes(one) && !options[one]!.hidden);
-    const own = flagsIn(sections.find((section) => section.startsWith(`\`${name}\``))!);
-    const shared = 'peers' in options ? flagsIn(start!, 'option for a group') : [];
-    expect(sorted([...own, ...shared])).toEqual(sorted(flags));
+    const shared = 'peers' in options ? ofGroups : [];
+    expect(sorted([...flagsIn(entries.get(name)!), ...shared])).toEqual(sorted(flags));
   });
 });
 

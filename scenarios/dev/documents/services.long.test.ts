@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { program, runNode } from '../../cli/installed-package.test-support.ts';
 import { examples } from './fixes.test-support.ts';
-import { projectOf, readPage } from './manual.test-support.ts';
+import { ampleTime, projectOf, readPage } from './manual.test-support.ts';
 
 const project = projectOf(
   [
@@ -16,9 +16,8 @@ const project = projectOf(
     'recipes/upsert-twice',
     'guides/production',
     'guides/atomic-calls',
-    'guides/shrink',
+    'guides/vitest-and-jest',
     'guides/read-a-failure',
-    'guides/read-a-timeline',
     'guides/replay-and-debug',
   ],
   ['express', 'ioredis', 'pg', 'mongodb', '@electric-sql', '@grpc'],
@@ -67,7 +66,9 @@ test('the invoices fail as their page shows, and shrink writes the test that the
   const emitted = join(project.folder, 'paid-twice.test.ts');
   rmSync(emitted);
   await project.expectAsShown('run --scenario invoices.ts --seed 1', 1);
-  await project.expectAsShown('shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts', 1);
+  const shrink = 'shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts';
+  expect(readPage('guides/vitest-and-jest')).toContain(shrink);
+  expect(await project.run(`${shrink} ${ampleTime}`)).toMatchObject({ code: 1 });
   expect(readFileSync(emitted, 'utf8')).toBe(project.files.get('paid-twice.test.ts'));
 });
 

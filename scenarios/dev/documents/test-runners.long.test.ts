@@ -2,7 +2,7 @@
  * The tests that the manual shows pass or fail under Vitest as their pages say. One process of Vitest runs
  * them all.
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { root, runNode } from '../../cli/installed-package.test-support.ts';
@@ -13,7 +13,6 @@ const project = projectOf(
   [
     'start/first-scenario',
     'guides/vitest-and-jest',
-    'guides/fast-check',
     'guides/test-a-running-system',
     'protocols/explore',
     'core/planted-bugs',
@@ -36,6 +35,8 @@ beforeAll(async () => {
      import { isNeverOverdrawn } from './wallet-property.ts';
      test('wallet', () => fc.assert(isNeverOverdrawn, { seed: 1, endOnFailure: true, includeErrorInReport: true }));`,
   );
+  // It needs the files of another page. services.long.test.ts checks it.
+  rmSync(join(project.folder, 'paid-twice.test.ts'));
   const options = ['--no-isolate', '--maxWorkers=1', '--testTimeout=120000', '--reporter=json'];
   const vitest = join(root, 'node_modules/vitest/vitest.mjs');
   runNode(project.folder, [vitest, 'run', '--root', project.folder, ...options, '--outputFile=report.json']);

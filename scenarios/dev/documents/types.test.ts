@@ -43,7 +43,7 @@ function fragments(): string[] {
 }
 
 test('the blocks that are not type-checked here are those that other tests run', () => {
-  // services.long.test.ts runs the fixes, and .ci/install the project for Jest.
+  // services.long.test.ts and double-charge.long.test.ts run the fixes, and .ci/install the project for Jest.
   const fixed = [
     ...examples.map(({ file }) => file),
     'src/server.ts',
@@ -52,6 +52,7 @@ test('the blocks that are not type-checked here are those that other tests run',
     'payout-job.ts',
     'orders.ts',
     'teams.ts',
+    'shop.ts',
   ];
   expect([...fixes.keys()].sort()).toEqual(fixed.sort());
   expect([...forJest.keys()]).toEqual(['package.json', 'tsconfig.json', 'wallet.test.ts']);
@@ -89,7 +90,6 @@ test('all other blocks type-check', () => {
       "mailer.ts",
       "members.ts",
       "no-gap.ts",
-      "one-step.ts",
       "orders-client.ts",
       "orders-scenario.ts",
       "orders.ts",

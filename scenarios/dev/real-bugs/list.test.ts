@@ -42,9 +42,9 @@ test('the lock pins exactly the versions of the list, and names no registry', ()
   expect(lock).not.toContain('"resolved"');
 });
 
-test('the page has the results that the list expects', () => {
+test('the pages have the results that the list expects', () => {
   const page = read('../../../docs/about/real-bugs.md');
-  const all = page
+  const all = read('results.md')
     .split('\n')
     .filter((line) => line.startsWith('|') && /https:\/\/|no report found/.test(line))
     .map((line) =>

@@ -17,7 +17,7 @@ export interface RealBug {
   readonly summary: string;
   /** The message of the violation. A violation with another message does not count as this bug. */
   readonly symptom: RegExp;
-  /** No seed is expected to find it. docs/about/real-bugs.md says why. */
+  /** No seed is expected to find it. results.md says why. */
   readonly isOutOfReach?: true;
 }
 

@@ -1,0 +1,34 @@
+/** Compares the text of a page with that of its picture in docs/pictures/, or renews both. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { root } from '../../cli/installed-package.test-support.ts';
+import type { TestBrowser } from '../../engine/page/chromium.test-support.ts';
+
+export const textPathOf = (name: string): string => join(import.meta.dirname, `pictures/${name}.txt`);
+
+/** The labels of a chart are cut to fit, so they depend on the fonts of the machine. */
+const textWithoutCharts = `for (const chart of document.querySelectorAll('svg')) chart.remove();
+  document.body.innerText`;
+
+/** These differ between checkouts and machines. */
+const origin = /^(commit|node)\n.*$/gm;
+
+/** @param height of the picture in pixels. A longer page is cut */
+export async function expectPicture(
+  browser: TestBrowser,
+  name: string,
+  file: string,
+  height: number,
+): Promise<void> {
+  const { page } = await browser.openPage(file, { width: 1280, height });
+  const picture = await page.screenshot();
+  const lines = (await page.evaluate<string>(textWithoutCharts)).replaceAll(origin, '$1').split('\n');
+  const text = `${lines.filter((line) => line.trim() !== '').join('\n')}\n`;
+  if (process.env['RENEW_CAPTURES'] === '1') {
+    writeFileSync(join(root, `docs/pictures/${name}.png`), picture);
+    writeFileSync(textPathOf(name), text);
+  }
+  const advice = `docs/pictures/${name}.png is out of date: run npm run captures`;
+  expect(text, advice).toBe(readFileSync(textPathOf(name), 'utf8'));
+}

@@ -1,0 +1,31 @@
+/** The other pictures need long runs: see readme.long.test.ts and double-charge.long.test.ts. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { root } from '../../cli/installed-package.test-support.ts';
+import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
+import { projectOf } from './manual.test-support.ts';
+import { expectPicture, textPathOf } from './pictures.test-support.ts';
+
+const project = projectOf([]);
+const browser = testBrowser();
+
+describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
+  test('of the linearizability report has the text of its page', async () => {
+    // The README's command writes this repro, but shrinks for half a minute.
+    const repro = 'planted-read-by-role-2.shrunk.json';
+    project.write(
+      `stormglass-out/${repro}`,
+      readFileSync(join(import.meta.dirname, 'pictures', repro), 'utf8'),
+    );
+    const { code, out } = await project.run(`replay stormglass-out/${repro} --report page.html --no-what-if`);
+    expect(code, out).toBe(1);
+    await expectPicture(browser, 'linearizability', join(project.folder, 'page.html'), 1_040);
+  });
+});
+
+test.each(readdirSync(join(root, 'docs/pictures')))('%s has a text, without a comment on its bug', (file) => {
+  const text = readFileSync(textPathOf(file.replace(/\.png$/, '')), 'utf8');
+  expect(text).toContain('Stormglass');
+  expect(text).not.toMatch(/(\/\/|\/\*|--) .*\b(mistake|bug|wrong|race)/i);
+});
