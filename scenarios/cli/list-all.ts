@@ -66,7 +66,7 @@ export function formatTables({
     ...table('Selectors: what a fault may aim at', selectors),
     ...table('Coverage goals: what a campaign must have seen', reaches),
     ...table(
-      'Planted bugs (run planted/NAME), with the properties that report them',
+      'Planted bugs (run planted/ID), with the properties that report them',
       planted.map(({ name, sentence, breaks }) => ({ name, sentence: `${sentence} (${breaks.join(', ')})` })),
     ),
   ];

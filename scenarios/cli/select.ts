@@ -13,7 +13,7 @@ import type { ScenarioDescription, Source } from '../engine/project/scenario-ref
 /**
  * With `--scenario FILE`, only that file counts; else the files of the configuration; else the catalogue.
  * Names that are not found there are looked up in the catalogue.
- * @throws InputError UNKNOWN_SCENARIO, SCENARIO_TWICE, and errors of loading a file
+ * @throws InputError UNKNOWN_SCENARIO, UNKNOWN_BUG, SCENARIO_TWICE, and errors of loading a file
  */
 export async function selectScenarios(
   names: readonly string[],
@@ -26,10 +26,9 @@ export async function selectScenarios(
   const sources: Source[] =
     own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue', names }];
   const known = await describeSources(sources, acquire, watchdogMs);
-  const missing = names.find((name) => !known.some((scenario) => scenario.name === name));
-  const id = plantedId(missing ?? '');
-  // It throws, and names the nearest bugs.
-  if (id !== undefined) (await import('../raft/bugs/planted-scenario.ts')).bugNamed(id);
+  const missing = names.filter((name) => !known.some((scenario) => scenario.name === name));
+  const [bug] = missing.flatMap((name) => plantedId(name) ?? []);
+  if (bug !== undefined) throw (await import('../raft/bugs/planted-scenario.ts')).unknownBug(bug);
   return pick(names, known);
 }
 

@@ -76,7 +76,10 @@ function sourcesOf(testFile: string, name: string): readonly Source[] {
   const naming = texts.filter(({ text }) => text.includes(name));
   const others = texts.filter(({ text }) => !text.includes(name));
   const files = [...naming, ...others].slice(0, filesMax);
-  return [...files.map((one): Source => ({ from: 'file', file: one.file })), { from: 'catalogue' }];
+  return [
+    ...files.map((one): Source => ({ from: 'file', file: one.file })),
+    { from: 'catalogue', names: [name] },
+  ];
 }
 
 /** Null if that scenario runs differently: a test may modify what it imports. */

@@ -40,7 +40,7 @@ export function notesOnServers(
     ].find(Boolean);
     if (sign === undefined) return [];
     if (title === 'S3')
-      return [`S3 is left out (${sign}). If the application needs it: ${manual}/servers/s3.md`];
+      return [`S3 is left out (${sign}). If the application needs it: ${manual}/servers/other-servers.md#s3`];
     const simulatedSql = kindHolding('tables').title;
     const isSql = title.includes('SQL');
     if (isSql && hasTables)

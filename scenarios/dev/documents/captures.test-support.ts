@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
 
+export const isRenewing = process.env['RENEW_CAPTURES'] === '1';
+
 const capture = /^(<!-- capture: (.*) -->\n\n```\w+\n(?:\$ .*\n)?)([^]*?)(?=^```$)/gm;
 const gap = /^…\n/m;
 
@@ -13,7 +15,7 @@ const gap = /^…\n/m;
  */
 export function expectCaptures(documents: readonly string[], command: string, output: string): void {
   const paths = documents.map((path) => join(root, path));
-  if (process.env['RENEW_CAPTURES'] === '1') for (const path of paths) renew(path, command, output);
+  if (isRenewing) for (const path of paths) renew(path, command, output);
   const excerpts = paths
     .flatMap((path) => [...readFileSync(path, 'utf8').matchAll(capture)])
     .flatMap(([, , name, excerpt]) => (name === command ? [excerpt!] : []));

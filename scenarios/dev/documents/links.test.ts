@@ -63,7 +63,9 @@ test('every page that a source, a script or a document names exists', () => {
     .filter((path) => /\.([cm]?[jt]s|ya?ml|md)$|^\.ci\//.test(path))
     .flatMap((from) =>
       [
-        ...read(from).matchAll(/(?<=^|[^\w/-]|node_modules\/stormglass\/)(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g),
+        ...read(from)
+          .replaceAll('${manual}/', 'docs/')
+          .matchAll(/(?<=^|[^\w/-]|node_modules\/stormglass\/)(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g),
       ].map(([, file, anchor]) => ({
         from,
         file: file!,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
 import type { TestBrowser } from '../../engine/page/chromium.test-support.ts';
+import { isRenewing } from './captures.test-support.ts';
 
 export const textPathOf = (name: string): string => join(import.meta.dirname, `pictures/${name}.txt`);
 
@@ -25,7 +26,7 @@ export async function expectPicture(
   const picture = await page.screenshot();
   const lines = (await page.evaluate<string>(textWithoutCharts)).replaceAll(origin, '$1').split('\n');
   const text = `${lines.filter((line) => line.trim() !== '').join('\n')}\n`;
-  if (process.env['RENEW_CAPTURES'] === '1') {
+  if (isRenewing) {
     writeFileSync(join(root, `docs/pictures/${name}.png`), picture);
     writeFileSync(textPathOf(name), text);
   }

@@ -6,7 +6,7 @@ import { withRealServer } from '../../../sim/servers/postgres/testing/real-serve
 import { root } from '../../cli/installed-package.test-support.ts';
 import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
 import { scriptRunner } from '../programs/real-servers.test-support.ts';
-import { expectCaptures } from './captures.test-support.ts';
+import { expectCaptures, isRenewing } from './captures.test-support.ts';
 import { ampleTime, markedBlocks, projectOf } from './manual.test-support.ts';
 import { expectPicture } from './pictures.test-support.ts';
 
@@ -62,7 +62,11 @@ withRealServer((postgres) => {
 
 test('Raft passes, and its planted bug fails, replays and gets a page', async () => {
   expect(await follow('raft')).toEqual([0, 1, 1, 0]);
-  expect(readFileSync(at('stormglass-out/finding-1.html'), 'utf8')).toContain('linearizable-register');
+  // pictures.test.ts makes the same picture from a copy, because it has no time to shrink.
+  const repro = 'planted-read-by-role-2.shrunk.json';
+  if (isRenewing) cpSync(at(`stormglass-out/${repro}`), join(import.meta.dirname, 'pictures', repro));
+  if (chromiumPath() !== null)
+    await expectPicture(browser, 'linearizability', at('stormglass-out/finding-1.html'), 1_040);
 });
 
 test('the line for CI writes its reports', async () => {

@@ -91,10 +91,10 @@ async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScena
 /** Leaves out unknown ids, because a scenario of the user may have such a name. */
 async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
   // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
-  const { isPlanted, plantedScenario } = await import('../../raft/bugs/planted-scenario.ts');
+  const { findBug, plantedScenario } = await import('../../raft/bugs/planted-scenario.ts');
   const file = 'scenarios/raft/bugs/planted-scenario.js';
   return ids
-    .filter(isPlanted)
+    .filter((id) => findBug(id) !== undefined)
     .map(plantedScenario)
     .map((scenario) => ({
       ref: { from: 'catalogue', name: scenario.name, file, exportName: 'default' },

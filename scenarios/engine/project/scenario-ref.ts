@@ -18,7 +18,7 @@ export interface ScenarioRef {
  */
 export const serveName = 'serve';
 
-/** The catalogue has a scenario `planted/ID` for each planted bug. These fail, so they run only if named. */
+/** The catalogue has a scenario `planted/ID` for each planted bug. They run only if they are named. */
 export const plantedPrefix = 'planted/';
 
 /** The id of the bug in the name of such a scenario; undefined for other names. */

@@ -5,7 +5,7 @@ import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { plant, type PlantedBug } from './bug.ts';
 import { catalogued } from './catch.ts';
-import { others, proofs, wrongAnswers } from './known-seeds.ts';
+import { knownSeedOf } from './known-seeds.ts';
 
 export interface KnownRun {
   /** The scenario has the bug in its replicas. */
@@ -22,9 +22,7 @@ const seedsMax = 60;
 
 /** @throws Error if the bug has no known seed, or no longer shows itself there */
 export function knownRun(bug: PlantedBug): KnownRun {
-  const known = [...proofs, ...wrongAnswers, ...others].find(([, id]) => id === bug.id);
-  if (known === undefined) throw new Error(`no seed is known for ${bug.id}`);
-  const [, , name, first] = known;
+  const { scenario: name, seed: first } = knownSeedOf(bug.id);
   const scenario = plant(catalogued(name), bug);
   for (let seed = first; seed < first + seedsMax; seed += 1) {
     const plan = scenario.plan(seed);

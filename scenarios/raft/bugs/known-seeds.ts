@@ -154,3 +154,10 @@ export const others = [
   ['idle-groups-rest', 'gone-member-agrees', 'falling-asleep', 5],
   ['idle-groups-rest', 'empty-append-wakes', 'falling-asleep', 1],
 ] as const;
+
+/** The first row of a bug. @throws Error if it has none */
+export function knownSeedOf(id: string): { readonly scenario: string; readonly seed: number } {
+  const row = [...proofs, ...wrongAnswers, ...others].find(([, bug]) => bug === id);
+  if (row === undefined) throw new Error(`no seed is known for ${id}`);
+  return { scenario: row[2], seed: row[3] };
+}

@@ -6,9 +6,9 @@ import { bugs } from './all.ts';
 import { catalogued } from './catch.ts';
 import { plantedScenario } from './planted-scenario.ts';
 
-test('each bug has a scenario, with the plans of the one that is most likely to show it', () => {
+test('each bug has a scenario, with the plans of one that is known to show it', () => {
   for (const { id } of bugs) expect(plantedScenario(id).name).toBe(`planted/${id}`);
-  expect(plantedScenario('no-fence').plan(1)).toEqual(catalogued('zombie-holder').plan(1));
+  expect(plantedScenario('deposed-leader-expires').plan(1)).toEqual(catalogued('turns-under-lock').plan(1));
 });
 
 test('the catalogue has it only if it is named, and a repro finds it again', async () => {

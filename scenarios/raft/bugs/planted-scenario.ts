@@ -7,8 +7,9 @@ import { plantedPrefix } from '../../engine/project/scenario-ref.ts';
 import { bugs } from './all.ts';
 import { plant, type PlantedBug } from './bug.ts';
 import { catalogued } from './catch.ts';
+import { knownSeedOf } from './known-seeds.ts';
 
-export const isPlanted = (id: string): boolean => bugs.some((bug) => bug.id === id);
+export const findBug = (id: string): PlantedBug | undefined => bugs.find((bug) => bug.id === id);
 
 function adviceFor(id: string): string {
   const ids = bugs.map((bug) => bug.id);
@@ -16,22 +17,24 @@ function adviceFor(id: string): string {
   return near.length === 0 ? 'all: npx stormglass list --all' : `nearest: ${near.join(', ')}`;
 }
 
+export const unknownBug = (id: string): InputError =>
+  new InputError('UNKNOWN_BUG', `there is no planted bug "${id}".`, [adviceFor(id)]);
+
 /** For commands. @throws InputError UNKNOWN_BUG */
 export function bugNamed(id: string): PlantedBug {
-  const bug = bugs.find((one) => one.id === id);
-  if (bug === undefined)
-    throw new InputError('UNKNOWN_BUG', `there is no planted bug "${id}".`, [adviceFor(id)]);
+  const bug = findBug(id);
+  if (bug === undefined) throw unknownBug(id);
   return bug;
 }
 
 /**
- * The scenario `planted/ID`: the built-in Raft with a planted bug, under the faults that are most likely to
- * show it. `stormglass list --all` prints the ids.
+ * The scenario `planted/ID`: the built-in Raft with a planted bug, under faults that are known to show it.
+ * Some bugs need a few hundred seeds. `stormglass list --all` prints the ids.
  * @throws ScenarioError if there is no such bug
  */
 export function plantedScenario(id: string): Scenario {
-  if (!isPlanted(id)) throw new ScenarioError(`there is no planted bug "${id}".`, adviceFor(id));
-  const bug = bugNamed(id);
-  const [likeliest = ''] = bug.scenarios;
-  return { ...plant(catalogued(likeliest), bug), name: plantedPrefix + id, summary: bug.mistake };
+  const bug = findBug(id);
+  if (bug === undefined) throw new ScenarioError(`there is no planted bug "${id}".`, adviceFor(id));
+  const host = catalogued(knownSeedOf(id).scenario);
+  return { ...plant(host, bug), name: plantedPrefix + id, summary: bug.mistake };
 }

@@ -20,7 +20,7 @@ app.get('/members', async (req, res) => {
 });
 
 await db.query('SELECT 1');
-const server = app.listen(Number(process.env.PORT));
+const server = app.listen(Number(process.env.PORT ?? 3000));
 process.on('SIGTERM', () => {
   server.close(() => db.end());
   setInterval(() => server.closeIdleConnections(), 200).unref();
