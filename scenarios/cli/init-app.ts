@@ -80,6 +80,7 @@ function writeScenario(folder: string, { compose, entry, service }: Choices, out
   const scenario = `${folder}/${scenarioFile}`;
   const install = app.missingPackages.length === 0 ? [] : [addCommand(app.manager, app.missingPackages)];
   const builds = app.builds.filter(({ isDone }) => !isDone).map(({ command }) => command);
+  const calls = app.document === undefined ? ['# give the clients work: see "Calls:" above'] : [];
   outlet.say([
     ...paragraphs('Read:', [app.read.join(', ')]),
     ...paragraphs('Hosts:', hostsOf(app)),
@@ -93,7 +94,9 @@ function writeScenario(folder: string, { compose, entry, service }: Choices, out
     ...(configured === undefined
       ? []
       : paragraphs('Yours:', [`${configured} stays as it is; add '${scenario}' to its scenarios`])),
-    ...[...install, ...builds].map((command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command),
+    ...[...install, ...builds, ...calls].map(
+      (command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command,
+    ),
     `Then:       npx stormglass run${configured === undefined ? '' : ` --scenario ${scenario}`} --seeds 5`,
     files.some(({ path }) => path === nightlyFile)
       ? `In CI:      move ${folder}/${pullRequestFile} and ${nightlyFile} to .github/workflows/`
@@ -128,7 +131,7 @@ function setupOf({ servers, upAndDown, setup }: App): string[] {
 function callsOf({ document, drafted, login, url, firstPath, apiTests }: App, folder: string): string {
   const record = `"npx stormglass record -- ${apiTests ?? 'npm test'}"`;
   if (document === undefined)
-    return `only GET ${firstPath}, because no OpenAPI document was found. Record your API tests with ${record}, or add what your users do to ${folder}/client.mjs.`;
+    return `only GET ${firstPath}, because no OpenAPI document was found, and your sources show the fields of no write. That tests little. Record your API tests with ${record}, or add what your users do to ${folder}/client.mjs.`;
   const where = 'file' in document ? document.file : url + document.path;
   const source =
     drafted.length > 0 && 'file' in document

@@ -87,13 +87,13 @@ function workflows(app: App, scenario: string, inRepository: string): AppFile[] 
 function clientOf(app: App): Omit<AppFile, 'path'> {
   if (app.document === undefined) return { about: 'what clients do: add your calls', text: visiting(app) };
   return app.login === undefined
-    ? { about: 'how a client logs in: fill it in', text: loggingIn(app) }
+    ? { about: 'how a client logs in: fill it in, if yours must', text: loggingIn(app) }
     : { about: 'how a client logs in: check it', text: loginText(app.url, app.login) };
 }
 
 function visiting({ url, firstPath }: App): string {
   return `// Export a function for each thing that your users do, and name it in calls() of the scenario.
-// Calls that write find the most bugs.
+// Calls that write find the most bugs. For a login, see node_modules/stormglass/docs/guides/clients.md
 const base = ${quote(url)};
 
 export async function visit() {

@@ -8,6 +8,8 @@ const maxDepth = 6;
 const imports =
   /(?:(?:import|const|var|let) (\w+|\{[\w\s,]{1,500}\}) (?:from |= require\()|(exports = require\(|export \* from )|require\()['"](\.[^'"]*)/g;
 const quotedPath = String.raw`['"\x60]([\w./:-]*)['"\x60]`;
+/** `auth`, `wrap(auth())`, `require('./auth')`, `limit({ max: 5 })` */
+const middleware = String.raw`[\w.()]+(?:['"{][^()]{0,200}\)+)?`;
 
 interface Importer {
   readonly file: string;
@@ -79,7 +81,7 @@ function withPathsInline(text: string): string {
 /** @param router a pattern */
 function mountIn(text: string, router: string): { parent: string | undefined; path: string } | undefined {
   const forms = [
-    String.raw`(?:\.use\(|\.route\(|path: )\s*(?:${quotedPath},\s*)?(?:[\w.()]+,\s*){0,4}?(?:route: )?${router}`,
+    String.raw`(?:\.use\(|\.route\(|path: )\s*(?:${quotedPath},\s*)?(?:${middleware},\s*){0,4}?(?:route: )?${router}`,
     String.raw`\.register\(\s*${router}(?:,\s*\{[^{}]{0,200}?prefix: ${quotedPath})?`,
   ];
   const match = forms.map((form) => new RegExp(form).exec(text)).find(Boolean);

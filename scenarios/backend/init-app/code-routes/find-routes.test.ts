@@ -123,6 +123,27 @@ postRouter.post('/new', (req) => req.body.tags.map(String));`,
   expect(written(files, 'openapi.yaml')).not.toContain('open-sesame');
 });
 
+test('schemas with any name, one that extends another, and middleware with arguments before a router', () => {
+  const files = {
+    'src/server.js': `app.use('/api', require('./auth'), require('./classes'));
+app.use('/admin', passport.authenticate('jwt', { session: false }), limit({ max: 5 }), require('./admin'));`,
+    'src/classes.js': `const id = z.object({ id: z.string() });
+const paging = z.object({ page: z.number().optional() });
+const credentials = z.object({ email: z.string().email(), name: z.string().optional() });
+const signUp = credentials.extend({ name: z.string() });
+router.post('/users/:id', (req) => add(id.parse(req.params), signUp.parse(req.body)));
+router.get('/users', (req) => list(paging.safeParse(req.query)));`,
+    'src/admin.js': `const rules = require('./rules');
+router.put('/rooms', async (req) => save(await rules.room.validateAsync(req.body)));`,
+    'src/rules.js': 'exports.room = Joi.object({ seats: Joi.number().required() });',
+  };
+  expect(routesIn(files).sort()).toEqual([
+    'get /api/users: page?',
+    'post /api/users/{id}: email,name',
+    'put /admin/rooms: seats',
+  ]);
+});
+
 test('the set-up of a second factor is no sign-up', () => {
   const routes = ['login', 'register', '2fa/setup'].map(
     (one) => `app.post('/${one}', (req) => req.body.password);`,

@@ -12,7 +12,7 @@ export function handlerFields(
   definitions: Definitions,
 ): Field[] {
   const named = codes.flatMap(({ file, text }) =>
-    (text.match(/\b\w*schema\b/gi) ?? []).flatMap((name) => definitions.of(name, file) ?? []),
+    schemaNames(text, place).flatMap((name) => definitions.of(name, file) ?? []),
   );
   for (const { file, text } of [...codes, ...named]) {
     // One object may have a schema for each part of a request.
@@ -22,6 +22,19 @@ export function handlerFields(
     if (fields.length > 0) return fields;
   }
   return place === 'body' ? distinctFields(codes.flatMap(({ text }) => readFields(text))) : [];
+}
+
+/** First those that check this part of the request, as in `newUser.parse(req.body)`. Then the usual names. */
+function schemaNames(text: string, place: 'body' | 'query'): string[] {
+  const part = place === 'body' ? String.raw`(?:\bbody\b|\.json\()` : String.raw`\bquery\b`;
+  const checks = new RegExp(
+    String.raw`\b([\w.]{1,80})\.(?:parse|safeParse|validate)(?:Async|Sync)?\([\w .]{0,40}${part}`,
+    'g',
+  );
+  return [
+    ...[...text.matchAll(checks)].map(([, name = '']) => name),
+    ...(text.match(/\b\w*schema\b/gi) ?? []),
+  ];
 }
 
 /** The text does not show which of them may be missing. A request with all of them mostly works. */

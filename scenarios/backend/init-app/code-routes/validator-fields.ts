@@ -1,7 +1,7 @@
 /** Reads the fields of a schema of zod, Joi or yup. */
 import { looksRandom } from '../../../engine/secrets/signs.ts';
 import { itemsAfter, itemsAt, outline, quotedWords } from './brackets.ts';
-import { objectOf, optionalFields, type Field, type Schema } from './code-route.ts';
+import { distinctFields, objectOf, optionalFields, type Field, type Schema } from './code-route.ts';
 import type { Code, Definitions } from './definitions.ts';
 
 /** Schemas may contain themselves. */
@@ -9,6 +9,8 @@ export const maxDepth = 3;
 
 const objectStart =
   /\b(?:z|Joi|joi|yup|Yup)\s*\.(?:strictO|looseO|o)bject\((?:\)\s*\.(?:keys|shape)\()?\s*\{/;
+/** `const signUp = login.extend({`, and the same in Joi and yup. */
+const extension = /^(?:export )?const \w+ = (\w+)\s*\.(?:extend|keys|append|shape)\(\s*\{/;
 const types = [
   [/\.array\(/, 'array'],
   [/(\.o|O)bject\(|\.record\(/, 'object'],
@@ -25,7 +27,8 @@ const formats = [
 /** The fields of the first schema of an object in the code. */
 export function validatorFields({ file, text }: Code, definitions: Definitions, depth = 0): Field[] {
   if (depth > maxDepth) return [];
-  const fields = itemsAfter(text, objectStart).flatMap((item): Field[] => {
+  const parent = definitions.of(extension.exec(text)?.[1] ?? '', file);
+  const own = itemsAfter(text, parent === undefined ? objectStart : extension).flatMap((item): Field[] => {
     const [, name, written = name!] = /^['"]?(\w+)['"]?(?::\s*(.*))?$/s.exec(item) ?? [];
     if (name === undefined) return [];
     const base = definitions.of(/^\w*/.exec(written)![0], file)?.text ?? '';
@@ -36,6 +39,8 @@ export function validatorFields({ file, text }: Code, definitions: Definitions, 
       : !/\.(optional|nullish|default)\(/.test(calls);
     return [{ name, isRequired, schema: schemaOf({ file, text: rule }, definitions, depth) }];
   });
+  const inherited = parent === undefined ? [] : validatorFields(parent, definitions, depth + 1);
+  const fields = distinctFields([...inherited, ...own]);
   return /\}\)\s*\.partial\(\)/.test(text) ? optionalFields(fields) : fields;
 }
 
