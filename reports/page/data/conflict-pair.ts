@@ -83,7 +83,7 @@ export function answeredBefore(
 function earlier(known: PairSources, before: AskedOperation, operation: AskedOperation): string | null {
   const gapUs = operation.fromUs - before.toUs;
   if (gapUs <= 0) return null;
-  return `${nameOf(known, before.host)} had been answered ${formatAnswer(before.value)} to ${formatOperation(before.op)} ${lengthOfTime(gapUs)} before.`;
+  return `${nameOf(known, before.host)}’s “${formatOperation(before.op)}” had returned ${formatAnswer(before.value)}, ${lengthOfTime(gapUs)} before.`;
 }
 
 function entryOf(operation: AskedOperation | undefined): number | null {

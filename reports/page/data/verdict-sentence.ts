@@ -18,8 +18,8 @@ export interface VerdictSentence {
 }
 
 /**
- * The sentence of a finding: the first one of its message, which says what happened; of a wrong answer who
- * was answered what.
+ * The sentence of a finding: the first one of its message, which says what happened; of a wrong response,
+ * which operation returned what.
  */
 export function verdictSentence(known: PairSources, finding: Finding): VerdictSentence {
   const { message } = finding;
@@ -43,16 +43,15 @@ function linesOf(text: string): string[] {
     .filter((line) => line !== '');
 }
 
-/** `c2 was answered 4000042 to get k0, asked 67 ms after c1 had been answered ok to put k0 = 1000289`. */
+/** `c2’s “get k0” returned 42, though it began 67 ms after c1’s “put k0 = 7” had returned ok`. */
 function ofWrongAnswer(known: PairSources, finding: Finding): string | null {
   const operation = finding.wrongAnswer === undefined ? null : operationAbout(finding, known);
   if (operation === null) return null;
   const name = (host: number): string => hostName(host, known.sources.record);
-  const said = (one: AskedOperation): string =>
-    `answered ${formatAnswer(one.value)} to ${formatOperation(one.op)}`;
-  const head = `${name(operation.host)} was ${said(operation)}`;
+  const call = (one: AskedOperation): string => `${name(one.host)}’s “${formatOperation(one.op)}”`;
+  const head = `${call(operation)} returned ${formatAnswer(operation.value)}`;
   const before = answeredBefore(known, finding, operation);
   if (before === undefined) return `${head}, which fits no order of the operations`;
   const gap = lengthOfTime(operation.fromUs - before.toUs);
-  return `${head}, asked ${gap} after ${name(before.host)} had been ${said(before)}`;
+  return `${head}, though it began ${gap} after ${call(before)} had returned ${formatAnswer(before.value)}`;
 }

@@ -274,7 +274,7 @@ test('a stale write: what was due and what was done, who asked whom, in numbers'
 test('a stale read: the value that was due, and when it had been written', () => {
   const { page } = pageOf('linearizable-register');
   expect(page.verdict.sentence).toBe(
-    'c0 was answered 4000101 to get k0, asked 3.31 ms after c4 had been answered ok to put k0 = 4000102',
+    'c0’s “get k0” returned 4000101, though it began 3.31 ms after c4’s “put k0 = 4000102” had returned ok',
   );
   expect(page.verdict.atUs).toBe(11_539_041);
   expect(page.pair).toMatchObject({
