@@ -37,6 +37,8 @@ type Pair = readonly [read: Step, write: Step];
 /** Each candidate costs a world or two. */
 const INDEXES_MAX = 3;
 const LOCKS_MAX = 2;
+/** In SQL, and in the pipeline that a driver sends to count documents. */
+const COUNT = /\bcount\(|"\$sum":1\b/i;
 
 /** Adds them to the finding of a race. */
 export function withFixes(
@@ -62,10 +64,16 @@ export function fixesFor(race: RaceSteps): Fixes {
   const own = steps.filter(({ owner }) => owner === held);
   const others = steps.filter(({ owner }) => owner !== held);
   const pair = racing?.[0].isLookup === true && isWrite(racing[1]) ? racing : null;
-  return {
-    facts: pair === null ? [] : factsOf(pair, own, race),
-    candidates: [...indexesOf(own, others, race), ...(pair === null ? [] : locksOf(pair, own, others, race))],
-  };
+  const indexes = indexesOf(own, others, race);
+  if (pair === null) return { facts: [], candidates: indexes };
+  const locks = locksOf(pair, own, others, race);
+  const facts = factsOf(pair, own, race);
+  if (indexes.length === 0 || !COUNT.test(pair[0].request))
+    return { facts, candidates: [...indexes, ...locks] };
+  // If every limit in the workload is 1, an index passes all trials, and still breaks a limit of 20.
+  const caution =
+    'The read counts rows, and a unique index allows only one. It fits only if your limit is 1.';
+  return { facts: [caution, ...facts], candidates: [...locks, ...indexes] };
 }
 
 function factsOf(pair: Pair, own: readonly Step[], race: RaceSteps): readonly string[] {

@@ -53,8 +53,11 @@ describe('candidates', () => {
     const insert = 'INSERT INTO seats (item) VALUES (1)';
     const own = [READ, 'SELECT count(*) FROM seats WHERE item = 1', insert].map((one) => sql(0, one, inside));
     expect(fixesOf(own, [sql(1, insert)])).toEqual([
-      ['The read returns no plain rows, so it cannot have FOR UPDATE.'],
-      [['CREATE UNIQUE INDEX ON seats (item);'], [`${READ} FOR UPDATE`]],
+      [
+        'The read counts rows, and a unique index allows only one. It fits only if your limit is 1.',
+        'The read returns no plain rows, so it cannot have FOR UPDATE.',
+      ],
+      [[`${READ} FOR UPDATE`], ['CREATE UNIQUE INDEX ON seats (item);']],
     ]);
   });
 
