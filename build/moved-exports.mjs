@@ -1,7 +1,7 @@
 /**
- * The main entry still exports all of `stormglass/properties`, because released programs import it from there.
- * This marks the names that it does not list itself, so that editors point to their own entry. The bundler of
- * declarations drops comments on exports, so the source cannot do that.
+ * The main entry exports all of `stormglass/properties`, because released programs import it from there.
+ * This marks the names that it does not list itself, so that editors point to their own entry. The bundler
+ * of declarations drops comments on exports, so the source cannot do that.
  */
 
 const tag = '/** @deprecated Import it from `stormglass/properties`. */';

@@ -21,8 +21,8 @@
  * ```
  *
  * The rest serves protocols of your own, running systems and the built-in Raft: docs/reference/exports.md.
- * Single checkers of the Raft and the models of histories belong to {@link "stormglass/properties"}. They stay
- * exported here, but editors mark them as deprecated.
+ * Single checkers of the Raft and the models of histories belong to {@link "stormglass/properties"}. They
+ * stay exported here, but editors mark them as deprecated.
  *
  * @module stormglass
  */
