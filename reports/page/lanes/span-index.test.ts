@@ -49,6 +49,12 @@ describe('spans in a window', () => {
     );
   });
 
+  test('when thinned, are not hidden by one that ends before the window', () => {
+    const seen: number[] = [];
+    new SpanIndex([0, 0], [64, 65]).thin(65, 65, 66, (place) => seen.push(place));
+    expect(seen).toEqual([1]);
+  });
+
   test('when thinned, cost no more than the visible steps, even for a hundred thousand short ones', () => {
     const from = Array.from({ length: 100_000 }, (_, i) => i * 10);
     const index = new SpanIndex(

@@ -74,8 +74,10 @@ export class SpanIndex {
       let i = lowerBound(from, fromUs - longest);
       while (i < places.length && from[i]! <= toUs) {
         const place = places[i]!;
-        if (Math.max(from[i]!, this.#to[place]!) >= fromUs) see(place);
-        i = jumps ? Math.max(i + 1, lowerBound(from, from[i]! + stepUs)) : i + 1;
+        const touches = Math.max(from[i]!, this.#to[place]!) >= fromUs;
+        if (touches) see(place);
+        // A span that ends before the window is not drawn, so it stands for no other.
+        i = jumps && touches ? Math.max(i + 1, lowerBound(from, from[i]! + stepUs)) : i + 1;
       }
     }
   }
