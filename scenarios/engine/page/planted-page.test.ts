@@ -288,7 +288,7 @@ test('a stale read: the value that was due, and when it had been written', () =>
 test('every verdict is one line that blames nobody, and each side of a pair is a step of the story', () => {
   for (const [property] of planted) {
     const { verdict, pair } = pageOf(property).page;
-    expect(verdict.sentence).toMatch(/^[nc]\d+ [^\n]+[^.]$/);
+    expect(verdict.sentence).toMatch(/^[nc]\d+(’s)? [^\n]+[^.]$/);
     expect(verdict.sentence).not.toMatch(/\b(bug|failed|unexpected|should)\b/);
     expect(verdict.sentence.length).toBeLessThanOrEqual(200);
     expect([pair!.expected.step, pair!.observed.step]).not.toContain(null);
