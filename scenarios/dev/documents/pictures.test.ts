@@ -1,9 +1,11 @@
 /** The other pictures need long runs: see readme.long.test.ts and double-charge.long.test.ts. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import MarkdownIt from 'markdown-it';
 import { describe, expect, test } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
 import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
+import { isRenewing } from './captures.test-support.ts';
 import { projectOf } from './manual.test-support.ts';
 import { expectPicture, textPathOf } from './pictures.test-support.ts';
 
@@ -21,6 +23,20 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
     const { code, out } = await project.run(`replay stormglass-out/${repro} --report page.html --no-what-if`);
     expect(code, out).toBe(1);
     await expectPicture(browser, 'linearizability', join(project.folder, 'page.html'), 1_040);
+  });
+
+  test("of the README's first screen has the commands for a clone", async () => {
+    const style = `body { font: 16px/1.5 sans-serif; max-width: 60em; margin: 2em auto }
+      pre { background: #f6f8fa; padding: 1em; font-size: 14px }`;
+    const body = new MarkdownIt({ html: true }).render(readFileSync(join(root, 'README.md'), 'utf8'));
+    project.write('readme.html', `<!doctype html><meta charset="utf-8"><style>${style}</style>${body}`);
+    const screen = { width: 1280, height: 800, scripts: false };
+    const { page } = await browser.openPage(join(project.folder, 'readme.html'), screen);
+    const commands = page.locator('pre').first();
+    expect(await commands.innerText()).toMatch(/^npm ci && npm start .*\nnpm ci && npm test /);
+    const box = (await commands.boundingBox())!;
+    expect(box.y + box.height).toBeLessThan(screen.height);
+    if (isRenewing) await page.screenshot({ path: join(import.meta.dirname, 'pictures/readme.png') });
   });
 });
 
