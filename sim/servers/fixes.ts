@@ -24,6 +24,8 @@ export interface ServerFixes {
    * @param request the text of the client's request. A value that it lacks may be a constant of the program
    */
   uniqueIndexes(read: Statement, write: Statement, request: string): readonly UniqueIndex[];
+  /** Whether the read counts rows, perhaps to compare them with a limit. */
+  isCount(read: Statement): boolean;
   /** Missing: a read cannot lock. @returns null if this read cannot, as one that counts rows */
   rowLock?(read: Statement, write: Statement): RowLock | null;
 }

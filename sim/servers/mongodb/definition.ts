@@ -3,7 +3,7 @@ import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeCommand, describeResult } from './facts.ts';
 import { script } from './script.ts';
-import { uniqueIndexes } from './unique-indexes.ts';
+import { isCount, uniqueIndexes } from './unique-indexes.ts';
 import { formatMongodb, formatWithoutGreetings, isMongodb } from './wire.ts';
 
 export const mongodb: ServerDefinition<ParsedCommand> = {
@@ -17,7 +17,7 @@ export const mongodb: ServerDefinition<ParsedCommand> = {
     monitorLines: /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/,
   },
   faults: { role: 'database' },
-  fixes: { uniqueIndexes },
+  fixes: { uniqueIndexes, isCount },
   detection,
   script,
 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { uniqueIndexes } from './unique-indexes.ts';
+import { isCount, uniqueIndexes } from './unique-indexes.ts';
 
 const INSERT = 'users.insertOne({"email":"a"})';
 const UPSERT = 'users.updateOne({"email":"a"}, {"$inc":{"n":1}}, {"upsert":true})';
@@ -25,3 +25,11 @@ test.each([
   const indexes = uniqueIndexes({ text: read, values: [] }, { text: write, values: [] }, 'POST /users');
   expect(indexes.map(({ label }) => label).join(' | ')).toBe(expected);
 });
+
+test.each([
+  ['users.aggregate([{"$match":{"team":7}},{"$group":{"_id":1,"n":{"$sum":1}}}])', true],
+  ['users.aggregate([{"$match":{"team":7}},{"$count":"n"}])', true],
+  ['users.count({"team":7})', true],
+  ['users.aggregate([{"$group":{"_id":1,"n":{"$sum":"$price"}}}])', false],
+  ['users.findOne({"note":"count(me)"})', false],
+])('whether %s counts: %s', (text, expected) => expect(isCount({ text, values: [] })).toBe(expected));

@@ -19,6 +19,16 @@ export function uniqueIndexes(read: Statement, write: Statement, request: string
     .flatMap((conditions) => indexOf(asked.collection, conditions, request) ?? []);
 }
 
+/** `countDocuments()` sends a pipeline with a group that sums up ones. */
+export function isCount(read: Statement): boolean {
+  const { method, args: [stages] = [] } = callOf(read.text) ?? {};
+  const addsOnes = (field: Json): boolean => isFields(field) && field['$sum'] === 1;
+  const counts = (stage: Json): boolean =>
+    isFields(stage) &&
+    ('$count' in stage || (isFields(stage['$group']) && Object.values(stage['$group']).some(addsOnes)));
+  return method === 'count' || (Array.isArray(stages) && (stages as Json[]).some(counts));
+}
+
 /** Reads `orders.findOne({"n":1})`. Null: it is something else, or it was cut. */
 function callOf(text: string): { collection: string; method: string; args: readonly Json[] } | null {
   const [, collection, method, args] = /^(.+?)\.(\w+)\(([{["].*)\)$/s.exec(text) ?? [];

@@ -3,7 +3,7 @@ import { detection } from './detection.ts';
 import type { ParsedStatement } from './facts.ts';
 import { describeResult, describeStatement } from './facts.ts';
 import { rowLock } from './fixes/row-locks.ts';
-import { uniqueIndexes } from './fixes/unique-indexes.ts';
+import { isCount, uniqueIndexes } from './fixes/unique-indexes.ts';
 import { makePostgresHost } from './host.ts';
 import { prepare } from './package.ts';
 import { script } from './script.ts';
@@ -19,7 +19,7 @@ export const postgres: ServerDefinition<ParsedStatement> = {
     describeResult,
   },
   faults: { role: 'database' },
-  fixes: { uniqueIndexes, rowLock },
+  fixes: { uniqueIndexes, isCount, rowLock },
   detection,
   script,
   prepare,

@@ -37,8 +37,6 @@ type Pair = readonly [read: Step, write: Step];
 /** Each candidate costs a world or two. */
 const INDEXES_MAX = 3;
 const LOCKS_MAX = 2;
-/** In SQL, and in the pipeline that a driver sends to count documents. */
-const COUNT = /\bcount\(|"\$sum":1\b/i;
 
 /** Adds them to the finding of a race. */
 export function withFixes(
@@ -68,7 +66,8 @@ export function fixesFor(race: RaceSteps): Fixes {
   if (pair === null) return { facts: [], candidates: indexes };
   const locks = locksOf(pair, own, others, race);
   const facts = factsOf(pair, own, race);
-  if (indexes.length === 0 || !COUNT.test(pair[0].request))
+  const [read] = pair;
+  if (indexes.length === 0 || race.fixesOf(read.server)?.isCount(read) !== true)
     return { facts, candidates: [...indexes, ...locks] };
   // If every limit in the workload is 1, an index passes all trials, and still breaks a limit of 20.
   const caution =

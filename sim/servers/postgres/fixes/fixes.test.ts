@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { messagesOf, query, statement } from '../protocol.ts';
 import { statementIn } from '../wire.ts';
 import { rowLock, withRowLock } from './row-locks.ts';
-import { uniqueIndexes } from './unique-indexes.ts';
+import { isCount, uniqueIndexes } from './unique-indexes.ts';
 
 const INSERT = 'INSERT INTO users (email, team) VALUES ($1, $2)';
 
@@ -83,3 +83,10 @@ test('a read gets its lock with any values: in a transaction, or if it is prepar
   expect(sent(query(read), false)).toBe(read);
   expect(sent(query('SELECT n FROM teams'), true)).toBe('SELECT n FROM teams');
 });
+
+test.each([
+  ['SELECT COUNT (*) FROM users WHERE team = 7', true],
+  ['SELECT n FROM (SELECT count(id) AS n FROM users) AS counted', true],
+  ['SELECT count FROM users WHERE team = 7', false],
+  [`SELECT 1 FROM users WHERE note = 'count(me)'`, false],
+])('whether %s counts: %s', (text, expected) => expect(isCount({ text, values: [] })).toBe(expected));

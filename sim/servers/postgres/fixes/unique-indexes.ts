@@ -59,6 +59,12 @@ export function uniqueIndexes(read: Statement, write: Statement, request: string
     );
 }
 
+export function isCount(read: Statement): boolean {
+  return levelsOf(treeOf(read.text)).some((level) =>
+    level.some((node, i) => is(node, 'count') && level[i + 1]?.kind === 'group'),
+  );
+}
+
 /** Null: no index says the same as these conditions. */
 function indexOf(table: Node, conditions: readonly Nodes[], context: Context): UniqueIndex | null {
   const all = conditions.map((condition) => comparisonOf(condition, context));
