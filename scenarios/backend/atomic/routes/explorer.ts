@@ -16,6 +16,7 @@ import type { Lab, Script } from '../world/lab.ts';
 import { waitForStart } from '../world/walk.ts';
 import type { Draft, Explored, Refusal, Success } from './attempts.ts';
 import { Attempts } from './attempts.ts';
+import { withSmallCapacities } from './capacities.ts';
 import type { Slot, Style } from './drafts.ts';
 import { inStyle, isKnown, slotsOf, withSlot } from './drafts.ts';
 import type { Parameter, Path } from './paths.ts';
@@ -267,11 +268,12 @@ class Explorer {
     if (prepared !== undefined && this.#preparation === null)
       return yield* this.#prepareAgain(path, scope, prepared);
     const isLink = (slot: Slot): boolean => this.#api.makersOf(this.#thingOf(slot, path), path).length > 0;
-    const drafts = inStyle(
+    const ordered = inStyle(
       Array.from({ length: DRAFTS }, () => this.#draw(path)),
       style,
       isLink,
     ).filter(({ body }) => body === undefined || !isRead(path));
+    const drafts = withSmallCapacities(ordered, style);
     if (this.#preparation !== null && !isRead(path))
       return yield* this.#prepare(path, scope, drafts, this.#preparation);
     const seconds: Scope = new Map();
