@@ -129,13 +129,13 @@ function setupOf({ servers, upAndDown, setup }: App): string[] {
 }
 
 function callsOf({ document, drafted, login, url, firstPath, apiTests }: App, folder: string): string {
-  const record = `"npx stormglass record -- ${apiTests ?? 'npm test'}"`;
+  const record = `"npx stormglass record -- ${apiTests ?? 'COMMAND'}"`;
   if (document === undefined)
     return `only GET ${firstPath}, because no OpenAPI document was found, and your sources show the fields of no write. That tests little. Record your API tests with ${record}, or add what your users do to ${folder}/client.mjs.`;
   const where = 'file' in document ? document.file : url + document.path;
   const source =
     drafted.length > 0 && 'file' in document
-      ? `from the routes in your sources, because no OpenAPI document was found. ${where} lists ${drafted.length}.${apiTests === undefined ? ` A recording has truer values: ${record}.` : ''}`
+      ? `from the routes in your sources, because no OpenAPI document was found. ${where} lists ${drafted.length}.${apiTests === undefined ? ` A recording of API tests has truer values: ${record}.` : ''}`
       : `from the OpenAPI document at ${where}.`;
   return login === undefined
     ? `${source} If the calls need a login, write it in ${folder}/client.mjs.`

@@ -99,7 +99,8 @@ const base = ${quote(url)};
 export async function visit() {
   const response = await fetch(base + ${quote(firstPath)}, { redirect: 'manual' });
   await response.text();
-  if (response.status >= 500) throw new Error(\`status \${response.status}\`);
+  // Without this, a run whose calls all get 404 would look like a test.
+  if (response.status >= 400) throw new Error(\`status \${response.status}\`);
   return response.status;
 }
 `;

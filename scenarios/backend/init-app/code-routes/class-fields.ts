@@ -2,7 +2,7 @@
 import { itemsAfter, itemsAt, outline, quotedWords } from './brackets.ts';
 import { distinctFields, objectOf, optionalFields, type Field, type Schema } from './code-route.ts';
 import type { Code, Definitions } from './definitions.ts';
-import { choicesIn, maxDepth, textSchema, validatorFields } from './validator-fields.ts';
+import { choicesIn, maxDepth, numberSchema, textSchema, validatorFields } from './validator-fields.ts';
 
 const property = /\b(\w+)([?!]?)(?:: ([^;=\n]+)(=?)| (=) )[^;\n]*/g;
 const formats = [
@@ -50,7 +50,8 @@ function schemaOf(type: string, decorators: Code, definitions: Definitions, dept
   const name = /^(?:Array<)?(\w*)/.exec(type)![1]!;
   if (/\[\]|^Array</.test(type))
     return { type: 'array', items: schemaOf(name, decorators, definitions, depth) };
-  if (name === 'number' || /@Is(Int|Number)\(/.test(text)) return { type: 'integer' };
+  if (name === 'number' || /@Is(Int|Number)\(/.test(text))
+    return numberSchema(itemsAfter(text, /@Min\(/)[0] ?? '', itemsAfter(text, /@Max\(/)[0] ?? '');
   if (name === 'boolean' || text.includes('@IsBoolean(')) return { type: 'boolean' };
   if (/^(object|Record)$/.test(name) || /@(IsObject|ValidateNested)\(/.test(text))
     return objectOf(classFields(name, file, definitions, depth + 1));

@@ -37,7 +37,7 @@ export class NewBook {
   @IsOptional() @IsEnum(Kind) kind: Kind; // note: rare
   @IsUUID('4', { each: true })
   authors!: string[];
-  @IsInt() copies = 1;
+  @IsInt() @Max(9) copies = 1;
 }
 export class Change extends PartialType(OmitType(NewBook, ['authors', 'kind'] as const)) {}`,
 };
@@ -53,7 +53,7 @@ test('the controllers of NestJS, with prefixes, versions and classes', () => {
     title: { type: 'string', minLength: 2, maxLength: 9 },
     kind: { type: 'string', enum: ['novel', 'poem'] },
     authors: { type: 'array', items: { type: 'string', format: 'uuid' } },
-    copies: { type: 'integer' },
+    copies: { type: 'integer', maximum: 9 },
   });
 });
 
@@ -141,6 +141,19 @@ router.put('/rooms', async (req) => save(await rules.room.validateAsync(req.body
     'get /api/users: page?',
     'post /api/users/{id}: email,name',
     'put /admin/rooms: seats',
+  ]);
+});
+
+test('numbers keep their bounds, unless these are computed', () => {
+  const files = {
+    'src/server.js': `app.post('/rooms', (req) => z.object({
+  seats: z.number().int().min(5, 'too few').max(1_000),
+  floor: z.number().gte(-2).max(60 * 60),
+}).parse(req.body));`,
+  };
+  expect(appOf(files).drafted[0]!.fields.map(({ schema }) => schema)).toEqual([
+    { type: 'integer', minimum: 5, maximum: 1_000 },
+    { type: 'integer', minimum: -2 },
   ]);
 });
 

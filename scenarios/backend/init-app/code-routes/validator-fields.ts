@@ -56,6 +56,7 @@ function schemaOf(code: Code, definitions: Definitions, depth: number): Schema {
     const text = given(/\.(items|of)\(/) || given(/\.array\(/);
     return { type, items: schemaOf({ ...code, text }, definitions, depth + 1) };
   }
+  if (type === 'integer') return numberSchema(given(/\.(min|gte)\(/), given(/\.(max|lte)\(/));
   if (type !== 'string') return { type };
   return textSchema({
     choices: choicesIn({ ...code, text: given(/\.(enum|nativeEnum|literal|valid|oneOf)\(/) }, definitions),
@@ -70,6 +71,18 @@ export function choicesIn({ file, text }: Code, definitions: Definitions): strin
   const code = definitions.of(text, file)?.text ?? text;
   // The only valid value may be a secret, such as the code of an invitation.
   return /\benv[.[]/.test(code) ? [] : quotedWords(code).filter((word) => !looksRandom(word));
+}
+
+/** The bounds are source text. Only a number counts, and not the start of `60 * 60`. */
+export function numberSchema(least: string, most: string): Schema {
+  const [minimum, maximum] = [least, most].map((text) =>
+    /^(-?[\d_]+(?:\.\d+)?)(,|$)/.exec(text.trim())?.[1]?.replaceAll('_', ''),
+  );
+  return {
+    type: 'integer',
+    ...(minimum !== undefined && { minimum: Number(minimum) }),
+    ...(maximum !== undefined && { maximum: Number(maximum) }),
+  };
 }
 
 /** The lengths are source text. Only a number counts. */
