@@ -14,6 +14,8 @@ export interface LeftToTry {
   readonly kindsLeft: readonly string[];
   readonly functions: number;
   readonly neverSucceeded: readonly string[];
+  /** Those of them that no run has called. */
+  readonly notCalled: readonly string[];
   /** The operations of recordings of which a write was dropped. They are in no function. */
   readonly dropped: readonly string[];
   /** The runs that would give each pair and each kind its seed. 0 also if that is not known yet. */
@@ -35,6 +37,7 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
     kindsLeft: [...new Set(each.flatMap((one) => one.kindsLeft))],
     functions: sum(each, (one) => one.functions),
     neverSucceeded: each.flatMap((one) => one.neverSucceeded),
+    notCalled: each.flatMap((one) => one.notCalled),
     dropped: each.flatMap((one) => one.dropped),
     runsLeft,
     msLeft: Math.round((runsLeft * campaign.wallMs) / Math.max(1, runs)),
@@ -57,7 +60,9 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
   const pairs = PAIR_SECTIONS.flatMap((section) => Object.entries(counters[section] ?? {}));
   const untried = pairs.filter(([, times]) => times === 0).map(([name]) => name);
   const calls = counters['calls'] ?? {};
-  const functions = [...new Set(Object.keys(calls).map((key) => key.slice(key.indexOf(' ') + 1)))];
+  const functionOf = (key: string): string => key.slice(key.indexOf(' ') + 1);
+  const functions = [...new Set(Object.keys(calls).map(functionOf))];
+  const called = new Set(Object.entries(calls).flatMap(([key, times]) => (times > 0 ? functionOf(key) : [])));
   const kindsLeft = Object.entries(counters['experiments'] ?? {}).flatMap(([kind, seeds]) =>
     seeds === 0 ? kind : [],
   );
@@ -72,6 +77,7 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
     kindsLeft,
     functions: functions.length,
     neverSucceeded: functions.filter((name) => (calls[`ok ${name}`] ?? 0) === 0),
+    notCalled: functions.filter((name) => !called.has(name)),
     dropped: Object.keys(counters['recorded-dropped'] ?? {}),
     runsLeft,
   };

@@ -29,9 +29,9 @@ test('a kind of experiment without a seed is left, also if all known pairs were 
     /^No failure so far: .* Not tried yet: the fault sweep\. To try the rest: .*--until-covered/,
   ));
 
-test('a function that no run has called never succeeded', () =>
-  expect(verdictWith({ calls: { 'ok pay': 3, 'ok refund': 0 } })).toMatch(
-    /^No failure so far: .* refund\(\) never succeeded/,
+test('a function that has only failed is told from one that no run has called', () =>
+  expect(verdictWith({ calls: { 'ok pay': 3, 'ok ship': 0, 'fail ship': 2, 'ok refund': 0 } })).toMatch(
+    /^No failure so far: .* ship\(\) never succeeded\. refund\(\) was not called in these runs\./,
   ));
 
 const passed = campaign([outcome(1)]);

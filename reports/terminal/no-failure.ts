@@ -28,8 +28,9 @@ export function noFailureTitle(campaign: CampaignTally): string {
 
 /** Sentences, each after a space. Empty: nothing is left. */
 export function whatIsLeft(campaign: CampaignTally): string {
-  const { pairs, pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped, runsLeft, msLeft } =
-    leftToTry(campaign);
+  const left = leftToTry(campaign);
+  const { pairs, pairsLeft, pairsNotTried, kindsLeft, notCalled, dropped, runsLeft, msLeft } = left;
+  const failing = left.neverSucceeded.filter((name) => !notCalled.includes(name));
   const time = duration(Math.max(1, Math.round(msLeft / 1_000)) * 1_000_000);
   const rest =
     runsLeft === 0 ? 'To try the rest' : `That takes ${counted(runsLeft, 'more run')}, about ${time}`;
@@ -44,7 +45,9 @@ export function whatIsLeft(campaign: CampaignTally): string {
     kindsLeft.length > 0 && ` Not tried yet: ${kindsLeft.map(experimentWords).join(', ')}.`,
     pairsLeft.length + kindsLeft.length > 0 && ` ${rest}: npx stormglass run ${flag}.`,
     pairsNotTried.length > 0 && ` ${counted(pairsNotTried.length, 'pair')} could not be tried.`,
-    neverSucceeded.length > 0 && ` ${named(neverSucceeded, 'function')} never succeeded.`,
+    failing.length > 0 && ` ${named(failing, 'function')} never succeeded.`,
+    notCalled.length > 0 &&
+      ` ${named(notCalled, 'function')} ${notCalled.length === 1 ? 'was' : 'were'} not called in these runs.`,
     dropped.length > 0 &&
       ` ${named(dropped, 'recorded write')} ${dropped.length === 1 ? 'was' : 'were'} dropped.`,
   ]

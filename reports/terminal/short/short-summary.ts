@@ -73,17 +73,21 @@ function formatNotes(campaign: CampaignTally): string[] {
 
 function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   const [first = '', ...rest] = paragraph('', shortVerdict(campaign), 3);
-  const { pairs, pairsLeft, pairsNotTried, functions, neverSucceeded, dropped } = leftToTry(campaign);
+  const { pairs, pairsLeft, pairsNotTried, kindsLeft, functions, neverSucceeded, notCalled, dropped } =
+    leftToTry(campaign);
   const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
+  // A kind of experiment lists its pairs only in its first seed.
+  const soFar = kindsLeft.length > 0 ? ' listed so far' : '';
   const tried = [
     ...(pairs === 0
       ? []
-      : [`${exact(pairs - pairsLeft.length - pairsNotTried.length)} of ${counted(pairs, 'pair')}`]),
+      : [`${exact(pairs - pairsLeft.length - pairsNotTried.length)} of ${counted(pairs, 'pair')}${soFar}`]),
     ...(functions === 0
       ? []
       : [
           `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
         ]),
+    ...(notCalled.length === 0 ? [] : [`${exact(notCalled.length)} not called`]),
     ...(dropped.length === 0 ? [] : [`${counted(dropped.length, 'recorded write')} dropped`]),
     `hash ${campaignHash(campaign)}`,
   ];
