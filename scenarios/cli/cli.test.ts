@@ -291,6 +291,14 @@ describe('bad input is one clear line with the next step, and exit code 2', () =
       ['bugs', 'vote-not-persistd'],
       'UNKNOWN_BUG  there is no planted bug "vote-not-persistd".\n  nearest: vote-not-persisted',
     ],
+    [
+      ['run', 'read-by-role'],
+      'UNKNOWN_SCENARIO  there is no scenario "read-by-role".\n  nearest: planted/read-by-role',
+    ],
+    [
+      ['run', 'planted/no-fense'],
+      'UNKNOWN_SCENARIO  there is no scenario "planted/no-fense".\n  nearest: planted/no-fence',
+    ],
     [['serve'], 'BAD_OPTION  Missing required arguments: id, peers, dir.'],
     [
       ['serve', '--listen', '127.0.0.1:1', '--id', '0', '--dir', 'd'],

@@ -7,13 +7,13 @@ import type { LoadedConfig } from '../engine/project/config.ts';
 import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { plantedId, serveName } from '../engine/project/scenario-ref.ts';
+import { serveName } from '../engine/project/scenario-ref.ts';
 import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
 
 /**
  * With `--scenario FILE`, only that file counts; else the files of the configuration; else the catalogue.
  * Names that are not found there are looked up in the catalogue.
- * @throws InputError UNKNOWN_SCENARIO, UNKNOWN_BUG, SCENARIO_TWICE, and errors of loading a file
+ * @throws InputError UNKNOWN_SCENARIO, SCENARIO_TWICE, and errors of loading a file
  */
 export async function selectScenarios(
   names: readonly string[],
@@ -26,10 +26,10 @@ export async function selectScenarios(
   const sources: Source[] =
     own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue', names }];
   const known = await describeSources(sources, acquire, watchdogMs);
-  const missing = names.filter((name) => !known.some((scenario) => scenario.name === name));
-  const [bug] = missing.flatMap((name) => plantedId(name) ?? []);
-  if (bug !== undefined) throw (await import('../raft/bugs/planted-scenario.ts')).unknownBug(bug);
-  return pick(names, known);
+  if (names.every((name) => known.some((scenario) => scenario.name === name))) return pick(names, known);
+  // Only the advice for an unknown name needs the planted bugs.
+  const { plantedNames } = await import('../raft/bugs/planted-scenario.ts');
+  return pick(names, known, plantedNames());
 }
 
 /** @param file the value of `--scenario` */
@@ -59,10 +59,12 @@ export function withIgnored(
 /**
  * Returns the scenarios with these names, in this order; all without names. A user's scenario takes
  * precedence over one of the catalogue.
+ * @param unlisted further names that an error may suggest
  */
 export function pick(
   names: readonly string[],
   known: readonly ScenarioDescription[],
+  unlisted: readonly string[] = [],
 ): readonly ScenarioDescription[] {
   const twice = known.find((a, i) =>
     known.some((b, j) => j < i && a.name === b.name && a.ref.from === b.ref.from),
@@ -73,13 +75,14 @@ export function pick(
     ]);
   }
   if (names.length === 0) return known;
+  const all = [...known.map((scenario) => scenario.name), serveName, ...unlisted];
   return [...new Set(names)].map(
-    (name) => known.find((scenario) => scenario.name === name) ?? unknown(name, known),
+    (name) => known.find((scenario) => scenario.name === name) ?? unknown(name, all),
   );
 }
 
-function unknown(name: string, known: readonly ScenarioDescription[]): never {
-  const near = nearest(name, [...new Set([...known.map((scenario) => scenario.name), serveName])]);
+function unknown(name: string, all: readonly string[]): never {
+  const near = nearest(name, [...new Set(all)]);
   throw new InputError('UNKNOWN_SCENARIO', `there is no scenario "${name}".`, [
     near.length === 0
       ? 'all: npx stormglass list'

@@ -3,9 +3,9 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { plant, type PlantedBug } from './bug.ts';
-import { catalogued } from './catch.ts';
+import type { PlantedBug } from './bug.ts';
 import { knownSeedOf } from './known-seeds.ts';
+import { plantWhereKnown } from './planted-scenario.ts';
 
 export interface KnownRun {
   /** The scenario has the bug in its replicas. */
@@ -23,7 +23,7 @@ const seedsMax = 60;
 /** @throws Error if the bug has no known seed, or no longer shows itself there */
 export function knownRun(bug: PlantedBug): KnownRun {
   const { scenario: name, seed: first } = knownSeedOf(bug.id);
-  const scenario = plant(catalogued(name), bug);
+  const scenario = plantWhereKnown(bug);
   for (let seed = first; seed < first + seedsMax; seed += 1) {
     const plan = scenario.plan(seed);
     const { findings, resolutions } = runSeed(scenario, seed, { plan, tellStory: false });

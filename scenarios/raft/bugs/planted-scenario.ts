@@ -17,14 +17,18 @@ function adviceFor(id: string): string {
   return near.length === 0 ? 'all: npx stormglass list --all' : `nearest: ${near.join(', ')}`;
 }
 
-export const unknownBug = (id: string): InputError =>
-  new InputError('UNKNOWN_BUG', `there is no planted bug "${id}".`, [adviceFor(id)]);
-
 /** For commands. @throws InputError UNKNOWN_BUG */
 export function bugNamed(id: string): PlantedBug {
   const bug = findBug(id);
-  if (bug === undefined) throw unknownBug(id);
-  return bug;
+  if (bug !== undefined) return bug;
+  throw new InputError('UNKNOWN_BUG', `there is no planted bug "${id}".`, [adviceFor(id)]);
+}
+
+export const plantedNames = (): readonly string[] => bugs.map(({ id }) => plantedPrefix + id);
+
+/** The scenario of the catalogue that is known to show the bug, with the bug, and with its own name. */
+export function plantWhereKnown(bug: PlantedBug): Scenario {
+  return plant(catalogued(knownSeedOf(bug.id).scenario), bug);
 }
 
 /**
@@ -35,6 +39,5 @@ export function bugNamed(id: string): PlantedBug {
 export function plantedScenario(id: string): Scenario {
   const bug = findBug(id);
   if (bug === undefined) throw new ScenarioError(`there is no planted bug "${id}".`, adviceFor(id));
-  const host = catalogued(knownSeedOf(id).scenario);
-  return { ...plant(host, bug), name: plantedPrefix + id, summary: bug.mistake };
+  return { ...plantWhereKnown(bug), name: plantedPrefix + id, summary: bug.mistake };
 }
