@@ -1,9 +1,10 @@
 /** Each export of the main entry is in the manual, or points to its own entry. `npm test` builds first. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
+import { allPages, readPage } from './manual.test-support.ts';
 
 /** By name: the text of its tag `@deprecated`, as an editor reads it. */
 function exportsOf(entry: string): Map<string, string | undefined> {
@@ -16,9 +17,8 @@ function exportsOf(entry: string): Map<string, string | undefined> {
 }
 
 const main = exportsOf('scenarios');
-const codeOfManual = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.md'))
-  .flatMap((path) => readFileSync(join(root, 'docs', path), 'utf8').match(/```[^]*?```|`[^`\n]+`/g) ?? [])
+const codeOfManual = allPages()
+  .flatMap((page) => readPage(page).match(/```[^]*?```|`[^`\n]+`/g) ?? [])
   .join('\n');
 const namesInManual = new Set(codeOfManual.match(/\w+/g));
 

@@ -2,12 +2,26 @@
  * Reads the examples of the manual, and runs them in a project. README.md in this folder explains the
  * markers.
  */
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { installPackage, root, runCommand } from '../../cli/installed-package.test-support.ts';
 import { expectCaptures } from './captures.test-support.ts';
+
+/** The paths in docs/, without `.md`. */
+export const allPages = (): string[] =>
+  readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md'))
+    .map((path) => path.slice(0, -'.md'.length));
 
 /** @param page its path in docs/, without `.md` */
 export const readPage = (page: string): string => readFileSync(join(root, `docs/${page}.md`), 'utf8');

@@ -1,19 +1,18 @@
 /** The README and the manual stay short. To add a page, cut elsewhere. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
-
-const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+import { allPages, readPage } from './manual.test-support.ts';
 
 test('the README has at most 130 lines', () => {
-  expect(read('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(130);
+  const lines = readFileSync(join(root, 'README.md'), 'utf8').trimEnd().split('\n');
+  expect(lines.length).toBeLessThanOrEqual(130);
 });
 
 test('the manual has at most 58,000 words, with its code, and without the borders of its tables', () => {
-  const words = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.md'))
-    .flatMap((path) => read(`docs/${path}`).match(/\S+/g) ?? [])
+  const words = allPages()
+    .flatMap((page) => readPage(page).match(/\S+/g) ?? [])
     .filter((word) => !/^(\||-+:?)$/.test(word));
   expect(words.length).toBeGreaterThan(10_000);
   expect(words.length).toBeLessThanOrEqual(58_000);

@@ -1,15 +1,12 @@
 /** Every block of TypeScript in the manual type-checks under strict flags, or another test runs it. */
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, runNode } from '../../cli/installed-package.test-support.ts';
 import * as stormglass from '../../index.ts';
 import { examples } from './fixes.test-support.ts';
-import { markedBlocks, projectOf, readPage } from './manual.test-support.ts';
+import { allPages, markedBlocks, projectOf, readPage } from './manual.test-support.ts';
 
-const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.md'))
-  .map((path) => path.slice(0, -'.md'.length));
+const pages = allPages();
 const project = projectOf(pages, [
   'vitest',
   'fast-check',
