@@ -5,7 +5,7 @@ import { goOnCommand, replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../reports/terminal/replay-answer.ts';
 import { whyCallsFailed } from '../../reports/result/call-errors.ts';
-import { whyIdle } from '../../reports/result/tally.ts';
+import { whyIdle, type ExplainedViolation } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { formatSuspicion } from '../../reports/terminal/suspicions.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
@@ -183,7 +183,7 @@ function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, o
   const { result } = replayed;
   printSuspicions(replayed, ref, outlet);
   if (result.findings.length > 0) {
-    outlet.say(formatFindings(replayed, ref, repro, outlet, repro !== null));
+    outlet.say(formatFindings(replayed, ref, { repro, isOtherSeed: repro !== null }, outlet));
     return exitCodes.violated;
   }
   const summary = `${counted(result.events, 'event')}, ${duration(result.virtualUs)} of virtual time, hash ${result.hash}.`;
@@ -249,9 +249,12 @@ function printRepro(
   }
   const { findings, wentPast = [] } = replayed.result;
   const others = `The run also has other findings (${wentPast.join(', ')}). To list them: npx stormglass run`;
+  // The seed of a shrunk run draws another plan, so the heading names the seed that was found.
+  const shrunkFrom = answer === 'violates-another' ? undefined : repro.shrunkFrom;
+  const source = { repro: what, ...(shrunkFrom !== undefined && { shrunkFrom }) };
   const lines =
     findings.length > 0
-      ? ['', ...formatFindings(replayed, ref, what, outlet)]
+      ? ['', ...formatFindings(replayed, ref, source, outlet)]
       : wentPast.length > 0
         ? wrap(others, columns)
         : [];
@@ -268,16 +271,14 @@ function sayIfChanged(repro: Repro, ref: ScenarioRef, outlet: Outlet): void {
 function formatFindings(
   replayed: Replayed,
   ref: ScenarioRef,
-  repro: string | null,
+  source: Pick<ExplainedViolation, 'repro' | 'isOtherSeed' | 'shrunkFrom'>,
   outlet: Outlet,
-  isOtherSeed = false,
 ): string[] {
   const { result } = replayed;
   return result.findings.flatMap((finding, i) => {
     const reported = {
       ...violationOf(result, replayed, finding),
-      repro,
-      isOtherSeed,
+      ...source,
       file: fileOf(ref),
       ignore: ref.ignore,
     };

@@ -215,6 +215,8 @@ describe('half way', () => {
     expect(code).toBe(130);
     const replayed = await stormglass('replay', `stopped/tickets-${failingSeed}.shrunk.json`);
     expect(replayed.out).toContain('Same run');
+    expect(replayed.out).toContain(`, seed ${failingSeed}, at `);
+    expect(replayed.out).toContain('Whole run:');
   });
 
   test('SIGKILL leaves no file', async () => {

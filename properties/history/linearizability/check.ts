@@ -6,7 +6,7 @@ import type { Operation } from '../history.ts';
 import { componentsOf, type Component } from './components.ts';
 import { firstState } from './bad-model.ts';
 import type { AnyModel, Model } from './model.ts';
-import { explain, type LinearizablePrefix } from './explain.ts';
+import { explain, type LinearizablePrefix, type ClientOf } from './explain.ts';
 import { counted, forPeople } from './for-people.ts';
 import { missingFirstValue } from './missing-first-value.ts';
 import { shownValue } from './models/json-value.ts';
@@ -32,6 +32,8 @@ export interface CheckOptions {
    * progress.
    */
   readonly onProgress?: () => void;
+  /** A timeline names clients, so `details` has their names beside the processes. @internal */
+  readonly clientOf?: ClientOf;
 }
 
 /** The history is linearizable. */
@@ -119,17 +121,16 @@ export function checkLinearizable<State, Op, Value>(
   const budget = wholeNumber('maxStates', options.maxStates ?? maxStatesDefault);
   firstState(model as AnyModel);
   checkShape(operations);
-  const { searchAnyway = false, onProgress } = options;
-  return check(model, operations, budget, searchAnyway, onProgress) as CheckResult<Op, Value>;
+  return check(model, operations, budget, options) as CheckResult<Op, Value>;
 }
 
 function check(
   model: AnyModel,
   operations: readonly Operation[],
   maxStates: number,
-  searchAnyway: boolean,
-  onProgress: (() => void) | undefined,
+  options: CheckOptions,
 ): CheckResult {
+  const { searchAnyway = false, onProgress } = options;
   let states = 0;
   let searched = 0;
   let judged = 0;
@@ -160,7 +161,7 @@ function check(
     }
   }
   if (broken !== null) {
-    return violation(model, operations, broken.component, maxStates, states, onProgress);
+    return violation(model, operations, broken.component, maxStates, states, options);
   }
   if (open === null) return { verdict: 'ok', operations: judged, searched, states };
   const on = open.key === null ? 'the history' : `the history of ${forPeople(String(open.key))}`;
@@ -181,7 +182,7 @@ function violation(
   component: Component,
   maxStates: number,
   states: number,
-  onProgress: (() => void) | undefined,
+  { onProgress, clientOf }: CheckOptions,
 ): NotLinearizable {
   const reduced = reduce(model, component.operations, maxStates, onProgress);
   if (reduced === null) {
@@ -193,7 +194,7 @@ function violation(
       model.handles?.(o.op) !== false &&
       (model.key?.(o.op) ?? null) === component.key,
   );
-  const explained = explain(model, component.key, component.operations, refused, reduced);
+  const explained = explain(model, component.key, component.operations, refused, reduced, clientOf);
   const firstValue = missingFirstValue(model, whole, component.operations, maxStates);
   return {
     verdict: 'violation',

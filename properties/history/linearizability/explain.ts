@@ -19,6 +19,9 @@ export interface LinearizablePrefix<Op = unknown, Value = unknown> {
   readonly state: string;
 }
 
+/** The name of the client that has sent the operation; undefined if none has. */
+export type ClientOf = (operation: Operation) => string | undefined;
+
 type Explanation = Pick<NotLinearizable, 'possible' | 'prefix' | 'reason' | 'message' | 'details'>;
 
 /** The greatest number of states that a sentence names. The rest are counted. */
@@ -46,6 +49,7 @@ export function explain(
   operations: readonly Operation[],
   refused: readonly Operation[],
   reduced: Reduced,
+  clientOf?: ClientOf,
 ): Explanation {
   const { failed } = reduced;
   const possible = [...new Set(reduced.possible.map((state) => describeState(model, state, failed.op)))];
@@ -78,9 +82,10 @@ export function explain(
     `${reduced.isAll ? 'In every valid order of the others' : 'In every order of the others that was tried'}, it found ${either(possible, 'or')}${supposing(supposed, 'or')}.${causeSentence(model, cause, failed, times)}`;
   const reason = `${text}; possible ${possible.length > 1 ? 'were' : 'was'} ${either(possible, 'and')}${supposing(supposed, 'and')}${causeClause(model, cause, failed)}`;
   const width = Math.max(...listed.map((o) => interval(o, times).length));
-  const details = listed.map((o) =>
-    line(model, o, o.id === failed.id ? '✗' : matter.has(o.id) ? '•' : ' ', width, times),
-  );
+  const details = listed.map((o) => {
+    const mark = o.id === failed.id ? '✗' : matter.has(o.id) ? '•' : ' ';
+    return `${mark} ${interval(o, times).padEnd(width)}  ${whoDidWhat(model, o, clientOf?.(o))}`;
+  });
   if (listed.length < sorted.length)
     details.unshift(`… and ${counted(sorted.length - listed.length, 'earlier operation')}`);
   if (surrounding.length > 0)
@@ -234,10 +239,10 @@ export function heardAt(o: Operation): number {
   return o.completedAt === Infinity ? o.invokedAt : o.completedAt;
 }
 
-function line(model: AnyModel, o: Operation, mark: string, width: number, times: Times): string {
+function whoDidWhat(model: AnyModel, o: Operation, client: string | undefined): string {
   const text = describeOperation(model, o.op, o.value);
   const result = o.outcome === 'ok' ? '' : ' → unknown';
-  return `${mark} ${interval(o, times).padEnd(width)}  process ${o.process}  ${text}${result}`;
+  return `process ${o.process}${client === undefined ? '' : ` (${client})`}  ${text}${result}`;
 }
 
 /** The time from invocation to completion, as text. */

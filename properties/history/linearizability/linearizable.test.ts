@@ -99,8 +99,8 @@ describe('linearizable-register', () => {
           { at: 4_182_000, node: 3, text: 'get k7 → absent', operation: 1 },
         ],
         details: [
-          '• 1.000–2.000 s  process 0  put k7 = 41 → version 5',
-          '✗ 3.000–4.182 s  process 1  get k7 → absent',
+          '• 1.000–2.000 s  process 0 (c0)  put k7 = 41 → version 5',
+          '✗ 3.000–4.182 s  process 1 (c0)  get k7 → absent',
         ],
         wrongAnswer: { operation: 1, expected: '41 (version 5)', observed: 'absent' },
       },

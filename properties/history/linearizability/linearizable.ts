@@ -6,6 +6,7 @@ import { side, type Evidence, type Violation } from '../../finding.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
 import { recordInto } from '../history-handlers.ts';
 import type { Property, Watch } from '../../property.ts';
+import { namesOf } from '../../words.ts';
 import { checkFunctions } from './bad-model.ts';
 import { checkLinearizable, type NotLinearizable } from './check.ts';
 import { either } from './explain.ts';
@@ -56,6 +57,8 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
           const result = checkLinearizable(judge, [...run.history, ...ends], {
             maxStates: context.maxStates,
             searchAnyway: context.searchAnyway,
+            clientOf: (o) =>
+              isEndOfSession(o.id) ? undefined : namesOf(context)((o as RecordedOperation).node),
             ...(context.onProgress === undefined ? {} : { onProgress: context.onProgress }),
           });
           // If no operation could be judged, count those that belong to the model.

@@ -78,7 +78,7 @@ function groupsHtml({ group, groups }: PageState): Html | null {
 function noteOf({ columns, nodes }: PageState): string {
   if (columns.length === 0) return 'no log has an entry yet';
   const conflicts = nodes.some((node) => node.log.some((cell) => cell?.conflicts === true));
-  return `log by index: filled is committed there, dashed not yet${conflicts ? ', ≠ conflicts with a later term' : ''}`;
+  return `log by index: filled is committed there, outlined not yet${conflicts ? ', ≠ conflicts with a later term' : ''}`;
 }
 
 function rowHtml(node: NodeState, name: string, blamed: boolean): Html {
