@@ -5,7 +5,7 @@ import { goOnCommand, replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../reports/terminal/replay-answer.ts';
 import { whyCallsFailed } from '../../reports/result/call-errors.ts';
-import { whyIdle, type ExplainedViolation } from '../../reports/result/tally.ts';
+import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { formatSuspicion } from '../../reports/terminal/suspicions.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
@@ -250,11 +250,10 @@ function printRepro(
   const { findings, wentPast = [] } = replayed.result;
   const others = `The run also has other findings (${wentPast.join(', ')}). To list them: npx stormglass run`;
   // The seed of a shrunk run draws another plan, so the heading names the seed that was found.
-  const shrunkFrom = answer === 'violates-another' ? undefined : repro.shrunkFrom;
-  const source = { repro: what, ...(shrunkFrom !== undefined && { shrunkFrom }) };
+  const { seed } = repro.shrunkFrom ?? repro;
   const lines =
     findings.length > 0
-      ? ['', ...formatFindings(replayed, ref, source, outlet)]
+      ? ['', ...formatFindings(replayed, ref, { repro: what, seed }, outlet)]
       : wentPast.length > 0
         ? wrap(others, columns)
         : [];
@@ -271,7 +270,7 @@ function sayIfChanged(repro: Repro, ref: ScenarioRef, outlet: Outlet): void {
 function formatFindings(
   replayed: Replayed,
   ref: ScenarioRef,
-  source: Pick<ExplainedViolation, 'repro' | 'isOtherSeed' | 'shrunkFrom'>,
+  source: { readonly repro: string | null; readonly seed?: number; readonly isOtherSeed?: boolean },
   outlet: Outlet,
 ): string[] {
   const { result } = replayed;

@@ -216,7 +216,6 @@ describe('half way', () => {
     const replayed = await stormglass('replay', `stopped/tickets-${failingSeed}.shrunk.json`);
     expect(replayed.out).toContain('Same run');
     expect(replayed.out).toContain(`, seed ${failingSeed}, at `);
-    expect(replayed.out).toContain('Whole run:');
   });
 
   test('SIGKILL leaves no file', async () => {

@@ -32,7 +32,7 @@ export interface CheckOptions {
    * progress.
    */
   readonly onProgress?: () => void;
-  /** A timeline names clients, so `details` has their names beside the processes. @internal */
+  /** Names the client of an operation. `details` shows it beside the process. @internal */
   readonly clientOf?: ClientOf;
 }
 

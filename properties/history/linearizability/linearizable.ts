@@ -5,7 +5,7 @@
 import { side, type Evidence, type Violation } from '../../finding.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
 import { recordInto } from '../history-handlers.ts';
-import type { Property, Watch } from '../../property.ts';
+import type { Property, Watch, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { checkFunctions } from './bad-model.ts';
 import { checkLinearizable, type NotLinearizable } from './check.ts';
@@ -57,8 +57,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
           const result = checkLinearizable(judge, [...run.history, ...ends], {
             maxStates: context.maxStates,
             searchAnyway: context.searchAnyway,
-            clientOf: (o) =>
-              isEndOfSession(o.id) ? undefined : namesOf(context)((o as RecordedOperation).node),
+            clientOf: (operation) => clientOf(operation, context),
             ...(context.onProgress === undefined ? {} : { onProgress: context.onProgress }),
           });
           // If no operation could be judged, count those that belong to the model.
@@ -72,6 +71,14 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
       };
     },
   };
+}
+
+/** No client sends the end of a session, and `prepare()` of a model may leave the host out. */
+function clientOf(
+  { id, node }: Operation & { readonly node?: number },
+  context: WatchContext,
+): string | undefined {
+  return node === undefined || isEndOfSession(id) ? undefined : namesOf(context)(node);
 }
 
 /** The number of operations that belong to the model, including failed ones. */

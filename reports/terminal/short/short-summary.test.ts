@@ -12,7 +12,7 @@ const triedWith = (counters: Counters): string =>
 
 test('a function that was not called does not look like one that has failed', () => {
   expect(triedWith({ calls: { 'ok pay': 3, 'ok refund': 0 } })).toMatch(
-    /1 of 2 functions succeeded, .*; 1 not called;/,
+    /1 of 2 functions succeeded, .*; 1 function not called;/,
   );
   expect(triedWith({ calls: { 'ok pay': 3, 'fail refund': 1 } })).not.toContain('not called');
 });

@@ -87,7 +87,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
       : [
           `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
         ]),
-    ...(notCalled.length === 0 ? [] : [`${exact(notCalled.length)} not called`]),
+    ...(notCalled.length === 0 ? [] : [`${counted(notCalled.length, 'function')} not called`]),
     ...(dropped.length === 0 ? [] : [`${counted(dropped.length, 'recorded write')} dropped`]),
     `hash ${campaignHash(campaign)}`,
   ];

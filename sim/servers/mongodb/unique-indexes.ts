@@ -19,7 +19,7 @@ export function uniqueIndexes(read: Statement, write: Statement, request: string
     .flatMap((conditions) => indexOf(asked.collection, conditions, request) ?? []);
 }
 
-/** `countDocuments()` sends a pipeline with a group that sums up ones. */
+/** `countDocuments()` sends a pipeline with a group that adds 1 for each document. */
 export function isCount(read: Statement): boolean {
   const { method, args: [stages] = [] } = callOf(read.text) ?? {};
   const addsOnes = (field: Json): boolean => isFields(field) && field['$sum'] === 1;

@@ -7,22 +7,21 @@ import type { HttpCall } from '../../services/http-calls.ts';
 import { withSmallCapacities } from './capacities.ts';
 
 const bodiesOf = (body: object, limits = {}) =>
-  withSmallCapacities([{ body, limits } as HttpCall], 'small').map((one) => one.body);
+  withSmallCapacities(Array(3).fill({ body, limits }) as HttpCall[], 'small').map((one) => one.body);
 
 test('a capacity is tried at its least value first, and then as it was drawn', () => {
   const drawn = { capacity: 7, rules: { max_uses: 5 }, memberLimit: 9, price: 4 };
-  expect(bodiesOf(drawn, { memberLimit: { minimum: 3 } })).toEqual([
-    { capacity: 1, rules: { max_uses: 1 }, memberLimit: 3, price: 4 },
-    drawn,
-  ]);
+  const small = { capacity: 1, rules: { max_uses: 1 }, memberLimit: 3, price: 4 };
+  expect(bodiesOf(drawn, { memberLimit: { minimum: 3 } })).toEqual([small, small, drawn]);
 });
 
 test.each([
   [{ maxPrice: 7, creditLimit: 7, limit: 7 }, {}],
+  [{ maxAgeSeconds: 7, maxWaitMs: 7, max_tokens: 7, decimalPlaces: 7 }, {}],
   [{ seats: [4, 5] }, {}],
   [{ seats: 5 }, { seats: { enum: [5, 50] } }],
   [{ capacity: 'large' }, {}],
-])('%j stays as it is', (body, limits) => expect(bodiesOf(body, limits)).toEqual([body]));
+])('%j stays as it is', (body, limits) => expect(bodiesOf(body, limits)).toEqual([body, body, body]));
 
 /** Each user may take one place. */
 const serverWith = (taken: string): string => `import { createServer } from 'node:http';
