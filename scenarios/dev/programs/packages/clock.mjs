@@ -16,7 +16,7 @@ console.log({
   parts: format.formatToParts().length === format.formatToParts(new Date()).length,
   year:
     format.formatToParts().find(({ type }) => type === 'year').value ===
-    String(new Date().getFullYear() % 100),
+    String(new Date().getUTCFullYear() % 100),
   file: isNow(new File([], 'a').lastModified),
   chosen: new File([], 'a', { lastModified: 7 }).lastModified,
   formFile: isNow(form.get('blob').lastModified),
