@@ -1,5 +1,6 @@
 /** Decides whether a campaign has tried all that its scenarios offer, and what is left. */
 import { sum } from 'd3-array';
+import { callsByFunction, wasCalled } from './call-counts.ts';
 import { isPartial, skippedSeedsOf } from './selection.ts';
 import type { CampaignTally, ScenarioTally } from './tally.ts';
 
@@ -13,8 +14,8 @@ export interface LeftToTry {
   /** The kinds of experiments that have had no seed. */
   readonly kindsLeft: readonly string[];
   readonly functions: number;
+  /** They were called, and no call has succeeded. */
   readonly neverSucceeded: readonly string[];
-  /** Those of them that no run has called. */
   readonly notCalled: readonly string[];
   /** The operations of recordings of which a write was dropped. They are in no function. */
   readonly dropped: readonly string[];
@@ -51,18 +52,17 @@ export function isCovered(campaign: CampaignTally): boolean {
 
 /** The same for the experiments that `--changed` has selected. */
 export function isSelectionCovered(campaign: CampaignTally): boolean {
-  const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped } = leftToTry(campaign);
-  return [pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, dropped].every(({ length }) => length === 0);
+  const { pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, notCalled, dropped } = leftToTry(campaign);
+  return [pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, notCalled, dropped].every(
+    ({ length }) => length === 0,
+  );
 }
 
 function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 'msLeft'> {
   const { counters = {} } = tally;
   const pairs = PAIR_SECTIONS.flatMap((section) => Object.entries(counters[section] ?? {}));
   const untried = pairs.filter(([, times]) => times === 0).map(([name]) => name);
-  const calls = counters['calls'] ?? {};
-  const functionOf = (key: string): string => key.slice(key.indexOf(' ') + 1);
-  const functions = [...new Set(Object.keys(calls).map(functionOf))];
-  const called = new Set(Object.entries(calls).flatMap(([key, times]) => (times > 0 ? functionOf(key) : [])));
+  const functions = callsByFunction(counters['calls']);
   const kindsLeft = Object.entries(counters['experiments'] ?? {}).flatMap(([kind, seeds]) =>
     seeds === 0 ? kind : [],
   );
@@ -76,8 +76,8 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
     pairsNotTried: hasSeedsLeft ? [] : untried,
     kindsLeft,
     functions: functions.length,
-    neverSucceeded: functions.filter((name) => (calls[`ok ${name}`] ?? 0) === 0),
-    notCalled: functions.filter((name) => !called.has(name)),
+    neverSucceeded: functions.filter((one) => wasCalled(one) && one.ok === 0).map(({ name }) => name),
+    notCalled: functions.filter((one) => !wasCalled(one)).map(({ name }) => name),
     dropped: Object.keys(counters['recorded-dropped'] ?? {}),
     runsLeft,
   };

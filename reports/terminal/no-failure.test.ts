@@ -34,6 +34,15 @@ test('a function that has only failed is told from one that no run has called', 
     /^No failure so far: .* ship\(\) never succeeded\. refund\(\) was not called in these runs\./,
   ));
 
+test('a function that fails in one scenario is named, also if another has not called it', () => {
+  const [one, other] = [{ 'fail pay': 2 }, { 'ok pay': 0 }].map((calls) =>
+    campaign([{ ...outcome(1), counters: { calls } }]),
+  );
+  expect(verdictSentence({ ...one!, scenarios: [...one!.scenarios, ...other!.scenarios] })).toContain(
+    'pay() never succeeded',
+  );
+});
+
 const passed = campaign([outcome(1)]);
 const trouble = { scenario: 'a', seed: 1, message: 'event 7 differs', file: null, trace: null };
 

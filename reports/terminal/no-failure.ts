@@ -28,9 +28,8 @@ export function noFailureTitle(campaign: CampaignTally): string {
 
 /** Sentences, each after a space. Empty: nothing is left. */
 export function whatIsLeft(campaign: CampaignTally): string {
-  const left = leftToTry(campaign);
-  const { pairs, pairsLeft, pairsNotTried, kindsLeft, notCalled, dropped, runsLeft, msLeft } = left;
-  const failing = left.neverSucceeded.filter((name) => !notCalled.includes(name));
+  const { pairs, pairsLeft, pairsNotTried, kindsLeft, neverSucceeded, notCalled, dropped, runsLeft, msLeft } =
+    leftToTry(campaign);
   const time = duration(Math.max(1, Math.round(msLeft / 1_000)) * 1_000_000);
   const rest =
     runsLeft === 0 ? 'To try the rest' : `That takes ${counted(runsLeft, 'more run')}, about ${time}`;
@@ -45,7 +44,7 @@ export function whatIsLeft(campaign: CampaignTally): string {
     kindsLeft.length > 0 && ` Not tried yet: ${kindsLeft.map(experimentWords).join(', ')}.`,
     pairsLeft.length + kindsLeft.length > 0 && ` ${rest}: npx stormglass run ${flag}.`,
     pairsNotTried.length > 0 && ` ${counted(pairsNotTried.length, 'pair')} could not be tried.`,
-    failing.length > 0 && ` ${named(failing, 'function')} never succeeded.`,
+    neverSucceeded.length > 0 && ` ${named(neverSucceeded, 'function')} never succeeded.`,
     notCalled.length > 0 &&
       ` ${named(notCalled, 'function')} ${notCalled.length === 1 ? 'was' : 'were'} not called in these runs.`,
     dropped.length > 0 &&

@@ -1,5 +1,6 @@
 /** The lines of the summary about calls, hidden crashes, grace times and ignored findings. */
 import { isRoute, shownCall } from '../../core/text/call-names.ts';
+import { callsByFunction, wasCalled } from '../result/call-counts.ts';
 import { usualError } from '../result/call-errors.ts';
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
@@ -13,14 +14,11 @@ const nameMax = 120;
 
 /** @param counts by outcome and function: `ok pay` */
 export function callLines(counts: Counts, { counters }: ScenarioTally): Lines {
-  const names = [...new Set(Object.keys(counts).map((key) => key.slice(key.indexOf(' ') + 1)))].sort();
-  const functions = names.map((name) => {
-    const [ok = 0, fail = 0, info = 0, open = 0] = ['ok', 'fail', 'info', 'open'].map(
-      (how) => counts[`${how} ${name}`],
-    );
-    const error = usualError(counters, name)?.error;
-    return { name: shownCall(oneLine(name, nameMax)), ok, fail, info, open, error };
-  });
+  const functions = callsByFunction(counts).map((one) => ({
+    ...one,
+    name: shownCall(oneLine(one.name, nameMax)),
+    error: usualError(counters, one.name)?.error,
+  }));
   const figures = functions.map(
     ({ name, ok, fail, info }) => `${name} ${exact(ok)} done, ${exact(fail)} failed, ${exact(info)} unknown`,
   );
@@ -30,10 +28,10 @@ export function callLines(counts: Counts, { counters }: ScenarioTally): Lines {
     ...warnings(
       functions
         .filter(({ ok }) => ok === 0)
-        .map(({ name, fail, info, open, error }) =>
-          fail + info + open === 0
-            ? `${name} was not called in these runs, so what it does was not tested`
-            : `${name} never succeeded, so what it does was not tested${error === undefined ? '' : `. It failed with ${error}`}`,
+        .map((one) =>
+          wasCalled(one)
+            ? `${one.name} never succeeded, so what it does was not tested${one.error === undefined ? '' : `. It failed with ${one.error}`}`
+            : `${one.name} was not called in these runs, so what it does was not tested`,
         ),
     ),
     ...warnings(

@@ -85,7 +85,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     ...(functions === 0
       ? []
       : [
-          `${exact(functions - neverSucceeded.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
+          `${exact(functions - neverSucceeded.length - notCalled.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
         ]),
     ...(notCalled.length === 0 ? [] : [`${counted(notCalled.length, 'function')} not called`]),
     ...(dropped.length === 0 ? [] : [`${counted(dropped.length, 'recorded write')} dropped`]),

@@ -1,6 +1,7 @@
 /** Sets the known findings of a campaign aside, and says what has become of those that no run has shown. */
 import { existsSync } from 'node:fs';
 import { kindOfViolation } from '../../../properties/finding.ts';
+import { callsByFunction } from '../../../reports/result/call-counts.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {
@@ -87,7 +88,6 @@ export function stateAfter(result: SeedResult, { violation }: Repro): UnseenFind
 
 /** Another mistake may end all calls before they reach the known one, or all calls of its function. */
 function hasSucceeded({ counts, counters }: SeedResult, { topic }: Repro['violation']): boolean {
-  const calls = counters?.['calls'] ?? {};
-  const isOfFunction = Object.keys(calls).some((key) => key.slice(key.indexOf(' ') + 1) === topic);
-  return whyIdle(counts) === null && (!isOfFunction || (calls[`ok ${topic!}`] ?? 0) > 0);
+  const own = callsByFunction(counters?.['calls']).find(({ name }) => name === topic);
+  return whyIdle(counts) === null && (own === undefined || own.ok > 0);
 }
