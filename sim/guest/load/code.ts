@@ -115,6 +115,8 @@ function findKind(file: string): Kind {
   if (ending.startsWith('.c')) return 'commonjs';
   if (compilesToRequire(file)) return kindOfCompiled(file);
   const type = packageOf(file)?.manifest.type;
+  // Node's `require` ignores the type for a file without an extension, such as `yargs/yargs` of yargs 17.
+  if (type === 'module' && ending === '' && isScript(readSource(file))) return 'commonjs';
   if (type !== undefined) return type === 'module' ? 'module' : 'commonjs';
   const text = readSource(file);
   if (!/^\s*(import\b(?!\s*\()|export\b)/m.test(text)) return 'commonjs';

@@ -34,6 +34,19 @@ test('CommonJS imports ES modules and CommonJS later', () =>
     'program.cjs',
   ));
 
+test('in a package of ES modules, a file without an extension may be CommonJS', () =>
+  expectSameAsNode(
+    {
+      'program.cjs': `
+      console.log(require('./tool/common'));
+      import('./tool/module').then(({ name }) => console.log(name));`,
+      'tool/package.json': `{ "type": "module" }`,
+      'tool/common': `// An import of this file would fail.\nmodule.exports = require('node:path').sep;`,
+      'tool/module': `export const name = 'the name';`,
+    },
+    'program.cjs',
+  ));
+
 test('ES modules import CommonJS: default, named and namespace imports', () =>
   expectSameAsNode({
     'program.mjs': `
