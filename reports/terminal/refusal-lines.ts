@@ -14,6 +14,7 @@ const CAUSES = new Map([
   ['row', 'These lack a row that no request has made'],
   ['error', 'These failed'],
   ['unchanged', 'These succeeded, but changed no data'],
+  ['limit', 'A rate limit refused these'],
   ['again', 'These worked once, but not again in a fresh run'],
   ['unsupported', 'These need what is not simulated'],
   ['not sent', 'The search ended before these'],

@@ -15,6 +15,7 @@ export type Cause =
   | 'values'
   | 'error'
   | 'unchanged'
+  | 'limit'
   | 'again'
   | 'unsupported'
   | 'not sent';
@@ -56,6 +57,8 @@ export interface Learnt extends Outcomes {
   readonly limit: number | undefined;
 }
 
+const TOO_MANY_REQUESTS = 429;
+
 export function outcomesOf(
   search: Search,
   rehearsal: Rehearsal,
@@ -89,7 +92,7 @@ export function outcomesOf(
     if (why !== undefined) return { ...own, cause: 'unsupported', message: why.replace(/\n.*/s, '') };
     if (best === null) return { ...own, cause: 'not sent', message: '' };
     if (working !== null)
-      return { ...own, cause: 'again', message: responseOf(rehearsal.refusals.get(route.name) ?? null) };
+      return { ...own, ...whyNotAgain(route.name, rehearsal.refusals.get(route.name) ?? null) };
     return {
       ...own,
       cause: causeOf(best, lacks),
@@ -112,9 +115,19 @@ export function outcomesOf(
   };
 }
 
+/** @param refused may be a request that the route needs, such as the login */
+function whyNotAgain(route: string, refused: Sent | null): Pick<Refusal, 'cause' | 'message'> {
+  const other = refused === null || refused.op.f === route ? '' : `${refused.op.f} got `;
+  return {
+    cause: refused?.status === TOO_MANY_REQUESTS ? 'limit' : 'again',
+    message: other + responseOf(refused),
+  };
+}
+
 function causeOf(best: Attempt, lacks: string | undefined): Cause {
   const { status, isSuccess } = best.sent;
   if (isSuccess) return 'unchanged';
+  if (status === TOO_MANY_REQUESTS) return 'limit';
   const isEntrance = best.recipe.role === null && lookupsOfFields(best).length > 0;
   if (isEntrance && status !== 404 && status < 500) return 'values';
   if (isUnwelcome(best) && (lacks === undefined || lacks === 'a login'))

@@ -67,6 +67,9 @@ function helpOf({ refusals, limit }: Learnt): readonly string[] {
           `The search ended at its limit of ${exact(limit)} requests. To search longer: discovered({ searchRequests: ${4 * limit} })`,
         ]
       : []),
+    ...(refusals.some(({ cause }) => cause === 'limit')
+      ? ['Raise the rate limit for the simulation, with a variable in env or a stand-in in modules.']
+      : []),
     ...(lacksUser
       ? ["To give it an account of your set-up: discovered({ accounts: [{ email: '…', password: '…' }] })"]
       : []),
