@@ -110,7 +110,10 @@ export interface Store {
   uniqueKeys?(): readonly UniqueKey[];
   /** There must be no obstacle. @returns why it cannot be built; null: it was */
   addUniqueIndex?(index: UniqueIndex): string | null;
-  /** Listing does not change the run. There must be no obstacle. */
+  /**
+   * Also the collections that a program has searched before they exist. Listing does not change the run.
+   * There must be no obstacle.
+   */
   tables?(): readonly Table[];
   /** Writes and commits at once. Transactions may be open: an edit that meets a lock fails. */
   edit?(edit: RowEdit): EditResult;

@@ -11,9 +11,12 @@ const client = `import pg from 'pg';
   const db = new pg.Client({ host: 'db', user: 'postgres' });
   await db.connect();
   await db.query('CREATE TABLE users (id uuid DEFAULT gen_random_uuid(), n int)');
+  await db.query('CREATE TABLE roles (id serial, name text UNIQUE)');
   await db.end();
   await Promise.all([process.edit('db', { place: 'users', set: { n: 1 } }), process.edit('docs', { place: 'a.b', set: {} })]);
   await process.edit('db', { place: 'users', where: { n: 2 }, set: { n: 3 } });
+  const role = { $row: { place: 'roles', isShared: true, where: { name: 'a' }, set: { name: 'a' } }, key: 'id' };
+  await Promise.all([0, 1].map(() => process.edit('db', { place: 'users', set: { n: role } })));
   await sleep(20_000);
   await process.edit('docs', { place: 'a.b', set: {} });`;
 
@@ -29,9 +32,9 @@ async function run(): Promise<{ hash: string; results: unknown[] }> {
   const { hash } = await runHosts(projectWith({ 'client.mjs': client }), hosts, {
     durationMs: 30_000,
     drive(world) {
-      while (results.length < 3 && world.step());
+      while (results.length < 5 && world.step());
       world.cutPower(0);
-      while (results.length < 4 && world.step());
+      while (results.length < 6 && world.step());
       world.stop();
     },
   });
@@ -44,6 +47,9 @@ test('a client edits rows in its own event, with the same result in each run', a
     { id: expect.any(String), n: 1 },
     { _id: expect.any(String) },
     'users of db was not changed: no row matches',
+    // Both have the same shared row.
+    { id: expect.any(String), n: 1 },
+    { id: expect.any(String), n: 1 },
     'a.b of docs was not changed: its server is down',
   ]);
   expect(await run()).toEqual(first);

@@ -1,8 +1,7 @@
 /** Makes the calls of `discovered()` in a client's program. Each may use the results of earlier ones. */
 import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
-import type { RowEdit } from '../../../sim/store.ts';
-import { editRow } from './edit-row.ts';
+import { editRow, type ClientEdit } from './edit-row.ts';
 import { listedError } from './graphql-errors.ts';
 import { RouteError, type HttpCall, type HttpCalls, type HttpResponse } from './http-calls.ts';
 import { lacksValue, withValues } from './references.ts';
@@ -11,7 +10,7 @@ import { codesIn } from './whole-result.ts';
 
 /** Changes an account in the database. Its result has the row as `body`. */
 export interface EditCall {
-  readonly $edit: RowEdit & { readonly host: string };
+  readonly $edit: ClientEdit & { readonly host: string };
   /** For people: `users.role = "admin"`. */
   readonly title: string;
 }
@@ -55,6 +54,11 @@ export function isAside(op: unknown): op is EditCall | MailCall {
 export function editsIn(ops: readonly unknown[]): readonly string[] {
   const all = ops.flatMap((op) => (op as Partial<ChainCall>).$chain?.map((step) => step.op) ?? [op]);
   return [...new Set(all.flatMap((op) => ('$edit' in Object(op) ? [(op as EditCall).title] : [])))];
+}
+
+/** Whether it only makes a row that accounts share, such as a role. A real server has that row. */
+export function isSharedEdit(op: unknown): boolean {
+  return (Object(op) as Partial<EditCall>).$edit?.isShared === true;
 }
 
 export class LinkedCalls {

@@ -61,8 +61,11 @@ export class SavedDocuments implements Store {
   }
 
   tables(): readonly Table[] {
-    const { collections } = this.#server.store;
-    return [...collections.keys()].sort().map((name) => tableOf(collections.get(name)!));
+    const { store, searched } = this.#server;
+    return [...new Set([...store.collections.keys(), ...searched])].sort().map((place) => {
+      const collection = store.collections.get(place);
+      return collection === undefined ? { place, columns: [], rows: [] } : tableOf(collection);
+    });
   }
 
   edit(edit: RowEdit): EditResult {

@@ -31,6 +31,8 @@ export class Server {
   readonly connections = { open: 0, created: 0 };
   /** The commands that have begun and not ended. Greetings and change streams, which wait, do not count. */
   runningCommands = 0;
+  /** The namespaces in which programs have searched. They need not exist. */
+  readonly searched = new Set<string>();
   #expiry: NodeJS.Timeout | undefined;
 
   constructor(settings: Settings, address: string, journal: Journal, orderSeed = 0) {

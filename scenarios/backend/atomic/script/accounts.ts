@@ -3,7 +3,7 @@
  * such a way, and begins with its login.
  */
 import type { Json } from '../../../../core/observe-requests.ts';
-import { editsIn, isAside } from '../../services/linked-calls.ts';
+import { editsIn, isAside, isSharedEdit } from '../../services/linked-calls.ts';
 import { referencesIn, withNeeded } from '../../services/references.ts';
 import type { PlannedCall } from '../trial.ts';
 
@@ -33,7 +33,7 @@ export function opsOf(calls: readonly PlannedCall[]): Ops {
 }
 
 export function accountsIn(ops: Ops): readonly Account[] {
-  const asides = [...ops.keys()].filter((place) => isAside(ops.get(place)));
+  const asides = [...ops.keys()].filter((place) => isAside(ops.get(place)) && !isSharedEdit(ops.get(place)));
   const makers = new Set(asides.map((place) => makerOf(place, ops)));
   return [...makers].flatMap((maker) => {
     const own = asides.filter((place) => makerOf(place, ops) === maker);
@@ -78,9 +78,10 @@ export function isMail(op: unknown): boolean {
 function makerOf(place: number, ops: Ops): number {
   const op = ops.get(place);
   if (!isAside(op)) return place;
-  const [before] = referencesIn(ops.get(place)?.after ?? null);
+  const isOfAccount = (one: number): boolean => !isSharedEdit(ops.get(one));
+  const before = referencesIn(ops.get(place)?.after ?? null).find(isOfAccount);
   if (before !== undefined) return makerOf(before, ops);
-  return neededBy([place], ops)[0] ?? place;
+  return neededBy([place], ops).find(isOfAccount) ?? place;
 }
 
 /** A login sends values of the maker, and later requests have its result in a header. */

@@ -15,6 +15,8 @@ export interface Column {
   readonly type?: StoredColumn['type'];
   readonly isList?: boolean;
   readonly isRequired?: boolean;
+  /** A function of its model gives each new row another value. */
+  readonly isGenerated?: boolean;
   readonly isKey?: boolean;
   readonly isUnique?: boolean;
   /** Another column. */
@@ -55,12 +57,17 @@ export class Catalog {
       this.tables.set(name, { name, place, host, rows });
       for (const column of columns) this.#add(columnOf(name, column));
     }
-    for (const { collection, shape, references } of models) {
-      this.#add({ name: `${collection}._id`, shape: SHAPES.objectId, isKey: true });
+    for (const { collection, shape, references, defaults = {} } of models) {
+      const key = shape.properties?.['_id'] ?? defaults['_id'] ?? SHAPES.objectId;
+      const name = `${collection}._id`;
+      // An empty collection does not show the type of its key, so the model overrules it.
+      this.columns.set(name, { ...this.columns.get(name), name, shape: key, isKey: true });
       for (const column of columnsOfModel(collection, shape)) {
         const target = references[column.name.slice(collection.length + 1)];
         this.#add({ ...column, ...(target !== undefined && { references: `${target}._id` }) });
       }
+      for (const [field, made] of Object.entries(defaults))
+        this.#add({ name: `${collection}.${field}`, shape: made, isGenerated: made.example === undefined });
     }
   }
 
@@ -106,6 +113,17 @@ export class Catalog {
     for (const { column: name, value } of newCells(changes))
       if (!this.columns.has(name))
         this.#add({ name, shape: shapeLike(value), isKey: name === `${tableOf(name)}._id` });
+  }
+
+  /** Adds the collections that a program has asked for since. They have no rows. */
+  addEmpty(tables: readonly (StoredTable & { host: string })[]): void {
+    for (const { place, host } of tables) {
+      const name = bare(place);
+      if (this.tables.has(name)) continue;
+      this.tables.set(name, { name, place, host, rows: [] });
+      if (!this.columns.has(`${name}._id`))
+        this.#add({ name: `${name}._id`, shape: SHAPES.objectId, isKey: true });
+    }
   }
 
   #add(column: Column): void {

@@ -5,6 +5,7 @@ import type { Catalog, Column } from '../play/catalog.ts';
 import { cellsOfRow, fieldOf, isOpaque, tableOf } from '../play/cells.ts';
 import { PASSWORD } from '../play/fresh.ts';
 import { nameAt, withFields, type Edit, type Field, type Recipe, type Source } from '../play/recipe.ts';
+import { FIRST_ROLE, isSharedKey, sharedKeyFor, shownKey } from '../play/role-rows.ts';
 import { cellsAround, type Attempt } from './attempt.ts';
 import { fieldsWith } from './changes/change.ts';
 import { editsOf } from './changes/roles.ts';
@@ -14,10 +15,11 @@ export interface Account {
   readonly [field: string]: Json;
 }
 
-/** A refused request that may be a login: it has looked up one field, and has another. */
+/** A refused request that may be a login: it has looked up one field. */
 export interface Door {
   readonly column: string;
   readonly name: Field;
+  /** Its other fields. Empty: it may read its password only when it has found the account. */
   readonly secrets: readonly Field[];
 }
 
@@ -41,7 +43,14 @@ export function doorOf(best: Attempt, { columns }: Catalog): Door | undefined {
       .filter((name) => body.includes(name) && columns.get(column)?.isKey !== true)
       .map((name) => ({ column, name, secrets: body.filter((one) => one !== name) })),
   );
-  return door?.secrets.length === 0 ? undefined : door;
+  return door;
+}
+
+/** @param found a request of the door that has named an account */
+export function withLateSecrets(door: Door, found: Attempt): Door {
+  const source: Source = { type: 'fresh', shape: { type: 'string', format: 'password' } };
+  const places = found.sent.isSuccess ? [] : found.observed.missing.filter(([part]) => part === 'body');
+  return { ...door, secrets: places.slice(0, FIELDS_MAX).map((at) => ({ at, source })) };
 }
 
 /** Undefined: the request lacks a field of the account. */
@@ -106,12 +115,8 @@ export function withFirstAccount(door: Door, { recipe }: Attempt, catalog: Catal
       at: [name],
       source: { type: 'fixed', value },
     }));
-    const edit: Edit = {
-      table,
-      isInsert: true,
-      fields: withFields(others, [own, ...stored]),
-      title: `a new row in ${table}`,
-    };
+    const all = withFields(others, [own, ...stored]);
+    const edit: Edit = { table, isInsert: true, fields: all, title: titleOf(table, all, []) };
     return { ...recipe, fields, before: [{ edit }] };
   });
 }
@@ -128,14 +133,23 @@ export function otherFirstAccounts(refused: Attempt, catalog: Catalog): readonly
   if (first === undefined) return [];
   return editsOf(first.table, cellsAround(refused), refused, catalog)
     .filter(({ table }) => table === first.table)
-    .map(({ fields, title }) => ({
-      ...recipe,
-      before: [
-        {
-          edit: { ...first, fields: withFields(first.fields, fields), title: `${first.title} with ${title}` },
-        },
-      ],
-    }));
+    .map(({ fields, title }) => {
+      const all = withFields(first.fields, fields);
+      const kept = all.filter((one) => !fields.includes(one));
+      const edit = { ...first, fields: all, title: titleOf(first.table, kept, [title]) };
+      return { ...recipe, before: [{ edit }] };
+    });
+}
+
+/** It names each row that the account brings along. */
+function titleOf(table: string, fields: readonly Field[], more: readonly string[]): string {
+  const shared = fields.flatMap(({ at, source }) =>
+    (source.type === 'fixed' ? [source.value].flat() : [])
+      .filter(isSharedKey)
+      .map((key) => `${table}.${at.join('.')} = ${shownKey(key)}`),
+  );
+  const traits = [...shared, ...more].join(' and ');
+  return `a new row in ${table}${traits === '' ? '' : ` with ${traits}`}`;
 }
 
 function nameOf({ name: { source } }: Door): Source {
@@ -148,15 +162,8 @@ function valueFor(
   seeded: ReturnType<typeof cellsOfRow>,
   catalog: Catalog,
 ): Source | undefined {
-  const {
-    name,
-    shape,
-    isRequired = false,
-    isUnique = false,
-    isKey = false,
-    isList = false,
-    references,
-  } = column;
+  const { name, shape, isUnique = false, isKey = false, isList = false, references } = column;
+  const isRequired = column.isRequired === true || column.isGenerated === true;
   const like = seeded.find((cell) => cell.column === name)?.value ?? null;
   const fixed = (value: Json): Source => ({ type: 'fixed', value: isList ? [value] : value });
   if (fieldOf(name).includes('.') || (isKey && !isRequired)) return undefined;
@@ -165,7 +172,11 @@ function valueFor(
   // A model has defaults that its database lacks.
   if (shape.example !== undefined && shape.example !== null) return fixed(shape.example);
   if (!isRequired) return undefined;
-  if (references !== undefined) return catalog.valuesOf(references).slice(0, 1).map(fixed)[0];
+  if (references !== undefined) {
+    const key = catalog.valuesOf(references)[0] ?? sharedKeyFor(column, FIRST_ROLE, catalog);
+    return key === undefined ? undefined : fixed(key);
+  }
   if (shape.type === 'boolean') return fixed(false);
+  if (isKey && shape.type === 'string') return sourceOf({ format: 'uuid', ...shape });
   return isList ? { type: 'fixed', value: [] } : sourceOf(/mail/i.test(name) ? { format: 'email' } : shape);
 }

@@ -1,6 +1,17 @@
 /** Decides which requests are tried as logins, and keeps those that are. */
+import type { Json } from '../../../../core/observe-requests.ts';
 import type { Script } from '../../atomic/world/lab.ts';
-import { isSafe, withFields, type Field, type Known, type Login, type Recipe } from '../play/recipe.ts';
+import { tableOf } from '../play/cells.ts';
+import {
+  isSafe,
+  withFields,
+  type Field,
+  type Known,
+  type Login,
+  type Recipe,
+  type Step,
+} from '../play/recipe.ts';
+import { sharedRowIn } from '../play/role-rows.ts';
 import { Scope } from '../play/scope.ts';
 import {
   doorOf,
@@ -9,12 +20,14 @@ import {
   otherFirstAccounts,
   seededNames,
   withFirstAccount,
+  withLateSecrets,
   withWrongPassword,
   type Account,
   type Door,
 } from './accounts.ts';
-import type { Attempt } from './attempt.ts';
+import { lookupsOfFields, type Attempt } from './attempt.ts';
 import type { Effort } from './changes/index.ts';
+import { preparationsOf } from './changes/roles.ts';
 import type { Climb, Shared } from './climb.ts';
 import { knownOf } from './known.ts';
 import { guardsAmong, loginBy, tryLogin, type Guard } from './logins.ts';
@@ -49,20 +62,39 @@ export class Entrances {
 
   /** Call it after each pass through the routes. */
   *look(shared: Shared, effort: Effort): Script {
-    const { book } = shared.attempter.player.stage;
+    const { book, catalog } = shared.attempter.player.stage;
     const open = this.#climbs.filter(({ route, best }) => !isSafe(route) && best?.recipe.role === null);
     for (const climb of open) yield* this.#tryGiven(climb, shared);
     // A login of its own goes before the token of a sign-up, because it shows a later change of the account.
     const ranked = open.toSorted((a, b) => rankOf(a) - rankOf(b));
     for (const climb of ranked) yield* this.#tryKnown(climb, shared);
+    // The next pass may edit them.
+    if (effort === 'prepared') yield* findCollections(open, shared);
     if (effort !== 'shown' && effort !== 'edited') return;
     for (const climb of open) {
-      const door = climb.best && doorOf(climb.best, shared.attempter.player.stage.catalog);
+      const door = climb.best && doorOf(climb.best, catalog);
       const isServed = book.logins.some(({ table }) => door?.column.startsWith(`${table}.`));
       if (!door || isServed || !this.#isFirst(`${climb.route.name} ${door.column} ${effort}`)) continue;
-      if (effort === 'shown') yield* this.#trySeeded(climb, door, shared);
-      else yield* this.#tryFirstAccount(climb, door, shared);
+      const whole = door.secrets.length > 0 ? door : yield* this.#withSecrets(climb, door, shared, effort);
+      if (whole.secrets.length === 0) continue;
+      if (effort === 'shown') yield* this.#trySeeded(climb, whole, shared);
+      else yield* this.#tryFirstAccount(climb, whole, shared);
     }
+  }
+
+  /** Names an account that is there, to see which further fields the route reads then. */
+  *#withSecrets(climb: Climb, door: Door, shared: Shared, effort: Effort): Script<Door> {
+    const { catalog } = shared.attempter.player.stage;
+    const { best } = climb;
+    if (best === null) return door;
+    const naming = (value: Json): Recipe => ({
+      ...best.recipe,
+      fields: withFields(best.recipe.fields, [{ at: door.name.at, source: { type: 'fixed', value } }]),
+    });
+    const [recipe] =
+      effort === 'shown' ? seededNames(door, catalog).map(naming) : withFirstAccount(door, best, catalog);
+    const found = recipe === undefined ? null : yield* this.#send(climb, recipe, shared);
+    return found === null ? door : withLateSecrets(door, found);
   }
 
   #isFirst(subject: unknown): boolean {
@@ -83,11 +115,23 @@ export class Entrances {
     const isBetter =
       rival === undefined || (rival.route === rival.signUp?.route && login.route !== rival.route);
     const found = isBetter ? yield* this.#test(login, known, shared, rival) : false;
-    if (found || rival?.route === login.route || known.recipe.before.every(({ edit }) => edit === undefined))
-      return;
+    const isHarmless = ({ edit }: Step): boolean =>
+      edit === undefined || (sharedRowIn(edit) !== undefined && this.#isSignUp(known));
+    if (found || rival?.route === login.route || known.recipe.before.every(isHarmless)) return;
     // Only a login justifies an edit.
     book.known.delete(climb.route.name);
     climb.giveUp();
+  }
+
+  /** Another route looks up what this one has stored, and needs no login for that. */
+  #isSignUp({ route, inserts }: Known): boolean {
+    return this.#climbs.some(
+      ({ route: other, best }) =>
+        other !== route &&
+        !isSafe(other) &&
+        best?.recipe.role === null &&
+        lookupsOfFields(best).some(({ column }) => inserts.includes(column)),
+    );
   }
 
   *#tryGiven(climb: Climb, shared: Shared): Script {
@@ -200,8 +244,20 @@ export class Entrances {
   }
 }
 
+/** A collection exists only from its first document on. Until then, only its server knows its database. */
+function* findCollections(open: readonly Climb[], { attempter }: Shared): Script {
+  const { catalog, log } = attempter.player.stage;
+  const lookups = open.flatMap(({ best }) => best?.lookups ?? []);
+  if (lookups.every(({ column }) => catalog.tables.has(tableOf(column)))) return;
+  // A mark waits until the servers can be asked.
+  const mark = yield* log.mark();
+  catalog.addEmpty(log.lab.data.tables());
+  yield* log.reset(mark);
+}
+
 function rankOf({ working, best }: Climb): number {
-  return (working ?? best)?.earlier.length || 100;
+  const attempt = working ?? best;
+  return (attempt && preparationsOf(attempt).length) || 100;
 }
 
 /** A sign-up takes the same fields as a login. */

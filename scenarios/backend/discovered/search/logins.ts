@@ -14,6 +14,7 @@ import {
 } from '../play/recipe.ts';
 import { Scope } from '../play/scope.ts';
 import { isUnwelcome, type Attempt } from './attempt.ts';
+import { preparationsOf } from './changes/roles.ts';
 import type { Climb, Shared } from './climb.ts';
 import { tablesMadeBy } from './known.ts';
 
@@ -60,7 +61,7 @@ export function loginBy(
   fields: readonly Field[] = [],
 ): Login {
   const { book } = shared.attempter.player.stage;
-  const [first] = fields.length > 0 ? [] : attempt.earlier;
+  const [first] = fields.length > 0 ? [] : preparationsOf(attempt);
   const maker = first === undefined ? known : book.known.get(first.op.f);
   const made = first?.cells.map(({ column }) => tableOf(column)) ?? tablesMadeBy(known);
   const asked = attempt.lookups.map(({ column }) => tableOf(column));

@@ -71,6 +71,8 @@ export interface SeenModel {
   readonly shape: Shape;
   /** By the path of a field, joined by dots: the collection whose ids it holds. */
   readonly references: { readonly [field: string]: string };
+  /** By the path of a field whose default is a function: what that gives. A constant is the `example`. */
+  readonly defaults?: { readonly [field: string]: Shape };
 }
 
 /** A validator has checked a part of the request. */

@@ -95,6 +95,8 @@ async function runInSession(fields: Fields, caller: Caller, session: Session): P
   }
 }
 
+const SEARCHES = new Set(['find', 'aggregate', 'count', 'findAndModify']);
+
 async function run(fields: Fields, caller: Caller, session: Session | null): Promise<Doc> {
   const { store } = caller.server;
   const name = nameOf(fields.all);
@@ -114,6 +116,9 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
     throw new Unsupported('a read from a snapshot outside a transaction');
   if (inTransaction && (level === 'available' || level === 'linearizable'))
     throw new MongoError('InvalidOptions', `The readConcern level '${level}' cannot run in a transaction`);
+  const target = fields.get(name);
+  if (SEARCHES.has(name) && typeof target === 'string')
+    caller.server.searched.add(`${fields.text('$db')}.${target}`);
   const access = transaction ?? directAccess(store);
   const reply = await command.run({
     ...caller,

@@ -1,9 +1,11 @@
 /** Sends a request as another kind of user: a known one, or one that a request or an edit makes. */
 import type { Json } from '../../../../../core/observe-requests.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
+import { isSharedEdit } from '../../../services/linked-calls.ts';
 import type { Catalog, Column } from '../../play/catalog.ts';
 import { cellsOfRow, fieldOf, isSame, tableOf, type Cell } from '../../play/cells.ts';
 import type { Book, Edit, Field, Role, Source, Step } from '../../play/recipe.ts';
+import { FIRST_ROLE, isAboutRoles, sharedEditOf, sharedKeyFor, shownKey } from '../../play/role-rows.ts';
 import { isUnwelcome, type Attempt } from '../attempt.ts';
 import type { Facts } from '../first-guess.ts';
 import { fieldsWith, isWord, preparing, type Change } from './change.ts';
@@ -14,6 +16,21 @@ const STEPS_MAX = 3;
 const EDITS_MAX = 16;
 /** A longer list has permissions. */
 const CHOICES_OF_ROLES = 5;
+const MISSING_ROLES_MAX = 4;
+
+/** A value that a column of an account may get. */
+interface Choice {
+  readonly key: Json;
+  /** What the code may ask for. */
+  readonly name: Json;
+  /** For people. */
+  readonly shown: string;
+}
+
+/** The calls that have prepared a request. The row of a role is no part of an account. */
+export function preparationsOf({ earlier }: Attempt): Attempt['earlier'] {
+  return earlier.filter(({ op }) => !isSharedEdit(op));
+}
 
 /** Some programs refuse a user with 400, 404 or 500. A comparison with the account shows that. */
 function refusesUser(best: Attempt): boolean {
@@ -67,6 +84,7 @@ export function* requestedRoleChanges(best: Attempt, { book, route }: Facts): Ge
 }
 
 export function* editedRoleChanges(best: Attempt, { book, catalog }: Facts): Generator<Change> {
+  yield* missingRoleChanges(best, catalog);
   const role = roleOf(best, book);
   const { table = null, signUp = null } = (role && book.logins[role.login]) ?? {};
   if (role === undefined || table === null || signUp === null) return;
@@ -77,6 +95,17 @@ export function* editedRoleChanges(best: Attempt, { book, catalog }: Facts): Gen
     });
 }
 
+/** A sign-up may look for the role of new users in vain. The edit stays only if an account comes of it. */
+function* missingRoleChanges(best: Attempt, catalog: Catalog): Generator<Change> {
+  if (best.recipe.role !== null || best.recipe.before.length >= STEPS_MAX) return;
+  for (const { column, value, hasResult } of best.lookups) {
+    const isOfCode = isWord(value) && fieldsWith(best, value).length === 0;
+    const isRole = !hasResult && isOfCode && isAboutRoles({ name: tableOf(column) });
+    const edit = isRole ? sharedEditOf(column, value, catalog) : undefined;
+    if (edit !== undefined) yield preparing(best, { edit });
+  }
+}
+
 /** A login may refuse an account that no request can confirm. The edit stays only if it leads to a login. */
 export function* confirmationChanges(best: Attempt, { catalog }: Facts): Generator<Change> {
   const found = best.lookups.find(
@@ -84,7 +113,7 @@ export function* confirmationChanges(best: Attempt, { catalog }: Facts): Generat
   );
   if (best.recipe.role !== null || found === undefined || best.recipe.before.length >= STEPS_MAX) return;
   const table = tableOf(found.column);
-  const [signUp] = best.earlier;
+  const [signUp] = preparationsOf(best);
   if (signUp === undefined || 'headers' in signUp.op) return;
   const first = best.recipe.before.length === 0 ? [{ route: signUp.op.f }] : [];
   const prepared = { ...best, recipe: { ...best.recipe, before: [...first, ...best.recipe.before] } };
@@ -127,7 +156,7 @@ export function editsOf(
 ): readonly Edit[] {
   const columns = catalog.columnsOf(table).filter(({ isKey }) => isKey !== true);
   const valueIn = ({ name }: Column): unknown => cells.find(({ column }) => column === name)?.value ?? null;
-  const to = (column: Column, value: Json, shown: Json = value): Edit => ({
+  const to = (column: Column, value: Json, shown = JSON.stringify(value)): Edit => ({
     table,
     isInsert: false,
     fields: [
@@ -136,7 +165,7 @@ export function editsOf(
         source: { type: 'fixed', value: isList(column, best) ? [value] : value },
       },
     ],
-    title: `${column.name} = ${JSON.stringify(shown)}`,
+    title: `${column.name} = ${shown}`,
   });
   const words = best.observed.comparisons
     .toReversed()
@@ -166,13 +195,13 @@ export function editsOf(
         .map((value) => ({ edit: to(column, value), name: value })),
     );
   const referred = columns.flatMap((column) =>
-    rowsBehind(column, catalog)
+    rowsBehind(column, best, catalog)
       .filter(({ key }) => !isSame(key, valueIn(column)))
-      .map(({ key, name }) => ({ edit: to(column, key, name), name })),
+      .map(({ key, name, shown }) => ({ edit: to(column, key, shown), name })),
   );
   // A row that has to fit a value of the request is a purchase or the like, and no role.
   const isAboutThing = best.lookups.some(({ value }) => fieldsWith(best, value).length > 0);
-  const links = linksOf(table, cells, catalog).filter(({ name }) => !isAboutThing || isAsked(name));
+  const links = linksOf(table, cells, best, catalog).filter(({ name }) => !isAboutThing || isAsked(name));
   const listed = [...choices, ...referred, ...links];
   // A guard compares an absent role with the one that it wants.
   const lacking = best.observed.comparisons
@@ -238,12 +267,36 @@ function dateEdit(table: string, { name }: Column): Edit {
 }
 
 /** The rows of the set-up that a foreign key may name, each with its first word. */
-function rowsBehind({ references }: Column, catalog: Catalog): readonly { key: Json; name: Json }[] {
+function rowsBehind(column: Column, best: Attempt, catalog: Catalog): readonly Choice[] {
+  const { references } = column;
   const table = tableOf(references ?? '');
-  return (catalog.tables.get(table)?.rows ?? []).slice(0, ROLES_MAX).flatMap((row) => {
+  const { rows = [] } = catalog.tables.get(table) ?? {};
+  if (rows.length === 0) return missingRowsBehind(column, best, catalog);
+  return rows.slice(0, ROLES_MAX).flatMap((row) => {
     const cells = cellsOfRow(table, row);
     const key = cells.find(({ column }) => column === references)?.value ?? null;
-    return key === null ? [] : [{ key, name: cells.find(({ value }) => isWord(value))?.value ?? key }];
+    return key === null ? [] : [choiceOf(key, cells.find(({ value }) => isWord(value))?.value ?? key)];
+  });
+}
+
+function choiceOf(key: Json, name: Json = key): Choice {
+  return { key, name, shown: JSON.stringify(name) };
+}
+
+/** In an empty table of roles: those that the program has asked for. Any role lets a guard compare it. */
+function missingRowsBehind(column: Column, best: Attempt, catalog: Catalog): readonly Choice[] {
+  const { references } = column;
+  if (references === undefined || !isAboutRoles({ name: fieldOf(column.name), references })) return [];
+  const sought = best.lookups
+    .filter((one) => !one.hasResult && tableOf(one.column) === tableOf(references))
+    .map(({ value }) => value);
+  const compared = best.observed.comparisons
+    .toReversed()
+    .flatMap(({ kind, left, right }) => (kind === 'equal' && left !== right ? [right, left] : []));
+  const asked = [...new Set([...sought, ...compared].filter(isWord))].slice(0, MISSING_ROLES_MAX);
+  return [...asked, FIRST_ROLE].flatMap((name) => {
+    const key = sharedKeyFor(column, name, catalog);
+    return key === undefined ? [] : [{ key, name, shown: shownKey(key) }];
   });
 }
 
@@ -251,6 +304,7 @@ function rowsBehind({ references }: Column, catalog: Catalog): readonly { key: J
 function linksOf(
   table: string,
   cells: readonly Cell[],
+  best: Attempt,
   catalog: Catalog,
 ): readonly { edit: Edit; name: Json }[] {
   const owners = [...catalog.columns.values()].filter(
@@ -264,13 +318,13 @@ function linksOf(
     if (target === undefined || required.length > 1 || link === table) return [];
     const isInsert = !cells.some(({ column }) => column === owner);
     const own: Field = { at: [fieldOf(owner)], source: { type: 'row', column: references } };
-    const choices = target.shape.enum?.map((key) => ({ key, name: key })) ?? rowsBehind(target, catalog);
-    return choices.map(({ key, name }) => {
+    const choices = target.shape.enum?.map((key) => choiceOf(key)) ?? rowsBehind(target, best, catalog);
+    return choices.map(({ key, name, shown }) => {
       const fields: Field[] = [
         ...(isInsert ? [own] : []),
         { at: [fieldOf(target.name)], source: { type: 'fixed', value: key } },
       ];
-      const title = `${isInsert ? 'a further row with ' : ''}${target.name} = ${JSON.stringify(name)}`;
+      const title = `${isInsert ? 'a further row with ' : ''}${target.name} = ${shown}`;
       return { name, edit: { table: link, isInsert, fields, title } };
     });
   });

@@ -1,7 +1,7 @@
 /** The models of Mongoose, and the paths that they refuse. */
 import type { Adapter } from '../adapter.ts';
 import type { SeenModel, Shape } from '../observed.ts';
-import { after } from '../patch.ts';
+import { after, safely } from '../patch.ts';
 import { peek } from '../values.ts';
 import { validationOf } from './checked.ts';
 import { atLeast, atMost, DATE, exampleOf, matching, merged, nested, oneOf, stepsOf } from './shapes.ts';
@@ -96,6 +96,27 @@ function referencesOf(schema: Schema, models: readonly Model[], depth = 0): [str
   });
 }
 
+/**
+ * An edit goes past the model, so it must fill in what the functions of its defaults would. Two calls show
+ * whether each row gets another value. Call it in an event of the program.
+ */
+function defaultsOf({ paths }: Schema): NonNullable<SeenModel['defaults']> {
+  const shapes = Object.entries(paths).flatMap(([name, { defaultValue: make, instance = '' }]) => {
+    const base = bases[instance.toLowerCase()];
+    const isUsualKey = name === '_id' && base?.format === 'objectId';
+    if (typeof make !== 'function' || base === undefined || base.type === 'object' || isUsualKey) return [];
+    const [first, second] = [0, 1].map(() => safely((): unknown => make.call({})));
+    return first == null ? [] : [[name, shapeOfDefault(base, first, second)] as const];
+  });
+  return Object.fromEntries(shapes);
+}
+
+function shapeOfDefault(base: Shape, first: unknown, second: unknown): Shape {
+  if (base === DATE) return { ...base, ...exampleOf(safely(() => new Date(Number(first)).toISOString())) };
+  if (first === second) return { ...base, ...exampleOf(first) };
+  return /^[\da-f]{8}-[\da-f-]{27}$/.test(String(first)) ? { ...base, format: 'uuid' } : base;
+}
+
 function inside(shape: Shape | undefined, steps: readonly string[]): Shape | undefined {
   return steps.reduce(
     (outer, step) => (/^\d+$/.test(step) ? outer?.items : outer?.properties?.[step]),
@@ -109,10 +130,12 @@ const model: Adapter<object> = {
     const models: Model[] = [];
     after(exports, 'compile', (_self, _given, made: Model) => {
       models.push(made);
+      const defaults = defaultsOf(made.schema);
       boot.models.push((): SeenModel => ({
         collection: made.collection.name,
         shape: shapeOf(made.schema),
         references: Object.fromEntries(referencesOf(made.schema, models)),
+        defaults,
       }));
     });
   },

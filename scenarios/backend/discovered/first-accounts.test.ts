@@ -1,0 +1,68 @@
+/** An account may need a collection or a role that nothing has made. */
+import { expect, test } from 'vitest';
+import { learningOf } from './learn.test-support.ts';
+import { serverWith, storing, tokenLogin } from './programs.test-support.ts';
+
+test('the first account goes into a collection that does not exist yet', async () => {
+  const { working, edits } = await learningOf({
+    server: serverWith(tokenLogin + storing('/notes', 'member')),
+  });
+  expect(working).toContain('POST /notes');
+  expect(edits).toEqual(['a new row in users']);
+});
+
+test('a sign-up gets the row of the role that it looks for, and all its accounts share that', async () => {
+  const { working, edits, summary } = await learningOf({
+    server: serverWith(`${tokenLogin}${storing('/notes', 'member')}
+      app.post('/register', async (req, res) => {
+        const { email, password } = req.body;
+        const roles = await table('roles').find({ name: 'sailor' }).toArray();
+        if (roles.length !== 1) return refuse(res, 500, 'Not set up');
+        await table('users').insertOne({ email, password: hashOf(password), role: roles[0]._id });
+        res.status(201).json({ email });
+      });`),
+  });
+  expect(working).toEqual(expect.arrayContaining(['POST /register', 'POST /notes']));
+  expect(edits).toEqual(['a row with roles.name = "sailor"']);
+  expect(summary).toContain('in the simulated database: a row with roles.name = "sailor".');
+});
+
+test('the first account gets its role, and what the functions of its model would give', async () => {
+  const { working, edits, causes } = await learningOf({
+    server: serverWith(`
+      const mongoose = require('mongoose');
+      mongoose.connect('mongodb://mongo/club', { autoCreate: false, autoIndex: false });
+      const link = (ref) => ({ type: mongoose.Types.ObjectId, ref });
+      mongoose.model('Role', { title: { type: String, required: true } });
+      mongoose.model('Boat', { name: String });
+      const User = mongoose.model('User', {
+        _id: { type: String, default: () => 'user-' + crypto.randomUUID() },
+        badge: { type: String, default: () => crypto.randomUUID() },
+        email: String,
+        password: String,
+        role: { ...link('Role'), required: true },
+        boat: link('Boat'),
+      });
+      app.post('/login', async (req, res) => {
+        const user = await User.findOne({ email: req.body.email });
+        if (!user || user.password !== req.body.password) return refuse(res, 401, 'Wrong password');
+        res.json({ token: user._id + ':' + user.badge });
+      });
+      async function member(req, res, next) {
+        const [id = '', badge] = (req.get('authorization') ?? '').slice(7).split(':');
+        req.user = await User.findById(id).populate('role');
+        req.user && req.user.badge === badge ? next() : refuse(res, 401, 'Log in first');
+      }
+      const only = (has) => (req, res, next) => (has(req.user) ? next() : refuse(res, 403, 'No'));
+      ${storing('/notes', 'member')}
+      ${storing('/rules', 'member', "only(({ role }) => role.title === 'warden')")}
+      ${storing('/trips', 'member', 'only(({ boat }) => boat)')}`),
+  });
+  expect(working).toEqual(expect.arrayContaining(['POST /notes', 'POST /rules']));
+  expect(edits).toEqual([
+    'a new row in users with users.role = "admin" (with its row in roles)',
+    'users.role = "warden" (with its row in roles)',
+  ]);
+  // A boat is no role.
+  expect(causes).toEqual({ 'POST /trips': 'role' });
+});
