@@ -4,9 +4,9 @@ import { inOneLine } from '../../core/text/visible.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import type { App, Guess } from '../backend/init-app/app.ts';
 import type { Reading } from '../backend/init-app/read-app.ts';
-import { successOf } from '../backend/init-app/tries/result-words.ts';
+import { wordsOf } from '../backend/init-app/tries/result-words.ts';
 import { search } from '../backend/init-app/tries/search.ts';
-import { obstacleOf, type Tried } from '../backend/init-app/tries/tried.ts';
+import type { Tried } from '../backend/init-app/tries/tried.ts';
 import { budget, Tries } from '../backend/init-app/tries/tries.ts';
 import { TryThread } from '../backend/try-start/try-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
@@ -38,7 +38,7 @@ export async function tryCandidates(
       write(app);
       outlet.say(paragraphs(`Try ${number}:`, [short(title)]));
     },
-    ended: (tried) => outlet.say(paragraphs('', [short(obstacleOf(tried) ?? successOf(tried))])),
+    ended: (tried) => outlet.say(paragraphs('', [short(wordsOf(tried))])),
   });
   const tried = await search(tries, first).finally(() => thread.stop());
   outlet.say(['']);

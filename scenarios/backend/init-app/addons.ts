@@ -1,4 +1,4 @@
-/** The native addons that get a stand-in, and those that a try may load. */
+/** The packages that get a stand-in, and the native addons that a try may load. */
 import { installedFor, packagesOf } from './manifest.ts';
 import type { Reading } from './read-app.ts';
 
@@ -9,10 +9,20 @@ export const workingAddons = [
   ...['@parcel/watcher', 'canvas'],
 ];
 
-const standIns = [
+interface StandIn {
+  readonly module: string;
+  /** A package that it loads, besides the one that it replaces. */
+  readonly needs?: string;
+}
+
+const standIns: readonly (StandIn & { readonly names: readonly string[] })[] = [
   // `bcryptjs` is no addon, but at its usual cost it takes most of a seed's time.
   { names: ['bcrypt', 'bcryptjs', '@node-rs/bcrypt'], module: './bcrypt.cjs', needs: 'bcryptjs' },
   { names: ['argon2', '@node-rs/argon2'], module: './argon2.cjs', needs: 'hash-wasm' },
+  // The clients of a run would use up a limit in seconds, and the code mostly fixes its number.
+  { names: ['express-rate-limit'], module: './express-rate-limit.cjs' },
+  { names: ['@fastify/rate-limit'], module: './fastify-rate-limit.cjs' },
+  { names: ['@nestjs/throttler'], module: './throttler.cjs' },
 ];
 
 /** Whether the project or one of its dependencies needs this package. */
@@ -22,8 +32,11 @@ export function isUsed({ project, manifest }: Reading, name: string): boolean {
   return packagesOf(manifest).includes(name) || Object.keys(manifest.dependencies).some(needs);
 }
 
-export function findStandIns(reading: Reading): { name: string; module: string; needs: string }[] {
+export function findStandIns(reading: Reading): (StandIn & { readonly name: string })[] {
+  // A stand-in that wraps its package finds only those of the project itself.
+  const isReplaced = (name: string, { needs }: StandIn): boolean =>
+    needs === undefined ? packagesOf(reading.manifest).includes(name) : isUsed(reading, name);
   return standIns.flatMap(({ names, ...rest }) =>
-    names.filter((name) => isUsed(reading, name)).map((name) => ({ name, ...rest })),
+    names.filter((name) => isReplaced(name, rest)).map((name) => ({ name, ...rest })),
   );
 }

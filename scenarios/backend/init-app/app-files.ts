@@ -5,6 +5,7 @@
 import type { App, AppFile } from './app.ts';
 import { copyingText, imageFile } from './image-files.ts';
 import { forwardingText, localhostFile } from './localhost.ts';
+import { mailerStandIn } from './mailer.ts';
 import { nightlyWorkflow } from './nightly-workflow.ts';
 import { pullRequestWorkflow } from './pull-request-workflow.ts';
 import { scenarioText } from './scenario-text.ts';
@@ -18,7 +19,7 @@ export const pullRequestFile = 'pull-requests.yml';
 
 /** @param folder where they go, relative to the project; their paths are relative to it */
 export function appFiles(app: App, folder: string, inRepository: string): AppFile[] {
-  const { copies, forwarded } = app;
+  const { copies, forwarded, mailbox } = app;
   return [
     {
       path: scenarioFile,
@@ -49,6 +50,7 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
       about: 'the responses of an outside API: fill them in',
       text: stubText,
     })),
+    ...(mailbox ? [mailerStandIn(mailbox)] : []),
     ...standInFiles.filter(({ path }) => [...app.modules.values()].includes(`./${path}`)),
     ...(fitsWorkflow(inRepository) ? workflows(app, `${folder}/${scenarioFile}`, inRepository) : []),
   ];

@@ -100,6 +100,8 @@ export interface App {
   readonly setUpFiles: readonly AppFile[];
   /** Undefined if the application needs no help with localhost. */
   readonly forwarded: readonly Forwarded[] | undefined;
+  /** The server to which the stand-in for the mailer sends. Undefined: it has none. */
+  readonly mailbox: { readonly host: string; readonly port: number } | undefined;
   /** The files that the image renames. */
   readonly copies: readonly Copy[];
   readonly setup: readonly (AppProgram & { readonly ready?: true })[];

@@ -16,12 +16,13 @@ interface Form {
 }
 
 export const switchForm: Form = { pattern: /^(true|false)$/i, samples: ['false', 'true'], hints: ['bool'] };
+export const durationForm: Form = {
+  pattern: /^\d+ ?(ms|[smhdwy]|(sec|second|min|minute|hr|hour|day|week|year)s?)$/i,
+  samples: ['36h'],
+  hints: ['expir', 'duration'],
+};
 export const forms: readonly Form[] = [
-  {
-    pattern: /^\d+ ?(ms|[smhdwy]|(sec|second|min|minute|hr|hour|day|week|year)s?)$/i,
-    samples: ['36h'],
-    hints: ['expir', 'duration'],
-  },
+  durationForm,
   { pattern: /^\d+$/, samples: ['3000', '10'], hints: ['number', 'integer', 'port', 'ttl', 'max', 'rounds'] },
   switchForm,
   { pattern: /^https?:/, samples: ['https://example.com'], hints: ['url', 'uri', 'origin', 'endpoint'] },

@@ -6,6 +6,7 @@ import { apiTestCommand } from './api-tests.ts';
 import type { App, AppProgram, Guess } from './app.ts';
 import { merged } from './env-files.ts';
 import { Launcher } from './launcher.ts';
+import { mailboxOf, mailerFile, mailerPackage } from './mailer.ts';
 import { installed, packageManagerOf, type Manifest } from './manifest.ts';
 import { setUpCandidates } from './migrations.ts';
 import * as notes from './notes.ts';
@@ -41,6 +42,7 @@ export function makeApp(reading: Reading, guess: Guess): App {
   const { values, open, addresses } = launcher.environment;
   const database = servers.find(({ kind }) => kind.holds === 'tables');
   const standIns = findStandIns(reading);
+  const mailbox = mailboxOf(reading, servers);
   const checked = checkedPath(start.main.container?.healthcheck ?? start.image.healthcheck);
   const ready = leftOut.includes(checked ?? '') ? undefined : checked;
   const settings = servers.map((server) => settingsOf(server, launcher));
@@ -66,7 +68,7 @@ export function makeApp(reading: Reading, guess: Guess): App {
   const foreign = containers.filter((one) => !start.own.includes(one) && !outside.replaces(one.aliases));
   const needed = [
     ...servers.flatMap((server) => [...(server.kind.needs ?? []), ...packagesForImage(server)]),
-    ...standIns.map(({ needs }) => needs),
+    ...standIns.flatMap(({ needs }) => needs ?? []),
   ];
   return {
     name: hostName(posix.basename(manifest.name) || 'app', new Set()),
@@ -90,11 +92,13 @@ export function makeApp(reading: Reading, guess: Guess): App {
     setup: setup.map(withStubs),
     setUpFiles: guess.setUp.flatMap(({ file }) => file ?? []),
     forwarded: launcher.forwarded,
+    mailbox,
     url: launcher.url,
     ready: ready ?? true,
     apiTests: apiTestCommand(project, manifest),
     modules: new Map([
       ...standIns.map(({ name, module }) => [name, module] as const),
+      ...(mailbox === undefined ? [] : [[mailerPackage, `./${mailerFile}`] as const]),
       ...aliasStandIns(project, manifest, start),
     ]),
     addons: guess.addons,

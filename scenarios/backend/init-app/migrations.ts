@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { SetUpPart } from './app.ts';
 import type { Container } from './compose.ts';
 import { applying, isMigration, isSeed, undoing } from './job-kinds.ts';
+import { looseSeeds } from './loose-seeds.ts';
 import { plainTool, fileOfTool } from './program-files.ts';
 import type { Programs } from './programs.ts';
 import type { Reading } from './read-app.ts';
@@ -16,6 +17,8 @@ export interface SetUpCandidates {
   /** These get a try only while tables are missing. */
   readonly others: readonly SetUpPart[];
   readonly seeds: readonly SetUpPart[];
+  /** Scripts that no command names. They get a try only if no other one adds rows. */
+  readonly looseSeeds: readonly SetUpPart[];
 }
 
 const migrationScript = /migrat|schema|(db|database).*(init|setup|sync|\bup)|(init|setup).?db/i;
@@ -73,6 +76,10 @@ export function setUpCandidates(
       ...having(/CREATE (TABLE|UNIQUE|TRIGGER)|ALTER TABLE/i, loose),
     ]),
     seeds: distinct([...orUsual(seeds, isSeed), ...having(/INSERT INTO/i, loose)]),
+    // They may also make the tables, so they stay among the others.
+    looseSeeds: looseSeeds(sources)
+      .flatMap((file) => finder.stepsOf(['node', file]).map(jobOf))
+      .filter(({ title }) => !titles.has(title)),
     others: distinct([
       ...[...unscripted.flatMap(([file]) => finder.stepsOf(['node', file])), ...scripts(() => true)].map(
         jobOf,

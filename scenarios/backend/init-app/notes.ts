@@ -10,7 +10,6 @@ import type { Project } from './project.ts';
 import {
   externalApi,
   imageName,
-  kindHolding,
   notSimulated,
   schemeOf,
   serverKinds,
@@ -84,20 +83,9 @@ export function onCode(sources: Sources): string[] {
     .find(({ file, groups: [isBeside, up] }) =>
       /^\.\/?$/.test(posix.join(isBeside ? posix.dirname(file) : '.', up!)),
     );
-  const mailer = sources.first(
-    /createTransport\(\{[^;]{0,300}?\b(secure: true|service: ['"][\w.-]{1,30}['"])/,
-  );
+  if (wide === undefined) return [];
   return [
-    ...(wide === undefined
-      ? []
-      : [
-          `${wide.file} looks for entities in all folders, also in node_modules. That costs many seconds at each start. Begin its pattern at the folder of your sources.`,
-        ]),
-    ...(mailer === undefined
-      ? []
-      : [
-          `${mailer.file} sends mail with ${mailer.groups[0]}, which fails in a run. Let variables set its host and port, and switch TLS off: ${manual}/servers/${kindHolding('mail').name}.md`,
-        ]),
+    `${wide.file} looks for entities in all folders, also in node_modules. That costs many seconds at each start. Begin its pattern at the folder of your sources.`,
   ];
 }
 

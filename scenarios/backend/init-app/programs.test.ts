@@ -207,9 +207,6 @@ test.each<[Files, RegExp]>([
   ],
   [{ 'src/db.ts': "entities: ['**/*.entity.ts']" }, /^src\/db.ts looks for entities in all/],
   [{ 'src/db/source.ts': 'entities: [`${__dirname}/../**/*.entity.ts`]' }, /^$/],
-  [{ 'mail.js': "createTransport({ service: 'gmail' })" }, /^mail.js sends mail with service: 'gmail'/],
-  [{ 'mail.js': 'createTransport({ host, secure: true })' }, /^mail.js sends mail with secure: true/],
-  [{ 'mail.js': 'createTransport({ host, secure: port === 465 })' }, /^$/],
 ])('a setting in the code that a run cannot use gets a note: %#', (files, note) => {
   expect(appOf(files).notes.join()).toMatch(note);
 });

@@ -2,6 +2,7 @@
 import type { Guess } from './app.ts';
 import type { Container } from './compose.ts';
 import { merged } from './env-files.ts';
+import { usesMailer } from './mailer.ts';
 import { packagesOf } from './manifest.ts';
 import type { Reading } from './read-app.ts';
 import {
@@ -55,7 +56,7 @@ export function findServers({ containers, manifest, sources }: Reading, guess: G
     variables.some(([name]) => serverOfVariable(name) === kind && /HOST|SERVER/.test(name));
   const isCandidate = (kind: ServerKind): boolean =>
     guess.kinds.includes(kind) ||
-    (withClient.has(kind) && (kind.holds !== 'mail' || isNamed(kind))) ||
+    (withClient.has(kind) && (kind.holds !== 'mail' || isNamed(kind) || usesMailer({ manifest, sources }))) ||
     variables.some(([, value]) => signsOf(value) === kind);
   return serverKinds
     .flatMap((kind): Server[] => {

@@ -1,4 +1,4 @@
-/** Files that stand in for packages which cannot run, or are too slow. */
+/** Files that stand in for packages which cannot run, are too slow, or would keep the clients out. */
 
 const argon2 = `// Stands in for argon2 and @node-rs/argon2. It verifies their hashes, and they verify its own.
 // New hashes have the lowest cost, because each seed makes many. Never use this file in production.
@@ -59,7 +59,40 @@ const aliases = `// Stands in for module-alias/register, whose aliases lead to t
 // A run has the sources, and follows "paths" of tsconfig.json.
 `;
 
+const whyNoLimit = `// The clients of a run share a few addresses, and would use up a limit in seconds.
+// To test your limits, take this file out of "modules" in the scenario.`;
+
+const expressLimit = `// Stands in for express-rate-limit, and lets all requests through.
+${whyNoLimit}
+const real = require('express-rate-limit');
+
+const rateLimit = (options) => real({ ...options, skip: () => true });
+
+module.exports = Object.assign(rateLimit, real, { default: rateLimit, rateLimit });
+`;
+
+const fastifyLimit = `// Stands in for @fastify/rate-limit, and lets all requests through.
+${whyNoLimit}
+const real = require('@fastify/rate-limit');
+
+const plugin = async (app, options) => real(app, { ...options, allowList: () => true });
+
+module.exports = Object.assign(plugin, real, { default: plugin, fastifyRateLimit: plugin });
+`;
+
+const throttler = `// Stands in for @nestjs/throttler, and lets all requests through.
+${whyNoLimit}
+module.exports = require('@nestjs/throttler');
+
+module.exports.ThrottlerGuard.prototype.handleRequest = async () => true;
+`;
+
+const liftsLimits = 'lifts the rate limits, so that the clients get through';
+
 export const standInFiles = [
+  { path: 'express-rate-limit.cjs', about: liftsLimits, text: expressLimit },
+  { path: 'fastify-rate-limit.cjs', about: liftsLimits, text: fastifyLimit },
+  { path: 'throttler.cjs', about: liftsLimits, text: throttler },
   { path: 'argon2.cjs', about: 'stands in for argon2; new hashes are cheap', text: argon2 },
   { path: 'bcrypt.cjs', about: 'stands in for bcrypt; new hashes are cheap', text: bcrypt },
   { path: 'aliases.cjs', about: 'stands in for module-alias, which leads to the build', text: aliases },

@@ -21,6 +21,23 @@ export interface TryOrder {
    * when they need to.
    */
   readonly paths: readonly string[];
+  /** Set: the try only logs in. Its result has nothing but `login`. */
+  readonly login?: LoginOrder;
+}
+
+export interface LoginOrder {
+  /** As the options `url` and `only` of `discovered()`. */
+  readonly url: string;
+  readonly routes: readonly string[];
+}
+
+export interface SeenLogin {
+  /** The routes of the sign-up and the login. Empty: no login has worked. */
+  readonly entrances: readonly string[];
+  /** Each route that has failed and never worked, with its error: `POST /login: 500 No key`. */
+  readonly errors: readonly string[];
+  /** The variables that the programs have read, set or not. */
+  readonly variables: readonly string[];
 }
 
 export interface TriedProgram extends SetupJob {
@@ -41,6 +58,8 @@ export interface TryResult {
   readonly columns: readonly string[];
   /** The names of the indexes, constraints and triggers. */
   readonly rules: readonly string[];
+  /** Missing: the try had no such order, or its search could not run. */
+  readonly login?: SeenLogin;
 }
 
 export interface RouterSummary {
@@ -49,6 +68,8 @@ export interface RouterSummary {
   /** The number of its routes, and of those among them whose method writes. */
   readonly routes: number;
   readonly writes: number;
+  /** The routes that may be a sign-up or a login, and a few that may need one. Empty: it has no login. */
+  readonly ofLogin: readonly string[];
 }
 
 export interface Failure {

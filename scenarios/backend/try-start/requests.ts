@@ -1,5 +1,6 @@
 /** The requests of a try, and the client that sends them. */
 import type { SeenRoute } from '../discovered/watch/observed.ts';
+import type { SeenResponse } from './contract.ts';
 
 export interface TriedRequest {
   readonly method: string;
@@ -11,6 +12,10 @@ const MAX_OF_METHOD = 10;
 /** These need no login, so they are the likeliest to reach the database. */
 const OPEN = /log[-_]?in|sign[-_]?(in|up)|register/i;
 const MAX_OPEN = 3;
+/** A login may also be the POST of a thing. */
+const OF_ACCOUNTS = /(auth\w*|sessions?|tokens?|users?|accounts?)\/?$/i;
+const MAX_ENTRANCES = 5;
+const MAX_GUARDED = 3;
 const ACCOUNT = JSON.stringify({ email: 'ann@example.com', password: 'Long-enough-1' });
 
 /** A few requests that are likely to need the database. @param paths get a GET in any case */
@@ -30,6 +35,28 @@ export function requestsFor(paths: readonly string[], routes: readonly SeenRoute
   ]
     .sort((a, b) => Number(a.path.includes('{')) - Number(b.path.includes('{')))
     .map((request) => ({ ...request, path: request.path.replace(/\{[^}]*\}/g, '1') }));
+}
+
+/** The routes for a try of the login, by their names in `discovered()`. Empty: none looks like a login. */
+export function routesOfLogin(routes: readonly SeenRoute[], responses: readonly SeenResponse[]): string[] {
+  const plain = routes.filter(({ path }) => !/[{*]/.test(path));
+  const isRefused = ({ path }: SeenRoute): boolean =>
+    responses.some((one) => one.path === path && (one.status === 401 || one.status === 403));
+  const namesOf = (some: readonly SeenRoute[]): string[] =>
+    some.map(({ method, path }) => `${method} ${path}`);
+  const having = (name: RegExp): SeenRoute[] =>
+    plain
+      .filter(({ method, path }) => method === 'POST' && name.test(path))
+      .sort((a, b) => a.path.length - b.path.length);
+  const entrances = [...new Set(namesOf([...having(OPEN), ...having(OF_ACCOUNTS)]))].slice(0, MAX_ENTRANCES);
+  // A login counts only if a refused request gets further with it. A read needs nothing else.
+  const reads = plain.filter(({ method }) => method === 'GET');
+  const guarded = [reads.filter(isRefused), plain.filter(isRefused), reads, plain]
+    .map((some) => namesOf(some).filter((name) => !entrances.includes(name)))
+    .find(({ length }) => length > 0);
+  return entrances.length === 0 || guarded === undefined
+    ? []
+    : [...entrances, ...spread(guarded, MAX_GUARDED)];
 }
 
 /** Neighbours use the same tables, so it takes some from all over the list. */

@@ -11,6 +11,7 @@ import { detectedServers } from '../servers/detected.ts';
 import { stub } from '../servers/stub.ts';
 import { hostsOf } from '../services/hosts.ts';
 import { nodeOption } from '../services/node-option.ts';
+import type { Service } from '../services/service.ts';
 import type { Failure, TryOrder, TryResult } from './contract.ts';
 import { Routers } from './routers.ts';
 import { TriedHosts } from './tried-hosts.ts';
@@ -34,17 +35,22 @@ export function runTry(order: TryOrder): TryResult {
   }
 }
 
-function programsOf({ servers, stubs, programs, from, node }: TryOrder): readonly Program[] {
+function programsOf(order: TryOrder): readonly Program[] {
+  const { programs, from, node } = order;
+  const all = [...serversOf(order), ...programs];
+  return hostsOf(all, from, { node: nodeOption(node), hideEnvFiles: true }).programs;
+}
+
+/** The built-in servers and the stubs. */
+export function serversOf({ servers, stubs }: TryOrder): readonly (Service & { readonly name: string })[] {
   const reliable = { errors: 0, lostAnswers: 0, lateAnswers: 0 };
-  const all = [
+  return [
     ...servers.map(({ kind, host, options, schema }) => ({
       ...detectedServers[kind]!({ ...options, ...(schema.length > 0 && { schema }) }),
       name: host,
     })),
     ...stubs.map(({ host, file }) => ({ ...stub(file, reliable), name: host })),
-    ...programs,
   ];
-  return hostsOf(all, from, { node: nodeOption(node), hideEnvFiles: true }).programs;
 }
 
 function crashIn(hosts: TriedHosts): Omit<Failure, 'program'> | null {

@@ -9,7 +9,7 @@ import type { System } from '../../engine/author/scenario.ts';
 import { LOAD_TIMER } from '../../engine/runtimes/load-timer.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
 import type { Failure, RouterSummary, SeenResponse, TriedProgram, TryOrder, TryResult } from './contract.ts';
-import { clientText, requestsFor, type TriedRequest } from './requests.ts';
+import { clientText, requestsFor, routesOfLogin, type TriedRequest } from './requests.ts';
 import { WatchedProgram } from './watched-program.ts';
 
 const LOOK_US = 250_000;
@@ -119,7 +119,7 @@ export class TriedHosts {
       // A program that dies of a made-up request has started all the same.
       failure: client === undefined ? failure : null,
       responses,
-      ...(this.#router !== undefined && { router: summaryOf(this.#router) }),
+      ...(this.#router !== undefined && { router: summaryOf(this.#router, responses) }),
       columns,
       rules,
     };
@@ -184,7 +184,12 @@ export class TriedHosts {
   }
 }
 
-function summaryOf({ frameworks, routes }: SeenRouter): RouterSummary {
+function summaryOf({ frameworks, routes }: SeenRouter, responses: readonly SeenResponse[]): RouterSummary {
   const writes = routes.filter(({ method, isQuery }) => !/^(GET|HEAD|OPTIONS)$/.test(method) && !isQuery);
-  return { frameworks, routes: routes.length, writes: writes.length };
+  return {
+    frameworks,
+    routes: routes.length,
+    writes: writes.length,
+    ofLogin: routesOfLogin(routes, responses),
+  };
 }

@@ -1,7 +1,12 @@
 /** The thread of the tries. It keeps compiled files and started databases from one try to the next. */
 import { parentPort } from 'node:worker_threads';
-import type { TryOrder } from './contract.ts';
+import type { TryOrder, TryResult } from './contract.ts';
+import { tryLogin } from './login-try.ts';
 import { runTry } from './run-try.ts';
 
 // Programs cannot run inside a promise.
-parentPort?.on('message', (order: TryOrder) => setImmediate(() => parentPort?.postMessage(runTry(order))));
+parentPort?.on('message', (order: TryOrder) => setImmediate(() => parentPort?.postMessage(resultOf(order))));
+
+function resultOf(order: TryOrder): TryResult {
+  return order.login === undefined ? runTry(order) : tryLogin(order, order.login);
+}

@@ -24,7 +24,7 @@ export function maskFor(project: Project): (text: string) => string {
 }
 
 export function maskedResult(
-  { programs, failure, responses, ...schema }: TryResult,
+  { programs, failure, responses, login, ...schema }: TryResult,
   mask: (text: string) => string,
 ): TryResult {
   return {
@@ -35,6 +35,7 @@ export function maskedResult(
     })),
     failure: failure && { ...failure, lines: failure.lines.map(mask) },
     responses: responses.map((response) => ({ ...response, text: mask(response.text) })),
+    ...(login && { login: { ...login, errors: login.errors.map(mask) } }),
     ...schema,
   };
 }

@@ -1,5 +1,6 @@
 /** The last lines of `init app`: what the best try has seen, or its error and the line to edit. */
 import { counted } from '../../../../reports/words/figures.ts';
+import type { SeenLogin } from '../../try-start/contract.ts';
 import { urlParts } from '../addresses.ts';
 import { key } from '../literals.ts';
 import { kindHolding, notSimulated, signsOf } from '../server-kinds.ts';
@@ -8,6 +9,17 @@ import { blameOf } from './variable-changes.ts';
 
 const maxLines = 16;
 const listOf = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
+
+/** What one try has seen, in one line. */
+export function wordsOf(tried: Tried): string {
+  return tried.login === undefined ? (obstacleOf(tried) ?? successOf(tried)) : loginWords(tried.login);
+}
+
+function loginWords({ entrances, errors: [error] }: SeenLogin): string {
+  const found =
+    entrances.length === 0 ? 'No login has worked.' : `A user gets in through ${listOf(entrances)}.`;
+  return error === undefined ? found : `${found} ${error}`;
+}
 
 export function successOf(tried: Tried): string {
   const { app, programs } = tried;

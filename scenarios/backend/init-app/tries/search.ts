@@ -1,7 +1,8 @@
-/** Finds a scenario that starts: the program, then its set-up, and at last what it can do without. */
+/** Finds a scenario that starts: the program, its set-up, what it can do without, and its login. */
 import type { Guess } from '../app.ts';
 import { makeApp } from '../make-app.ts';
 import type { StartCandidate } from '../read-app.ts';
+import { withLogin } from './login.ts';
 import { repair } from './repair.ts';
 import { findSetUp } from './set-up.ts';
 import type { Tried } from './tried.ts';
@@ -25,7 +26,9 @@ export async function search(tries: Tries, first: Guess): Promise<Tried | null> 
     tries.leftOut.set(worker, seen.obstacleOf(best)!);
     best = next;
   }
-  return best.failure === null ? withSeenAddresses(tries, withoutUnused(tries, best)) : best;
+  if (best.failure !== null) return best;
+  best = withSeenAddresses(tries, withoutUnused(tries, best));
+  return seen.obstacleOf(best) === undefined ? withLogin(tries, best) : best;
 }
 
 function titleOf({ main: { step } }: StartCandidate): string {
@@ -84,7 +87,8 @@ function withoutUnused(tries: Tries, tried: Tried): Tried {
   const unused = app.servers
     .filter(({ host }) => !programs.some(({ reached }) => reached.includes(host)))
     .filter((server) => !(seen.missesDatabase(tried) && seen.databasesOf(app).includes(server)))
-    .filter(({ variables }) => !variables.some(isRead));
+    .filter(({ variables }) => !variables.some(isRead))
+    .filter(({ host }) => host !== app.mailbox?.host);
   for (const { title, host } of unused) tries.leftOut.set(`${title} (${host})`, 'No program connects to it.');
   return changed(tries, tried, { leftOut: [...tried.guess.leftOut, ...unused.map(({ host }) => host)] });
 }

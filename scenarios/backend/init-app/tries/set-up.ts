@@ -10,6 +10,7 @@ import type { Tries } from './tries.ts';
 
 /** Each try runs all earlier jobs again. */
 const maxSeeds = 4;
+const maxLooseSeeds = 3;
 const maxOthers = 6;
 
 type Purpose = 'tables' | 'columns' | 'rows' | 'anything';
@@ -18,7 +19,7 @@ export async function findSetUp(tries: Tries, first: Tried): Promise<Tried> {
   const { reading, leftOut } = tries;
   const { start } = first.guess;
   const database = findServers(reading, first.guess).find(({ kind }) => kind.holds === 'tables');
-  const { initial, likely, others, seeds } = setUpCandidates(reading, start, database);
+  const { initial, likely, others, seeds, looseSeeds } = setUpCandidates(reading, start, database);
   const orm = database && ormTables(reading, start.main.step);
   const tooEarly = new Set<SetUpPart>();
   let best = first;
@@ -66,8 +67,11 @@ export async function findSetUp(tries: Tries, first: Tried): Promise<Tried> {
   }
   best = await withApplication(tries, best);
   // A script may need the rows of a later one. If none was added since, its second try costs nothing.
-  const firstSeeds = seeds.slice(0, maxSeeds);
-  for (const part of [...firstSeeds, ...firstSeeds]) if (!has(part)) await add(part, 'rows');
+  const addRows = async (parts: readonly SetUpPart[]): Promise<void> => {
+    for (const part of [...parts, ...parts]) if (!has(part)) await add(part, 'rows');
+  };
+  await addRows(seeds.slice(0, maxSeeds));
+  if (!seeds.some(has)) await addRows(looseSeeds.slice(0, maxLooseSeeds));
   for (const { title } of seeds.slice(maxSeeds))
     leftOut.set(title, `Only ${maxSeeds} seed scripts get a try.`);
   return best;

@@ -1,5 +1,5 @@
 /** Runs the tries of one command, within its budget. */
-import type { TryResult } from '../../try-start/contract.ts';
+import type { LoginOrder, SeenLogin, TryResult } from '../../try-start/contract.ts';
 import { usedSeconds, type TryThread } from '../../try-start/try-thread.ts';
 import type { App, Guess } from '../app.ts';
 import { makeApp } from '../make-app.ts';
@@ -9,12 +9,17 @@ import { maskedResult, maskFor } from './private-mask.ts';
 import type { Tried } from './tried.ts';
 
 /** Times are processor times, so that a busy machine writes the same scenario. */
-export const budget = { tries: 40, seconds: 420, secondsPerTry: 180 } as const;
+export const budget = { tries: 40, seconds: 420, secondsPerTry: 180, secondsPerLogin: 60 } as const;
 
 export interface TryListener {
   /** It must write the files of the scenario, because programs load some of them. */
   begins(number: number, title: string, app: App): void;
   ended(tried: Tried): void;
+}
+
+interface Candidate {
+  readonly title: string;
+  readonly guess: Guess;
 }
 
 export class Tries {
@@ -42,9 +47,24 @@ export class Tries {
   }
 
   /** Null: no further try can run. A scenario that has had its try costs nothing. */
-  async run({ title, guess }: { readonly title: string; readonly guess: Guess }): Promise<Tried | null> {
+  run(candidate: Candidate): Promise<Tried | null> {
+    return this.#run(candidate);
+  }
+
+  /**
+   * Null: it has no login, or the search for one could not run.
+   * @param started has shown the routes. The result keeps all that it has seen
+   */
+  async logIn(candidate: Candidate, started: Tried): Promise<(Tried & { login: SeenLogin }) | null> {
+    const routes = started.router?.ofLogin ?? [];
+    const tried = routes.length === 0 ? null : await this.#run(candidate, { url: started.app.url, routes });
+    if (tried?.login === undefined) return null;
+    return { ...started, guess: tried.guess, app: tried.app, login: tried.login };
+  }
+
+  async #run({ title, guess }: Candidate, login?: LoginOrder): Promise<Tried | null> {
     const app = makeApp(this.reading, guess);
-    const order = orderOf(this.reading, app);
+    const order = { ...orderOf(this.reading, app), ...(login && { login }) };
     const forwarded = app.forwarded && JSON.stringify(app.forwarded);
     const key = JSON.stringify([order, forwarded]);
     const known = this.#results.get(key);
@@ -55,7 +75,10 @@ export class Tries {
     if (forwarded !== undefined && forwarded !== (this.#forwarded ?? forwarded)) await this.#thread.stop();
     this.#forwarded = forwarded ?? this.#forwarded;
     this.#listener.begins(this.#results.size + 1, title, app);
-    const seconds = Math.min(budget.secondsPerTry, this.#until - usedSeconds());
+    const seconds = Math.min(
+      login ? budget.secondsPerLogin : budget.secondsPerTry,
+      this.#until - usedSeconds(),
+    );
     const result = maskedResult(await this.#thread.run(order, seconds), maskFor(this.reading.project));
     this.#results.set(key, result);
     this.#listener.ended({ ...result, guess, app });

@@ -1,0 +1,37 @@
+/** Finds scripts that may add first rows, although no command of the project names them. */
+import { posix } from 'node:path';
+import type { Sources } from './sources.ts';
+
+const importing = /(?:\bfrom|\bimport|\brequire)\s*\(?\s*['"]([^'"\n]+)['"]/g;
+const writing = /\.(create|insert|upsert|save|bulkCreate|findOrCreate)\w*\(|INSERT INTO/i;
+/** A module of the application leaves its connections open. */
+const ending = /process\.exit|disconnect\(|\.(close|end|destroy)\(\)/;
+
+/**
+ * A script is a file that writes, comes to an end, and that no other file imports. Names decide only the
+ * order, and a try shows whether it adds rows.
+ */
+export function looseSeeds(sources: Sources): string[] {
+  const imported = new Set(sources.all(importing).map(({ groups: [path = ''] }) => stemOf(path)));
+  const isScript = (file: string, text: string): boolean =>
+    /require\.main\b|import\.meta\.main/.test(text) || !imported.has(stemOf(file)) || isBare(text);
+  return [...sources.texts]
+    .filter(([file, text]) => isScript(file, text) && writing.test(text) && ending.test(text))
+    .filter(([file, text]) => !/\.listen\(/.test(text) && !/\.prisma$|(^|\/)migrations?\//.test(file))
+    .filter(([, text]) => /^(await |void )?[\w.]+\(|^[(;]|^(try|if) /m.test(text))
+    .map(([file]) => file)
+    .sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Another file may have the same name. One that exports nothing is not the one that is imported. */
+function isBare(text: string): boolean {
+  return !/^export\b|\bexports\b/m.test(text);
+}
+
+function stemOf(path: string): string {
+  return posix.basename(path.replace(/\.[cm]?[jt]sx?$/, '').replace(/\/index$/, ''));
+}
+
+function rankOf(file: string): number {
+  return [/seed/i, /admin|role|user|init|set-?up/i, /^/].findIndex((hint) => hint.test(file));
+}

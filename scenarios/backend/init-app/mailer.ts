@@ -1,0 +1,49 @@
+/**
+ * Leads all mail to the simulated server. Code often fixes the provider, its port or TLS, so that no variable
+ * can do that. And it makes its transport only in a request, which no try may reach.
+ */
+import type { App, AppFile } from './app.ts';
+import { quote } from './literals.ts';
+import { packagesOf } from './manifest.ts';
+import type { Reading } from './read-app.ts';
+import type { Server } from './servers.ts';
+
+export const mailerPackage = 'nodemailer';
+export const mailerFile = 'nodemailer.cjs';
+
+/** A project may depend on it, and use it nowhere. */
+export function usesMailer({ manifest, sources }: Pick<Reading, 'manifest' | 'sources'>): boolean {
+  return (
+    packagesOf(manifest).includes(mailerPackage) && sources.first(/['"][\w@/-]*mailer['"]/) !== undefined
+  );
+}
+
+export function mailboxOf(reading: Reading, servers: readonly Server[]): App['mailbox'] {
+  const server = servers.find(({ kind }) => kind.holds === 'mail');
+  return server && usesMailer(reading) ? { host: server.host, port: server.kind.port } : undefined;
+}
+
+export function mailerStandIn({ host, port }: NonNullable<App['mailbox']>): AppFile {
+  const text = `// Stands in for nodemailer. Each transport sends to the simulated server, whichever provider it names.
+// That server speaks no TLS, and asks for no login.
+const real = require('nodemailer');
+
+const server = { host: ${quote(host)}, port: ${port} };
+
+function createTransport(options, defaults) {
+  const { jsonTransport, streamTransport, pool, maxConnections } = Object(options);
+  if (jsonTransport || streamTransport) return real.createTransport(options, defaults);
+  return real.createTransport({ ...server, ...(pool && { pool, maxConnections }) }, defaults);
+}
+
+async function createTestAccount(...args) {
+  const account = { user: 'made-up@example.com', pass: 'made-up', smtp: { ...server, secure: false } };
+  args.find((one) => typeof one === 'function')?.(null, account);
+  return account;
+}
+
+module.exports = { ...real, createTransport, createTestAccount };
+module.exports.default = module.exports;
+`;
+  return { path: mailerFile, about: 'leads all mail to the simulated server', text };
+}
