@@ -35,6 +35,8 @@ export interface Detection extends Signs {
   readonly inCode?: RegExp;
   /** Matches its error for a table or a column that it lacks. A group has the name. */
   readonly missingError?: RegExp;
+  /** Matches the shape of a request that removes a whole table or database. */
+  readonly dropping?: RegExp;
   /** Matches its error for a wrong or missing login. */
   readonly loginError?: RegExp;
   /** The packages that Stormglass needs to run it. */

@@ -39,6 +39,8 @@ export interface SetUpPart {
   readonly schema?: string;
   readonly step?: Step;
   readonly file?: AppFile;
+  /** The application has these variables only as a job. */
+  readonly env?: Values;
 }
 
 export interface AppFile {

@@ -101,6 +101,8 @@ export interface SeenProgram {
   /** The number of columns that it added before any request, and of its statements that wrote rows. */
   readonly newColumns: number;
   readonly writes: number;
+  /** It has dropped tables or collections before any request. */
+  readonly dropsAtStart: boolean;
   readonly printed: readonly string[];
 }
 

@@ -85,9 +85,12 @@ export class TriedHosts {
   handlers(): Handlers {
     const senders = new Map<string, number>();
     return {
-      requestTaken: ({ request, from }, { node }) => {
+      requestTaken: ({ request, from, facts }, { node }) => {
         senders.set(request, from);
         this.#noteUse(from, node);
+        const { dropping } = definitionOf(kindOf(this.#hosts[node]!))?.detection ?? {};
+        if (from === this.#turn && dropping?.test(facts?.shape ?? '') === true)
+          this.#watched.get(from)!.dropsAtStart = true;
       },
       requestAnswered: ({ request, facts: { error = '' } = {} }, { node }) => {
         const sender = this.#watched.get(senders.get(request) ?? -1);

@@ -23,6 +23,7 @@ export class WatchedProgram {
   readonly missing = new Set<string>();
   newColumns = 0;
   writes = 0;
+  dropsAtStart = false;
 
   constructor(program: TriedProgram, kernel: Kernel) {
     this.program = program;
@@ -74,6 +75,7 @@ export class WatchedProgram {
       missing: [...this.missing].filter((name) => !isTable(name)),
       newColumns: this.newColumns,
       writes: this.writes,
+      dropsAtStart: this.dropsAtStart,
       printed: this.#machine.printed.flat().map((line) => stripVTControlCharacters(line)),
     };
   }

@@ -15,6 +15,7 @@ export const detection: Detection = {
   // A schema of Prisma.
   inCode: /provider\s*=\s*"postgres/,
   missingError: /\b(?:relation|column) (\S+)(?: of relation \S+)? does not exist/,
+  dropping: /^\s*DROP (TABLE|SCHEMA)\b/i,
   needs: ['@electric-sql/pglite@0.6'],
   login: 'user',
   program: /(^|\/)postgres$/,

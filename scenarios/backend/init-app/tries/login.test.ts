@@ -45,3 +45,13 @@ test('a mail to a fixed provider reaches the simulated server, and a script adds
     ['src/server.js', 'with tools/fill.mjs in the set-up', 'a login'],
   ]);
 }, 120_000);
+
+test('a program that drops its data at each start does so only in the set-up', async () => {
+  const server = serverWith(`
+    if (process.env.NODE_ENV === 'development')
+      db.dropDatabase().then(() => table('harbours').insertOne({ name: 'North' }));
+    ${storing('/notes')}`);
+  const { app, env } = await found({ 'src/server.js': server }, needing('express', 'mongodb'));
+  expect([env['NODE_ENV'], app.replicas]).toEqual(['production', 2]);
+  expect(app.setup.map((job) => job.env.get('NODE_ENV'))).toEqual(['development']);
+}, 120_000);

@@ -4,6 +4,7 @@ import { setUpCandidates } from '../migrations.ts';
 import { ormTables } from '../orm-tables.ts';
 import { serverOfUrl } from '../server-kinds.ts';
 import { findServers } from '../servers.ts';
+import { withoutDrops } from './drops.ts';
 import { repair, withValues } from './repair.ts';
 import { isError, lacksTables, levelOf, levels, obstacleOf, subjectOf, type Tried } from './tried.ts';
 import type { Tries } from './tries.ts';
@@ -65,7 +66,7 @@ export async function findSetUp(tries: Tries, first: Tried): Promise<Tried> {
     const next = lacksTables(best) && (await tries.run(withValues(best.guess, new Map([[name, 'true']]))));
     if (next && next.columns.length > best.columns.length) best = next;
   }
-  best = await withApplication(tries, best);
+  best = await withoutDrops(tries, await withApplication(tries, best));
   // A script may need the rows of a later one. If none was added since, its second try costs nothing.
   const addRows = async (parts: readonly SetUpPart[]): Promise<void> => {
     for (const part of [...parts, ...parts]) if (!has(part)) await add(part, 'rows');

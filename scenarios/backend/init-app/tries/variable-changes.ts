@@ -78,7 +78,10 @@ export function variableChanges(reading: Reading, tried: seen.Tried, used: Reado
 function suspectsOf({ sources }: Reading, tried: seen.Tried, read: readonly string[]): string[] {
   const { given } = tried.guess.start;
   // A validator may get a copy of the environment, so that only its error shows what it asks for.
-  const quoted = new Set(seen.complaintOf(tried).match(/\b[A-Z][A-Z\d]*_\w+|[A-Z]{3,}(?=["':]| has)/g));
+  const complaint = seen.complaintOf(tried);
+  // A log begins its lines in the same way: `ERROR: …`.
+  const labels = (complaint.match(/[A-Z]{3,}(?=:)/g) ?? []).filter((name) => sources.variables.has(name));
+  const quoted = new Set([...(complaint.match(/\b[A-Z][A-Z\d]*_\w+|[A-Z]{3,}(?=["']| has)/g) ?? []), ...labels]);
   const isKnown = (name: string): boolean =>
     [given, sources.variables, quoted].some((names) => names.has(name)) ||
     (name.includes('_') && sources.words.has(name));
