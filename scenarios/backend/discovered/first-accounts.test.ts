@@ -66,3 +66,34 @@ test('the first account gets its role, and what the functions of its model would
   // A boat is no role.
   expect(causes).toEqual({ 'POST /trips': 'role' });
 });
+
+test('a login that serves two tables gets a first account in the one without a sign-up', async () => {
+  const { working, edits } = await learningOf({
+    server: serverWith(`
+      const mongoose = require('mongoose');
+      mongoose.connect('mongodb://mongo/club');
+      const fields = { email: String, password: String, isConfirmed: { type: Boolean, default: false } };
+      const Guest = mongoose.model('Guest', fields);
+      const Clerk = mongoose.model('Clerk', { ...fields, rank: { type: String, enum: ['junior', 'chief'] } });
+      const find = async (filter) => (await Guest.findOne(filter)) ?? (await Clerk.findOne(filter));
+      app.post('/register', async ({ body: { email, password } }, res) => {
+        await Guest.create({ email, password });
+        res.status(201).json({ email });
+      });
+      app.post('/login', async ({ body: { email, password } }, res) => {
+        const user = await find({ email });
+        user && user.password === password ? res.json({ token: user.id }) : refuse(res, 401, 'Wrong password');
+      });
+      async function member(req, res, next) {
+        const _id = req.get('authorization')?.slice(7);
+        req.user = mongoose.isObjectIdOrHexString(_id) && (await find({ _id }));
+        if (!req.user) return refuse(res, 401, 'Log in first');
+        req.user.isConfirmed ? next() : refuse(res, 401, 'Confirm your address');
+      }
+      const chief = (req, res, next) => (req.user.rank === 'chief' ? next() : refuse(res, 403, 'No'));
+      ${storing('/notes', 'member')}
+      ${storing('/rules', 'member', 'chief')}`),
+  });
+  expect(working).toEqual(expect.arrayContaining(['POST /notes', 'POST /rules']));
+  expect(edits).toEqual(expect.arrayContaining(['a new row in clerks', 'clerks.rank = "chief"']));
+});

@@ -13,7 +13,7 @@ const MAX_OF_METHOD = 10;
 const OPEN = /log[-_]?in|sign[-_]?(in|up)|register/i;
 const MAX_OPEN = 3;
 /** A login may also be the POST of a thing. */
-const OF_ACCOUNTS = /(auth\w*|sessions?|tokens?|users?|accounts?)\/?$/i;
+const OF_ACCOUNTS = /\/(auth\w*|sessions?|tokens?|users?|accounts?)\/?$/i;
 const MAX_ENTRANCES = 5;
 const MAX_GUARDED = 3;
 const ACCOUNT = JSON.stringify({ email: 'ann@example.com', password: 'Long-enough-1' });

@@ -1,11 +1,13 @@
 /** Ways to log in where nobody can sign up: an account of the owner or of the set-up, or a new row. */
 import { createHash } from 'node:crypto';
 import type { Json } from '../../../../core/observe-requests.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Catalog, Column } from '../play/catalog.ts';
 import { cellsOfRow, fieldOf, isOpaque, tableOf } from '../play/cells.ts';
 import { PASSWORD } from '../play/fresh.ts';
 import { nameAt, withFields, type Edit, type Field, type Recipe, type Source } from '../play/recipe.ts';
 import { FIRST_ROLE, isSharedKey, sharedKeyFor, shownKey } from '../play/role-rows.ts';
+import type { Shape } from '../watch/observed.ts';
 import { cellsAround, type Attempt } from './attempt.ts';
 import { fieldsWith } from './changes/change.ts';
 import { editsOf } from './changes/roles.ts';
@@ -34,16 +36,17 @@ const STORED_PASSWORDS = [
   createHash('sha256').update(PASSWORD).digest('hex'),
 ];
 
-export function doorOf(best: Attempt, { columns }: Catalog): Door | undefined {
+/** A login may look for its name in several tables, such as those of customers and of staff. */
+export function doorsOf(best: Attempt, { columns }: Catalog): readonly Door[] {
   const { recipe, lookups } = best;
   const body = recipe.fields.filter(({ at, source }) => at[0] === 'body' && source.type !== 'fixed');
-  if (recipe.role !== null || body.length > FIELDS_MAX || best.sent.isSuccess) return undefined;
-  const [door] = lookups.flatMap(({ column, value }) =>
+  if (recipe.role !== null || body.length > FIELDS_MAX || best.sent.isSuccess) return [];
+  const doors = lookups.flatMap(({ column, value }) =>
     fieldsWith(best, value)
       .filter((name) => body.includes(name) && columns.get(column)?.isKey !== true)
       .map((name) => ({ column, name, secrets: body.filter((one) => one !== name) })),
   );
-  return door;
+  return firstOfEach(doors, ({ column }) => tableOf(column));
 }
 
 /** @param found a request of the door that has named an account */
@@ -119,6 +122,17 @@ export function withFirstAccount(door: Door, { recipe }: Attempt, catalog: Catal
     const edit: Edit = { table, isInsert: true, fields: all, title: titleOf(table, all, []) };
     return { ...recipe, fields, before: [{ edit }] };
   });
+}
+
+/** The request of a login that works, for an account that nobody has. */
+export function withUnknownName(login: Attempt): Recipe {
+  const names = login.lookups.flatMap(({ value }) => {
+    const shape: Shape = { type: 'string', ...(value.includes('@') && { format: 'email' }) };
+    return fieldsWith(login, value).map(({ at }): Field => ({ at, source: { type: 'fresh', shape } }));
+  });
+  const password: Source = { type: 'fresh', shape: { type: 'string', format: 'password' } };
+  const own = login.recipe.fields.map((one) => (one.source.type === 'fresh' ? one : { ...one, source: password }));
+  return { ...login.recipe, fields: withFields(own, names), before: [] };
 }
 
 export function withWrongPassword(door: Door, recipe: Recipe): Recipe {

@@ -14,13 +14,14 @@ import {
 import { sharedRowIn } from '../play/role-rows.ts';
 import { Scope } from '../play/scope.ts';
 import {
-  doorOf,
+  doorsOf,
   fieldsFor,
   fieldsWithPassword,
   otherFirstAccounts,
   seededNames,
   withFirstAccount,
   withLateSecrets,
+  withUnknownName,
   withWrongPassword,
   type Account,
   type Door,
@@ -41,6 +42,8 @@ export interface Keys {
 }
 
 const LOGINS_MAX = 5;
+/** Of the accounts behind one login. */
+const TABLES_MAX = 3;
 const EDITS_OF_OTHER_HASHES = 3;
 
 export class Entrances {
@@ -72,27 +75,43 @@ export class Entrances {
     if (effort === 'prepared') yield* findCollections(open, shared);
     if (effort !== 'shown' && effort !== 'edited') return;
     for (const climb of open) {
-      const door = climb.best && doorOf(climb.best, catalog);
-      const isServed = book.logins.some(({ table }) => door?.column.startsWith(`${table}.`));
-      if (!door || isServed || !this.#isFirst(`${climb.route.name} ${door.column} ${effort}`)) continue;
-      const whole = door.secrets.length > 0 ? door : yield* this.#withSecrets(climb, door, shared, effort);
-      if (whole.secrets.length === 0) continue;
-      if (effort === 'shown') yield* this.#trySeeded(climb, whole, shared);
-      else yield* this.#tryFirstAccount(climb, whole, shared);
+      const refusal = yield* this.#refusalAt(climb, shared, effort);
+      if (refusal === null) continue;
+      for (const door of doorsOf(refusal, catalog).slice(0, TABLES_MAX)) {
+        const isServed = book.logins.some(({ table }) => door.column.startsWith(`${table}.`));
+        if (isServed || !this.#isFirst(`${climb.route.name} ${door.column} ${effort}`)) continue;
+        yield* this.#tryDoor({ climb, refusal }, door, shared, effort);
+      }
     }
   }
 
+  /** A login that works is asked for a stranger, if a guard has refused all its users. */
+  *#refusalAt(climb: Climb, shared: Shared, effort: Effort): Script<Attempt | null> {
+    const { best, route } = climb;
+    if (best?.sent.isSuccess !== true) return best;
+    const { logins } = shared.attempter.player.stage.book;
+    const isLogin = logins.some((one) => one.route === route.name && one.signUp?.route !== route.name);
+    const lacksUser = this.#climbs.some((one) => one.best?.sent.status === 403 && one.best.recipe.role !== null);
+    if (!isLogin || !lacksUser || !this.#isFirst(`${route.name} ${effort}`)) return null;
+    return yield* this.#send(climb, withUnknownName(best), shared);
+  }
+
+  *#tryDoor(entrance: Guard, given: Door, shared: Shared, effort: Effort): Script {
+    const door = given.secrets.length > 0 ? given : yield* this.#withSecrets(entrance, given, shared, effort);
+    if (door.secrets.length === 0) return;
+    if (effort === 'shown') yield* this.#trySeeded(entrance, door, shared);
+    else yield* this.#tryFirstAccount(entrance, door, shared);
+  }
+
   /** Names an account that is there, to see which further fields the route reads then. */
-  *#withSecrets(climb: Climb, door: Door, shared: Shared, effort: Effort): Script<Door> {
+  *#withSecrets({ climb, refusal }: Guard, door: Door, shared: Shared, effort: Effort): Script<Door> {
     const { catalog } = shared.attempter.player.stage;
-    const { best } = climb;
-    if (best === null) return door;
     const naming = (value: Json): Recipe => ({
-      ...best.recipe,
-      fields: withFields(best.recipe.fields, [{ at: door.name.at, source: { type: 'fixed', value } }]),
+      ...refusal.recipe,
+      fields: withFields(refusal.recipe.fields, [{ at: door.name.at, source: { type: 'fixed', value } }]),
     });
     const [recipe] =
-      effort === 'shown' ? seededNames(door, catalog).map(naming) : withFirstAccount(door, best, catalog);
+      effort === 'shown' ? seededNames(door, catalog).map(naming) : withFirstAccount(door, refusal, catalog);
     const found = recipe === undefined ? null : yield* this.#send(climb, recipe, shared);
     return found === null ? door : withLateSecrets(door, found);
   }
@@ -146,7 +165,7 @@ export class Entrances {
     }
   }
 
-  *#trySeeded(climb: Climb, door: Door, shared: Shared): Script {
+  *#trySeeded({ climb }: Guard, door: Door, shared: Shared): Script {
     const names = seededNames(door, shared.attempter.player.stage.catalog);
     let passwords = names.length > 0 ? this.#keys.passwords() : [];
     for (const value of names)
@@ -159,7 +178,7 @@ export class Entrances {
   }
 
   /** The defaults of a new row may be those of an account that must not log in yet. */
-  *#tryFirstAccount(climb: Climb, door: Door, shared: Shared): Script {
+  *#tryFirstAccount({ climb, refusal }: Guard, door: Door, shared: Shared): Script {
     const { catalog } = shared.attempter.player.stage;
     const refusals: Attempt[] = [];
     const tryAll = function* (this: Entrances, recipes: readonly Recipe[]): Script<boolean> {
@@ -173,8 +192,7 @@ export class Entrances {
       }
       return false;
     };
-    if (climb.best === null || (yield* tryAll.call(this, withFirstAccount(door, climb.best, catalog))))
-      return;
+    if (yield* tryAll.call(this, withFirstAccount(door, refusal, catalog))) return;
     // The right kind of hash gets another refusal than the wrong ones.
     const textOf = ({ complaint }: Attempt): string => complaint.join();
     const odd = refusals.find(
@@ -218,7 +236,10 @@ export class Entrances {
     const earlier = book.known.get(route.name);
     const known = knownOf(route, attempt, book);
     book.known.set(route.name, known);
-    const isLogin = yield* this.#test(loginBy(known, attempt, shared, fields), known, shared);
+    const login = loginBy(known, attempt, shared, fields);
+    // The book keeps the earlier recipe, which names the accounts of another table.
+    const own = earlier !== undefined && fields.length === 0 ? { fields: attempt.recipe.fields } : {};
+    const isLogin = yield* this.#test({ ...login, ...own }, known, shared);
     if (earlier !== undefined) book.known.set(route.name, earlier);
     else if (!isLogin) book.known.delete(route.name);
     if (isLogin && earlier === undefined) climb.settle(attempt);

@@ -25,7 +25,7 @@ export async function withLogin(tries: Tries, first: Tried): Promise<Tried> {
   if (last === null) return first;
   let best = last;
   const used = new Set<string>();
-  while (used.size < maxChanges && (last.login.entrances.length === 0 || last.login.errors.length > 0)) {
+  while (used.size < maxChanges && !isDone(last)) {
     const values = loginChanges(tries.reading, last).find((one) => !used.has(JSON.stringify([...one])));
     if (values === undefined) break;
     used.add(JSON.stringify([...values]));
@@ -37,6 +37,11 @@ export async function withLogin(tries: Tries, first: Tried): Promise<Tried> {
     if (next === best || (scoreOf(next) === scoreOf(last) && hasNewError(next, last))) last = next;
   }
   return best;
+}
+
+/** With a first account, a login works although its sign-up fails. */
+function isDone({ login: { entrances, errors } }: LoginTried): boolean {
+  return entrances.length > 1 || (entrances.length === 1 && errors.length === 0);
 }
 
 function scoreOf({ login }: LoginTried): number {

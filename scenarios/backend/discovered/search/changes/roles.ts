@@ -86,13 +86,42 @@ export function* requestedRoleChanges(best: Attempt, { book, route }: Facts): Ge
 export function* editedRoleChanges(best: Attempt, { book, catalog }: Facts): Generator<Change> {
   yield* missingRoleChanges(best, catalog);
   const role = roleOf(best, book);
-  const { table = null, signUp = null } = (role && book.logins[role.login]) ?? {};
-  if (role === undefined || table === null || signUp === null) return;
+  if (role === undefined) return;
+  yield* otherTableChanges(best, role, book, catalog);
+  const { table = null, signUp = null } = book.logins[role.login] ?? {};
+  if (table === null || signUp === null) return;
   for (const edit of editsOf(table, accountOf(best), best, catalog))
     yield asRole(best, {
       ...role,
       steps: [...role.steps.filter((step) => !isReplacedBy(step, edit)), { edit }],
     });
+}
+
+/** The role that a guard asks for may exist only among the accounts of another table. */
+function* otherTableChanges(best: Attempt, role: Role, { logins }: Book, catalog: Catalog): Generator<Change> {
+  const words = wordsComparedIn(best);
+  const isAsked = ({ fields }: Edit): boolean =>
+    fields.some(({ source }) => source.type === 'fixed' && words.some((word) => isSame(word, source.value)));
+  for (const [login, { table, signUp }] of logins.entries()) {
+    if (table === null || signUp === null || table === logins[role.login]?.table) continue;
+    // The guard has let this user as far as the role. So the other one needs the same confirmation.
+    const steps = role.steps.slice(0, 1).flatMap(({ edit }) => (edit && inTable(table, edit, catalog)) ?? []);
+    for (const edit of editsOf(table, [], best, catalog).filter(isAsked).slice(0, 2))
+      yield asRole(best, { login, fields: [], steps: [...steps, { edit }] });
+  }
+}
+
+/** Undefined: this table lacks a column of the edit. */
+function inTable(table: string, edit: Edit, catalog: Catalog): Step | undefined {
+  const fits = !edit.isInsert && edit.fields.every(({ at }) => catalog.columns.has([table, ...at].join('.')));
+  return fits ? { edit: { ...edit, table, title: edit.title.replace(edit.table, table) } } : undefined;
+}
+
+/** The latest first. */
+function wordsComparedIn({ observed }: Attempt): readonly string[] {
+  return observed.comparisons
+    .toReversed()
+    .flatMap(({ kind, left, right }) => (kind === 'equal' ? [left, right].filter(isWord) : []));
 }
 
 /** A sign-up may look for the role of new users in vain. The edit stays only if an account comes of it. */
@@ -167,9 +196,7 @@ export function editsOf(
     ],
     title: `${column.name} = ${shown}`,
   });
-  const words = best.observed.comparisons
-    .toReversed()
-    .flatMap(({ kind, left, right }) => (kind === 'equal' ? [left, right].filter(isWord) : []));
+  const words = wordsComparedIn(best);
   const isAsked = (value: unknown): boolean => words.some((word) => isSame(word, value));
   const wanted = wantedIn(best).flatMap(({ column, value }) =>
     columns
