@@ -58,7 +58,10 @@ export function makeApp(reading: Reading, guess: Guess): App {
   const setup = guess.setUp
     .filter(({ schema }) => schema === undefined)
     .map(({ step, env = [] }) =>
-      step === undefined ? { ...main, env: new Map([...main.env, ...env]), ready: true as const } : launcher.programOf(step));
+      step === undefined
+        ? { ...main, env: new Map([...main.env, ...env]), ready: true as const }
+        : launcher.programOf(step),
+    );
   const unchosen = new Map([...values].filter(([name]) => !guess.values.has(name)));
   const outside = findStubs(
     [unchosen, ...[main, ...workers, ...setup].map(({ env }) => env)],

@@ -13,6 +13,7 @@ import type { Learnt } from '../discovered/outcomes.ts';
 import type { Service } from '../services/service.ts';
 import { services } from '../services/services.ts';
 import type { LoginOrder, SeenLogin, TriedProgram, TryOrder, TryResult } from './contract.ts';
+import { isNamedAsEntrance } from './requests.ts';
 import { serversOf } from './run-try.ts';
 
 /** A few routes need no more for a login, also with a first account. */
@@ -62,5 +63,7 @@ function seenIn({ entrances, refusals, errors }: Learnt): Omit<SeenLogin, 'varia
   const failed = errors.filter(({ route }) => refusals.some((one) => one.route === route));
   const lineOf = ({ route, message }: Learnt['errors'][number]): string => `${route}: ${message}`;
   const last = refusals.filter(({ cause }) => cause === 'error');
-  return { entrances, errors: [...new Set([...last, ...failed].map(lineOf))] };
+  // The other routes only had to show that the login works.
+  const own = [...last, ...failed].filter(({ route }) => entrances.length === 0 || isNamedAsEntrance(route));
+  return { entrances, errors: [...new Set(own.map(lineOf))] };
 }

@@ -37,6 +37,11 @@ export function requestsFor(paths: readonly string[], routes: readonly SeenRoute
     .map((request) => ({ ...request, path: request.path.replace(/\{[^}]*\}/g, '1') }));
 }
 
+/** @param route `POST /login` */
+export function isNamedAsEntrance(route: string): boolean {
+  return OPEN.test(route) || OF_ACCOUNTS.test(route);
+}
+
 /** The routes for a try of the login, by their names in `discovered()`. Empty: none looks like a login. */
 export function routesOfLogin(routes: readonly SeenRoute[], responses: readonly SeenResponse[]): string[] {
   const plain = routes.filter(({ path }) => !/[{*]/.test(path));

@@ -131,7 +131,9 @@ export function withUnknownName(login: Attempt): Recipe {
     return fieldsWith(login, value).map(({ at }): Field => ({ at, source: { type: 'fresh', shape } }));
   });
   const password: Source = { type: 'fresh', shape: { type: 'string', format: 'password' } };
-  const own = login.recipe.fields.map((one) => (one.source.type === 'fresh' ? one : { ...one, source: password }));
+  const own = login.recipe.fields.map((one) =>
+    one.source.type === 'fresh' ? one : { ...one, source: password },
+  );
   return { ...login.recipe, fields: withFields(own, names), before: [] };
 }
 

@@ -91,7 +91,9 @@ export class Entrances {
     if (best?.sent.isSuccess !== true) return best;
     const { logins } = shared.attempter.player.stage.book;
     const isLogin = logins.some((one) => one.route === route.name && one.signUp?.route !== route.name);
-    const lacksUser = this.#climbs.some((one) => one.best?.sent.status === 403 && one.best.recipe.role !== null);
+    const lacksUser = this.#climbs.some(
+      (one) => one.best?.sent.status === 403 && one.best.recipe.role !== null,
+    );
     if (!isLogin || !lacksUser || !this.#isFirst(`${route.name} ${effort}`)) return null;
     return yield* this.#send(climb, withUnknownName(best), shared);
   }

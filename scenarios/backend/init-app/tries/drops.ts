@@ -15,7 +15,8 @@ export async function withoutDrops(tries: Tries, tried: Tried): Promise<Tried> {
   for (const [name, value] of changesFor(tries, tried)) {
     const { title, guess } = withValues(withOwnJob(tried, name), new Map([[name, value]]));
     const next = await tries.run({ title: `${title}, so that a start keeps the data`, guess });
-    if (next !== null && obstacleOf(next) === undefined && subjectOf(next)?.dropsAtStart === false) return next;
+    if (next !== null && obstacleOf(next) === undefined && subjectOf(next)?.dropsAtStart === false)
+      return next;
   }
   tries.leftOut.set('A second replica', 'Each start drops tables, so a restart in a run loses their rows.');
   return { ...tried, guess: { ...tried.guess, isSingle: true }, app: { ...tried.app, replicas: 1 } };
@@ -27,7 +28,10 @@ function changesFor({ reading }: Tries, tried: Tried): (readonly [name: string, 
   const switches = read.filter((name) => env.get(name) === 'true').slice(-maxSwitches);
   const hasMode = reading.sources.words.has('NODE_ENV') && env.get('NODE_ENV') !== 'production';
   // A switch changes less than the mode does.
-  return [...switches.map((name) => [name, 'false'] as const), ...(hasMode ? [['NODE_ENV', 'production'] as const] : [])];
+  return [
+    ...switches.map((name) => [name, 'false'] as const),
+    ...(hasMode ? [['NODE_ENV', 'production'] as const] : []),
+  ];
 }
 
 /** The application as a job, with the present value of this variable. */

@@ -81,7 +81,10 @@ function suspectsOf({ sources }: Reading, tried: seen.Tried, read: readonly stri
   const complaint = seen.complaintOf(tried);
   // A log begins its lines in the same way: `ERROR: …`.
   const labels = (complaint.match(/[A-Z]{3,}(?=:)/g) ?? []).filter((name) => sources.variables.has(name));
-  const quoted = new Set([...(complaint.match(/\b[A-Z][A-Z\d]*_\w+|[A-Z]{3,}(?=["']| has)/g) ?? []), ...labels]);
+  const quoted = new Set([
+    ...(complaint.match(/\b[A-Z][A-Z\d]*_\w+|[A-Z]{3,}(?=["']| has)/g) ?? []),
+    ...labels,
+  ]);
   const isKnown = (name: string): boolean =>
     [given, sources.variables, quoted].some((names) => names.has(name)) ||
     (name.includes('_') && sources.words.has(name));

@@ -98,7 +98,12 @@ export function* editedRoleChanges(best: Attempt, { book, catalog }: Facts): Gen
 }
 
 /** The role that a guard asks for may exist only among the accounts of another table. */
-function* otherTableChanges(best: Attempt, role: Role, { logins }: Book, catalog: Catalog): Generator<Change> {
+function* otherTableChanges(
+  best: Attempt,
+  role: Role,
+  { logins }: Book,
+  catalog: Catalog,
+): Generator<Change> {
   const words = wordsComparedIn(best);
   const isAsked = ({ fields }: Edit): boolean =>
     fields.some(({ source }) => source.type === 'fixed' && words.some((word) => isSame(word, source.value)));
