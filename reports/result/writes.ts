@@ -11,6 +11,10 @@ export function refusedRoutes(counters: Counters = {}): ReadonlySet<string> {
   return new Set([...writesThat('refused', counters), ...Object.keys(counters['refused-reads'] ?? {})]);
 }
 
+export function workingWrites(counters: Counters = {}): readonly string[] {
+  return [...writesThat('works', counters), ...writesThat('login', counters)];
+}
+
 /** Null if a write works, or none was tried. */
 export function whyNothingWritten(counters: Counters = {}): string | null {
   const refused = writesThat('refused', counters);

@@ -1,6 +1,7 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
 import type { Counts } from '../result/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
+import { workingWrites } from '../result/writes.ts';
 import { hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
@@ -20,7 +21,7 @@ type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
 /** In the order of the summary. */
 const formats: { readonly [section: string]: Format } = {
   discovered: (counts) => Object.keys(counts).map((text) => ['writes', text]),
-  'discovered-refused': refusalLines,
+  'discovered-refused': (counts, { counters }) => refusalLines(counts, workingWrites(counters)),
   'discovered-help': (counts) => Object.keys(counts).map((text) => ['help', oneLine(text, 700)]),
   'discovered-edits': (counts) => Object.keys(counts).map((text) => ['accounts', oneLine(text, 700)]),
   'discovered-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 900)]),

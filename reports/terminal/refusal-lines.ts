@@ -21,9 +21,13 @@ const CAUSES = new Map([
 const SHOWN_MAX = 3;
 const TEXT_MAX = 170;
 
-/** @param counts its keys have a cause and a route, and may have more: `role: POST /boats: 403 (app.js:9)` */
-export function refusalLines(counts: Counts): readonly Line[] {
-  const groups = group(Object.keys(counts), (key) => key.slice(0, key.indexOf(': ')));
+/**
+ * @param counts its keys have a cause and a route, and may have more: `role: POST /boats: 403 (app.js:9)`
+ * @param working a longer search has made these routes work after all
+ */
+export function refusalLines(counts: Counts, working: readonly string[] = []): readonly Line[] {
+  const isOpen = (key: string): boolean => !working.includes(partsOf(key.slice(key.indexOf(': ') + 2)).route);
+  const groups = group(Object.keys(counts).filter(isOpen), (key) => key.slice(0, key.indexOf(': ')));
   return [...new Set([...CAUSES.keys(), ...groups.keys()])].flatMap((cause): Line[] => {
     const own = groups.get(cause)?.map((key) => key.slice(cause.length + 2)) ?? [];
     if (own.length === 0) return [];

@@ -5,7 +5,7 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
 import { halfDoneExceptions } from '../production/suspicions.ts';
 import { tryFixes } from './fixes/try-fixes.ts';
-import { trialExperiment } from './list/trial-list.ts';
+import { trialExperiment } from './list/experiment.ts';
 import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './options.ts';
 import { hostsOf, labOf } from './scripts.ts';
 import { taskOf } from './task.ts';

@@ -15,7 +15,11 @@ import type { Lab } from './world/lab.ts';
 
 const NO_SCRIPT = 'a script forces only a race of two requests';
 
-export function handOver(asked: HandOver, context: PlanContext, surveyOf: () => Survey): HandedOver {
+export function handOver(
+  asked: HandOver,
+  context: PlanContext,
+  surveyWith: (routes: readonly string[]) => Survey,
+): HandedOver {
   const plan = asked.plan ?? planOfWarning(asked, context);
   if (plan === undefined) return { why: `seed ${asked.seed} no longer gives this warning` };
   const task = taskOf(plan);
@@ -25,7 +29,7 @@ export function handOver(asked: HandOver, context: PlanContext, surveyOf: () => 
   if (why !== null) return { why };
   const { walk, roles } = task;
   const trial = task.trial as PairTrial;
-  const further = furtherRequestsOf(trial.case, surveyOf());
+  const further = furtherRequestsOf(trial.case, surveyWith(trial.case.parties.map(({ route }) => route)));
   const planned = inPhase('explain', 'the script', () =>
     resultOf<Planned>(withTask(plan, { type: 'script', walk, roles, trial, further }), context),
   );

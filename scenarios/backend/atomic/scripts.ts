@@ -1,5 +1,4 @@
 /** Gives the world of each task its script. */
-import assert from 'node:assert';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { Steering } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
@@ -18,7 +17,6 @@ import { tryFresh } from './trials/fresh-world.ts';
 import { searchAll } from './trials/search-world.ts';
 import { Hosts } from './world/hosts.ts';
 import { Lab, type Needs, type Script } from './world/lab.ts';
-import type { RouteSearch } from './world/route-search.ts';
 import { Obstacle } from './world/starts.ts';
 import { walkTo } from './world/walk.ts';
 
@@ -29,7 +27,7 @@ export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
   const hosts = hostsOf(scenario, plan);
-  return new Lab(hosts, world, needsOf(task, hosts), (lab) => guarded(lab, task, settings, scenario));
+  return new Lab(hosts, world, needsOf(task, hosts), (lab) => guarded(lab, task, settings));
 }
 
 function needsOf(task: Task, hosts: Hosts): Needs {
@@ -52,7 +50,7 @@ function needsOf(task: Task, hosts: Hosts): Needs {
 }
 
 /** After an obstacle, the result is what the script has set so far. */
-function* guarded(lab: Lab, task: Task, settings: Settings, scenario: Scenario): Script<unknown> {
+function* guarded(lab: Lab, task: Task, settings: Settings): Script<unknown> {
   // Steering is no public interface, so another installation may steer in another way.
   if (!(lab.steering instanceof Steering))
     throw new CannotRun(
@@ -61,7 +59,7 @@ function* guarded(lab: Lab, task: Task, settings: Settings, scenario: Scenario):
       'Run npx stormglass in the project of the scenario.',
     );
   try {
-    return yield* scriptOf(lab, task, settings, scenario);
+    return yield* scriptOf(lab, task, settings);
   } catch (error) {
     if (!(error instanceof Obstacle)) throw error;
     if (task.type !== 'survey' || lab.result !== undefined) return lab.result;
@@ -70,15 +68,11 @@ function* guarded(lab: Lab, task: Task, settings: Settings, scenario: Scenario):
   }
 }
 
-function* scriptOf(lab: Lab, task: Task, settings: Settings, { workload }: Scenario): Script<unknown> {
+function* scriptOf(lab: Lab, task: Task, settings: Settings): Script<unknown> {
   const { comparesBody } = settings;
   switch (task.type) {
     case 'fix':
       return yield* runFixTask(lab, task, settings);
-    case 'routes':
-      assert(workload?.searchRoutes !== undefined, 'only a workload with a search gets this task');
-      lab.endAtCrashLoop(undefined);
-      return yield* (workload.searchRoutes as RouteSearch)(lab, workload, task.pass);
     case 'survey':
       lab.endAtCrashLoop(withoutTrials(task.walk));
       return yield* survey(lab, task.walk, settings);

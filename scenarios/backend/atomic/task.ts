@@ -17,7 +17,6 @@ export type Task = {
   readonly isRule?: true;
 } & (
   | FixTask
-  | { readonly type: 'routes'; readonly pass: number }
   | { readonly type: 'survey' }
   | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }
   | { readonly type: 'ladder'; readonly start: Start; readonly ladder: Ladder }

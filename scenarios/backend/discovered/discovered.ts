@@ -4,6 +4,7 @@ import type { Workload } from '../../engine/author/scenario.ts';
 import { showOperations } from '../../engine/schedule/phases.ts';
 import { calls } from '../services/calls.ts';
 import { lazyWorkload } from '../services/lazy-workload.ts';
+import { laterRoutesOf } from './later.ts';
 import { learnRoutes } from './learn.ts';
 import { drawsOf } from './load.ts';
 import { checkOptions, type DiscoveredOptions } from './options.ts';
@@ -24,7 +25,10 @@ export function discovered(options: DiscoveredOptions = {}): Workload {
   checkOptions(options);
   const { thinkMs, perSecond, ...choices } = options;
   const pace = { ...(thinkMs !== undefined && { thinkMs }), ...(perSecond !== undefined && { perSecond }) };
-  return lazyWorkload((learner) => workloadOf(learnRoutes(learner, choices), pace));
+  return lazyWorkload((learner) => {
+    const learnt = learnRoutes(learner, choices);
+    return { ...workloadOf(learnt, pace), later: laterRoutesOf(learnt, learner, choices) };
+  });
 }
 
 function workloadOf(learnt: Learnt, pace: DiscoveredOptions): Workload {

@@ -26,7 +26,7 @@ export interface DiscoveredOptions extends Pick<CallsOptions, 'thinkMs' | 'perSe
       readonly headers?: Readonly<Record<string, Json>>;
     };
   };
-  /** The most requests of the search. Default: 1,500. */
+  /** The most requests of the search before the first seed. Default: 1,500. */
   readonly searchRequests?: number;
 }
 

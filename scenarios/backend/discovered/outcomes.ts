@@ -78,30 +78,13 @@ export function outcomesOf(
   const writes = climbs.filter(
     (climb) => !isSafe(climb.route) && (isWorking(climb) || !entrances.includes(climb.route.name)),
   );
-  const refusalOf = (climb: Climb): Refusal => {
-    const { route, best, working, lacks } = climb;
-    const own = {
-      route: route.name,
-      line: '',
-      fields: (best?.recipe.fields ?? []).map(({ at }) => at.join('.')),
-    };
-    const why = unsupported.get(route.name);
-    if (why !== undefined) return { ...own, cause: 'unsupported', message: why.replace(/\n.*/s, '') };
-    if (best === null) return { ...own, cause: 'not sent', message: '' };
-    if (working !== null)
-      return { ...own, cause: 'again', message: responseOf(rehearsal.refusals.get(route.name) ?? null) };
-    return {
-      ...own,
-      cause: causeOf(best, lacks),
-      message: textOf(best),
-      line: best.sent.isSuccess ? '' : best.observed.line,
-    };
-  };
   return {
     calls,
     routes: climbs.length,
     working: writes.filter(isWorking).map(({ route }) => route.name),
-    refusals: writes.filter((climb) => !isWorking(climb)).map(refusalOf),
+    refusals: writes
+      .filter((climb) => !isWorking(climb))
+      .map((climb) => refusalOf(climb, rehearsal, unsupported)),
     entrances,
     unusedAccounts: search.unusedAccounts,
     errors: [...search.errors].map(([route, attempt]) => ({
@@ -109,6 +92,30 @@ export function outcomesOf(
       message: textOf(attempt),
       line: attempt.observed.line,
     })),
+  };
+}
+
+export function refusalOf(
+  climb: Climb,
+  rehearsal: Rehearsal,
+  unsupported: ReadonlyMap<string, string>,
+): Refusal {
+  const { route, best, working, lacks } = climb;
+  const own = {
+    route: route.name,
+    line: '',
+    fields: (best?.recipe.fields ?? []).map(({ at }) => at.join('.')),
+  };
+  const why = unsupported.get(route.name);
+  if (why !== undefined) return { ...own, cause: 'unsupported', message: why.replace(/\n.*/s, '') };
+  if (best === null) return { ...own, cause: 'not sent', message: '' };
+  if (working !== null)
+    return { ...own, cause: 'again', message: responseOf(rehearsal.refusals.get(route.name) ?? null) };
+  return {
+    ...own,
+    cause: causeOf(best, lacks),
+    message: textOf(best),
+    line: best.sent.isSuccess ? '' : best.observed.line,
   };
 }
 

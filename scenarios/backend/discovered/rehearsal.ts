@@ -5,7 +5,7 @@ import type { Script } from '../atomic/world/lab.ts';
 import type { Call, Planned, Sent } from './play/call-log.ts';
 import type { Numbers } from './play/fresh.ts';
 import type { Player } from './play/player.ts';
-import { isSafe, type Book, type Known } from './play/recipe.ts';
+import { isSafe, type Book, type Field, type Known } from './play/recipe.ts';
 import { Scope } from './play/scope.ts';
 
 export interface WalkCall extends Planned {
@@ -44,14 +44,15 @@ export class Rehearsal {
   }
 
   /** @throws Obstacle */
-  *run(player: Player): Script {
+  *walk(player: Player): Script {
     this.#player = player;
     const { log } = player.stage;
     yield* log.begin();
     const all = [...this.#book.known.values()];
     const writes = all.filter(({ route }) => !isSafe(route));
     const reads = all.filter(
-      ({ route, reads: areas }) => isSafe(route) && (areas.length > 0 || writes.length === 0),
+      ({ route, reads: areas }) =>
+        isSafe(route) && (areas.length > 0 || writes.length === 0 || route.document !== undefined),
     );
     const lasting = writes.filter(({ mayEndSession }) => !mayEndSession);
     const removes = ({ route }: Known): boolean => route.method === 'DELETE';
@@ -69,11 +70,15 @@ export class Rehearsal {
       for (const known of writes.filter(({ mayEndSession }) => mayEndSession))
         yield* this.#call(known, this.#spareRound(player, numbers));
     this.#walkLength = log.calls.length;
-    for (const { route, inserts } of lasting)
-      if (inserts.length > 0 && !this.refusals.has(route.name)) yield* this.#repeat(route.name, player);
   }
 
   /** A load sends a route many times. A 5xx for each duplicate would look as if it never recovered. */
+  *repeatInserts(player: Player): Script {
+    for (const { route, inserts, mayEndSession } of this.#book.known.values())
+      if (inserts.length > 0 && !mayEndSession && !this.refusals.has(route.name))
+        yield* this.#repeat(route.name, player);
+  }
+
   *#repeat(route: string, player: Player): Script {
     heartbeat();
     player.numbers = 'least';
@@ -119,13 +124,23 @@ class Round {
     this.#unchanged = new Scope(user);
   }
 
-  *call({ route: { name }, recipe }: Known): Script<boolean> {
+  *call({ route, recipe, optional }: Known): Script<boolean> {
+    const { name } = route;
     const { player } = this;
     const { log } = player.stage;
     const { user } = this.#unchanged;
     if (this.#all.some(({ op }) => op.f === name)) return true;
-    const tries: readonly (readonly [Scope, Numbers])[] = [
-      [recipe.before.length === 0 && recipe.role !== null ? this.#unchanged : new Scope(user), this.#numbers],
+    const sharesThings = recipe.before.length === 0 && (recipe.role !== null || route.document !== undefined);
+    const usual = (): Scope => (sharesThings ? this.#unchanged : new Scope(user));
+    const { all = [], links = [] } = optional ?? {};
+    // The first user adds only the optional fields that name other things.
+    const additions = [
+      ...(user === 1 && all.length > links.length ? [all] : []),
+      ...(links.length > 0 ? [links] : []),
+    ];
+    const tries: readonly (readonly [Scope, Numbers, (readonly Field[])?])[] = [
+      ...additions.map((fields) => [usual(), this.#numbers, fields] as const),
+      [usual(), this.#numbers],
       [new Scope(user), 'small'],
       // A user may have only one such thing.
       [
@@ -136,10 +151,10 @@ class Round {
         'small',
       ],
     ];
-    for (const [scope, numbers] of tries) {
+    for (const [scope, numbers, fields] of tries) {
       const mark = yield* log.mark();
       player.numbers = numbers;
-      if ((yield* player.run({ route: name }, scope)) === null) {
+      if ((yield* player.run({ route: name, ...(fields && { fields }) }, scope)) === null) {
         yield* log.reset(mark);
         if (player.refused?.status === 401 && recipe.role !== null) player.sessions.forget(recipe.role);
         continue;

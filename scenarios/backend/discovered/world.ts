@@ -1,8 +1,8 @@
-/** Runs a script beside the system, in a world without faults and with a fixed seed. */
+/** Runs a script beside the system, in a world without faults. */
 import type { Property } from '../../../properties/property.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../engine/author/define.ts';
-import type { System } from '../../engine/author/scenario.ts';
+import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import { listening } from '../../engine/run/listening.ts';
 import { runSteered } from '../../engine/run/run-seed.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
@@ -14,8 +14,10 @@ import { waitForStart } from '../atomic/world/walk.ts';
 
 export interface Setting {
   readonly clients: number;
+  /** Default: a plan with a fixed seed. */
+  readonly plan?: ScenarioPlan;
   /** These hosts do not start. */
-  readonly keptDown: readonly number[];
+  readonly keptDown?: readonly number[];
   /** A program has failed. It is started again. */
   onCrash?(message: string): void;
 }
@@ -35,7 +37,7 @@ export function runScript(
   setting: Setting,
   script: (lab: Lab) => Script,
 ): string | undefined {
-  const { clients, keptDown, onCrash } = setting;
+  const { clients, keptDown = [], onCrash } = setting;
   let obstacle: string | undefined;
   function* whole(lab: Lab): Script {
     lab.endAtCrashLoop(undefined);
@@ -64,7 +66,7 @@ export function runScript(
     workload: { draw: () => ({ mode: 'closed', operations: [] }) },
     properties: [steerer],
   });
-  const plan = { ...quietPlan(world.plan(SEED)), trials: {}, ignore: [EVERY_FINDING] };
-  runSteered(world, SEED, plan, { onProgress: heartbeat });
+  const plan = { ...(setting.plan ?? quietPlan(world.plan(SEED))), trials: {}, ignore: [EVERY_FINDING] };
+  runSteered(world, plan.world.seed, plan, { onProgress: heartbeat });
   return obstacle;
 }

@@ -4,8 +4,7 @@ import { zeroCounts } from '../../../reports/result/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { Learner, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { RouteSearch } from '../atomic/world/route-search.ts';
-import { explore } from '../discovered/document-search/explorer.ts';
+import { searchDocumented } from '../discovered/documented.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import type { CallFields, CallsOptions } from '../services/calls.ts';
 import { calls } from '../services/calls.ts';
@@ -17,6 +16,7 @@ import { offeredAt } from './offered.ts';
 import { drawRequest } from './requests.ts';
 import type { Route } from './routes.ts';
 import { basePathOf, routesOf } from './routes.ts';
+import { searchedRoute } from './shapes.ts';
 import type { DrawContext } from './values.ts';
 
 /** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
@@ -56,7 +56,7 @@ export function openApi(source: string, options: OpenApiOptions = {}): Workload 
     file === undefined
       ? callsOf(offeredAt(source, learner), { ...located, url: options.url ?? new URL(source).origin })
       : callsOf(ApiDocument.inFile(file), located);
-  return withComputedHeaders(lazyWorkload(make, explore satisfies RouteSearch), options, 'openApi()');
+  return withComputedHeaders(lazyWorkload(make, searchDocumented), options, 'openApi()');
 }
 
 function checkArguments(source: string, options: OpenApiOptions): void {
@@ -106,10 +106,13 @@ function callsOf(
     drawRequest(document, route, baseOf(route), context) as unknown as CallFields;
   const draws = Object.fromEntries(routes.map((route) => [route.name, draw(route)]));
   const warnings = warningsOf(document);
+  let searched: Workload['routes'];
   return {
     ...calls(draws, options),
     ...(warnings.length > 0 && { counters: zeroCounts({ 'document-warnings': warnings }) }),
-    drawRoute: (route, context) => draws[route]!(context),
+    get routes() {
+      return (searched ??= routes.map((route) => searchedRoute(document, route, baseOf(route))));
+    },
   };
 }
 

@@ -1,16 +1,11 @@
 /** Draws the request of one call of a route. */
-import type { HttpCall, Joined } from '../services/http-calls.ts';
+import type { HttpCall } from '../services/http-calls.ts';
 import { ownersOf } from '../services/known-values.ts';
+import { inQuery, type Pair } from '../services/query-styles.ts';
 import type { ApiDocument } from './document.ts';
-import { isPart } from './document.ts';
-import type { Parameter, Route } from './routes.ts';
+import { sentParameters, type Route } from './routes.ts';
 import type { DrawContext } from './values.ts';
 import { Values } from './values.ts';
-
-type Pair = readonly [name: string, value: unknown];
-
-/** The login and the client set these. */
-const OWN_HEADERS = /^(accept|authorization|content-(type|length)|cookie|host)$/i;
 
 /** @param base what stands before the path of each route */
 export function drawRequest(
@@ -22,18 +17,18 @@ export function drawRequest(
   const values = new Values(document, context);
   const ownerAt = (path: string): string => ownersOf(path).at(-1) ?? '';
   const owner = ownerAt(route.path);
-  const drawn = (place: string, pairs = asOnePair): Pair[] =>
-    route.parameters
-      .filter((one) => one.place === place && !(place === 'header' && OWN_HEADERS.test(one.name)))
+  const drawn = (place: string): Pair[] =>
+    sentParameters(route, place)
       .filter(({ isRequired }) => isRequired || values.sendsOptional())
-      .flatMap((one) => pairs(one, values.any(one.schema, { name: one.name, owner, depth: 1 })));
-  const inPath = route.parameters
-    .filter(({ place, name }) => place === 'path' && route.path.includes(`{${name}}`))
-    .map(({ name, schema }): Pair => {
-      const spot = { name, owner: ownerAt(route.path.split(`{${name}}`)[0]!), depth: 1 };
-      return [name, 'enum' in schema ? values.any(schema, spot) : values.known(schema, spot)];
-    });
-  const query = drawn('query', inQuery);
+      .flatMap(({ name, schema, style }) => {
+        const value = values.any(schema, { name, owner, depth: 1 });
+        return place === 'query' ? inQuery(name, value, style) : [[name, value]];
+      });
+  const inPath = sentParameters(route, 'path').map(({ name, schema }): Pair => {
+    const spot = { name, owner: ownerAt(route.path.split(`{${name}}`)[0]!), depth: 1 };
+    return [name, 'enum' in schema ? values.any(schema, spot) : values.known(schema, spot)];
+  });
+  const query = drawn('query');
   const headers = drawn('header');
   const cookies = drawn('cookie');
   const { body } = route;
@@ -55,22 +50,4 @@ export function drawRequest(
         limits: Object.fromEntries(values.limits),
       }),
   };
-}
-
-function asOnePair({ name }: Parameter, value: unknown): Pair[] {
-  return [[name, value]];
-}
-
-function inQuery({ name, style }: Parameter, value: unknown): Pair[] {
-  const isObject = isPart(value) && !('$known' in value);
-  if (style === 'json') return [[name, Array.isArray(value) ? [value] : value]];
-  if (style === 'deep') return inBrackets(name, value);
-  if (style === 'exploded') return isObject ? Object.entries(value) : [[name, value]];
-  const items: unknown = isObject ? Object.entries(value).flat() : value;
-  return [[name, Array.isArray(items) ? ({ $joined: items, ...style } satisfies Joined) : value]];
-}
-
-function inBrackets(name: string, value: unknown): Pair[] {
-  if (typeof value !== 'object' || value === null || '$known' in value) return [[name, value]];
-  return Object.entries(value).flatMap(([key, inner]) => inBrackets(`${name}[${key}]`, inner));
 }

@@ -1,4 +1,5 @@
 /** The routes of a document, in one form for OpenAPI 2 and 3. */
+import type { QueryStyle } from '../services/query-styles.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { isPart, listOf } from './document.ts';
 import { kindOf } from './kinds.ts';
@@ -14,15 +15,14 @@ export interface Route {
   readonly body: { readonly type: string; readonly schema: Part } | null;
 }
 
-export interface Parameter {
+interface Parameter {
   readonly name: string;
   readonly place: string;
   readonly isRequired: boolean;
   readonly schema: Part;
   /** @see kindOf */
   readonly kind: string | undefined;
-  /** How a query holds an object or a list: `a=1&b=2`, `name[a]=1`, `name=1,2`, or as JSON. */
-  readonly style: 'exploded' | 'deep' | 'json' | { readonly separator: string };
+  readonly style: QueryStyle;
 }
 
 /** By `style`, and by `collectionFormat` of version 2. */
@@ -38,6 +38,8 @@ const separators: { readonly [style: string]: string } = {
 const methods = ['get', 'post', 'put', 'patch', 'delete', 'head'];
 /** The types stand in the order of preference. */
 const bodyTypes = [/json/, /x-www-form-urlencoded/, /multipart\/form-data/, /./];
+/** The login and the client set these. */
+const OWN_HEADERS = /^(accept|authorization|content-(type|length)|cookie|host)$/i;
 
 export function routesOf(document: ApiDocument): readonly Route[] {
   const paths = Object.entries(document.root['paths'] as Part).filter(([path]) => path.startsWith('/'));
@@ -49,6 +51,13 @@ export function routesOf(document: ApiDocument): readonly Route[] {
       .filter((method) => isPart(item[method]))
       .map((method) => routeOf(document, path, item, method));
   });
+}
+
+/** @param place `path`, `query`, `header` or `cookie` */
+export function sentParameters({ parameters, path }: Route, place: string): readonly Parameter[] {
+  return parameters
+    .filter((one) => one.place === place && !(place === 'header' && OWN_HEADERS.test(one.name)))
+    .filter(({ name }) => place !== 'path' || path.includes(`{${name}}`));
 }
 
 /** A document, a path or an operation may put a prefix such as `/api/v1` before its paths. */
@@ -100,7 +109,7 @@ function parameterOf(document: ApiDocument, given: Part): Parameter {
   };
 }
 
-function styleOf({ type, collectionFormat = 'csv', style = 'form', explode }: Part): Parameter['style'] {
+function styleOf({ type, collectionFormat = 'csv', style = 'form', explode }: Part): QueryStyle {
   if (style === 'deepObject') return 'deep';
   const isOfVersion2 = type === 'array';
   const isExploded = isOfVersion2 ? collectionFormat === 'multi' : (explode ?? style === 'form') === true;

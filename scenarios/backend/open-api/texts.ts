@@ -1,5 +1,6 @@
 /** Draws texts that a service is likely to accept. Most documents leave out formats, so names count, too. */
 import type { Words } from '../../../sim/distributions.ts';
+import { streamOf } from '../../../sim/random.ts';
 import type { Part } from './document.ts';
 import { matching } from '../services/patterns.ts';
 
@@ -41,16 +42,23 @@ const kinds: readonly (readonly [RegExp, Make])[] = [
  */
 export function drawText(schema: Part, names: readonly string[], id: string, random: Words): string {
   const { minLength = 0, maxLength = Infinity } = schema as { minLength?: number; maxLength?: number };
-  const [make] = [String(schema['format'] ?? schema['contentEncoding']), ...names.map(snakeCase)].flatMap(
-    (word) => kinds.filter(([pattern]) => pattern.test(word)).map(([, one]) => one),
-  );
-  const text = make?.(id, random) ?? plain(id, random);
+  const text = makerOf(schema, names)?.(id, random) ?? plain(id, random);
   // The id stands at the end of a plain text.
   const fitted = text.length > maxLength ? text.slice(text.length - maxLength) : text;
   const lengths = { minLength: Math.min(minLength, LENGTH_MAX), maxLength };
   const padded = fitted.padStart(lengths.minLength, 'x');
   const { pattern } = schema;
   return typeof pattern === 'string' ? matching(padded, pattern, lengths, random) : padded;
+}
+
+/** Undefined: neither its format nor its name says what such a text looks like. */
+export function usualText(schema: Part, name: string): string | undefined {
+  return makerOf(schema, [name]) && drawText(schema, [name], 'example', streamOf(1, 'plan/example'));
+}
+
+function makerOf(schema: Part, names: readonly string[]): Make | undefined {
+  const words = [String(schema['format'] ?? schema['contentEncoding']), ...names.map(snakeCase)];
+  return words.flatMap((word) => kinds.filter(([pattern]) => pattern.test(word)))[0]?.[1];
 }
 
 function snakeCase(name: string): string {

@@ -16,8 +16,8 @@ import { flattened } from './schemas.ts';
 import { drawText } from './texts.ts';
 
 /** Schemas may contain themselves. Below these depths, optional fields and then all fields are left out. */
-const OPTIONAL_DEPTH_MAX = 3;
-const DEPTH_MAX = 8;
+export const OPTIONAL_DEPTH_MAX = 3;
+export const DEPTH_MAX = 8;
 const ITEMS_MAX = 100;
 /** For each item of a list whose items must differ. */
 const TRIES_MAX = 20;
@@ -185,13 +185,13 @@ export class Values {
 }
 
 /** OpenAPI 3.0 and 3.1 have different words for it. */
-function isFile({ format, contentMediaType, contentEncoding }: Part): boolean {
+export function isFile({ format, contentMediaType, contentEncoding }: Part): boolean {
   if (format === 'binary') return true;
   const isRaw = typeof contentMediaType === 'string' && contentEncoding === undefined;
   return isRaw && !/^text\/(plain|html|markdown)|json|xml/.test(contentMediaType);
 }
 
-function typeOf(schema: Part): string {
+export function typeOf(schema: Part): string {
   const [type] = [schema['type']].flat().filter((one) => typeof one === 'string' && one !== 'null');
   if (type !== undefined) return String(type).toLowerCase();
   if (['properties', 'additionalProperties', 'minProperties'].some((name) => name in schema)) return 'object';

@@ -25,15 +25,12 @@ export function combined(...workloads: readonly Workload[]): Workload {
     );
   const forSystem = (learner: Learner): Workload =>
     combined(...workloads.map((one, i) => one.forSystem?.(learnerOfPart(learner, i)) ?? one));
-  const ofDocuments = workloads.filter(({ drawRoute }) => drawRoute !== undefined);
-  const drawRoute: Workload['drawRoute'] = (route, context) =>
-    ofDocuments.find(({ functions }) => functions?.includes(route))?.drawRoute?.(route, context);
-  const searchRoutes = ofDocuments[0]?.searchRoutes;
+  const searchRoutes = workloads.find((one) => one.searchRoutes !== undefined)?.searchRoutes;
   const workload: Workload = {
     forClients: workloads.flatMap(({ forClients = [] }) => forClients),
-    ...(searchRoutes && { drawRoute, searchRoutes }),
+    ...(searchRoutes && { searchRoutes }),
     get routes() {
-      return ofDocuments.flatMap((one) => one.routes ?? one.functions ?? []);
+      return workloads.flatMap(({ routes = [] }) => routes);
     },
     ...(workloads.some((one) => one.forSystem !== undefined) && { forSystem }),
     get counters() {
@@ -41,6 +38,9 @@ export function combined(...workloads: readonly Workload[]): Workload {
     },
     get walk() {
       return workloads.find((one) => one.walk !== undefined)?.walk;
+    },
+    get later() {
+      return workloads.find((one) => one.walk !== undefined)?.later;
     },
     get hasLongCalls() {
       return workloads.some((one) => one.hasLongCalls === true);

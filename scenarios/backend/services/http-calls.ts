@@ -97,6 +97,11 @@ export class HttpCalls {
     this.#known.learn(values, [FROM_LOGIN], false);
   }
 
+  /** All but the headers. */
+  get valuesOfLogin(): Json {
+    return this.#known.ofLogin() as Json;
+  }
+
   async download(url: string): Promise<{ status: number; text: string }> {
     const answer = await this.#web.fetch(url, { headers: this.#headers });
     return { status: answer.status, text: await answer.text() };

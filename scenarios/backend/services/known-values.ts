@@ -88,6 +88,12 @@ export class KnownValues {
     }
   }
 
+  /** The newest values that the login has returned, by their keys. */
+  ofLogin(): Record<string, unknown> {
+    const own = [...this.#seen].filter(([key]) => key.startsWith(FROM_LOGIN));
+    return Object.fromEntries(own.map(([key, values]) => [key.slice(FROM_LOGIN.length), values.at(-1)]));
+  }
+
   /** Call it with the id of what was deleted. */
   forget(value: unknown, owners: readonly string[]): void {
     for (const kept of [this.#made, this.#seen])

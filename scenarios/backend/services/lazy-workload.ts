@@ -4,7 +4,7 @@ import type { Learner, Workload } from '../../engine/author/scenario.ts';
 import { editsFor } from './load-edits.ts';
 import { drawCallOf, withSingleCalls } from './single-calls.ts';
 
-/** @param searchRoutes given if the workload that it makes has `drawRoute` */
+/** @param searchRoutes given if the workload that it makes has `routes` */
 export function lazyWorkload(
   make: (learner: Learner) => Workload,
   searchRoutes?: Workload['searchRoutes'],
@@ -15,7 +15,6 @@ export function lazyWorkload(
     assert(learner !== undefined, 'scenario() has called forSystem');
     return (made ??= make(learner));
   };
-  const drawRoute: Workload['drawRoute'] = (route, context) => workload().drawRoute?.(route, context);
   const lazy: Workload = {
     forSystem: (given) => lazyWorkload(make, searchRoutes, given),
     get functions() {
@@ -27,13 +26,19 @@ export function lazyWorkload(
     get walk() {
       return made?.walk;
     },
+    get later() {
+      return made?.later;
+    },
     get hasLongCalls() {
       return made?.hasLongCalls;
     },
     get requestsPerRound() {
       return made?.requestsPerRound;
     },
-    ...(searchRoutes && { drawRoute, searchRoutes }),
+    get routes() {
+      return made?.routes;
+    },
+    ...(searchRoutes && { searchRoutes }),
     editsFor,
     draw: (context) => workload().draw(context),
   };

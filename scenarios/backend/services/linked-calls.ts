@@ -1,4 +1,4 @@
-/** Makes the calls of `discovered()` in a client's program. Each may use the results of earlier ones. */
+/** Makes the calls that a search has found, in a client's program. Each may use earlier results. */
 import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
 import type { RowEdit } from '../../../sim/store.ts';
@@ -21,6 +21,14 @@ export interface MailCall {
   readonly $mail: { readonly host: string; readonly to: unknown };
 }
 
+/** Its result has the values that the scenario's own login has returned, as `body`. */
+export interface LoginValuesCall {
+  readonly $login: true;
+}
+
+/** The name of such a call. */
+export const LOGIN_VALUES = 'read the values of the login';
+
 export interface ChainStep {
   /** The number by which later steps refer to it. */
   readonly index: number;
@@ -36,7 +44,8 @@ export interface ChainCall {
   readonly fresh: readonly Json[];
 }
 
-type Call = EditCall | MailCall | ChainCall;
+type Aside = EditCall | MailCall | LoginValuesCall;
+type Call = Aside | ChainCall;
 
 const SHOWN_MAX = 200;
 const MAIL_LOOKS = 10;
@@ -46,9 +55,9 @@ export function isLinked(fields: object): fields is Call {
   return isAside(fields) || '$chain' in fields;
 }
 
-/** Whether a call goes past the application, to its database or its mailbox. */
-export function isAside(op: unknown): op is EditCall | MailCall {
-  return '$edit' in Object(op) || '$mail' in Object(op);
+/** Whether a call goes past the application, to its database, its mailbox or the client's own login. */
+export function isAside(op: unknown): op is Aside {
+  return ['$edit', '$mail', '$login'].some((name) => name in Object(op));
 }
 
 /** The titles of the edits in these calls, each once. */
@@ -109,7 +118,8 @@ export class LinkedCalls {
     return { status };
   }
 
-  async #aside(call: EditCall | MailCall): Promise<HttpResponse> {
+  async #aside(call: Aside): Promise<HttpResponse> {
+    if ('$login' in call) return { status: 200, data: { body: this.#http.valuesOfLogin } };
     if ('$mail' in call) return { status: 200, data: { codes: codesIn(await this.#latestMail(call)) } };
     const { host, ...edit } = call.$edit;
     return { status: 200, data: { body: await editRow(this.#client, host, edit) } };

@@ -1,6 +1,7 @@
 /** `scenario()` checks what an author wrote and fills in the defaults. */
 import { nearest } from '../../../core/text/nearest.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
+import { addCounters } from '../../../reports/result/counters.ts';
 import { delayTable } from '../../../sim/distributions.ts';
 import { inUtc } from '../../../sim/guest/index.ts';
 import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
@@ -331,7 +332,9 @@ export function scenario(written: WrittenSpec): Scenario {
     plan(seed) {
       const plan = experiments.planOf(seed);
       const counters = spec.workload?.counters;
-      return counters === undefined ? plan : { ...plan, counters: { ...plan.counters, ...counters } };
+      return counters === undefined
+        ? plan
+        : { ...plan, counters: { ...addCounters(counters, plan.counters) } };
     },
   };
   const experiments = new Experiments([...nemeses, ...properties], { scenario: defined, drawn });

@@ -194,14 +194,17 @@ export interface Workload {
   readonly functions?: readonly string[];
   /** A generated workload may have to ask the system. It needs no module of the user. @internal */
   forSystem?(learner: Learner): Workload;
-  /** A workload of routes draws the request of one of them. @internal */
-  drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
-  /** Searches with `drawRoute` for calls that work. `atomicCalls()` runs it, and knows its type. @internal */
+  /** Searches for calls of `routes` that work. `atomicCalls()` runs it, and knows its type. @internal */
   readonly searchRoutes?: (...given: never[]) => unknown;
-  /** The functions that `drawRoute` draws, if it has others, too. Known after the first draw. @internal */
-  readonly routes?: readonly string[];
+  /** What its documents say of each route, as plain data. Known after the first draw. @internal */
+  readonly routes?: readonly { readonly name: string }[] | undefined;
   /** Calls that are known to work in this order. Known after the first draw. @internal */
   readonly walk?: readonly { readonly client: number; readonly op: unknown }[] | undefined;
+  /**
+   * Set if a longer search may find further calls. They get so many seeds of trials. The walk that it finds
+   * has the earlier calls, too. Known after the first draw. @internal
+   */
+  readonly later?: { readonly seeds: number; find(): Pick<Workload, 'walk' | 'counters'> } | undefined;
   /** Settings for its clients, which a plan cannot hold. @internal */
   readonly forClients?: readonly object[];
   /** What a generated workload says of itself in the summary. Known after the first draw. @internal */

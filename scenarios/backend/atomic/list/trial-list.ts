@@ -1,21 +1,18 @@
-/** The trials of a scenario as an experiment for the seeds. */
+/** The trials of one survey, in batches for the seeds. */
 import type { Counters } from '../../../../reports/result/counters.ts';
-import type { Experiment, PlanContext } from '../../../engine/author/experiments.ts';
-import type { Scenario, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { Only } from '../../../engine/author/selection.ts';
-import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { SEED_EVENTS, type Turn } from '../../../engine/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
-import { handOver } from '../hand-over.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
-import type { SurveyOptions, Settings } from '../options.ts';
+import type { Settings } from '../options.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
-import { Surveyor } from '../survey/learn-survey.ts';
+import type { Surveyor } from '../survey/learn-survey.ts';
 import { taskOf, withTask } from '../task.ts';
 import type { Subject } from '../trial.ts';
 import { ID } from '../trials/found.ts';
 import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './batches.ts';
-import { involves, usageIn } from './usage.ts';
+import { involves } from './usage.ts';
 import { countersOfWrites } from './writes.ts';
 
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
@@ -23,64 +20,32 @@ const HEAD_SUBJECTS = 5;
 /** A later pass may have more batches than seeds. Its last seed takes up to so many, and skips the rest. */
 const BATCHES_MAX = 3;
 
-export function trialExperiment(
-  options: SurveyOptions,
-  settingsFor: (scenario: Scenario) => Settings,
-): Experiment {
-  // The list of the first pass, and that of the latest other one.
-  const lists = [new WeakMap<Scenario, TrialList>(), new WeakMap<Scenario, TrialList>()] as const;
-  const listOf = (context: PlanContext, pass: number): TrialList => {
-    const { scenario } = context;
-    const kept = lists[pass === 0 ? 0 : 1];
-    const known = kept.get(scenario);
-    const list = known?.pass === pass ? known : new TrialList(context, pass, options, settingsFor(scenario));
-    kept.set(scenario, list);
-    return list;
-  };
-  return {
-    kind: 'trials',
-    batches: (context) => listOf(context, 0).length,
-    wideBatches: (context) => listOf(context, 0).wideBatches,
-    plan: (_, { index, pass }, context) => listOf(context, pass).planOf(index, listOf(context, 0).length),
-    listed: (context) => listOf(context, 0).counters,
-    handOver: (asked, context) =>
-      handOver(asked, context, () => new Surveyor(context, workloadOf(context), 0, options).survey()),
-    selectable: {
-      usage(context, watch) {
-        const survey = new Surveyor(context, workloadOf(context), 0, options).survey(watch);
-        return usageIn(survey, watch.marks);
-      },
-      pairs: (context, only) => listOf(context, 0).pairs(only),
-      narrow: (plan, turn, context, only) => listOf(context, turn.pass).narrow(plan, turn, only),
-    },
-  };
-}
-
-class TrialList {
+export class TrialList {
   readonly pass: number;
   readonly #surveyor: Surveyor;
   readonly #settings: Settings;
-  readonly #workload: Workload;
+  readonly #earlier: ReadonlySet<string>;
   readonly #survey: Survey;
   readonly #subjects: readonly Ranked[];
   readonly #batches: readonly (readonly Entry[])[];
   #withLimits: readonly Ranked[] | undefined;
 
-  constructor(context: PlanContext, pass: number, options: SurveyOptions, settings: Settings) {
-    this.pass = pass;
+  /** @param earlier it leaves out the subjects of that list */
+  constructor(surveyor: Surveyor, settings: Settings, earlier?: TrialList) {
+    this.pass = surveyor.pass;
     this.#settings = settings;
-    this.#workload = workloadOf(context);
-    this.#surveyor = new Surveyor(context, this.#workload, pass, options);
-    const survey = this.#surveyor.survey();
+    this.#surveyor = surveyor;
+    this.#earlier = new Set(earlier === undefined ? [] : earlier.#subjects.map(({ name }) => name));
+    const survey = surveyor.survey();
     this.#survey = survey;
     const { working, failing } = survey;
-    if (pass === 0 && working + failing.size > 0)
+    if (this.pass === 0 && earlier === undefined && working + failing.size > 0)
       showOperations({
         working,
         all: working + failing.size,
         failing: [...failing].map(([name, why]) => `${name}: ${why}`),
       });
-    this.#subjects = inPhase('list', 'the trials', () => rankedSubjects(survey, settings));
+    this.#subjects = inPhase('list', 'the trials', () => this.#subjectsOf(survey));
     this.#batches = batchesOf(this.#subjects, survey);
   }
 
@@ -142,7 +107,7 @@ class TrialList {
     return {
       ...Object.fromEntries(trialKinds.map(({ counter }) => [counter, zeros(namesOf(counter))])),
       'atomic-untried': zeros([...refused, ...untried]),
-      ...countersOfWrites(this.#survey, this.#workload.counters),
+      ...countersOfWrites(this.#survey, this.#surveyor.workload.counters),
       judged: zeros([`${ID} trials`]),
     };
   }
@@ -177,23 +142,11 @@ class TrialList {
   }
 
   #subjectsWithLimits(): readonly Ranked[] {
-    this.#withLimits ??= rankedSubjects(this.#surveyor.withLimits(this.#survey), this.#settings);
+    this.#withLimits ??= this.#subjectsOf(this.#surveyor.withLimits(this.#survey));
     return this.#withLimits;
   }
-}
 
-/** @throws ScenarioError */
-function workloadOf({ scenario, drawn }: PlanContext): NonNullable<Scenario['workload']> {
-  const { name, system, workload } = scenario;
-  if (system.services === undefined)
-    throw new ScenarioError(
-      `scenario "${name}": atomicCalls() judges the requests of programs, and this system runs none.`,
-      'Write process: services({ … }), or leave out this property.',
-    );
-  if (workload === undefined || drawn(1).clients.length === 0)
-    throw new ScenarioError(
-      `scenario "${name}": atomicCalls() needs clients with a workload.`,
-      'Write workload: calls({ … }), or workload: openApi(…).',
-    );
-  return workload;
+  #subjectsOf(survey: Survey): readonly Ranked[] {
+    return rankedSubjects(survey, this.#settings).filter(({ name }) => !this.#earlier.has(name));
+  }
 }

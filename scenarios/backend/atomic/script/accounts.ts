@@ -33,7 +33,7 @@ export function opsOf(calls: readonly PlannedCall[]): Ops {
 }
 
 export function accountsIn(ops: Ops): readonly Account[] {
-  const asides = [...ops.keys()].filter((place) => isAside(ops.get(place)));
+  const asides = [...ops.keys()].filter((place) => isOfAccount(ops.get(place)));
   const makers = new Set(asides.map((place) => makerOf(place, ops)));
   return [...makers].flatMap((maker) => {
     const own = asides.filter((place) => makerOf(place, ops) === maker);
@@ -68,6 +68,10 @@ function aboutOf({ maker, steps, login = -1 }: Omit<Account, 'about'>, ops: Ops)
 
 export function neededBy(places: readonly number[], ops: Ops): readonly number[] {
   return withNeeded(places, (place) => ops.get(place));
+}
+
+function isOfAccount(op: unknown): boolean {
+  return isMail(op) || '$edit' in Object(op);
 }
 
 export function isMail(op: unknown): boolean {

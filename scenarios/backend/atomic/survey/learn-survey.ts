@@ -3,9 +3,7 @@
  * a fixed seed. So each worker and each shard gets the same list.
  */
 import { functionOf } from '../../../../properties/services/health/calls.ts';
-import { inUtc } from '../../../../sim/guest/index.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
-import { streamOf } from '../../../../sim/random.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts';
@@ -18,26 +16,27 @@ import { hasWorked, withoutTrials, type Operation, type Survey } from '../reques
 import { quietPlan, withTask, type Task } from '../task.ts';
 import type { PlannedCall } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
-import type { Explored } from '../world/route-search.ts';
+import type { Explored, RouteSearch } from '../world/route-search.ts';
 import { planWalk } from '../world/walk.ts';
 import { sampleAtLimit, type Climb } from './ladders.ts';
 import { limitsToFind, type Limit, type Wanted } from './limits.ts';
 
-const KEY_DRAFTS = 20;
-
 export class Surveyor {
   /** The plan of all worlds of this pass, without a task. */
   readonly quiet: ScenarioPlan;
+  readonly workload: Workload;
+  readonly pass: number;
   readonly #context: PlanContext;
-  readonly #workload: Workload;
   readonly #drawn: ScenarioPlan;
-  readonly #pass: number;
   readonly #options: SurveyOptions;
+  readonly #tag: string;
 
-  constructor(context: PlanContext, workload: Workload, pass: number, options: SurveyOptions) {
+  /** @param tag tells the survey of a second walk from that of the first */
+  constructor(context: PlanContext, workload: Workload, pass: number, options: SurveyOptions, tag = '') {
+    this.#tag = tag;
     this.#context = context;
-    this.#workload = workload;
-    this.#pass = pass;
+    this.workload = workload;
+    this.pass = pass;
     this.#options = options;
     this.#drawn = context.drawn(1 + pass);
     this.quiet = quietPlan(this.#drawn);
@@ -45,12 +44,12 @@ export class Surveyor {
 
   /** All that the first trials need. @param watch gets the run of the survey, even if that is cached */
   survey(watch?: Watch): Survey {
-    const explored = this.#learntWalk() ?? (this.#workload.searchRoutes && this.#routes());
+    const explored = this.#learntWalk() ?? this.#searchedWalk();
     // Without any success, the drawn calls at least show what has failed.
     const { walk, refused } =
-      explored != null && explored.walk.length > 0
+      explored !== undefined && explored.walk.length > 0
         ? { ...explored, walk: [...explored.walk, ...this.#callsBeside(explored.walk)] }
-        : { walk: planWalk(this.#workload, this.#drawn, this.#pass), refused: new Map<string, string>() };
+        : { walk: planWalk(this.workload, this.#drawn, this.pass), refused: new Map<string, string>() };
     const lesson = this.#lesson<Survey>(
       'what each operation reads and writes',
       () => [walk, this.#options],
@@ -110,11 +109,11 @@ export class Surveyor {
 
   /** Each ladder in memory takes a fresh world, which would have to repeat the long calls before it. */
   #skips({ usesMemory }: Wanted): boolean {
-    return usesMemory && this.#workload.hasLongCalls === true;
+    return usesMemory && this.workload.hasLongCalls === true;
   }
 
   #limitInMemory({ walk }: Survey, { name, sample, ladders }: Wanted): Limit {
-    for (const ladder of this.#workload.hasLongCalls === true ? [] : ladders) {
+    for (const ladder of this.workload.hasLongCalls === true ? [] : ladders) {
       const task: Task = {
         type: 'ladder',
         walk,
@@ -129,30 +128,31 @@ export class Surveyor {
 
   /** A combined workload may have other calls, too. They come last, because the routes count their calls. */
   #callsBeside(walk: readonly PlannedCall[]): readonly PlannedCall[] {
-    const { functions = [], routes: ofDocuments } = this.#workload;
-    const routes = this.#workload.walk === undefined ? ofDocuments : walk.map(({ op }) => functionOf(op));
-    if (routes === undefined || functions.every((name) => routes.includes(name))) return [];
-    return planWalk(this.#workload, this.#drawn, this.#pass).filter(
+    const { functions = [], routes: ofDocuments = [] } = this.workload;
+    const routes =
+      this.workload.walk === undefined
+        ? ofDocuments.map(({ name }) => name)
+        : walk.map(({ op }) => functionOf(op));
+    if (functions.every((name) => routes.includes(name))) return [];
+    return planWalk(this.workload, this.#drawn, this.pass).filter(
       ({ op }) => !routes.includes(functionOf(op)),
     );
   }
 
   #learntWalk(): Explored | undefined {
     const { length } = this.#drawn.clients;
-    const walk = this.#workload.walk?.map(({ client, op }) => ({ client: client % length, op }));
+    const walk = this.workload.walk?.map(({ client, op }) => ({ client: client % length, op }));
     return walk && { walk, refused: new Map() };
   }
 
-  #routes(): Explored | null {
-    const task: Task = { type: 'routes', walk: [], pass: this.#pass };
-    const { functions = [], routes = functions, drawRoute } = this.#workload;
-    // Drawn requests stand for the document in the key.
-    const context = { random: streamOf(1, 'plan/key'), unique: () => '' };
-    const drafts = (): unknown =>
-      routes.map((route) =>
-        Array.from({ length: KEY_DRAFTS }, () => inUtc(() => drawRoute?.(route, context))),
-      );
-    return this.#learn('requests that succeed', drafts, () => this.#run<Explored>(task) ?? null);
+  #searchedWalk(): Explored | undefined {
+    const { routes, searchRoutes } = this.workload;
+    if (searchRoutes === undefined) return undefined;
+    return this.#learn(
+      'requests that succeed',
+      () => routes,
+      () => (searchRoutes as RouteSearch)(routes, this.#context.scenario.system, this.quiet),
+    );
   }
 
   #learn<T>(what: string, inputs: () => unknown, run: () => T): T {
@@ -160,7 +160,7 @@ export class Surveyor {
   }
 
   #lesson<T>(what: string, inputs: () => unknown, run: () => T): Lesson<T> {
-    return { what, pass: this.#pass, inputs: () => [this.quiet, inputs()], run };
+    return { what, tag: this.#tag, pass: this.pass, inputs: () => [this.quiet, inputs()], run };
   }
 
   /** @returns undefined if a program has failed */

@@ -1,14 +1,12 @@
 /** The search for a walk that a workload of routes brings with it, as `Workload.searchRoutes`. */
-import type { Workload } from '../../../engine/author/scenario.ts';
+import type { ScenarioPlan, System, Workload } from '../../../engine/author/scenario.ts';
 import type { PlannedCall } from '../trial.ts';
-import type { Lab, Script } from './lab.ts';
 
-/** Grows while the script goes on, because a failure of a program may end its world. */
 export interface Explored {
-  readonly walk: PlannedCall[];
+  readonly walk: readonly PlannedCall[];
   /** By the routes that have never succeeded: the refusal of the request that came furthest. */
-  readonly refused: Map<string, string>;
+  readonly refused: ReadonlyMap<string, string>;
 }
 
-/** @param workload that of the scenario. It may combine several documents */
-export type RouteSearch = (lab: Lab, workload: Workload, pass: number) => Script<Explored>;
+/** @param routes those of all documents of the scenario. @param plan that of the worlds of the survey */
+export type RouteSearch = (routes: Workload['routes'], system: System, plan: ScenarioPlan) => Explored;

@@ -42,7 +42,10 @@ export interface Sent extends Planned {
   readonly isEndless: boolean;
   /** Those that it has caused at servers. */
   readonly steps: readonly Step[];
+  /** Without those of timers. */
   readonly changes: readonly DataChange[];
+  /** The data differs from that before it, if only by the work of timers. */
+  readonly isDirty: boolean;
   readonly cells: readonly Cell[];
 }
 
@@ -73,6 +76,8 @@ export class CallLog {
   /** The data after the kept calls. Null: it is not saved yet. */
   #saved: SavedData | null = null;
   readonly #programs = new Set<number>();
+  /** The areas that timers have changed. */
+  readonly #background = new Set<string>();
 
   constructor(lab: Lab) {
     this.lab = lab;
@@ -108,7 +113,7 @@ export class CallLog {
     const { lab } = this;
     yield* this.getReady();
     // Nobody reads the earlier steps, and a search makes many.
-    lab.steps.answered.length = 0;
+    this.#noteTimers(lab.steps.answered.splice(0));
     const call = lab.call(client, this.valueOf(op));
     this.sent += 1;
     this.latestRoute = op.f;
@@ -128,7 +133,8 @@ export class CallLog {
       answered.some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer') ||
       (status > 0 && status < 400 && !op.f.startsWith('GET '));
     if (mayHaveChanged) yield* this.#free(() => lab.data.obstacle());
-    const changes = mayHaveChanged ? (this.#saved?.changes(lab.wallMs) ?? []) : [];
+    const all = mayHaveChanged ? (this.#saved?.changes(lab.wallMs) ?? []) : [];
+    const changes = isAside(op) ? all : this.#withoutBackground(all, answered);
     const isSuccess = succeeds(op.f, status, result, changes);
     return {
       client,
@@ -139,6 +145,7 @@ export class CallLog {
       isSuccess,
       steps,
       changes,
+      isDirty: all.length > 0,
       cells: newCells(changes),
     };
   }
@@ -146,13 +153,13 @@ export class CallLog {
   keep(sent: Sent): Call {
     const call = { ...sent, index: this.calls.length };
     this.calls.push(call);
-    if (sent.changes.length > 0) this.#forgetSaved();
+    if (sent.isDirty) this.#forgetSaved();
     return call;
   }
 
   /** @throws Obstacle */
-  *undo({ changes }: Sent): Script {
-    if (changes.length > 0 && this.#saved !== null) yield* this.#restore(this.#saved);
+  *undo({ isDirty }: Sent): Script {
+    if (isDirty && this.#saved !== null) yield* this.#restore(this.#saved);
   }
 
   /** Takes back the last call, which has changed nothing. */
@@ -167,10 +174,24 @@ export class CallLog {
 
   /** Undoes all calls since the mark. @throws Obstacle */
   *reset({ length, data }: Mark): Script {
-    if (this.calls.splice(length).every(({ changes }) => changes.length === 0)) return data.release();
+    if (this.calls.splice(length).every(({ isDirty }) => !isDirty)) return data.release();
     this.#forgetSaved();
     yield* this.#restore(data);
     this.#saved = data;
+  }
+
+  #noteTimers(steps: readonly Step[]): void {
+    for (const { root, commits } of steps)
+      for (const area of root.kind === 'timer' ? commits : []) this.#background.add(area);
+  }
+
+  /** Otherwise a request would seem to work because a timer has written meanwhile. */
+  #withoutBackground(changes: readonly DataChange[], steps: readonly Step[]): readonly DataChange[] {
+    this.#noteTimers(steps);
+    // A driver that has lost the context of the request may seem to work for a timer.
+    if (!steps.some(({ root, to }) => root.kind === 'call' && to !== 'service')) return changes;
+    const own = steps.flatMap(({ root, commits }) => (root.kind === 'timer' ? [] : commits));
+    return changes.filter(({ area }) => !this.#background.has(area) || own.includes(area));
   }
 
   #ownHosts(): readonly number[] {

@@ -2,6 +2,7 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { shownArea } from '../../../../properties/atomic/areas.ts';
 import type { Script } from '../../atomic/world/lab.ts';
+import { LOGIN_VALUES } from '../../services/linked-calls.ts';
 import { referencesIn, type Reference } from '../../services/references.ts';
 import { valueAt } from '../../services/response-values.ts';
 import type { Call, CallLog, MadeUp, Planned, Sent } from './call-log.ts';
@@ -36,6 +37,14 @@ export interface Stage {
   readonly nowMs: number;
   /** Lets a rate limit end. @returns false if that is not possible */
   waitOutLimit(attempt: number): Script<boolean>;
+}
+
+interface Drafting {
+  /** In place of the user of the recipe's role. */
+  readonly actor?: Session | undefined;
+  readonly numbers?: Numbers;
+  /** The steps before the request that were made already. It adds to them. */
+  readonly done?: Map<Step, Call | null> | undefined;
 }
 
 const MAKERS_MAX = 2;
@@ -84,7 +93,7 @@ export class Player {
     route: Route,
     recipe: Recipe,
     scope: Scope,
-    { actor, numbers = this.numbers }: { actor?: Session | undefined; numbers?: Numbers } = {},
+    { actor, numbers = this.numbers, done = new Map() }: Drafting = {},
   ): Script<Draft | Lack> {
     const { log, book, base } = this.stage;
     const session =
@@ -93,8 +102,9 @@ export class Player {
     this.#open.add(route.name);
     const before: Call[] = [];
     for (const step of recipe.before) {
-      const call = this.#signUpIn(scope, step) ?? (yield* this.run(step, scope));
-      if (call !== null) before.push(call);
+      if (!done.has(step)) done.set(step, this.#signUpIn(scope, step) ?? (yield* this.run(step, scope)));
+      const call = done.get(step);
+      if (call != null) before.push(call);
     }
     const fields = yield* this.#plan(recipe.fields, scope, session, numbers);
     this.#open.delete(route.name);
@@ -109,8 +119,9 @@ export class Player {
       cookieGivers: session?.calls ?? [...givers, ...before].filter(({ op: own }) => !('headers' in own)),
       credential: session && carrier ? { carrier, login: session.login } : null,
     });
-    // Programs limit the logins from one address.
-    const client = (session === null ? this.#requests : scope.user) % log.lab.hosts.clients;
+    // Programs limit the logins from one address. But with a document, each client is a user.
+    const isOfUser = session !== null || route.document !== undefined || route.name === LOGIN_VALUES;
+    const client = (isOfUser ? scope.user : this.#requests) % log.lab.hosts.clients;
     return { client, op, fields, session };
   }
 
@@ -231,8 +242,13 @@ export class Player {
     const all = [...this.stage.book.known.values()].filter(({ route }) => !this.#open.has(route.name));
     const tables = ({ inserts }: Known): number => new Set(inserts.map(tableOf)).size;
     const inserting = all.filter(({ inserts }) => inserts.includes(column));
+    // A further request would have to find the value.
+    const hides = ({ shows }: Known): number => Number(!shows.includes(column));
     const steps = [
-      ...inserting.sort((a, b) => Number(a.mayEndSession) - Number(b.mayEndSession) || tables(a) - tables(b)),
+      ...inserting.sort(
+        (a, b) =>
+          Number(a.mayEndSession) - Number(b.mayEndSession) || hides(a) - hides(b) || tables(a) - tables(b),
+      ),
       ...all.filter(({ updates }) => updates.includes(column)),
     ].map(({ route }) => ({ route: route.name }));
     return [...steps, ...firstAccountsWith(column, this.stage.book)];
@@ -256,12 +272,15 @@ export class Player {
     const made = maker?.cells.findLast((cell) => cell.column === column && cell.value !== null);
     const value = (made?.value ?? catalog.valuesOf(column)[nth]) as Plain | undefined;
     if (value === undefined) return undefined;
+    const isOfSetUp = maker === undefined && namesRow(catalog, column, value);
+    // Unlike an id, a name is the same wherever the set-up runs.
+    if (isOfSetUp && !/\d/.test(String(value))) return value;
     const calls = maker === undefined ? [] : [maker, ...this.#callsIn(scope, session)];
     const [seen] = calls.flatMap((call) => linkTo(call, value, column) ?? []);
     if (seen !== undefined) return seen;
     const mail = maker && (yield* this.#readMail(maker, scope));
     const found = (mail && linkTo(mail, value, column)) ?? (yield* this.#read(column, value, maker, scope));
-    return found ?? (maker === undefined && namesRow(catalog, column, value) ? value : undefined);
+    return found ?? (isOfSetUp ? value : undefined);
   }
 
   /** Asks the routes that read its table. */

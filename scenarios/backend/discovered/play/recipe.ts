@@ -1,10 +1,20 @@
 /** What the search learns: how to make a request of each route that works. All of it is plain data. */
 import type { Json } from '../../../../core/observe-requests.ts';
+import type { QueryStyle } from '../../services/query-styles.ts';
 import type { Place, SeenRoute, Shape } from '../watch/observed.ts';
 
 export interface Route extends SeenRoute {
   /** `POST /users/{id}`, or `POST /graphql addUser`. */
   readonly name: string;
+  /** Only for a route of an OpenAPI document. */
+  readonly document?: {
+    /** The part of the URL before the path. */
+    readonly base: string;
+    /** The media type of the body, if it has one. */
+    readonly type?: string;
+    /** By the name of a parameter of the query. */
+    readonly styles: Readonly<Record<string, QueryStyle>>;
+  };
 }
 
 /** A made-up value. Each request gets another one. */
@@ -64,6 +74,8 @@ export interface Known {
   /** The columns of its new rows, and those that it has changed in older rows. */
   readonly inserts: readonly string[];
   readonly updates: readonly string[];
+  /** The columns of its new rows whose values its result has. */
+  readonly shows: readonly string[];
   /** The states that it has given to older rows. */
   readonly sets: readonly { readonly column: string; readonly value: Json }[];
   /** The areas that it has read, and changed. */
@@ -75,6 +87,8 @@ export interface Known {
   readonly gives: readonly { readonly at: Place; readonly value: string }[];
   /** It may log its user out, or change the account. */
   readonly mayEndSession: boolean;
+  /** Guesses for its optional fields, which nobody has tried yet: all, and those that name other things. */
+  readonly optional?: { readonly all: readonly Field[]; readonly links: readonly Field[] };
 }
 
 /** How a request shows a value that the login has given. Cookies go back by themselves. */
@@ -124,7 +138,7 @@ export function firstAccountsWith(column: string, { logins }: Book): readonly St
 }
 
 export function isSafe({ method, isQuery }: SeenRoute): boolean {
-  return method === 'GET' || isQuery === true;
+  return method === 'GET' || method === 'HEAD' || isQuery === true;
 }
 
 export function keyOf(at: Place): string {

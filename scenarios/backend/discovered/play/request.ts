@@ -1,5 +1,7 @@
 /** Puts the planned values of a request together. */
 import type { HttpCall, Joined } from '../../services/http-calls.ts';
+import { LOGIN_VALUES, type LoginValuesCall } from '../../services/linked-calls.ts';
+import { inQuery } from '../../services/query-styles.ts';
 import type { Reference } from '../../services/references.ts';
 import type { Place } from '../watch/observed.ts';
 import type { Call, Planned } from './call-log.ts';
@@ -20,7 +22,11 @@ export interface Parts {
 
 type Tree = Record<string, unknown>;
 
-const TYPES = { form: 'application/x-www-form-urlencoded', multipart: 'multipart/form-data' };
+const TYPES = {
+  json: 'application/json',
+  form: 'application/x-www-form-urlencoded',
+  multipart: 'multipart/form-data',
+};
 /** It shows how a guard refuses a token that it has not given. */
 const UNKNOWN_TOKEN = 'not0a0token0of0this0application';
 
@@ -29,20 +35,34 @@ export function referenceTo({ index }: Call, at: Place): Reference {
 }
 
 export function requestOf(route: Route, { encoding }: Recipe, base: string, parts: Parts): Planned['op'] {
+  const { name, method, document } = route;
+  if (name === LOGIN_VALUES) return { f: name, ...({ $login: true } satisfies LoginValuesCall) };
   const { path, query, headers, cookies, body, files } = treeOf(parts.fields) as Record<string, Tree>;
-  const hasBody = body !== undefined || files !== undefined || !['GET', 'DELETE'].includes(route.method);
-  const all = { ...headers, ...headersOf(parts, cookies ?? {}) };
+  const hasBody =
+    (body ?? files ?? document?.type) !== undefined || !['GET', 'HEAD', 'DELETE'].includes(method);
+  const type = document?.type ?? TYPES[encoding];
+  // The cookies of the scenario's own login join only those in the field `cookies`.
+  const all = { ...headers, ...headersOf(parts, document === undefined ? (cookies ?? {}) : {}) };
   const call: HttpCall = {
-    base,
+    base: document?.base ?? base,
     ...(path && { path }),
-    ...(query && { query }),
+    ...(query && { query: inStyles(query, route) }),
     ...(Object.keys(all).length > 0 && { headers: all }),
-    ...(hasBody && encoding !== 'json' && { type: TYPES[encoding] }),
+    ...(document && cookies && { cookies }),
+    ...(hasBody && type !== TYPES.json && { type }),
     ...(hasBody && { body: files === undefined ? (body ?? {}) : { ...body, ...files } }),
     returnsResponse: true,
     returnsAll: true,
   };
-  return { f: route.name, ...call, ...orderOf(parts.after) };
+  return { f: name, ...call, ...orderOf(parts.after) };
+}
+
+function inStyles(query: Tree, { document }: Route): Tree {
+  const pairs = Object.entries(query).flatMap(([name, value]) => {
+    const style = document?.styles[name];
+    return style === undefined ? [[name, value] as const] : inQuery(name, value, style);
+  });
+  return Object.fromEntries(pairs);
 }
 
 /** Only the references count, so that a shorter walk keeps those calls. */

@@ -6,7 +6,7 @@ import { definitionOf } from '../../../../sim/servers/index.ts';
 import type { Lab, Script } from '../../atomic/world/lab.ts';
 import { FILE } from '../../services/known-values.ts';
 import type { HttpCall } from '../../services/http-calls.ts';
-import type { Call, Sent } from '../play/call-log.ts';
+import type { Call, Mark, Sent } from '../play/call-log.ts';
 import { leavesIn, type Cell, type Leaf } from '../play/cells.ts';
 import type { Draft, Lack, Player } from '../play/player.ts';
 import { isSafe, type Recipe, type Route, type Step as RecipeStep } from '../play/recipe.ts';
@@ -50,9 +50,17 @@ export interface Watching {
   end(): Observed & { readonly crash?: string | undefined };
 }
 
+interface Series extends Pick<Recipe, 'before' | 'role'> {
+  readonly mark: Mark;
+  readonly scope: Scope;
+  /** The call of each step. Null: it has failed. */
+  readonly steps: Map<RecipeStep, Call | null>;
+}
+
 export class Attempter {
   readonly player: Player;
   readonly #watching: Watching;
+  #series: Series | null = null;
 
   constructor(player: Player, watching: Watching) {
     this.player = player;
@@ -61,26 +69,41 @@ export class Attempter {
 
   /** @param shared keeps the things that it makes for later attempts, unless steps before it change them */
   *attempt(route: Route, recipe: Recipe, shared: Scope): Script<Attempt | Lack> {
+    const attempt = yield* this.attemptInSeries(route, recipe, shared);
+    yield* this.endSeries();
+    return attempt;
+  }
+
+  /** Attempts in a row share the steps before them, while those stay the same. `endSeries` must follow. */
+  *attemptInSeries(route: Route, recipe: Recipe, shared: Scope): Script<Attempt | Lack> {
     const { log, book } = this.player.stage;
+    if (this.#series?.before !== recipe.before || this.#series.role !== recipe.role) yield* this.endSeries();
     if (recipe.before.length === 0) return yield* this.#within(route, recipe, shared);
     const made = new Set(shared.calls.flatMap(({ cells }) => cells.map(({ column }) => column)));
     // The things that depend on a new thing must be new, too.
     const isNewKind = (step: RecipeStep): boolean =>
       book.known.get(step.route ?? '')?.inserts.every((column) => !made.has(column)) === true;
-    const mark = yield* log.mark();
-    const attempt = yield* this.#within(
-      route,
-      recipe,
-      new Scope(shared.user, recipe.before.every(isNewKind) ? [...shared.calls] : []),
-    );
-    yield* log.reset(mark);
-    return attempt;
+    this.#series ??= {
+      before: recipe.before,
+      role: recipe.role,
+      mark: yield* log.mark(),
+      scope: new Scope(shared.user, recipe.before.every(isNewKind) ? [...shared.calls] : []),
+      steps: new Map(),
+    };
+    return yield* this.#within(route, recipe, this.#series.scope);
+  }
+
+  /** Undoes the steps that the latest attempts have shared. */
+  *endSeries(): Script {
+    const mark = this.#series?.mark;
+    this.#series = null;
+    if (mark !== undefined) yield* this.player.stage.log.reset(mark);
   }
 
   *#within(route: Route, recipe: Recipe, scope: Scope): Script<Attempt | Lack> {
     const { stage } = this.player;
     for (let waits = 0; ; waits += 1) {
-      const draft = yield* this.player.draft(route, recipe, scope);
+      const draft = yield* this.player.draft(route, recipe, scope, { done: this.#series?.steps });
       if ('lacks' in draft) return draft;
       const attempt = yield* this.#send(route, recipe, draft, scope);
       if (attempt.sent.status !== 429 || !(yield* stage.waitOutLimit(waits))) return attempt;

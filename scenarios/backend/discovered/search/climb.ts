@@ -25,7 +25,8 @@ export interface Shared {
 
 type Next = Change & { readonly effort?: Effort };
 
-const REQUESTS_MAX = { refused: 200, working: 60 };
+/** The most requests of a route, in all and after its first success. */
+const REQUESTS_MAX = { all: 200, afterSuccess: 30 };
 /** The most attempts of a route, in all and after its first success. */
 const ATTEMPTS_MAX = { write: 140, read: 10, afterSuccess: 10 };
 /** The most requests in a row that get no further. */
@@ -36,6 +37,7 @@ const PATIENCE: Readonly<Record<Effort, number>> = {
   edited: 18,
   blind: 20,
 };
+const PATIENCE_AFTER_SUCCESS = 4;
 const CRASHES_MAX = 4;
 /** A request that keeps the program busy counts as so many. */
 const COSTLY_ATTEMPT = 25;
@@ -61,6 +63,7 @@ export class Climb {
   /** With those that have prepared an attempt. */
   #requests = 0;
   #lastAttempt = Infinity;
+  #lastRequest = REQUESTS_MAX.all;
   #crashes = 0;
 
   /** @param given the owner's values */
@@ -97,6 +100,7 @@ export class Climb {
     const mark = yield* player.stage.log.mark();
     const scope = new Scope(0);
     for (; change !== undefined; change = this.#next(shared, effort)) yield* this.#try(change, shared, scope);
+    yield* shared.attempter.endSeries();
     yield* player.stage.log.reset(mark);
   }
 
@@ -109,8 +113,7 @@ export class Climb {
       shared.isSpent()
     )
       return undefined;
-    if (this.#requests >= (best?.works === true ? REQUESTS_MAX.working : REQUESTS_MAX.refused))
-      return undefined;
+    if (this.#requests >= this.#lastRequest) return undefined;
     const facts = this.factsFor(shared);
     const isOpen = (change: Change): boolean => {
       const key = keyOf(change);
@@ -118,13 +121,13 @@ export class Climb {
         change.role !== undefined && best !== null && shared.failedRoles.has(roleKeyOf(change, best));
       return !this.#tried.has(key) && this.#waiting.get(key) !== knowledgeOf(facts) && !isHopeless;
     };
-    if (best === null) return [this.#first(facts)].find(isOpen);
+    if (best === null) return this.#firstChanges(facts).find(isOpen);
     const demanded =
       isSafe(this.route) && best.works ? undefined : demandedChange(best, facts, this.#offered);
     if (demanded !== undefined && isOpen(demanded)) return demanded;
     for (const own of EFFORTS.slice(0, EFFORTS.indexOf(effort) + 1)) {
       // A route or a role that has become known since is always worth its request.
-      const isPatient = (this.#inVain.get(own) ?? 0) < PATIENCE[own];
+      const isPatient = (this.#inVain.get(own) ?? 0) < patienceFor(this.route, best, own);
       for (const change of changesAfter(best, facts, own))
         if ((isPatient || (own === 'shown' && usesKnowledge(change, best))) && isOpen(change))
           return { ...change, effort: own };
@@ -132,11 +135,18 @@ export class Climb {
     return undefined;
   }
 
-  /** It names no row, because the first request must show who may send it. */
-  #first(facts: Facts): Change {
+  /** The first request names no row, because it must show who may send it. With a document, that is known. */
+  #firstChanges(facts: Facts): readonly Change[] {
+    const plain = this.#firstChange(withoutRows(facts));
+    return this.route.document === undefined ? [plain] : [this.#firstChange(facts), plain];
+  }
+
+  #firstChange(facts: Facts): Change {
     const inPath = [...this.route.path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) => ['path', name]);
-    const required = placesIn(this.#shape, []).filter(([part]) => part === 'body' || part === 'query');
-    const guessed = withGuesses([], [...inPath, ...required], withoutRows(facts));
+    const required = placesIn(this.#shape, []).filter(([part]) =>
+      this.route.document === undefined ? part === 'body' || part === 'query' : part !== 'path',
+    );
+    const guessed = withGuesses([], [...inPath, ...required], facts);
     const recipe: Recipe = {
       role: null,
       encoding: 'json',
@@ -156,7 +166,7 @@ export class Climb {
     const role = isNewRole ? book.roles.length - 1 : known < 0 ? change.recipe.role : known;
     const { log } = attempter.player.stage;
     const sent = log.sent;
-    const attempt = yield* attempter.attempt(this.route, { ...change.recipe, role }, scope);
+    const attempt = yield* attempter.attemptInSeries(this.route, { ...change.recipe, role }, scope);
     this.#requests += log.sent - sent;
     const isKept =
       !('lacks' in attempt) &&
@@ -183,6 +193,7 @@ export class Climb {
     this.lacks = undefined;
     if (role === null && !attempt.sent.isSuccess) this.anonymous = attempt;
     if (!attempt.works) return;
+    if (this.working === null) this.#lastRequest = this.#requests + REQUESTS_MAX.afterSuccess;
     this.working = attempt;
     this.#lastAttempt = Math.min(this.#lastAttempt, this.#attempts + ATTEMPTS_MAX.afterSuccess);
   }
@@ -207,11 +218,19 @@ export class Climb {
     this.#attempts += attempt.observed.isCostly === true ? COSTLY_ATTEMPT : 1;
     if (attempt.crash !== undefined) this.#crashes += 1;
     if (attempt.sent.isEndless) this.#crashes = CRASHES_MAX;
-    for (const { at, shape } of attempt.observed.validations)
-      this.#shape = joined(this.#shape, around(at, shape));
+    // A document knows the fields, unless a validator refuses them.
+    const news = attempt.observed.validations.filter(
+      ({ failed }) => this.route.document === undefined || failed.length > 0,
+    );
+    for (const { at, shape } of news) this.#shape = joined(this.#shape, around(at, shape));
     shared.progress.hear(this.route.name, attempt);
     shared.hear(this.route, attempt);
   }
+}
+
+/** For a route of a document, a success is enough, even if it changes no data. */
+function patienceFor({ document }: Route, { sent }: Attempt, effort: Effort): number {
+  return document !== undefined && sent.isSuccess ? PATIENCE_AFTER_SUCCESS : PATIENCE[effort];
 }
 
 /** A handler may read a field that its validator forbids. */
@@ -236,9 +255,10 @@ function isBetter(
   const wanted = ({ observed }: Attempt): number =>
     observed.missing.filter(([part]) => part === 'body').length;
   if (isMarker === true) return wanted(next) > wanted(best);
+  // Those two statuses may say that the path names the wrong thing.
+  const isTie = [next.sent.status, 403, 404].includes(best.sent.status);
   return (
-    progress.isFurther(next, best, places) ||
-    (winsTie === true && next.sent.status === best.sent.status && !progress.isFurther(best, next))
+    progress.isFurther(next, best, places) || (winsTie === true && isTie && !progress.isFurther(best, next))
   );
 }
 

@@ -1,6 +1,7 @@
 /** Chooses the first value for a field. Only here do names count, and only for what is tried first. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
 import { wordsInName } from '../../services/known-values.ts';
+import { LOGIN_VALUES } from '../../services/linked-calls.ts';
 import { singular } from '../../services/response-values.ts';
 import type { Catalog, Column } from '../play/catalog.ts';
 import { isOpaque, plainName, tableOf } from '../play/cells.ts';
@@ -19,6 +20,7 @@ import {
 import type { Format, Place, Shape } from '../watch/observed.ts';
 import type { Attempt } from './attempt.ts';
 import { joined, shapeAt } from './shapes.ts';
+import { giversByPath, valueOfLogin } from './things.ts';
 
 /** What is known about one route. */
 export interface Facts {
@@ -90,6 +92,13 @@ export function placed(source: Source, at: Place, others: readonly Field[], { sh
     );
     return kind === null ? source : { ...source, offset: Math.max(-1, ...offsets) + 1 };
   }
+  if (source.type === 'result') {
+    const isSameResult = (one: Field): boolean => JSON.stringify(one.source) === JSON.stringify(source);
+    const isSecond =
+      source.route !== LOGIN_VALUES &&
+      others.some((one) => isSameResult(one) && nameAt(one.at) !== nameAt(at));
+    return isSecond ? { ...source, side: 'second' } : source;
+  }
   if (source.type !== 'row') return source;
   const isRival = (one: Field): boolean =>
     one.source.type === 'row' &&
@@ -114,11 +123,13 @@ function kindOf(fresh: Fresh): string | null {
 
 function guessOf(at: Place, facts: Facts, last: Attempt | undefined): Source {
   if (at[0] === 'files') return { type: 'fresh', ...text('file') };
-  if (at[0] === 'headers') return { type: 'fresh', ...text('uuid') };
   const own = shapeAt(facts.shape, at) ?? {};
   if (own.enum !== undefined) return sourceOf(own);
-  const [linked] = linksByName(at, facts, last);
-  if (linked !== undefined && facts.hasNoLinks !== true && isAvailable(linked, facts)) return linked;
+  if (at[0] === 'headers' && facts.route.document === undefined) return { type: 'fresh', ...text('uuid') };
+  const links = linksByName(at, facts, last);
+  const available = facts.hasNoLinks === true ? undefined : links.find((one) => isAvailable(one, facts));
+  if (available !== undefined) return available;
+  const [linked] = links;
   const words = wordsInName(nameAt(at));
   const isId = linked?.type === 'row' || at[0] === 'path' || ID.test(words.at(-1) ?? '');
   if (isId && own.format === undefined) {
@@ -167,13 +178,18 @@ function usualKey({ keys }: Catalog): Column | undefined {
 }
 
 /** Whether a request or the set-up makes it. */
-export function isAvailable(source: Source, { book, catalog, route }: Facts): boolean {
+export function isAvailable(source: Source, facts: Facts): boolean {
   if (source.type !== 'row') return true;
   const { column } = source;
-  const makers = [...book.known.values()].filter((one) => [...one.inserts, ...one.updates].includes(column));
+  const { book, catalog } = facts;
   return (
-    makers.some((one) => one.route.name !== route.name) ||
-    catalog.valuesOf(column).length + firstAccountsWith(column, book).length > 0
+    hasMaker(column, facts) || catalog.valuesOf(column).length + firstAccountsWith(column, book).length > 0
+  );
+}
+
+function hasMaker(column: string, { book, route }: Facts): boolean {
+  return [...book.known.values()].some(
+    (one) => one.route.name !== route.name && [...one.inserts, ...one.updates].includes(column),
   );
 }
 
@@ -217,8 +233,7 @@ export function linksByName(at: Place, facts: Facts, last: Attempt | undefined):
     const table = singular(tableOf(key.name));
     return wanted !== '' && (exactly ? table === wanted : wanted.endsWith(table) || table.endsWith(wanted));
   };
-  const { type, format } = shapeAt(facts.shape, at) ?? {};
-  const mayBeId = isId || at[0] === 'path' || format === 'objectId' || format === 'uuid';
+  const isLikeId = mayBeId(at, facts);
   const ofThing = [
     ...catalog.keys.filter(isKeyOf(thing, true)),
     ...catalog.keys.filter(isKeyOf(thing, false)),
@@ -227,19 +242,40 @@ export function linksByName(at: Place, facts: Facts, last: Attempt | undefined):
     thing === '' && isId ? holders.flatMap((one) => catalog.keys.filter(isKeyOf(singular(one), true))) : [];
   const [own] = columnsNamed(at, facts, last);
   const references = columnsNamed(at, facts, last).flatMap((column) =>
-    thing !== '' && (mayBeId || column === own) ? (column.references ?? []) : [],
+    thing !== '' && (isLikeId || column === own) ? (column.references ?? []) : [],
   );
-  const columns = [...references, ...[...(mayBeId ? ofThing : []), ...ofHolders].map((key) => key.name)];
+  const columns = [...references, ...[...(isLikeId ? ofThing : []), ...ofHolders].map((key) => key.name)];
   const results = [...book.known.values()].flatMap(({ route: other, gives }) =>
     gives
-      .filter(() => !mayBeId && other.name !== route.name && (own === undefined || !isSafe(other)))
+      .filter(() => !isLikeId && other.name !== route.name && (own === undefined || !isSafe(other)))
       .filter(
         (one) => one.at[0] !== 'sent' && isOpaque(one.value) && plainName(nameAt(one.at)) === plainName(name),
       )
       .map((one): Source => ({ type: 'result', route: other.name, at: one.at })),
   );
-  if (type === 'boolean') return [];
-  return [...[...new Set(columns)].map((column): Source => ({ type: 'row', column })), ...results];
+  if (shapeAt(facts.shape, at)?.type === 'boolean') return [];
+  const rows = [...new Set(columns)].map((column): Source => ({ type: 'row', column }));
+  if (route.document === undefined) return [...rows, ...results];
+  const { made, listed } = giversByPath(at, route, book);
+  const ofLogin = valueOfLogin(at, route, book);
+  const isMade = (one: Source): boolean => one.type === 'row' && hasMaker(one.column, facts);
+  const ofMakers = [...rows.filter(isMade), ...made];
+  return [
+    ...new Set([
+      ...(made.length === 0 ? ofLogin : []),
+      ...ofMakers,
+      ...ofLogin,
+      ...rows,
+      ...listed,
+      ...results,
+    ]),
+  ];
+}
+
+export function mayBeId(at: Place, { shape }: Facts): boolean {
+  const { format } = shapeAt(shape, at) ?? {};
+  const isId = ID.test(wordsInName(nameAt(at)).findLast((word) => word !== '') ?? '');
+  return isId || at[0] === 'path' || format === 'objectId' || format === 'uuid';
 }
 
 function snakeCase(name: string): string {

@@ -49,6 +49,9 @@ export function knownOf(route: Route, attempt: Attempt, book: Book): Known {
     hasWritten: sent.changes.length > 0 && !isSafe(route),
     inserts: isSafe(route) ? [] : columns(cells.filter(({ isInsert }) => isInsert)),
     updates: isSafe(route) ? [] : columns(cells.filter(({ isInsert }) => !isInsert)),
+    shows: columns(
+      cells.filter((cell) => cell.isInsert && gives.some(({ value }) => isSame(value, cell.value))),
+    ),
     sets: isSafe(route)
       ? []
       : cells.filter(({ isInsert, value }) => !isInsert && (isWord(value) || typeof value === 'boolean')),

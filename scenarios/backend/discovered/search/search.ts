@@ -8,6 +8,7 @@ import { EFFORTS, type Effort } from './changes/index.ts';
 import { Climb, type Shared } from './climb.ts';
 import { Entrances, type Keys } from './entrances.ts';
 import { knownOf } from './known.ts';
+import { optionalFieldsOf } from './optional-fields.ts';
 import { Progress } from './progress.ts';
 
 export class Search {
@@ -20,18 +21,18 @@ export class Search {
   readonly #requestsMax: number;
   readonly #progress = new Progress();
   readonly #failedRoles = new Set<string>();
-  readonly #entrances: Entrances;
+  readonly #entrances: Entrances | null;
   /** The attempt that the book has for each route. */
   readonly #entered = new Map<Climb, Attempt>();
 
-  /** @param requestsMax in each world */
-  constructor(keys: Keys, requestsMax: number) {
+  /** @param keys null: the clients log in by themselves. @param requestsMax in each world */
+  constructor(keys: Keys | null, requestsMax: number) {
     this.#requestsMax = requestsMax;
-    this.#entrances = new Entrances(this.climbs, keys);
+    this.#entrances = keys && new Entrances(this.climbs, keys);
   }
 
   get unusedAccounts(): readonly number[] {
-    return this.#entrances.unusedAccounts;
+    return this.#entrances?.unusedAccounts ?? [];
   }
 
   /** @param given the owner's values for a route */
@@ -55,10 +56,10 @@ export class Search {
     for (let level = 0; ;) {
       const effort = EFFORTS[level];
       this.isCutShort = effort !== undefined && shared.isSpent();
-      if (effort === undefined || this.isCutShort) return;
+      if (effort === undefined || this.isCutShort) return this.#guessOptionalFields(shared);
       const before = size();
       yield* this.#pass(shared, effort);
-      yield* this.#entrances.look(shared, effort);
+      if (this.#entrances !== null) yield* this.#entrances.look(shared, effort);
       level = size() === before ? level + 1 : 0;
     }
   }
@@ -72,6 +73,16 @@ export class Search {
       heartbeat();
       // A greater effort would be wasted on routes that only wait for this one.
       if (isNew && effort === 'blind') return;
+    }
+  }
+
+  /** It comes last, because such a field may name the thing of any route. */
+  #guessOptionalFields(shared: Shared): void {
+    for (const [climb, attempt] of this.#entered) {
+      const known = this.book.known.get(climb.route.name);
+      if (known === undefined || isSafe(climb.route)) continue;
+      const optional = optionalFieldsOf(attempt, climb.factsFor(shared));
+      this.book.known.set(climb.route.name, { ...known, optional });
     }
   }
 

@@ -1,5 +1,5 @@
 /** Reads and joins the shapes of a request. */
-import { isWithin } from '../play/recipe.ts';
+import { isWithin, keyOf } from '../play/recipe.ts';
 import type { Place, Shape } from '../watch/observed.ts';
 
 const DEPTH_MAX = 7;
@@ -62,7 +62,13 @@ export function placesIn(shape: Shape, at: Place, withOptional = false): readonl
   const { properties = {}, required = [] } = shape;
   const names = withOptional ? [...new Set([...Object.keys(properties), ...required])] : required;
   const inner = names.flatMap((name) => placesIn(shapeAt(shape, [name]) ?? {}, [...at, name]));
-  return inner.length > 0 || at.length < 2 ? inner : [at];
+  // A body may be one text or one file.
+  const isPart = at.length === 0 || (at.length === 1 && shape.type !== 'string');
+  return inner.length > 0 || isPart ? inner : [at];
+}
+
+export function isRequired(at: Place, root: Shape): boolean {
+  return at[0] === 'path' || placesIn(root, []).some((one) => keyOf(one) === keyOf(at));
 }
 
 export function overlaps(one: Place, other: Place): boolean {

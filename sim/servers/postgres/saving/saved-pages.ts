@@ -86,6 +86,8 @@ export class SavedPages implements Store {
   /** `Process.runs` when a backend last dropped its values of sequences. */
   readonly #droppedAt = new WeakMap<Process, number>();
   #sharedState: SharedState | undefined;
+  /** The latest state that had to list its tables. It outlasts its release, so others can use the list. */
+  #listed: State | null = null;
 
   constructor(kernel: Kernel, cluster: Cluster, here: () => Surroundings, names: Names) {
     this.#names = names;
@@ -174,6 +176,7 @@ export class SavedPages implements Store {
 
   /** Call it when the program of the server has ended. */
   releaseAll(): void {
+    this.#setListed(null);
     for (const state of this.#states) this.#release(state);
   }
 
@@ -188,7 +191,22 @@ export class SavedPages implements Store {
 
   #release(state: State): void {
     this.#states.delete(state);
-    this.#free(state);
+    if (state !== this.#listed) this.#free(state);
+  }
+
+  #setListed(state: State | null): void {
+    const old = this.#listed;
+    this.#listed = state;
+    if (old !== null && old !== state && !this.#states.has(old)) this.#free(old);
+  }
+
+  /** Undefined: they must be listed, which takes longer than most requests. */
+  #tablesAsBefore(oid: string): readonly Table[] | undefined {
+    const tables = this.#listed?.tables.get(oid);
+    if (this.#listed === null || tables === undefined) return undefined;
+    const suspects = [...this.#suspectsSince(this.#listed).keys()];
+    const own = suspects.filter((path) => path.startsWith(`base/${oid}/`));
+    return areAmong(own, oid, tables) ? tables : undefined;
   }
 
   #free({ files, buffers }: Pages): void {
@@ -344,11 +362,10 @@ export class SavedPages implements Store {
       this.#shared.resetCaches([OWN_PID]);
     };
     const pathOf = ({ file }: Table): string => `base/${oid}/${file}`;
-    // A change of the schema touches a catalog, which is none of these tables.
-    const hasSameSchema = (tables: readonly Table[]): boolean => {
-      const paths = new Set(tables.map(pathOf));
-      return [...suspects.keys()].every((path) => paths.has(path));
-    };
+    const hasSameSchema = (tables: readonly Table[]): boolean => areAmong([...suspects.keys()], oid, tables);
+    const asBefore = state.tables.has(oid) ? undefined : this.#tablesAsBefore(oid);
+    if (asBefore !== undefined && hasSameSchema(asBefore)) state.tables.set(oid, asBefore);
+    if (!state.tables.has(oid)) this.#setListed(state);
     const rowsOf = (run: Query, tables: readonly Table[], others: readonly Table[]): Row[] => {
       const unchanged = new Set(others.map((table) => JSON.stringify(table)));
       const tuplesOf = (table: Table): Wanted[1] =>
@@ -397,6 +414,12 @@ export class SavedPages implements Store {
       for (const [process, count] of signals) process.signals.length = count;
     }
   }
+}
+
+/** A change of the schema touches a catalog, which is none of these tables. */
+function areAmong(paths: readonly string[], oid: string, tables: readonly Table[]): boolean {
+  const own = new Set(tables.map(({ file }) => `base/${oid}/${file}`));
+  return paths.every((path) => own.has(path));
 }
 
 /**

@@ -34,7 +34,7 @@ export function demandedChange(best: Attempt, facts: Facts, offered: Set<string>
     (at) =>
       at.length > 1 &&
       isAbsent(at) &&
-      isWanted(at, best) &&
+      isWanted(at, best, facts) &&
       !isOptional(at, facts) &&
       !isElsewhere(at, observed.missing, facts),
   );
@@ -75,6 +75,7 @@ export function* markerChanges(best: Attempt, { route }: Facts): Generator<Chang
     recipe.fields.filter(({ at }) => at[0] === 'body').length <= 2 && observed.validations.length === 0;
   if (
     isEmpty &&
+    route.document?.type === undefined &&
     fieldAt(best, MARKER) === undefined &&
     !isAtGuard &&
     route.method !== 'GET' &&
@@ -105,9 +106,9 @@ function isElsewhere([part = '', name = '']: Place, all: readonly Place[], { rou
 }
 
 /** A reader of the query mostly has defaults, and a guard reads its own headers. */
-function isWanted([part]: Place, best: Attempt): boolean {
+function isWanted([part]: Place, best: Attempt, { route }: Facts): boolean {
   if (part === 'body' || part === 'files') return !best.works || part === 'body';
-  return part === 'query' && !best.sent.isSuccess && !isUnwelcome(best);
+  return part === 'query' && route.document === undefined && !best.sent.isSuccess && !isUnwelcome(best);
 }
 
 function isOptional(at: Place, { shape }: Facts): boolean {

@@ -6,7 +6,7 @@ import type { Format } from '../../watch/observed.ts';
 import type { Attempt } from '../attempt.ts';
 import { wordsIn } from '../complaint.ts';
 import { columnsNamed, sourceOf, tablesOf, type Facts } from '../first-guess.ts';
-import { joined, placesIn, shapeAt } from '../shapes.ts';
+import { isRequired, joined, shapeAt } from '../shapes.ts';
 import { dropping, isWord, replacing, setting, type Change } from './change.ts';
 import { comparedFields } from './comparisons.ts';
 
@@ -80,8 +80,9 @@ export function* formChanges(
 function changesOf(best: Attempt, field: Field, facts: Facts): readonly Change[] {
   const { at, source } = field;
   const shape = shapeAt(facts.shape, at) ?? {};
-  const isRequired = at[0] === 'path' || placesIn(facts.shape, []).some((one) => keyOf(one) === keyOf(at));
-  const drop = isRequired ? [] : [dropping(best, /^\d+$/.test(at.at(-1) ?? '') ? at.slice(0, -1) : at)];
+  const drop = isRequired(at, facts.shape)
+    ? []
+    : [dropping(best, /^\d+$/.test(at.at(-1) ?? '') ? at.slice(0, -1) : at)];
   const as = (sources: readonly Source[]): Change[] =>
     firstOfEach(sources, (one) => JSON.stringify(one)).map((one) => replacing(best, at, one, facts));
   if (shape.enum !== undefined) return [...as(shape.enum.slice(0, CHOICES_MAX).map(fixed)), ...drop];
@@ -177,8 +178,12 @@ function fixed(value: Extract<Source, { type: 'fixed' }>['value']): Source {
 }
 
 /** A program that has no parser for JSON sees no body. */
-export function* encodingChanges({ recipe, observed }: Attempt, { route }: Facts): Generator<Change> {
+export function* encodingChanges(best: Attempt, { route }: Facts): Generator<Change> {
+  const { recipe, observed, sent } = best;
+  // Some services demand JSON even without a body.
+  if (sent.status === 415 && !('body' in sent.op)) yield setting(best, [{ at: ['body'], source: fixed({}) }]);
   if (
+    route.document?.type !== undefined ||
     ['GET', 'DELETE'].includes(route.method) ||
     route.operation !== undefined ||
     observed.validations.some(({ failed }) => failed.length === 0)

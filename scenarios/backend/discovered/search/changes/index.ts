@@ -3,14 +3,16 @@ import { isSame } from '../../play/cells.ts';
 import { isSafe, keyOf, type Field } from '../../play/recipe.ts';
 import { failsValidation, isUnwelcome, lookupsOfFields, type Attempt } from '../attempt.ts';
 import type { Facts } from '../first-guess.ts';
-import { overlaps } from '../shapes.ts';
+import { isRequired, overlaps } from '../shapes.ts';
 import { markerChanges, offeredChanges, uniqueChanges } from './asked-fields.ts';
 import { dropping, setting, type Change } from './change.ts';
 import { comparisonChanges } from './comparisons.ts';
+import { exampleChanges, ownValueChanges, usualNameChanges } from './examples.ts';
 import { blamedFields, encodingChanges, formChanges, suspectFields } from './forms.ts';
 import * as links from './links.ts';
 import { preparationChanges, stateChanges } from './preparations.ts';
 import * as roles from './roles.ts';
+import { supplyChanges } from './supplies.ts';
 
 /**
  * How far the search goes for a route. All routes get one effort before any gets the next, because a success
@@ -29,6 +31,8 @@ const LIKELY_PREPARATIONS = 5;
 
 export function* changesAfter(best: Attempt, facts: Facts, effort: Effort): Generator<Change> {
   if (effort !== 'shown' && (best.works || isSafe(facts.route))) return;
+  // With a document, the scenario's own login decides who the users are.
+  if (facts.route.document !== undefined && (effort === 'roles' || effort === 'edited')) return;
   for (const change of CHANGES[effort](best, facts))
     if (!facts.given.some(({ at }) => change.places.some((one) => overlaps(one, at)))) yield change;
 }
@@ -36,6 +40,7 @@ export function* changesAfter(best: Attempt, facts: Facts, effort: Effort): Gene
 const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generator<Change>>> = {
   *shown(best, facts) {
     if (best.works) {
+      yield* ownValueChanges(best, facts);
       yield* links.lookupChanges(best, facts);
       yield* links.referenceChanges(best, facts);
       yield* uniqueChanges(best, facts);
@@ -45,11 +50,16 @@ const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generato
     yield* roles.knownRoleChanges(best, facts);
     yield* markerChanges(best, facts);
     // A guard may compare an id in the request with that of the user.
-    if (isAtGuard(best)) return yield* comparisonChanges(best, facts);
+    if (isAtGuard(best, facts)) return yield* comparisonChanges(best, facts);
     yield* links.lookupChanges(best, facts);
     yield* comparisonChanges(best, facts);
     yield* links.foreignKeyChanges(best, facts);
     yield* links.namedChanges(best, facts);
+    // Until those rows are there, no other change can show whether it helps.
+    const broken = links.brokenReferences(best, facts);
+    for (const { at } of broken) if (!isRequired(at, facts.shape)) yield dropping(best, at);
+    if (broken.length > 0) return;
+    yield* exampleChanges(best, facts);
     yield* links.itemChanges(best, facts);
     yield* links.makerChanges(best, facts);
     yield* stateChanges(best, facts);
@@ -75,10 +85,12 @@ const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generato
 
   *prepared(best, facts) {
     yield* roles.requestedRoleChanges(best, facts);
-    if (isAtGuard(best)) return;
+    if (isAtGuard(best, facts)) return;
+    yield* supplyChanges(best, facts);
     yield* links.keylessChanges(best, openFields(best, 3), facts);
     if (best.recipe.role === null || isUnwelcome(best))
       yield* links.resultChanges(best, openFields(best, 2), facts);
+    yield* usualNameChanges(best, facts);
     const preparations = [...preparationChanges(best, facts)];
     yield* preparations.slice(0, LIKELY_PREPARATIONS);
     yield* links.sideChanges(best);
@@ -92,7 +104,9 @@ const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generato
   },
 
   *blind(best, facts) {
-    if (isAtGuard(best)) return;
+    // A document has told the forms, unless the program refuses them.
+    const knowsForms = facts.route.document !== undefined && ![400, 422].includes(best.sent.status);
+    if (knowsForms || isAtGuard(best, facts)) return;
     const suspects = lacksRow(best)
       ? []
       : suspectFields(best)
@@ -112,7 +126,9 @@ function openFields(best: Attempt, most: number): readonly Field[] {
 }
 
 /** Whether the program has refused the user, whatever the fields have. A validator may come before that. */
-function isAtGuard(best: Attempt): boolean {
+function isAtGuard(best: Attempt, { route }: Facts): boolean {
+  // With a document, no other user could be tried. And a 403 may say that the path names a thing of others.
+  if (route.document !== undefined) return best.sent.status === 401;
   const { read, missing } = best.observed;
   const isLookedUp = lookupsOfFields(best).length > 0;
   const lacksLogin =

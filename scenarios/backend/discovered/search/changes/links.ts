@@ -3,19 +3,12 @@ import { common } from '../../../../../properties/atomic/areas.ts';
 import { areasIn } from '../../../../../properties/atomic/steps.ts';
 import { singular } from '../../../services/response-values.ts';
 import type { Column } from '../../play/catalog.ts';
-import {
-  fieldOf,
-  isDistinct,
-  isOpaque,
-  isSame,
-  leavesIn,
-  plainName,
-  tableOf,
-  type Leaf,
-} from '../../play/cells.ts';
+import { fieldOf, isDistinct, isOpaque, isSame, leavesIn, plainName, type Leaf } from '../../play/cells.ts';
+import { isNumber } from '../../play/player.ts';
 import { isSafe, nameAt, type Field, type Known, type Source } from '../../play/recipe.ts';
+import type { Place } from '../../watch/observed.ts';
 import { failsValidation, type Attempt, type Lookup } from '../attempt.ts';
-import { isAvailable, linksByName, tablesOf, type Facts } from '../first-guess.ts';
+import { isAvailable, linksByName, mayBeId, tablesOf, withGuesses, type Facts } from '../first-guess.ts';
 import { fieldAt, fieldsWith, preparing, replacing, setting, type Change } from './change.ts';
 
 const RESULTS_MAX = 8;
@@ -32,8 +25,8 @@ export function* lookupChanges(best: Attempt, facts: Facts): Generator<Change> {
       const target = facts.catalog.columns.get(column)?.references;
       const columns = target === undefined ? [column] : best.works ? [target] : [target, column];
       const isOpen = (one: string): boolean => field.source.type !== 'row' || field.source.column !== one;
-      const isNumber = /^\d{1,4}$/.test(value) && field.source.type !== 'fresh';
-      return isNumber
+      const isSmall = /^\d{1,4}$/.test(value) && field.source.type !== 'fresh';
+      return isSmall
         ? []
         : columns.filter(isOpen).map((one) => ({ field, source: { type: 'row', column: one } as const }));
     }),
@@ -99,9 +92,16 @@ export function* referenceChanges(best: Attempt, facts: Facts): Generator<Change
 
 /** The maker of a row may have begun to work after the first guess. */
 export function* namedChanges(best: Attempt, facts: Facts): Generator<Change> {
-  for (const { at, source } of best.recipe.fields)
-    for (const link of source.type === 'fresh' ? linksByName(at, facts, best).slice(0, 2) : [])
-      if (isAvailable(link, facts)) yield replacing(best, at, link, facts);
+  const open = best.recipe.fields
+    .filter(({ source }) => source.type === 'fresh')
+    .map(({ at }) => ({ at, links: linksByName(at, facts, best).filter((one) => isAvailable(one, facts)) }))
+    .filter(({ links }) => links.length > 0);
+  // A program may check the parameters of a path together.
+  const inPath = open.filter(({ at }) => at[0] === 'path').map(({ at }) => at);
+  if (inPath.length > 1)
+    yield { ...setting(best, withGuesses(best.recipe.fields, inPath, facts, best)), winsTie: true };
+  for (const { at, links } of open)
+    for (const link of links.slice(0, 2)) yield replacing(best, at, link, facts);
 }
 
 /** A program looks for an item of a document in its own memory, so no statement shows that. */
@@ -198,12 +198,17 @@ export function* keylessChanges(best: Attempt, fields: readonly Field[], facts: 
       one.inserts.length === 0 &&
       (one.hasWritten || best.lookups.length === 0),
   );
-  for (const { at } of fields) {
+  // Most other fields are in columns, if there are any.
+  const isOpen = ({ at }: Field): boolean =>
+    facts.catalog.tables.size === 0 || best.lookups.length === 0 || mayBeId(at, facts);
+  for (const { at, source: made } of fields.filter(isOpen)) {
+    const fits = (value: string): boolean =>
+      made.type === 'fresh' && isNumber(made) ? /^\d+$/.test(value) : value !== '';
     const name = plainName(nameAt(at));
     const about = `${at[0] === 'path' ? route.path.split(`{${nameAt(at)}}`)[0] : ''}/${name}`;
     const scored = givers.flatMap((giver) =>
       giver.gives
-        .filter(({ at: [part], value }) => (part === 'body' || part === 'sent') && value !== '')
+        .filter(({ at: [part], value }) => (part === 'body' || part === 'sent') && fits(value))
         .map((one) => {
           const thing = singular(giver.route.path.replace(/\/\{.*?\}$/, '').replace(/.*\//, ''));
           const own = plainName(nameAt(one.at));
@@ -224,19 +229,30 @@ export function* keylessChanges(best: Attempt, fields: readonly Field[], facts: 
 
 /** The key of each table that a refused insert refers to. */
 export function* foreignKeyChanges(best: Attempt, facts: Facts): Generator<Change> {
-  const { catalog } = facts;
-  for (const { error, facts: own, values } of best.sent.steps) {
+  for (const { at, column } of brokenReferences(best, facts))
+    yield replacing(best, at, { type: 'row', column }, facts);
+}
+
+/** The fields whose values name no row, and have reached a foreign key in a statement that has failed. */
+export function brokenReferences(
+  best: Attempt,
+  { catalog }: Facts,
+): readonly { at: Place; column: string }[] {
+  return best.sent.steps.flatMap(({ error, facts: own, values }) => {
     const tables = error === undefined ? [] : (own.touches ?? []).map(({ name }) => name);
-    for (const { name, references } of [...catalog.columns.values()]) {
-      if (references === undefined || !tables.includes(tableOf(name))) continue;
-      const written = own.rows?.set[name.slice(tableOf(name).length + 1)];
-      const sent = written == null ? values.filter(isDistinct) : [written];
-      for (const { at, source } of sent.flatMap((value) => fieldsWith(best, value)))
-        if (
-          source.type === 'fresh' &&
-          (written != null || isSame(source.shape.format, catalog.columns.get(references)?.shape.format))
-        )
-          yield replacing(best, at, { type: 'row', column: references }, facts);
-    }
-  }
+    return tables
+      .flatMap((table) => catalog.columnsOf(table))
+      .flatMap(({ name, references: column }) => {
+        if (column === undefined) return [];
+        const written = own.rows?.set[fieldOf(name)];
+        const isAlike = (source: Source): boolean =>
+          source.type === 'fresh' && isSame(source.shape.format, catalog.columns.get(column)?.shape.format);
+        const mayBeWritten = ({ at, source }: Field): boolean =>
+          written != null || isAlike(source) || plainName(fieldOf(name)).includes(plainName(nameAt(at)));
+        return (written == null ? values.filter(isDistinct) : [written])
+          .flatMap((value) => fieldsWith(best, value))
+          .filter((one) => ['fresh', 'fixed'].includes(one.source.type) && mayBeWritten(one))
+          .map(({ at }) => ({ at, column }));
+      });
+  });
 }

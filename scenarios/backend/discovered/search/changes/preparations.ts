@@ -4,7 +4,7 @@ import { areasIn } from '../../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { isSame, mayBeSecret, tableOf } from '../../play/cells.ts';
 import { isNumber } from '../../play/player.ts';
-import { keyOf, type Field, type Known, type Source, type Step } from '../../play/recipe.ts';
+import { isSafe, keyOf, type Field, type Known, type Source, type Step } from '../../play/recipe.ts';
 import { cellsAround, type Attempt } from '../attempt.ts';
 import type { Facts } from '../first-guess.ts';
 import { isWord, preparing, type Change } from './change.ts';
@@ -85,7 +85,7 @@ function sets(known: Known, { column, value }: Wanted): boolean {
 }
 
 /** A program stops at the first check that fails, so the writers of the last read come first. */
-function suppliersOf(best: Attempt, { book, route }: Facts): readonly Known[] {
+export function suppliersOf(best: Attempt, { book, route }: Facts): readonly Known[] {
   const reads = areasIn(best.sent.steps.toReversed(), 'reads');
   const tables = new Set(best.earlier.flatMap(({ cells }) => cells.map(({ column }) => tableOf(column))));
   const made = best.earlier.map(({ op }) => op.f);
@@ -102,11 +102,11 @@ function suppliersOf(best: Attempt, { book, route }: Facts): readonly Known[] {
     place(one) +
     (isAboutSame(one) ? 0 : 0.5) +
     (made.includes(one.route.name) || one.mayEndSession ? reads.length : 0);
+  // No statement shows what a program keeps in its memory.
+  const mayWrite = (one: Known): boolean =>
+    one.hasWritten ? place(one) >= 0 : reads.length === 0 && !isSafe(one.route) && isAboutSame(one);
   return [...book.known.values()]
-    .filter(
-      (one) =>
-        one.route.name !== route.name && one.hasWritten && one.route.method !== 'DELETE' && place(one) >= 0,
-    )
+    .filter((one) => one.route.name !== route.name && one.route.method !== 'DELETE' && mayWrite(one))
     .filter((one) => !entrances.includes(one.route.name))
     .sort((a, b) => rank(a) - rank(b));
 }

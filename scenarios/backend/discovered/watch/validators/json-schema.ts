@@ -57,7 +57,7 @@ function referenced(reference: string, lookup: Lookup, root: unknown, depth: num
   return shapeOfJsonSchema(target, lookup, document, depth + 2);
 }
 
-function boundsOf(schema: Fields): Shape {
+export function boundsOf(schema: Fields): Shape {
   const { minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
   return {
     ...between('string', schema['minLength'], schema['maxLength']),

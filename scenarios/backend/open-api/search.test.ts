@@ -1,10 +1,10 @@
-import { expect, test } from 'vitest';
-import { functionOf } from '../../../../properties/services/health/calls.ts';
-import { projectWith } from '../../../../sim/guest/harness.test-support.ts';
-import { inMacrotask } from '../../../engine/run/macrotask.ts';
-import { runSeed } from '../../../engine/run/run-seed.ts';
-import { atomicCalls, openApi, redis, scenario, services } from '../../../index.ts';
-import { taskOf } from '../../atomic/task.ts';
+import { describe, expect, test } from 'vitest';
+import { functionOf } from '../../../properties/services/health/calls.ts';
+import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { inMacrotask } from '../../engine/run/macrotask.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { atomicCalls, openApi, redis, scenario, services } from '../../index.ts';
+import { taskOf } from '../atomic/task.ts';
 
 const takes = (properties: object) => ({
   requestBody: { content: { 'application/json': { schema: { properties } } } },
@@ -189,6 +189,157 @@ test('a transfer gets the stock of a receipt that was checked and approved, and 
   expect(Object.keys(plan.counters!['atomic-untried']!)).toEqual([
     'POST /exports never succeeded in the survey (409 no licence)',
   ]);
-  // One shows that the route works, and each of the two transfers needs one. None is left of the exports.
-  expect(taskOf(plan).walk.filter(({ op }) => functionOf(op).endsWith('approve'))).toHaveLength(3);
+  // Each of the two rounds has one for its own sake, and one for its transfer. None is left of the exports.
+  expect(taskOf(plan).walk.filter(({ op }) => functionOf(op).endsWith('approve'))).toHaveLength(4);
+});
+
+/** Each user may take one place. */
+const serverWith = (taken: string): string => `import { createServer } from 'node:http';
+  import { json } from 'node:stream/consumers';
+  import { Redis } from 'ioredis';
+  const redis = new Redis('redis://redis');
+  async function answer(request) {
+    const [, , id] = request.url.split('/');
+    if (id === undefined) {
+      const course = { id: await redis.incr('courses') };
+      await redis.set('capacity:' + course.id, (await json(request)).capacity);
+      return [201, course];
+    }
+    const capacity = await redis.get('capacity:' + id);
+    if (capacity === null) return [404];
+    if (${taken} >= Number(capacity)) return [409];
+    return [(await redis.sadd('pupils:' + id, request.headers.authorization)) ? 201 : 409];
+  }
+  createServer(async (request, response) => {
+    const [status, body] = await answer(request);
+    response.writeHead(status).end(JSON.stringify(body));
+  }).listen(80);`;
+
+test.each([
+  ['a new course is empty', "(await redis.scard('pupils:' + id))"],
+  ['the teacher takes a place', "1 + (await redis.scard('pupils:' + id))"],
+])('two users race for the last place, if %s', async (_, taken) => {
+  const schema = { required: ['capacity'], properties: { capacity: { type: 'integer', example: 20 } } };
+  const paths = {
+    '/courses': { post: { requestBody: { content: { 'application/json': { schema } } } } },
+    '/courses/{id}/pupils': { post: {} },
+  };
+  const from = projectWith({
+    'api.mjs': serverWith(taken),
+    'client.mjs':
+      "export const login = ({ client }) => ({ headers: { authorization: 'Bearer user' + client } });",
+    'openapi.json': JSON.stringify({ openapi: '3.0.0', paths }),
+  });
+  const world = scenario({
+    name: 'courses',
+    clients: 2,
+    process: services(
+      { redis: redis(), api: { run: './api.mjs', replicas: 2 } },
+      { from, client: './client.mjs', login: 'login' },
+    ),
+    workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
+    properties: [atomicCalls()],
+  });
+  const { findings } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  expect(findings.map(({ message }) => message)).toEqual([
+    'Two requests POST /courses/{id}/pupils at once both get 201. Neither order of the two gives these responses.',
+  ]);
+});
+
+describe('the first guess comes from the document and the login', () => {
+  const text = { type: 'string' };
+  const needs = (properties: object, example?: object) => ({
+    requestBody: {
+      content: { 'application/json': { example, schema: { required: Object.keys(properties), properties } } },
+    },
+  });
+  const paths = {
+    '/members/{memberId}/visits': { post: {} },
+    '/boats': { post: needs({ name: text, hull: text }, { name: 'Wren', hull: 'oak' }) },
+    '/boats/{id}': { delete: {} },
+    '/boats/{id}/paint': { post: {} },
+    '/boats/{id}/launch': { post: {} },
+    '/tides': {
+      post: {
+        parameters: [
+          { name: 'X-Harbour', in: 'header', required: true, schema: { enum: ['north'] } },
+          {
+            name: 'range',
+            in: 'query',
+            required: true,
+            style: 'deepObject',
+            schema: needs({ to: { const: 5 } }).requestBody.content['application/json'].schema,
+          },
+        ],
+      },
+    },
+    '/logout': { post: {} },
+  };
+  /** It keeps all in its memory, so no request can be undone. */
+  const api = `import { createServer } from 'node:http';
+    import { text } from 'node:stream/consumers';
+    const boats = new Map();
+    const gone = new Set();
+    async function answer(request) {
+      const { pathname, searchParams } = new URL(request.url, 'http://api');
+      const [, things, id, action] = pathname.split('/');
+      const { authorization: member, 'x-harbour': harbour, 'content-type': type } = request.headers;
+      if (gone.has(member)) return [401];
+      if (things === 'logout') return gone.add(member) && [204];
+      if (things === 'members') return [id === member ? 201 : 403];
+      if (things === 'tides') return [harbour === 'north' && searchParams.get('range[to]') === '5' ? 201 : 400];
+      if (id === undefined) {
+        const { name, hull } = JSON.parse(await text(request));
+        if (hull !== 'oak') return [400];
+        if ([...boats.values()].some((boat) => boat.name === name)) return [409];
+        const boat = { id: crypto.randomUUID(), name };
+        return boats.set(boat.id, boat) && [201, boat];
+      }
+      const boat = boats.get(id);
+      if (boat === undefined) return [404];
+      if (request.method === 'DELETE') return [type === undefined ? 415 : 204];
+      boat.isPainted ||= action === 'paint';
+      return [boat.isPainted ? 200 : 409];
+    }
+    createServer(async (request, response) => {
+      const [status, body] = await answer(request);
+      response.writeHead(status).end(JSON.stringify(body));
+    }).listen(80);`;
+  let planned;
+  const plan = () => {
+    const from = projectWith({
+      'api.mjs': api,
+      'client.mjs': `export const login = ({ client }) =>
+        ({ headers: { authorization: 'member' + client }, member: { id: 'member' + client } });`,
+      'openapi.json': JSON.stringify({ openapi: '3.0.0', paths }),
+    });
+    const world = scenario({
+      name: 'boats',
+      clients: 2,
+      process: services({ api: './api.mjs' }, { from, client: './client.mjs', login: 'login' }),
+      workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
+      properties: [atomicCalls()],
+    });
+    return inMacrotask(() => world.plan(1));
+  };
+  const walk = async () => taskOf(await (planned ??= plan())).walk;
+  const clientsOf = async (route: string) =>
+    (await walk()).filter(({ op }) => functionOf(op) === route).map(({ client }) => client);
+
+  test.each([
+    ['a value of the login', 'POST /members/{memberId}/visits'],
+    ['a header, and an object in the query', 'POST /tides'],
+    ['one value of the example, and a name of its own', 'POST /boats'],
+    ['an empty body', 'DELETE /boats/{id}'],
+    ['another request first', 'POST /boats/{id}/launch'],
+  ])('both clients succeed with a route that needs %s', async (_, route) => {
+    expect(new Set(await clientsOf(route))).toEqual(new Set([0, 1]));
+  });
+
+  test('the logout comes last', async () => {
+    expect((await walk()).slice(-2).map(({ op }) => functionOf(op))).toEqual([
+      'POST /logout',
+      'POST /logout',
+    ]);
+  });
 });

@@ -1,0 +1,28 @@
+/**
+ * Gives seeds to the routes that only a longer search finds. They come after the first trial of each known
+ * pair, so that no early finding waits for that search.
+ */
+
+/** The seeds of the later routes, by their places among the seeds of trials. */
+export interface LaterSeeds {
+  readonly first: number;
+  readonly count: number;
+}
+
+export interface Batch {
+  readonly isLater: boolean;
+  /** In its own list. */
+  readonly index: number;
+}
+
+/** @param wideBatches those that give pairs their first trial */
+export function laterSeedsOf(batches: number, wideBatches: number, count: number): LaterSeeds {
+  return { first: Math.min(batches, Math.max(1, wideBatches)), count };
+}
+
+export function batchAt(place: number, { first, count }: LaterSeeds): Batch {
+  if (place < first) return { isLater: false, index: place };
+  return place < first + count
+    ? { isLater: true, index: place - first }
+    : { isLater: false, index: place - count };
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { addCounters } from '../../../reports/result/counters.ts';
+import { workingWrites } from '../../../reports/result/writes.ts';
+import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
+import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { atomicCalls, discovered, inMacrotask, mongodb, scenario, services } from '../../index.ts';
+import { serverWith, storing } from './programs.test-support.ts';
+
+const server = serverWith(`
+  ${storing('/notes')}
+  app.put('/flags', async (req, res) => {
+    const { name } = req.body;
+    if (name === undefined) return refuse(res, 400, 'No name');
+    if (await table('flags').findOne({ name })) return refuse(res, 409, 'Taken');
+    await table('flags').insertOne({ name });
+    res.sendStatus(201);
+  });`);
+
+test('trials begin with the first writes, and a later seed finds the race of another route', async () => {
+  const world = scenario({
+    name: 'club',
+    process: services(
+      { mongo: mongodb(), api: { run: './server.cjs', ready: true } },
+      { from: projectWith({ 'server.cjs': server }) },
+    ),
+    workload: discovered({ searchRequests: 3 }),
+    properties: [atomicCalls()],
+  });
+  const first = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  expect(workingWrites(first.counters)).toEqual(['POST /notes']);
+  expect(first.findings).toEqual([]);
+  expect(await inMacrotask(() => world.plan(1).lastSeed)).toBe(2);
+
+  const second = await inMacrotask(() => runSeed(world, 2, { tellStory: false }));
+  expect(second.findings.map(({ message }) => message)).toEqual([
+    expect.stringContaining('Two requests PUT /flags at once both get 201'),
+  ]);
+  const both = addCounters(first.counters, await inMacrotask(() => world.plan(2).counters));
+  expect(Object.keys(both!['discovered']!)).toEqual([
+    expect.stringMatching(/^1 of 2 writes works/),
+    'A longer search in later seeds found 1 further working write.',
+  ]);
+  expect(refusalLines(both!['discovered-refused']!)).not.toEqual([]);
+  expect(refusalLines(both!['discovered-refused']!, workingWrites(both))).toEqual([]);
+});

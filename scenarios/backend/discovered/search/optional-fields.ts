@@ -1,0 +1,25 @@
+/** Guesses values for the fields that a working request can do without. Races hide behind them, too. */
+import { isWithin, type Field, type Known } from '../play/recipe.ts';
+import type { Place } from '../watch/observed.ts';
+import type { Attempt } from './attempt.ts';
+import { mayBeId, withGuesses, type Facts } from './first-guess.ts';
+import { placesIn, shapeAt } from './shapes.ts';
+
+export function optionalFieldsOf(working: Attempt, facts: Facts): NonNullable<Known['optional']> {
+  const { fields } = working.recipe;
+  const body = facts.route.operation === undefined ? ['body'] : ['body', 'variables'];
+  const isAbsent = (at: Place): boolean =>
+    !fields.some((one) => isWithin(one.at, at) || isWithin(at, one.at));
+  const places = placesIn(shapeAt(facts.shape, body) ?? {}, body, true).filter(
+    (at) => at.length > body.length && isAbsent(at),
+  );
+  const guessed = withGuesses(fields, places, facts, working);
+  const isLink = ({ source }: Field): boolean => source.type === 'row' || source.type === 'result';
+  // An object needs all its required fields.
+  const partsOf = ({ at }: Field): readonly Field[] =>
+    guessed.filter((one) => one.at[body.length] === at[body.length]);
+  // A made-up id would leave a row that no real client makes.
+  const isMadeUpId = (one: Field): boolean => one.source.type === 'fresh' && mayBeId(one.at, facts);
+  const all = guessed.filter((one) => !partsOf(one).some(isMadeUpId));
+  return { all, links: all.filter((one) => partsOf(one).some(isLink)) };
+}

@@ -1,0 +1,109 @@
+/** Describes a route of a document for the search of requests that work. */
+import type { Json } from '../../../core/observe-requests.ts';
+import type { Route as SearchedRoute } from '../discovered/play/recipe.ts';
+import type { Shape } from '../discovered/watch/observed.ts';
+import { boundsOf } from '../discovered/watch/validators/json-schema.ts';
+import { formatNamed, matching, objectOf, oneOf } from '../discovered/watch/validators/shapes.ts';
+import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
+import { fieldsToSend } from './fields.ts';
+import { sentParameters, type Route } from './routes.ts';
+import { flattened } from './schemas.ts';
+import { usualText } from './texts.ts';
+import { DEPTH_MAX, isFile, OPTIONAL_DEPTH_MAX, typeOf } from './values.ts';
+
+/** The most fields of one route, with the optional ones. */
+const FIELDS_MAX = 500;
+const PARTS = { path: 'path', query: 'query', header: 'headers', cookie: 'cookies' };
+const TYPES = ['string', 'number', 'integer', 'boolean'] as const;
+
+interface Spot {
+  readonly name: string;
+  readonly depth: number;
+  /** The example of an outer object may have a value for it. */
+  readonly example?: unknown;
+}
+
+/** @param base what stands before the path of the route */
+export function searchedRoute(document: ApiDocument, route: Route, base: string): SearchedRoute {
+  const { name, method, path, body } = route;
+  const shapes = new Shapes(document);
+  const parts = Object.entries(PARTS).map(([place, part]) => {
+    const fields = sentParameters(route, place).map((one) => ({
+      name: place === 'header' ? one.name.toLowerCase() : one.name,
+      shape: shapes.of(one.schema, { name: one.name, depth: 1 }),
+      isRequired: one.isRequired,
+    }));
+    return { name: part, shape: objectOf(fields), isRequired: true };
+  });
+  const ofBody = body && { name: 'body', shape: shapes.of(body.schema, { name: '', depth: 0 }) };
+  const styles = Object.fromEntries(sentParameters(route, 'query').map((one) => [one.name, one.style]));
+  return {
+    name,
+    method,
+    path,
+    shape: objectOf(ofBody === null ? parts : [...parts, { ...ofBody, isRequired: true }]),
+    document: { base, styles, ...(body !== null && { type: body.type }) },
+  };
+}
+
+class Shapes {
+  readonly #document: ApiDocument;
+  #left = FIELDS_MAX;
+
+  constructor(document: ApiDocument) {
+    this.#document = document;
+  }
+
+  /** It takes the first of several alternatives. */
+  of(given: unknown, spot: Spot): Shape {
+    this.#left -= 1;
+    const schema = flattened(this.#document, given, ([first]) => first);
+    const example = spot.example ?? schema['example'] ?? listOf(schema['examples'])[0] ?? schema['default'];
+    const type = typeOf(schema);
+    const isOpen = Object.keys(schema).every((keyword) => /^(description|title|examples?)$/.test(keyword));
+    if (type === 'object' || (isOpen && (spot.depth === 0 || isPart(example))))
+      return this.#object(schema, { ...spot, example });
+    if (type === 'array') return this.#array(schema, { ...spot, example });
+    if (type === 'file' || isFile(schema)) return formatNamed('file');
+    const usual = type === 'string' && spot.depth > 0 ? usualText(schema, spot.name) : undefined;
+    return singleShape(schema, isOpen ? undefined : type, example ?? usual);
+  }
+
+  #object(schema: Part, { depth, example }: Spot): Shape {
+    if (depth > DEPTH_MAX || this.#left < -FIELDS_MAX) return { type: 'object' };
+    const given = isPart(example) ? example : {};
+    const required = fieldsToSend(this.#document, schema, () => false);
+    const hasOptional = depth <= OPTIONAL_DEPTH_MAX && this.#left > 0;
+    const described = new Map([...required, ...fieldsToSend(this.#document, schema, () => hasOptional)]);
+    // An example may be all that a document says of an object.
+    const fields = described.size > 0 ? described : new Map(Object.keys(given).map((name) => [name, {}]));
+    return objectOf(
+      [...fields].map(([name, inner]) => ({
+        name,
+        shape: this.of(inner, { name, depth: depth + 1, example: given[name] }),
+        isRequired: described.size === 0 || required.some(([other]) => other === name),
+      })),
+    );
+  }
+
+  #array(schema: Part, { name, depth, example }: Spot): Shape {
+    const item = listOf(schema['prefixItems'] ?? schema['items'])[0] ?? schema['items'];
+    const inner = { name, depth: depth + 1, example: listOf(example)[0] };
+    return { type: 'array', ...boundsOf(schema), items: depth > DEPTH_MAX ? {} : this.of(item, inner) };
+  }
+}
+
+function singleShape(schema: Part, type: string | undefined, example: unknown): Shape {
+  const { multipleOf } = schema;
+  const bounds = boundsOf(schema);
+  const step = typeof multipleOf === 'number' && multipleOf > 1 ? multipleOf : undefined;
+  const known = TYPES.find((one) => one === (type ?? typeof example));
+  return {
+    ...(known !== undefined && { type: known }),
+    ...(known === 'string' && { ...formatNamed(schema['format']), ...matching(schema['pattern']) }),
+    ...bounds,
+    ...(step !== undefined && oneOf([step * Math.ceil(Math.max(1, bounds.minimum ?? 1) / step)])),
+    ...oneOf('const' in schema ? [schema['const']] : listOf(schema['enum'])),
+    ...(example != null && { example: JSON.parse(JSON.stringify(example)) as Json }),
+  };
+}
