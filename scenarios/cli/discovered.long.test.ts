@@ -15,6 +15,13 @@ const NONSENSE: { readonly [word: string]: string } = {
   boats: 'frims',
   users: 'snargs',
   members: 'wugs',
+  hire: 'snib',
+  api: 'trell',
+  orders: 'glicks',
+  checkout: 'marn',
+  notes: 'yobs',
+  item: 'pask',
+  text: 'wim',
   id: 'ko',
   email: 'zib',
   password: 'vorn',
@@ -33,7 +40,10 @@ function renamed(text: string): string {
 function withNonsense(files: Files): Files {
   const entries = Object.entries(files);
   return Object.fromEntries(
-    entries.map(([path, text]) => [path, /\.(js|sql)$/.test(path) ? renamed(String(text)) : text]),
+    entries.map(([path, text]) => [
+      renamed(path),
+      /\.(m?js|sql)$|^openapi/.test(path) ? renamed(String(text)) : text,
+    ]),
   );
 }
 
@@ -67,14 +77,8 @@ async function campaignOf(files: Files) {
 const raceOf = (path: string): string => `Two requests POST ${path} at once both get 201.`;
 
 test.each([
-  ['a prefix that another file adds', backends.prefixIsLost, '/api/boats/hire'],
-  ['a document with a wrong reference', backends.referenceWithoutSlash, '/boats'],
-])('the race is found with %s', async (_, files, path) => {
-  const { code, findings, text } = await campaignOf(withMongoDb(files));
-  expect({ code, findings }, text).toEqual({ code: 1, findings: [raceOf(path)] });
-});
-
-test.each([
+  ['a prefix that another file adds', withMongoDb(backends.prefixIsLost), '/api/boats/hire', []],
+  ['a document with a wrong reference', withMongoDb(backends.referenceWithoutSlash), '/boats', []],
   ['a role that no request gives', withMongoDb(backends.roleIsNeeded), '/boats', ['users.role = "warden"']],
   ['a sign-up that refuses a text', withMongoDb(backends.signUpValueIsRefused), '/boats', []],
   ['the example of the README', example, '/members', []],
@@ -87,10 +91,13 @@ test.each([
   expect([editsIn(plain.text), editsIn(odd.text)]).toEqual([edits, edits.map(renamed)]);
 });
 
-test('the routes of a router with any name are called', async () => {
+test.each([
+  ['plain', backends.routerName],
+  ['nonsense', withNonsense(backends.routerName)],
+])('the routes of a router with any name are called, with %s names', async (_, files) => {
   const manifest = { name: 'shop', scripts: { start: 'node server.mjs' }, dependencies: { express: '^5' } };
   const { code, text } = await campaignOf({
-    ...backends.routerName,
+    ...files,
     'package.json': JSON.stringify(manifest),
   });
   expect(text).toContain('2 of 2 writes work');

@@ -50,6 +50,8 @@ export interface ScriptRace {
   readonly changesData: boolean;
   readonly needsReset: boolean;
   readonly probe: ScriptRequest;
+  /** Only if a search has made up its dates: the time of the simulated clock, from which they count. */
+  readonly simulatedMs?: number;
 }
 
 interface Facts extends Rehearsed {
@@ -59,6 +61,8 @@ interface Facts extends Rehearsed {
   readonly probe: Template | null;
   readonly hosts: Hosts;
   readonly given: Case;
+  /** As in `ScriptRace`, even if there is no date. */
+  readonly simulatedMs: number | undefined;
 }
 
 const WAIT_MS = 100;
@@ -91,7 +95,7 @@ function withAccounts(race: ScriptRace, variables: readonly Variable[]): ScriptR
 }
 
 function stepsOf(facts: Facts): ScriptRace {
-  const { steps, runs, hold, database, needsReset, given, probe } = facts;
+  const { steps, runs, hold, database, needsReset, given, probe, simulatedMs } = facts;
   const all = templatesOf(steps);
   const live = all.flatMap((template) => template.live);
   const requestOf = (template: Template, url = urlVariableOf(template, facts)): ScriptRequest => {
@@ -141,6 +145,7 @@ function stepsOf(facts: Facts): ScriptRace {
     changesData: facts.reads.some((read) => read.changes),
     needsReset,
     probe: probe === null ? { to: 'GET {{RACE_URL}}/' } : requestOf(probe),
+    ...(simulatedMs !== undefined && dateIn(facts) !== undefined && { simulatedMs }),
   };
 }
 
@@ -188,9 +193,14 @@ function variablesOf(facts: Facts): readonly ScriptVariable[] {
   return firstOfEach(all, ([name]) => name);
 }
 
-function notesOf({ steps, allSteps, mails, needsReset, hosts }: Facts): readonly string[] {
+function dateIn({ steps }: Facts): string | undefined {
   const texts = templatesOf(steps).flatMap(({ texts: own }) => own);
-  const date = /\b\d{4}-\d\d-\d\d(?!\d)/.exec(texts.join(' '))?.[0];
+  return /\b\d{4}-\d\d-\d\d(?!\d)/.exec(texts.join(' '))?.[0];
+}
+
+function notesOf(facts: Facts): readonly string[] {
+  const { allSteps, mails, needsReset, hosts, simulatedMs } = facts;
+  const date = simulatedMs === undefined ? dateIn(facts) : undefined;
   const outside = allSteps
     .filter(({ to }) => to === 'outside')
     .map(({ server, facts }) => `${facts.shape} to ${hosts.roleOf(server).service}`);

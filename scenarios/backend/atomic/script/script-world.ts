@@ -111,7 +111,19 @@ export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planne
   const withCode = templatesOf(rehearsed.steps).find(({ source }) => source.needsMail);
   if (withCode !== undefined) return { why: whyNoMail(withCode.source) };
   const probe = yield* probeOf(player, rehearsed, unsent(task.further.probes), hold.database);
-  return { race: raceOf({ ...rehearsed, ...hold, probe, databases, hosts: lab.hosts, given: trial.case }) };
+  const isOfSearch = task.walk.some(({ op }) => 'returnsAll' in Object(op));
+  const simulatedMs = isOfSearch ? Math.floor(lab.wallMs) : undefined;
+  return {
+    race: raceOf({
+      ...rehearsed,
+      ...hold,
+      probe,
+      databases,
+      hosts: lab.hosts,
+      given: trial.case,
+      simulatedMs,
+    }),
+  };
 }
 
 /** Leaves out the requests that have made these accounts. */
