@@ -41,7 +41,7 @@ export function searchDocumented(routes: readonly Route[], system: System, plan:
   const walked = new Set(rehearsal.calls.map(({ op }) => op.f));
   const refused = search.climbs
     .filter(({ route }) => route !== OF_LOGIN && !walked.has(route.name))
-    .map((climb) => refusalOf(climb, rehearsal, searcher.unsupported))
+    .map((climb) => refusalOf(climb, search, rehearsal, searcher.unsupported))
     .map(({ route, message }) => [route, message === '' ? 'it was not sent' : message] as const);
   return { walk, refused: new Map(refused) };
 }

@@ -14,14 +14,23 @@ export interface Program {
   readonly env?: { readonly [name: string]: string };
   /** The script of the set-up. */
   readonly seed?: string;
+  /** Further files, by their names. */
+  readonly files?: { readonly [name: string]: string };
   /** The host `mail` then takes mails at port 1025. */
   readonly sendsMail?: true;
 }
 
 export type Learning = Awaited<ReturnType<typeof learningOf>>;
 
-export async function learningOf({ server, env = {}, seed, sendsMail }: Program, choices: Choices = {}) {
-  const from = projectWith({ 'server.cjs': server, ...(seed !== undefined && { 'seed.mjs': seed }) });
+export async function learningOf(
+  { server, env = {}, seed, files, sendsMail }: Program,
+  choices: Choices = {},
+) {
+  const from = projectWith({
+    'server.cjs': server,
+    ...files,
+    ...(seed !== undefined && { 'seed.mjs': seed }),
+  });
   const process = services(
     { mongo: mongodb(), ...(sendsMail && { mail: smtp() }), api: { run: './server.cjs', ready: true, env } },
     { from, setup: seed === undefined ? [] : ['./seed.mjs'] },

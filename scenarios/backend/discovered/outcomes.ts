@@ -84,19 +84,20 @@ export function outcomesOf(
     working: writes.filter(isWorking).map(({ route }) => route.name),
     refusals: writes
       .filter((climb) => !isWorking(climb))
-      .map((climb) => refusalOf(climb, rehearsal, unsupported)),
+      .map((climb) => refusalOf(climb, search, rehearsal, unsupported)),
     entrances,
     unusedAccounts: search.unusedAccounts,
     errors: [...search.errors].map(([route, attempt]) => ({
       route,
       message: textOf(attempt),
-      line: attempt.observed.line,
+      line: search.lineOf(attempt),
     })),
   };
 }
 
 export function refusalOf(
   climb: Climb,
+  search: Search,
   rehearsal: Rehearsal,
   unsupported: ReadonlyMap<string, string>,
 ): Refusal {
@@ -115,7 +116,7 @@ export function refusalOf(
     ...own,
     cause: causeOf(best, lacks),
     message: textOf(best),
-    line: best.sent.isSuccess ? '' : best.observed.line,
+    line: best.sent.isSuccess ? '' : search.lineOf(best),
   };
 }
 

@@ -88,6 +88,17 @@ describe('the summary', () => {
   });
 });
 
+test('a refusal through a helper names the line that has called it', async () => {
+  const server = serverWith(`
+    const fail = require('./fail.cjs');
+    app.post('/sails', (req, res) => fail(res, 409));
+    app.post('/oars', (req, res) => fail(res, 410));`);
+  const files = { 'fail.cjs': 'module.exports = (res, status) => { res.sendStatus(status); };' };
+  const { refusals } = await learningOf({ server, files });
+  const first = server.split('\n').findIndex((line) => line.includes('/sails')) + 1;
+  expect(refusals.map(({ line }) => line)).toEqual([`server.cjs:${first}`, `server.cjs:${first + 1}`]);
+});
+
 describe('options', () => {
   const learning = shared(program, {
     only: ['POST /not*', 'POST /coupons'],

@@ -1,4 +1,4 @@
-/** What the search learns: how to make a request of each route that works. All of it is plain data. */
+/** The search learns how to make a working request of each route. All of that is plain data. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { QueryStyle } from '../../services/query-styles.ts';
 import type { Place, SeenRoute, Shape } from '../watch/observed.ts';

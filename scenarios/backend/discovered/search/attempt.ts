@@ -28,7 +28,7 @@ export interface Attempt {
   readonly observed: Observed;
   /** It has succeeded. A write has also changed data. */
   readonly works: boolean;
-  /** What its fields had. */
+  /** The values of its fields. */
   readonly values: readonly Leaf[];
   /** The latest comes last. */
   readonly lookups: readonly Lookup[];

@@ -1,18 +1,28 @@
 /** The search for one route. It tries one change at a time, and keeps it if the request gets further. */
-import { countAt } from '../../../../properties/map-entries.ts';
 import type { Script } from '../../atomic/world/lab.ts';
-import { isSafe, isWithin, withFields, type Field, type Recipe, type Route } from '../play/recipe.ts';
+import type { Lack } from '../play/player.ts';
+import {
+  isSafe,
+  withFields,
+  type Book,
+  type Field,
+  type Recipe,
+  type Role,
+  type Route,
+} from '../play/recipe.ts';
 import { Scope } from '../play/scope.ts';
 import type { Shape } from '../watch/observed.ts';
 import type { Attempt, Attempter } from './attempt.ts';
+import { Budget } from './budget.ts';
 import { demandedChange } from './changes/asked-fields.ts';
 import type { Change } from './changes/change.ts';
 import { changesAfter, EFFORTS, type Effort } from './changes/index.ts';
 import { withGuesses, type Facts } from './first-guess.ts';
+import { keepsChange } from './keeping.ts';
 import type { Progress } from './progress.ts';
-import { around, joined, placesIn, shapeAt } from './shapes.ts';
+import { around, joined, placesIn } from './shapes.ts';
 
-/** What the searches of all routes share. */
+/** The searches of all routes share these. */
 export interface Shared {
   readonly attempter: Attempter;
   readonly progress: Progress;
@@ -25,23 +35,6 @@ export interface Shared {
 
 type Next = Change & { readonly effort?: Effort };
 
-/** The most requests of a route, in all and after its first success. */
-const REQUESTS_MAX = { all: 200, afterSuccess: 30 };
-/** The most attempts of a route, in all and after its first success. */
-const ATTEMPTS_MAX = { write: 140, read: 10, afterSuccess: 10 };
-/** The most requests in a row that get no further. */
-const PATIENCE: Readonly<Record<Effort, number>> = {
-  shown: 30,
-  roles: 18,
-  prepared: 16,
-  edited: 18,
-  blind: 20,
-};
-const PATIENCE_AFTER_SUCCESS = 4;
-const CRASHES_MAX = 4;
-/** A request that keeps the program busy counts as so many. */
-const COSTLY_ATTEMPT = 25;
-
 export class Climb {
   readonly route: Route;
   /** The attempt that has come furthest, and the last one that has worked. */
@@ -49,7 +42,7 @@ export class Climb {
   working: Attempt | null = null;
   /** The furthest refusal of a request without a login. */
   anonymous: Attempt | null = null;
-  /** What the likeliest change has lacked. */
+  /** The thing that the likeliest change has lacked. */
   lacks: string | undefined;
   #shape: Shape;
   readonly #given: readonly Field[];
@@ -57,20 +50,14 @@ export class Climb {
   /** By change: how much was known when it lacked something. */
   readonly #waiting = new Map<string, number>();
   readonly #offered = new Set<string>();
-  /** By effort: the requests since the last progress. */
-  readonly #inVain = new Map<Effort, number>();
-  #attempts = 0;
-  /** With those that have prepared an attempt. */
-  #requests = 0;
-  #lastAttempt = Infinity;
-  #lastRequest = REQUESTS_MAX.all;
-  #crashes = 0;
+  readonly #budget: Budget;
 
   /** @param given the owner's values */
   constructor(route: Route, given: readonly Field[]) {
     this.route = route;
     this.#shape = route.shape ?? {};
     this.#given = given;
+    this.#budget = new Budget(route);
   }
 
   factsFor({ attempter }: Shared): Facts {
@@ -87,7 +74,7 @@ export class Climb {
   settle(attempt: Attempt | null): void {
     this.best = attempt;
     this.working = attempt?.works === true ? attempt : null;
-    this.#lastAttempt = 0;
+    this.#budget.end();
   }
 
   /** Goes on until no change of this effort is left. It leaves the data as it was. */
@@ -106,14 +93,7 @@ export class Climb {
 
   #next(shared: Shared, effort: Effort): Next | undefined {
     const { best } = this;
-    const most = isSafe(this.route) ? ATTEMPTS_MAX.read : ATTEMPTS_MAX.write;
-    if (
-      this.#attempts >= Math.min(most, this.#lastAttempt) ||
-      this.#crashes >= CRASHES_MAX ||
-      shared.isSpent()
-    )
-      return undefined;
-    if (this.#requests >= this.#lastRequest) return undefined;
+    if (this.#budget.isSpent || shared.isSpent()) return undefined;
     const facts = this.factsFor(shared);
     const isOpen = (change: Change): boolean => {
       const key = keyOf(change);
@@ -127,7 +107,7 @@ export class Climb {
     if (demanded !== undefined && isOpen(demanded)) return demanded;
     for (const own of EFFORTS.slice(0, EFFORTS.indexOf(effort) + 1)) {
       // A route or a role that has become known since is always worth its request.
-      const isPatient = (this.#inVain.get(own) ?? 0) < patienceFor(this.route, best, own);
+      const isPatient = this.#budget.isPatient(own, best);
       for (const change of changesAfter(best, facts, own))
         if ((isPatient || (own === 'shown' && usesKnowledge(change, best))) && isOpen(change))
           return { ...change, effort: own };
@@ -158,44 +138,47 @@ export class Climb {
 
   *#try(change: Next, shared: Shared, scope: Scope): Script {
     const { attempter, progress } = shared;
-    const { book } = attempter.player.stage;
+    const { book, log } = attempter.player.stage;
     const { best } = this;
-    const known = book.roles.findIndex((one) => JSON.stringify(one) === JSON.stringify(change.role));
-    const isNewRole = change.role !== undefined && known < 0;
-    if (isNewRole) book.roles.push(change.role);
-    const role = isNewRole ? book.roles.length - 1 : known < 0 ? change.recipe.role : known;
-    const { log } = attempter.player.stage;
-    const sent = log.sent;
-    const attempt = yield* attempter.attemptInSeries(this.route, { ...change.recipe, role }, scope);
-    this.#requests += log.sent - sent;
-    const isKept =
-      !('lacks' in attempt) &&
-      (best === null ||
-        (change.isDemanded === true && !isUnknownToValidator(attempt, change)) ||
-        (attempt.works && best.works) ||
-        isBetter(attempt, best, change, progress));
-    if (isNewRole && !isKept) {
-      attempter.player.sessions.forget(book.roles.length - 1);
-      book.roles.pop();
-      if (best !== null) shared.failedRoles.add(roleKeyOf(change, best));
-    }
-    if ('lacks' in attempt) {
-      this.#waiting.set(keyOf(change), knowledgeOf(this.factsFor(shared)));
-      this.lacks ??= attempt.lacks;
-      if (change.isDemanded === true && best !== null) yield* this.#tryWithoutRows(change, shared, scope);
-      return;
-    }
+    const roles = book.roles.length;
+    const recipe = {
+      ...change.recipe,
+      role: change.role ? placeOfRole(change.role, book) : change.recipe.role,
+    };
+    const { sent } = log;
+    const attempt = yield* attempter.attemptInSeries(this.route, recipe, scope);
+    this.#budget.countRequests(log.sent - sent);
+    const isKept = !('lacks' in attempt) && keepsChange(change, attempt, best, progress);
+    if (book.roles.length > roles && !isKept) this.#dropNewRole(change, shared);
+    if ('lacks' in attempt) return yield* this.#waitFor(attempt, change, shared, scope);
     this.#tried.add(keyOf(change));
     this.#hear(attempt, shared);
-    if (!isKept) return countAt(this.#inVain, change.effort ?? 'shown');
-    this.#inVain.clear();
+    if (isKept) this.#keep(attempt);
+    else this.#budget.noteNoProgress(change.effort ?? 'shown');
+  }
+
+  #dropNewRole(change: Change, { attempter: { player }, failedRoles }: Shared): void {
+    const { roles } = player.stage.book;
+    player.sessions.forget(roles.length - 1);
+    roles.pop();
+    if (this.best !== null) failedRoles.add(roleKeyOf(change, this.best));
+  }
+
+  /** The change gets another turn when more is known. */
+  *#waitFor({ lacks }: Lack, change: Change, shared: Shared, scope: Scope): Script {
+    this.#waiting.set(keyOf(change), knowledgeOf(this.factsFor(shared)));
+    this.lacks ??= lacks;
+    if (change.isDemanded === true && this.best !== null) yield* this.#tryWithoutRows(change, shared, scope);
+  }
+
+  #keep(attempt: Attempt): void {
+    this.#budget.noteProgress();
     this.best = attempt;
     this.lacks = undefined;
-    if (role === null && !attempt.sent.isSuccess) this.anonymous = attempt;
+    if (attempt.recipe.role === null && !attempt.sent.isSuccess) this.anonymous = attempt;
     if (!attempt.works) return;
-    if (this.working === null) this.#lastRequest = this.#requests + REQUESTS_MAX.afterSuccess;
+    if (this.working === null) this.#budget.noteFirstSuccess();
     this.working = attempt;
-    this.#lastAttempt = Math.min(this.#lastAttempt, this.#attempts + ATTEMPTS_MAX.afterSuccess);
   }
 
   /** A name has pointed to a row that cannot be had. The other fields are still needed. */
@@ -215,9 +198,7 @@ export class Climb {
   }
 
   #hear(attempt: Attempt, shared: Shared): void {
-    this.#attempts += attempt.observed.isCostly === true ? COSTLY_ATTEMPT : 1;
-    if (attempt.crash !== undefined) this.#crashes += 1;
-    if (attempt.sent.isEndless) this.#crashes = CRASHES_MAX;
+    this.#budget.countAttempt(attempt);
     // A document knows the fields, unless a validator refuses them.
     const news = attempt.observed.validations.filter(
       ({ failed }) => this.route.document === undefined || failed.length > 0,
@@ -228,38 +209,10 @@ export class Climb {
   }
 }
 
-/** For a route of a document, a success is enough, even if it changes no data. */
-function patienceFor({ document }: Route, { sent }: Attempt, effort: Effort): number {
-  return document !== undefined && sent.isSuccess ? PATIENCE_AFTER_SUCCESS : PATIENCE[effort];
-}
-
-/** A handler may read a field that its validator forbids. */
-function isUnknownToValidator({ observed }: Attempt, { places }: Change): boolean {
-  return observed.validations.some(({ at, shape, failed }) =>
-    failed.some(
-      (one) =>
-        shape.properties !== undefined &&
-        places.some((own) => isWithin(own, one)) &&
-        one.length === at.length + 1 &&
-        shapeAt(shape, one.slice(at.length)) === undefined,
-    ),
-  );
-}
-
-function isBetter(
-  next: Attempt,
-  best: Attempt,
-  { places, winsTie, isMarker }: Change,
-  progress: Progress,
-): boolean {
-  const wanted = ({ observed }: Attempt): number =>
-    observed.missing.filter(([part]) => part === 'body').length;
-  if (isMarker === true) return wanted(next) > wanted(best);
-  // Those two statuses may say that the path names the wrong thing.
-  const isTie = [next.sent.status, 403, 404].includes(best.sent.status);
-  return (
-    progress.isFurther(next, best, places) || (winsTie === true && isTie && !progress.isFurther(best, next))
-  );
+/** It adds a role that the book lacks. */
+function placeOfRole(role: Role, { roles }: Book): number {
+  const known = roles.findIndex((one) => JSON.stringify(one) === JSON.stringify(role));
+  return known < 0 ? roles.push(role) - 1 : known;
 }
 
 function usesKnowledge({ recipe }: Change, best: Attempt): boolean {

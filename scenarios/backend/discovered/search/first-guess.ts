@@ -22,10 +22,10 @@ import type { Attempt } from './attempt.ts';
 import { joined, shapeAt } from './shapes.ts';
 import { giversByPath, valueOfLogin } from './things.ts';
 
-/** What is known about one route. */
+/** All that is known about one route. */
 export interface Facts {
   readonly route: Route;
-  /** Of its whole request. */
+  /** The shape of its whole request. */
   readonly shape: Shape;
   readonly catalog: Catalog;
   readonly book: Book;

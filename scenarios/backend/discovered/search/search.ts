@@ -1,4 +1,5 @@
 /** The search as a whole: it gives each route its turns, and keeps what works in the book. */
+import { madeAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { Script } from '../../atomic/world/lab.ts';
@@ -20,6 +21,8 @@ export class Search {
   isCutShort = false;
   readonly #requestsMax: number;
   readonly #progress = new Progress();
+  /** By a line that has answered: its statuses. */
+  readonly #statuses = new Map<string, Set<number>>();
   readonly #failedRoles = new Set<string>();
   readonly #entrances: Entrances | null;
   /** The attempt that the book has for each route. */
@@ -33,6 +36,11 @@ export class Search {
 
   get unusedAccounts(): readonly number[] {
     return this.#entrances?.unusedAccounts ?? [];
+  }
+
+  /** A line that gives several statuses is in a helper, so the line of its caller says more. */
+  lineOf({ observed: { line, callerLine } }: Attempt): string {
+    return (this.#statuses.get(line)?.size ?? 0) > 1 ? callerLine : line;
   }
 
   /** @param given the owner's values for a route */
@@ -104,6 +112,7 @@ export class Search {
       failedRoles: this.#failedRoles,
       isSpent: () => attempter.player.stage.log.sent >= this.#requestsMax,
       hear: ({ name }, attempt) => {
+        madeAt(this.#statuses, attempt.observed.line, () => new Set()).add(attempt.sent.status);
         const hasFailed = (attempt.crash ?? attempt.observed.uncaught) !== undefined;
         if (hasFailed || (attempt.sent.status >= 500 && !this.errors.has(name)))
           this.errors.set(name, attempt);

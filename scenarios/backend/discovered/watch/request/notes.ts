@@ -103,6 +103,7 @@ export class Notes {
     const missing = [...this.#missing.values()];
     const hasNames = [...missing, ...this.#read.values()].some(([part]) => part === 'files');
     if (this.wantsFiles && !hasNames) missing.push(['files', ANY_FILE]);
+    const line = lines[this.thrownAt ?? this.answeredAt ?? this.lastAt ?? -1] ?? '';
     return {
       blocks: this.blocks,
       missing,
@@ -113,7 +114,11 @@ export class Notes {
       errors: [...this.#errors],
       ...(this.uncaught !== undefined && { uncaught: this.uncaught }),
       ...(this.isCostly && { isCostly: true }),
-      line: lines[this.thrownAt ?? this.answeredAt ?? this.lastAt ?? -1] ?? '',
+      line,
+      callerLine: lineBefore(
+        line,
+        [...this.blocks].map((block) => lines[block] ?? ''),
+      ),
     };
   }
 }
@@ -121,6 +126,14 @@ export class Notes {
 /** The request that is under way. */
 export interface Now {
   notes: Notes | null;
+}
+
+/** @param entered the lines at which functions and branches have begun, in their order */
+function lineBefore(line: string, entered: readonly string[]): string {
+  const isInFile = (one: string): boolean => one.startsWith(line.replace(/\d+$/, ''));
+  return (
+    entered.slice(0, Math.max(0, entered.findLastIndex(isInFile))).findLast((one) => !isInFile(one)) ?? line
+  );
 }
 
 function putLast<Value>(map: Map<string, Value>, key: string, value: Value, most: number): void {

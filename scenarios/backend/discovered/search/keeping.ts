@@ -1,0 +1,47 @@
+/** Decides whether a change of a recipe stays. */
+import { isWithin } from '../play/recipe.ts';
+import type { Attempt } from './attempt.ts';
+import type { Change } from './changes/change.ts';
+import type { Progress } from './progress.ts';
+import { shapeAt } from './shapes.ts';
+
+/** @param next the attempt with the change. @param best the attempt without it; null: this is the first */
+export function keepsChange(
+  change: Change,
+  next: Attempt,
+  best: Attempt | null,
+  progress: Progress,
+): boolean {
+  if (best === null || (next.works && best.works)) return true;
+  if (change.isDemanded === true && !isUnknownToValidator(next, change)) return true;
+  return isBetter(next, best, change, progress);
+}
+
+/** A handler may read a field that its validator forbids. */
+function isUnknownToValidator({ observed }: Attempt, { places }: Change): boolean {
+  return observed.validations.some(({ at, shape, failed }) =>
+    failed.some(
+      (one) =>
+        shape.properties !== undefined &&
+        places.some((own) => isWithin(own, one)) &&
+        one.length === at.length + 1 &&
+        shapeAt(shape, one.slice(at.length)) === undefined,
+    ),
+  );
+}
+
+function isBetter(
+  next: Attempt,
+  best: Attempt,
+  { places, winsTie, isMarker }: Change,
+  progress: Progress,
+): boolean {
+  const wanted = ({ observed }: Attempt): number =>
+    observed.missing.filter(([part]) => part === 'body').length;
+  if (isMarker === true) return wanted(next) > wanted(best);
+  // Those two statuses may say that the path names the wrong thing.
+  const isTie = [next.sent.status, 403, 404].includes(best.sent.status);
+  return (
+    progress.isFurther(next, best, places) || (winsTie === true && isTie && !progress.isFurther(best, next))
+  );
+}
