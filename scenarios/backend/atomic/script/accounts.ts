@@ -33,7 +33,7 @@ export function opsOf(calls: readonly PlannedCall[]): Ops {
 }
 
 export function accountsIn(ops: Ops): readonly Account[] {
-  const asides = [...ops.keys()].filter((place) => isAside(ops.get(place)) && !isSharedEdit(ops.get(place)));
+  const asides = [...ops.keys()].filter((place) => isOfAccount(ops.get(place)));
   const makers = new Set(asides.map((place) => makerOf(place, ops)));
   return [...makers].flatMap((maker) => {
     const own = asides.filter((place) => makerOf(place, ops) === maker);
@@ -70,6 +70,10 @@ export function neededBy(places: readonly number[], ops: Ops): readonly number[]
   return withNeeded(places, (place) => ops.get(place));
 }
 
+function isOfAccount(op: unknown): boolean {
+  return isMail(op) || ('$edit' in Object(op) && !isSharedEdit(op));
+}
+
 export function isMail(op: unknown): boolean {
   return '$mail' in Object(op);
 }
@@ -78,10 +82,10 @@ export function isMail(op: unknown): boolean {
 function makerOf(place: number, ops: Ops): number {
   const op = ops.get(place);
   if (!isAside(op)) return place;
-  const isOfAccount = (one: number): boolean => !isSharedEdit(ops.get(one));
-  const before = referencesIn(ops.get(place)?.after ?? null).find(isOfAccount);
+  const isOwn = (one: number): boolean => !isSharedEdit(ops.get(one));
+  const before = referencesIn(ops.get(place)?.after ?? null).find(isOwn);
   if (before !== undefined) return makerOf(before, ops);
-  return neededBy([place], ops).find(isOfAccount) ?? place;
+  return neededBy([place], ops).find(isOwn) ?? place;
 }
 
 /** A login sends values of the maker, and later requests have its result in a header. */

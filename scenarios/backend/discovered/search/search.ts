@@ -1,4 +1,5 @@
 /** The search as a whole: it gives each route its turns, and keeps what works in the book. */
+import { madeAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { Script } from '../../atomic/world/lab.ts';
@@ -8,6 +9,7 @@ import { EFFORTS, type Effort } from './changes/index.ts';
 import { Climb, type Shared } from './climb.ts';
 import { Entrances, type Keys } from './entrances.ts';
 import { knownOf } from './known.ts';
+import { optionalFieldsOf } from './optional-fields.ts';
 import { Progress } from './progress.ts';
 
 export class Search {
@@ -19,19 +21,26 @@ export class Search {
   isCutShort = false;
   readonly #requestsMax: number;
   readonly #progress = new Progress();
+  /** By a line that has answered: its statuses. */
+  readonly #statuses = new Map<string, Set<number>>();
   readonly #failedRoles = new Set<string>();
-  readonly #entrances: Entrances;
+  readonly #entrances: Entrances | null;
   /** The attempt that the book has for each route. */
   readonly #entered = new Map<Climb, Attempt>();
 
-  /** @param requestsMax in each world */
-  constructor(keys: Keys, requestsMax: number) {
+  /** @param keys null: the clients log in by themselves. @param requestsMax in each world */
+  constructor(keys: Keys | null, requestsMax: number) {
     this.#requestsMax = requestsMax;
-    this.#entrances = new Entrances(this.climbs, keys);
+    this.#entrances = keys && new Entrances(this.climbs, keys);
   }
 
   get unusedAccounts(): readonly number[] {
-    return this.#entrances.unusedAccounts;
+    return this.#entrances?.unusedAccounts ?? [];
+  }
+
+  /** A line that gives several statuses is in a helper, so the line of its caller says more. */
+  lineOf({ observed: { line, callerLine } }: Attempt): string {
+    return (this.#statuses.get(line)?.size ?? 0) > 1 ? callerLine : line;
   }
 
   /** @param given the owner's values for a route */
@@ -55,10 +64,10 @@ export class Search {
     for (let level = 0; ;) {
       const effort = EFFORTS[level];
       this.isCutShort = effort !== undefined && shared.isSpent();
-      if (effort === undefined || this.isCutShort) return;
+      if (effort === undefined || this.isCutShort) return this.#guessOptionalFields(shared);
       const before = size();
       yield* this.#pass(shared, effort);
-      yield* this.#entrances.look(shared, effort);
+      if (this.#entrances !== null) yield* this.#entrances.look(shared, effort);
       level = size() === before ? level + 1 : 0;
     }
   }
@@ -72,6 +81,16 @@ export class Search {
       heartbeat();
       // A greater effort would be wasted on routes that only wait for this one.
       if (isNew && effort === 'blind') return;
+    }
+  }
+
+  /** It comes last, because such a field may name the thing of any route. */
+  #guessOptionalFields(shared: Shared): void {
+    for (const [climb, attempt] of this.#entered) {
+      const known = this.book.known.get(climb.route.name);
+      if (known === undefined || isSafe(climb.route)) continue;
+      const optional = optionalFieldsOf(attempt, climb.factsFor(shared));
+      this.book.known.set(climb.route.name, { ...known, optional });
     }
   }
 
@@ -93,6 +112,7 @@ export class Search {
       failedRoles: this.#failedRoles,
       isSpent: () => attempter.player.stage.log.sent >= this.#requestsMax,
       hear: ({ name }, attempt) => {
+        madeAt(this.#statuses, attempt.observed.line, () => new Set()).add(attempt.sent.status);
         const hasFailed = (attempt.crash ?? attempt.observed.uncaught) !== undefined;
         if (hasFailed || (attempt.sent.status >= 500 && !this.errors.has(name)))
           this.errors.set(name, attempt);
