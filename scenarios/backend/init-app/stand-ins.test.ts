@@ -42,3 +42,14 @@ test('the stand-in for bcrypt makes cheap hashes in each style of call, and veri
   expect([await bcrypt.compare('right', other), await bcrypt.verify('wrong', other)]).toEqual([true, false]);
   await expect(bcrypt.hash(undefined, 12)).rejects.toThrow();
 });
+
+test('the stand-in for a rate limiter keeps its options and its other exports, and skips each request', () => {
+  type Limiter = (options: object) => { readonly max: number; skip(): boolean };
+  const real = Object.assign((options: object) => options, { MemoryStore: Map });
+  const module = { exports: {} as Limiter & Record<string, unknown> };
+  const { text } = standInFiles.find(({ path }) => path === 'express-rate-limit.cjs')!;
+  compileFunction(text, ['module', 'require'])(module, () => real);
+  const { exports: limiter } = module;
+  expect([limiter({ max: 5 }).max, limiter({ max: 5 }).skip()]).toEqual([5, true]);
+  expect({ ...limiter }).toEqual({ default: limiter, rateLimit: limiter, MemoryStore: Map });
+});

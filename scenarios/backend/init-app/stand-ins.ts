@@ -90,10 +90,10 @@ module.exports.ThrottlerGuard.prototype.handleRequest = async () => true;
 const liftsLimits = 'lifts the rate limits, so that the clients get through';
 
 export const standInFiles = [
-  { path: 'express-rate-limit.cjs', about: liftsLimits, text: expressLimit },
-  { path: 'fastify-rate-limit.cjs', about: liftsLimits, text: fastifyLimit },
-  { path: 'throttler.cjs', about: liftsLimits, text: throttler },
   { path: 'argon2.cjs', about: 'stands in for argon2; new hashes are cheap', text: argon2 },
   { path: 'bcrypt.cjs', about: 'stands in for bcrypt; new hashes are cheap', text: bcrypt },
   { path: 'aliases.cjs', about: 'stands in for module-alias, which leads to the build', text: aliases },
+  { path: 'express-rate-limit.cjs', about: liftsLimits, text: expressLimit },
+  { path: 'fastify-rate-limit.cjs', about: liftsLimits, text: fastifyLimit },
+  { path: 'throttler.cjs', about: liftsLimits, text: throttler },
 ];
