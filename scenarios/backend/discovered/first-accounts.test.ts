@@ -1,7 +1,7 @@
 /** An account may need a collection or a role that nothing has made. */
 import { expect, test } from 'vitest';
 import { learningOf } from './learn.test-support.ts';
-import { serverWith, storing, tokenLogin } from './programs.test-support.ts';
+import { seedWith, serverWith, storing, tokenLogin } from './programs.test-support.ts';
 
 test('the first account goes into a collection that does not exist yet', async () => {
   const { working, edits } = await learningOf({
@@ -96,4 +96,18 @@ test('a login that serves two tables gets a first account in the one without a s
   });
   expect(working).toEqual(expect.arrayContaining(['POST /notes', 'POST /rules']));
   expect(edits).toEqual(expect.arrayContaining(['a new row in clerks', 'clerks.rank = "chief"']));
+});
+
+test('a guard that refuses the account of the set-up gets a new account', async () => {
+  const only = (role: string): string =>
+    `(req, res, next) => (req.user.role === '${role}' ? next() : refuse(res, 403, 'No'))`;
+  const { working, edits } = await learningOf({
+    server: serverWith(
+      tokenLogin + storing('/rules', 'member', only('chief')) + storing('/calls', 'member', only('clerk')),
+    ),
+    seed: seedWith(`
+      await db.collection('users').insertOne({ email: 'ada@example.com', password: hashOf('Tide7-table'), role: 'chief' });`),
+  });
+  expect(working).toEqual(expect.arrayContaining(['POST /rules', 'POST /calls']));
+  expect(edits).toEqual(['a new row in users', 'users.role = "clerk"']);
 });

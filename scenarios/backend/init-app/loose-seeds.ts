@@ -6,21 +6,24 @@ const importing = /(?:\bfrom|\bimport|\brequire)\s*\(?\s*['"]([^'"\n]+)['"]/g;
 const writing = /\.(create|insert|upsert|save|bulkCreate|findOrCreate)\w*\(|INSERT INTO/i;
 /** A module of the application leaves its connections open. */
 const ending = /process\.exit|disconnect\(|\.(close|end|destroy)\(\)/;
+const hints = [/seed/i, /admin|role|user|init|set-?up/i];
 
 /**
- * A script is a file that writes, comes to an end, and that no other file imports. Names decide only the
- * order, and a try shows whether it adds rows.
+ * A script is a file that writes, comes to an end, and that no other file imports. A try shows whether it
+ * adds rows. Each try takes seconds, so those without a telling name count only if no other one is there.
  */
 export function looseSeeds(sources: Sources): string[] {
   const imported = new Set(sources.all(importing).map(({ groups: [path = ''] }) => stemOf(path)));
   const isScript = (file: string, text: string): boolean =>
     /require\.main\b|import\.meta\.main/.test(text) || !imported.has(stemOf(file)) || isBare(text);
-  return [...sources.texts]
+  const scripts = [...sources.texts]
     .filter(([file, text]) => isScript(file, text) && writing.test(text) && ending.test(text))
     .filter(([file, text]) => !/\.listen\(/.test(text) && !/\.prisma$|(^|\/)migrations?\//.test(file))
     .filter(([, text]) => /^(await |void )?[\w.]+\(|^[(;]|^(try|if) /m.test(text))
     .map(([file]) => file)
     .sort((a, b) => rankOf(a) - rankOf(b));
+  const named = scripts.filter((file) => rankOf(file) < hints.length);
+  return named.length > 0 ? named : scripts;
 }
 
 /** Another file may have the same name. One that exports nothing is not the one that is imported. */
@@ -33,5 +36,5 @@ function stemOf(path: string): string {
 }
 
 function rankOf(file: string): number {
-  return [/seed/i, /admin|role|user|init|set-?up/i, /^/].findIndex((hint) => hint.test(file));
+  return [...hints, /^/].findIndex((hint) => hint.test(file));
 }

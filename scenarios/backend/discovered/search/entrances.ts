@@ -5,6 +5,7 @@ import { tableOf } from '../play/cells.ts';
 import {
   isSafe,
   withFields,
+  type Book,
   type Field,
   type Known,
   type Login,
@@ -78,11 +79,25 @@ export class Entrances {
       const refusal = yield* this.#refusalAt(climb, shared, effort);
       if (refusal === null) continue;
       for (const door of doorsOf(refusal, catalog).slice(0, TABLES_MAX)) {
-        const isServed = book.logins.some(({ table }) => door.column.startsWith(`${table}.`));
-        if (isServed || !this.#isFirst(`${climb.route.name} ${door.column} ${effort}`)) continue;
+        if (
+          this.#isServed(door, book, effort) ||
+          !this.#isFirst(`${climb.route.name} ${door.column} ${effort}`)
+        )
+          continue;
         yield* this.#tryDoor({ climb, refusal }, door, shared, effort);
       }
     }
+  }
+
+  /** An account of the set-up keeps its role. So a guard that refuses it needs a new account. */
+  #isServed({ column }: Door, { logins }: Book, effort: Effort): boolean {
+    const own = logins.filter(({ table }) => table === tableOf(column));
+    const needsNew = effort === 'edited' && this.#lacksUser && own.every(({ signUp }) => signUp === null);
+    return own.length > 0 && !needsNew;
+  }
+
+  get #lacksUser(): boolean {
+    return this.#climbs.some(({ best }) => best?.sent.status === 403 && best.recipe.role !== null);
   }
 
   /** A login that works is asked for a stranger, if a guard has refused all its users. */
@@ -91,10 +106,7 @@ export class Entrances {
     if (best?.sent.isSuccess !== true) return best;
     const { logins } = shared.attempter.player.stage.book;
     const isLogin = logins.some((one) => one.route === route.name && one.signUp?.route !== route.name);
-    const lacksUser = this.#climbs.some(
-      (one) => one.best?.sent.status === 403 && one.best.recipe.role !== null,
-    );
-    if (!isLogin || !lacksUser || !this.#isFirst(`${route.name} ${effort}`)) return null;
+    if (!isLogin || !this.#lacksUser || !this.#isFirst(`${route.name} ${effort}`)) return null;
     return yield* this.#send(climb, withUnknownName(best), shared);
   }
 

@@ -87,7 +87,7 @@ export function* editedRoleChanges(best: Attempt, { book, catalog }: Facts): Gen
   yield* missingRoleChanges(best, catalog);
   const role = roleOf(best, book);
   if (role === undefined) return;
-  yield* otherTableChanges(best, role, book, catalog);
+  yield* otherLoginChanges(best, role, book, catalog);
   const { table = null, signUp = null } = book.logins[role.login] ?? {};
   if (table === null || signUp === null) return;
   for (const edit of editsOf(table, accountOf(best), best, catalog))
@@ -97,8 +97,8 @@ export function* editedRoleChanges(best: Attempt, { book, catalog }: Facts): Gen
     });
 }
 
-/** The role that a guard asks for may exist only among the accounts of another table. */
-function* otherTableChanges(
+/** The role that a guard asks for may need another login: one of another table, or one with new accounts. */
+function* otherLoginChanges(
   best: Attempt,
   role: Role,
   { logins }: Book,
@@ -108,7 +108,10 @@ function* otherTableChanges(
   const isAsked = ({ fields }: Edit): boolean =>
     fields.some(({ source }) => source.type === 'fixed' && words.some((word) => isSame(word, source.value)));
   for (const [login, { table, signUp }] of logins.entries()) {
-    if (table === null || signUp === null || table === logins[role.login]?.table) continue;
+    if (table === null || signUp === null || login === role.login) continue;
+    // An account of the set-up gets no edits. A new one shows which of its columns the guard compares.
+    if (logins[role.login]?.signUp === null)
+      yield { ...asRole(best, { login, fields: [], steps: [] }), winsTie: true };
     // The guard has let this user as far as the role. So the other one needs the same confirmation.
     const steps = role.steps.slice(0, 1).flatMap(({ edit }) => (edit && inTable(table, edit, catalog)) ?? []);
     for (const edit of editsOf(table, [], best, catalog).filter(isAsked).slice(0, 2))
