@@ -18,7 +18,7 @@ const NO_SCRIPT = 'a script forces only a race of two requests';
 export function handOver(
   asked: HandOver,
   context: PlanContext,
-  surveyWith: (routes: readonly string[]) => Survey,
+  surveyWith: (walk: Task['walk']) => Survey,
 ): HandedOver {
   const plan = asked.plan ?? planOfWarning(asked, context);
   if (plan === undefined) return { why: `seed ${asked.seed} no longer gives this warning` };
@@ -29,7 +29,7 @@ export function handOver(
   if (why !== null) return { why };
   const { walk, roles } = task;
   const trial = task.trial as PairTrial;
-  const further = furtherRequestsOf(trial.case, surveyWith(trial.case.parties.map(({ route }) => route)));
+  const further = furtherRequestsOf(trial.case, surveyWith(walk));
   const planned = inPhase('explain', 'the script', () =>
     resultOf<Planned>(withTask(plan, { type: 'script', walk, roles, trial, further }), context),
   );

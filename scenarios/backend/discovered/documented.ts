@@ -2,22 +2,28 @@
  * The search for `openApi()`. The routes and the first guess of their fields come from documents, and the
  * clients log in with the scenario's own function.
  */
+import { zeroCounts } from '../../../reports/result/counters.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import type { Explored } from '../atomic/world/route-search.ts';
 import { LOGIN_VALUES } from '../services/linked-calls.ts';
 import { SEARCH_REQUESTS } from './options.ts';
-import { refusalOf } from './outcomes.ts';
+import { errorsOf, refusalOf } from './outcomes.ts';
 import { withMadeUpValues } from './play/call-log.ts';
 import type { Route } from './play/recipe.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { Search } from './search/search.ts';
 import { Searcher } from './searcher.ts';
+import { errorLines } from './summary.ts';
 
 const OF_LOGIN: Route = { name: LOGIN_VALUES, method: 'GET', path: '' };
+/** `openApi()` has no option for the limit, so it grows with the document. */
+const REQUESTS_PER_ROUTE = 40;
+/** How likely a route ends the session of its client. The search and the walk send them in this order. */
+const RISKS = ['none', 'some', 'high'] as const;
 
 /** @param plan the plan of the survey. Its worlds have the same accounts and rows from their start */
 export function searchDocumented(routes: readonly Route[], system: System, plan: ScenarioPlan): Explored {
-  const search = new Search(null, SEARCH_REQUESTS);
+  const search = new Search(null);
   const programs = (system.services ?? []).filter(({ kind }) => kind === 'program');
   const searcher = new Searcher(
     system,
@@ -25,29 +31,42 @@ export function searchDocumented(routes: readonly Route[], system: System, plan:
     programs.flatMap(({ hosts }) => hosts.slice(0, 1)),
   );
   const setting = { clients: plan.clients.length, plan };
-  searcher.search(setting, function* (_, begin) {
+  const obstacle = searcher.search(setting, function* (_, begin) {
     const attempter = yield* begin('');
     // A session in a program's memory does not come back when its logout is undone.
-    for (const stage of [0, 1, 2]) {
-      search.add([OF_LOGIN, ...routes.filter((route) => endsSession(route) === stage)], () => []);
-      yield* search.run(attempter);
+    for (const risk of RISKS) {
+      const own = routes.filter((route) => riskOf(route) === risk);
+      if (own.length === 0) continue;
+      search.add([OF_LOGIN, ...own], () => []);
+      const requests = Math.max(SEARCH_REQUESTS, REQUESTS_PER_ROUTE * own.length);
+      yield* search.run(attempter, attempter.player.stage.log.sent + requests);
     }
   });
   const { known } = search.book;
-  for (const [name, one] of known) known.set(name, { ...one, mayEndSession: endsSession(one.route) > 0 });
+  for (const [name, one] of known) known.set(name, { ...one, mayEndSession: riskOf(one.route) !== 'none' });
   const rehearsal = new Rehearsal(search.book);
-  searcher.rehearse(setting, '', (player) => rehearsal.walk(player));
-  const walk = rehearsal.calls.map(({ client, op }) => ({ client, op: withMadeUpValues(op) }));
+  const whyEnded = searcher.rehearse(setting, '', (player) => rehearsal.walk(player)) ?? obstacle;
   const walked = new Set(rehearsal.calls.map(({ op }) => op.f));
-  const refused = search.climbs
-    .filter(({ route }) => route !== OF_LOGIN && !walked.has(route.name))
-    .map((climb) => refusalOf(climb, search, rehearsal, searcher.unsupported))
-    .map(({ route, message }) => [route, message === '' ? 'it was not sent' : message] as const);
-  return { walk, refused: new Map(refused) };
+  const messageOf = ({ name }: Route): string => {
+    const climb = search.climbs.find(({ route }) => route.name === name);
+    const { message = '' } =
+      climb === undefined ? {} : refusalOf(climb, search, rehearsal, searcher.unsupported);
+    if (whyEnded !== undefined && climb?.best?.sent.isSuccess !== false)
+      return `the search ended early: ${whyEnded}`;
+    return message === '' ? 'the search ended before it' : message;
+  };
+  return {
+    walk: rehearsal.calls.map(({ client, op }) => ({ client, op: withMadeUpValues(op) })),
+    refused: new Map(routes.filter(({ name }) => !walked.has(name)).map((one) => [one.name, messageOf(one)])),
+    counters: zeroCounts({ 'document-warnings': errorLines({ errors: errorsOf(search) }) }),
+  };
 }
 
-/** Its name only decides how late a route is sent. 0: hardly; 1: perhaps; 2: surely. */
-function endsSession({ name, method }: Route): number {
+/** Its name only decides how late a route is sent. */
+function riskOf({ name, method, path }: Route): (typeof RISKS)[number] {
   const isOfAccount = method !== 'GET' && /password|revoke|deactivate|\/me\/?$/i.test(name);
-  return /log-?out|sign-?out/i.test(name) || (isOfAccount && method === 'DELETE') ? 2 : Number(isOfAccount);
+  // Without a parameter, it may remove the session or the account itself.
+  const removesOwn = method === 'DELETE' && (isOfAccount || !path.includes('{'));
+  if (removesOwn || /log-?out|sign-?out/i.test(name)) return 'high';
+  return isOfAccount ? 'some' : 'none';
 }

@@ -39,7 +39,7 @@ test('trials begin with the first writes, and a later seed finds the race of ano
   const both = addCounters(first.counters, await inMacrotask(() => world.plan(2).counters));
   expect(Object.keys(both!['discovered']!)).toEqual([
     expect.stringMatching(/^1 of 2 writes works/),
-    'A longer search in later seeds found 1 further working write.',
+    'A longer search in later seeds found 1 more write, so 2 work in all.',
   ]);
   expect(refusalLines(both!['discovered-refused']!)).not.toEqual([]);
   expect(refusalLines(both!['discovered-refused']!, workingWrites(both))).toEqual([]);

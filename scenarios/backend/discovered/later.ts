@@ -32,7 +32,7 @@ function laterCounters(first: Learnt, later: Learnt): Counters {
   const end = later.limit === undefined ? '' : ` It ended at its limit of ${exact(later.limit)} requests.`;
   return zeroCounts({
     discovered: [
-      `A longer search in later seeds found ${counted(found.length, 'further working write')}.${end}`,
+      `A longer search in later seeds found ${counted(found.length, 'more write')}, so ${exact(first.working.length + found.length)} work in all.${end}`,
     ],
     writes: Object.keys(writes).filter((key) => !key.startsWith('refused ')),
     'discovered-edits': Object.keys(edits),

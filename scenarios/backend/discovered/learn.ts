@@ -28,7 +28,7 @@ function learntFrom(system: System, choices: Choices): Learnt {
   const program = programOf(system, url);
   const [host = -1] = program.hosts;
   const passwords = new SeedPasswords(system);
-  const search = new Search({ accounts, passwords: () => passwords.candidates() }, searchRequests);
+  const search = new Search({ accounts, passwords: () => passwords.candidates() });
   const searcher = new Searcher(system, search, [host]);
   const keptDown = spareReplicas(program, url);
   let found: Pick<Learnt, 'base' | 'hasStarted' | 'frameworks'> = {
@@ -48,7 +48,7 @@ function learntFrom(system: System, choices: Choices): Learnt {
       routes.filter((route) => isWanted(route, choices)),
       (route) => fieldsGivenFor(route, choices),
     );
-    yield* search.run(attempter);
+    yield* search.run(attempter, searchRequests);
   });
   if (obstacle !== undefined && search.climbs.length === 0)
     throw new CannotRun(

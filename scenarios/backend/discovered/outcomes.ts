@@ -87,12 +87,16 @@ export function outcomesOf(
       .map((climb) => refusalOf(climb, search, rehearsal, unsupported)),
     entrances,
     unusedAccounts: search.unusedAccounts,
-    errors: [...search.errors].map(([route, attempt]) => ({
-      route,
-      message: textOf(attempt),
-      line: search.lineOf(attempt),
-    })),
+    errors: errorsOf(search),
   };
+}
+
+export function errorsOf(search: Search): Outcomes['errors'] {
+  return [...search.errors].map(([route, attempt]) => ({
+    route,
+    message: textOf(attempt),
+    line: search.lineOf(attempt),
+  }));
 }
 
 export function refusalOf(

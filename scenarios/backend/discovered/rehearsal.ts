@@ -50,10 +50,12 @@ export class Rehearsal {
     yield* log.begin();
     const all = [...this.#book.known.values()];
     const writes = all.filter(({ route }) => !isSafe(route));
-    const reads = all.filter(
-      ({ route, reads: areas }) =>
-        isSafe(route) && (areas.length > 0 || writes.length === 0 || route.document !== undefined),
-    );
+    const reads = all
+      .filter(({ mayEndSession }) => !mayEndSession)
+      .filter(
+        ({ route, reads: areas }) =>
+          isSafe(route) && (areas.length > 0 || writes.length === 0 || route.document !== undefined),
+      );
     const lasting = writes.filter(({ mayEndSession }) => !mayEndSession);
     const removes = ({ route }: Known): boolean => route.method === 'DELETE';
     // A trial may send a request as any user who has logged in before it.
@@ -67,7 +69,7 @@ export class Rehearsal {
       for (const known of lasting.filter(removes)) yield* this.#call(known, round);
     }
     for (const numbers of ['least', 'small'] as const)
-      for (const known of writes.filter(({ mayEndSession }) => mayEndSession))
+      for (const known of all.filter(({ mayEndSession }) => mayEndSession))
         yield* this.#call(known, this.#spareRound(player, numbers));
     this.#walkLength = log.calls.length;
   }

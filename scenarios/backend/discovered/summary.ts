@@ -85,7 +85,7 @@ function editLines({ calls }: Learnt): readonly string[] {
       ];
 }
 
-function errorLines({ errors }: Learnt): readonly string[] {
+export function errorLines({ errors }: Pick<Learnt, 'errors'>): readonly string[] {
   if (errors.length === 0) return [];
   const more = errors.length - ERRORS_MAX;
   const list = [...errors.slice(0, ERRORS_MAX).map(lineOf), ...(more > 0 ? [`and ${exact(more)} more`] : [])];

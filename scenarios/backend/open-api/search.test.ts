@@ -273,7 +273,7 @@ describe('the first guess comes from the document and the login', () => {
         ],
       },
     },
-    '/logout': { post: {} },
+    '/logout': { get: {} },
   };
   /** It keeps all in its memory, so no request can be undone. */
   const api = `import { createServer } from 'node:http';
@@ -337,9 +337,6 @@ describe('the first guess comes from the document and the login', () => {
   });
 
   test('the logout comes last', async () => {
-    expect((await walk()).slice(-2).map(({ op }) => functionOf(op))).toEqual([
-      'POST /logout',
-      'POST /logout',
-    ]);
+    expect((await walk()).slice(-2).map(({ op }) => functionOf(op))).toEqual(['GET /logout', 'GET /logout']);
   });
 });

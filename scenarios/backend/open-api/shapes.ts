@@ -1,5 +1,6 @@
 /** Describes a route of a document for the search of requests that work. */
 import type { Json } from '../../../core/observe-requests.ts';
+import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { Route as SearchedRoute } from '../discovered/play/recipe.ts';
 import type { Shape } from '../discovered/watch/observed.ts';
 import { boundsOf } from '../discovered/watch/validators/json-schema.ts';
@@ -13,6 +14,8 @@ import { DEPTH_MAX, isFile, OPTIONAL_DEPTH_MAX, typeOf } from './values.ts';
 
 /** The most fields of one route, with the optional ones. */
 const FIELDS_MAX = 500;
+/** So many alternatives of a `oneOf` or an `anyOf` are tried. */
+const BRANCHES_MAX = 3;
 const PARTS = { path: 'path', query: 'query', header: 'headers', cookie: 'cookies' };
 const TYPES = ['string', 'number', 'integer', 'boolean'] as const;
 
@@ -26,7 +29,19 @@ interface Spot {
 /** @param base what stands before the path of the route */
 export function searchedRoute(document: ApiDocument, route: Route, base: string): SearchedRoute {
   const { name, method, path, body } = route;
-  const shapes = new Shapes(document);
+  const all = Array.from({ length: BRANCHES_MAX }, (_, i) => shapeOfRequest(route, new Shapes(document, i)));
+  const [shape = {}, ...otherShapes] = firstOfEach(all, (one) => JSON.stringify(one));
+  const styles = Object.fromEntries(sentParameters(route, 'query').map((one) => [one.name, one.style]));
+  return {
+    name,
+    method,
+    path,
+    shape,
+    document: { base, styles, otherShapes, ...(body && { type: body.type }) },
+  };
+}
+
+function shapeOfRequest(route: Route, shapes: Shapes): Shape {
   const parts = Object.entries(PARTS).map(([place, part]) => {
     const fields = sentParameters(route, place).map((one) => ({
       name: place === 'header' ? one.name.toLowerCase() : one.name,
@@ -35,29 +50,33 @@ export function searchedRoute(document: ApiDocument, route: Route, base: string)
     }));
     return { name: part, shape: objectOf(fields), isRequired: true };
   });
-  const ofBody = body && { name: 'body', shape: shapes.of(body.schema, { name: '', depth: 0 }) };
-  const styles = Object.fromEntries(sentParameters(route, 'query').map((one) => [one.name, one.style]));
-  return {
-    name,
-    method,
-    path,
-    shape: objectOf(ofBody === null ? parts : [...parts, { ...ofBody, isRequired: true }]),
-    document: { base, styles, ...(body !== null && { type: body.type }) },
-  };
+  const { body } = route;
+  return objectOf(
+    body === null ? parts : [...parts, { name: 'body', shape: shapeOfBody(body, shapes), isRequired: true }],
+  );
+}
+
+function shapeOfBody({ schema, type }: NonNullable<Route['body']>, shapes: Shapes): Shape {
+  const shape = shapes.of(schema, { name: '', depth: 0 });
+  if (shape.type !== 'object' || /json|form/.test(type)) return shape;
+  // No other media type holds an object.
+  return type.startsWith('text/') ? { type: 'string' } : formatNamed('file');
 }
 
 class Shapes {
   readonly #document: ApiDocument;
+  readonly #branch: number;
   #left = FIELDS_MAX;
 
-  constructor(document: ApiDocument) {
+  /** @param branch which of several alternatives it takes, from 0 */
+  constructor(document: ApiDocument, branch: number) {
+    this.#branch = branch;
     this.#document = document;
   }
 
-  /** It takes the first of several alternatives. */
   of(given: unknown, spot: Spot): Shape {
     this.#left -= 1;
-    const schema = flattened(this.#document, given, ([first]) => first);
+    const schema = flattened(this.#document, given, (all) => all[this.#branch] ?? all[0]);
     const example = spot.example ?? schema['example'] ?? listOf(schema['examples'])[0] ?? schema['default'];
     const type = typeOf(schema);
     const isOpen = Object.keys(schema).every((keyword) => /^(description|title|examples?)$/.test(keyword));
@@ -94,16 +113,24 @@ class Shapes {
 }
 
 function singleShape(schema: Part, type: string | undefined, example: unknown): Shape {
-  const { multipleOf } = schema;
   const bounds = boundsOf(schema);
-  const step = typeof multipleOf === 'number' && multipleOf > 1 ? multipleOf : undefined;
   const known = TYPES.find((one) => one === (type ?? typeof example));
   return {
     ...(known !== undefined && { type: known }),
     ...(known === 'string' && { ...formatNamed(schema['format']), ...matching(schema['pattern']) }),
     ...bounds,
-    ...(step !== undefined && oneOf([step * Math.ceil(Math.max(1, bounds.minimum ?? 1) / step)])),
+    ...oneOf([oddNumber(schema, bounds)]),
     ...oneOf('const' in schema ? [schema['const']] : listOf(schema['enum'])),
     ...(example != null && { example: JSON.parse(JSON.stringify(example)) as Json }),
   };
+}
+
+/** The search counts up from the minimum, in whole numbers. Undefined: those fit. */
+function oddNumber(schema: Part, { minimum = 1, maximum = Infinity }: Shape): number | undefined {
+  const { multipleOf } = schema;
+  if (typeof multipleOf === 'number' && multipleOf > 1)
+    return multipleOf * Math.ceil(Math.max(1, minimum) / multipleOf);
+  const bounds = ['minimum', 'exclusiveMinimum', 'maximum', 'exclusiveMaximum'].map((name) => schema[name]);
+  const [low, high] = bounds.filter((bound) => typeof bound === 'number');
+  return minimum > maximum && low !== undefined && high !== undefined ? (low + high) / 2 : undefined;
 }

@@ -245,6 +245,6 @@ function isTaken(drawn: Field, filled: Field): boolean {
 }
 
 /** Whether other data might turn this refusal into a success. */
-export function mayLackData(status: number): boolean {
+function mayLackData(status: number): boolean {
   return [400, 402, 403, 404, 409, 412, 422, 423, 424, 500].includes(status);
 }

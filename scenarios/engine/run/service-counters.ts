@@ -32,8 +32,8 @@ function callCounter(count: Count, holdsLastCall: boolean): Counter {
   return {
     on: {
       invoked({ id, op }, { node, at }) {
-        // The summary counts the trials of `atomicCalls()` apart. The other two reach no program.
-        if (['$resend', '$edit', '$mail'].some((mark) => mark in Object(op))) return;
+        // The summary counts the trials of `atomicCalls()` apart. The others reach no program.
+        if (['$resend', '$edit', '$mail', '$login'].some((mark) => mark in Object(op))) return;
         open.set(id, { name: functionOf(op), node, at });
         lastId = id;
       },

@@ -1,4 +1,5 @@
 /** The trials of a scenario as an experiment for the seeds. */
+import { isDeepStrictEqual } from 'node:util';
 import { addCounters } from '../../../../reports/result/counters.ts';
 import type { Experiment, PlanContext } from '../../../engine/author/experiments.ts';
 import type { Scenario, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
@@ -6,10 +7,11 @@ import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import type { Turn } from '../../../engine/schedule/deal.ts';
 import { handOver } from '../hand-over.ts';
 import type { Settings, SurveyOptions } from '../options.ts';
-import { exampleOf, type Survey } from '../requests/operations.ts';
+import type { Survey } from '../requests/operations.ts';
 import { Surveyor } from '../survey/learn-survey.ts';
+import type { PlannedCall } from '../trial.ts';
 import { batchAt, laterSeedsOf, type LaterSeeds } from './later-seeds.ts';
-import { TrialList } from './trial-list.ts';
+import { BATCHES_MAX, TrialList } from './trial-list.ts';
 import { usageIn } from './usage.ts';
 
 export function trialExperiment(
@@ -28,7 +30,7 @@ export function trialExperiment(
     wideBatches: (context) => listsOf(context).first.wideBatches,
     plan: (_, turn, context) => listsOf(context).planOf(turn),
     listed: (context) => listsOf(context).first.counters,
-    handOver: (asked, context) => handOver(asked, context, (routes) => listsOf(context).surveyWith(routes)),
+    handOver: (asked, context) => handOver(asked, context, (calls) => listsOf(context).surveyWith(calls)),
     selectable: {
       usage: (context, watch) => usageIn(listsOf(context).surveyor(0).survey(watch), watch.marks),
       pairs: (context, only) => listsOf(context).first.pairs(only),
@@ -84,16 +86,21 @@ class Lists {
     const surveyor = this.#laterSurveyor();
     this.#ofLaterRoutes ??= new TrialList(surveyor, this.#settings, this.first);
     const counters = addCounters(this.#ofLaterRoutes.counters, surveyor.workload.counters);
-    return { ...this.#ofLaterRoutes.planOf(index, laterSeeds.count), ...(counters && { counters }) };
+    // That list may be longer than its seeds, so each pass goes on where the last one has ended.
+    const done = pass * (laterSeeds.count + BATCHES_MAX - 1);
+    return {
+      ...this.#ofLaterRoutes.planOf(done + index, done + laterSeeds.count),
+      ...(counters && { counters }),
+    };
   }
 
-  /** The survey whose walk has these routes. */
-  surveyWith(routes: readonly string[]): Survey {
+  /** The survey from whose walk these calls come. */
+  surveyWith(calls: readonly PlannedCall[]): Survey {
     const survey = this.surveyor(0).survey();
-    const known = survey.operations.map((one) => exampleOf(one).route);
-    const isLater =
-      workloadOf(this.#context).later !== undefined && routes.some((one) => !known.includes(one));
-    return isLater ? this.#laterSurveyor().survey() : survey;
+    const isOfFirst = calls.every(({ op, index }, i) => isDeepStrictEqual(op, survey.walk[index ?? i]?.op));
+    return isOfFirst || workloadOf(this.#context).later === undefined
+      ? survey
+      : this.#laterSurveyor().survey();
   }
 
   #laterSurveyor(): Surveyor {

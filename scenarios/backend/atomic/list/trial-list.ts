@@ -18,7 +18,7 @@ import { countersOfWrites } from './writes.ts';
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
 const HEAD_SUBJECTS = 5;
 /** A later pass may have more batches than seeds. Its last seed takes up to so many, and skips the rest. */
-const BATCHES_MAX = 3;
+export const BATCHES_MAX = 3;
 
 export class TrialList {
   readonly pass: number;
@@ -108,6 +108,7 @@ export class TrialList {
       ...Object.fromEntries(trialKinds.map(({ counter }) => [counter, zeros(namesOf(counter))])),
       'atomic-untried': zeros([...refused, ...untried]),
       ...countersOfWrites(this.#survey, this.#surveyor.workload.counters),
+      ...this.#surveyor.counters,
       judged: zeros([`${ID} trials`]),
     };
   }

@@ -4,6 +4,7 @@ import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { counted } from '../../../../reports/words/figures.ts';
 import type { Case } from '../trial.ts';
 import type { Hosts } from '../world/hosts.ts';
+import { datesIn, type MadeUpDates } from './dates.ts';
 import type { ScriptHold } from './hold.ts';
 import type { Place } from './parts/values.mjs';
 import type { Read, Readable } from './reads.ts';
@@ -50,8 +51,8 @@ export interface ScriptRace {
   readonly changesData: boolean;
   readonly needsReset: boolean;
   readonly probe: ScriptRequest;
-  /** Only if a search has made up its dates: the time of the simulated clock, from which they count. */
-  readonly simulatedMs?: number;
+  /** Only if its requests have some. */
+  readonly dates?: MadeUpDates;
 }
 
 interface Facts extends Rehearsed {
@@ -61,8 +62,8 @@ interface Facts extends Rehearsed {
   readonly probe: Template | null;
   readonly hosts: Hosts;
   readonly given: Case;
-  /** As in `ScriptRace`, even if there is no date. */
-  readonly simulatedMs: number | undefined;
+  /** Those of the whole walk. */
+  readonly dates: MadeUpDates;
 }
 
 const WAIT_MS = 100;
@@ -95,7 +96,8 @@ function withAccounts(race: ScriptRace, variables: readonly Variable[]): ScriptR
 }
 
 function stepsOf(facts: Facts): ScriptRace {
-  const { steps, runs, hold, database, needsReset, given, probe, simulatedMs } = facts;
+  const { steps, runs, hold, database, needsReset, given, probe, dates } = facts;
+  const moved = datesOf(facts).filter((date) => dates.all.includes(date));
   const all = templatesOf(steps);
   const live = all.flatMap((template) => template.live);
   const requestOf = (template: Template, url = urlVariableOf(template, facts)): ScriptRequest => {
@@ -145,7 +147,7 @@ function stepsOf(facts: Facts): ScriptRace {
     changesData: facts.reads.some((read) => read.changes),
     needsReset,
     probe: probe === null ? { to: 'GET {{RACE_URL}}/' } : requestOf(probe),
-    ...(simulatedMs !== undefined && dateIn(facts) !== undefined && { simulatedMs }),
+    ...(moved.length > 0 && { dates: { ...dates, all: moved } }),
   };
 }
 
@@ -193,14 +195,17 @@ function variablesOf(facts: Facts): readonly ScriptVariable[] {
   return firstOfEach(all, ([name]) => name);
 }
 
-function dateIn({ steps }: Facts): string | undefined {
-  const texts = templatesOf(steps).flatMap(({ texts: own }) => own);
-  return /\b\d{4}-\d\d-\d\d(?!\d)/.exec(texts.join(' '))?.[0];
+function datesOf({ steps }: Facts): readonly string[] {
+  return datesIn(
+    templatesOf(steps)
+      .flatMap(({ texts }) => texts)
+      .join(' '),
+  );
 }
 
 function notesOf(facts: Facts): readonly string[] {
-  const { allSteps, mails, needsReset, hosts, simulatedMs } = facts;
-  const date = simulatedMs === undefined ? dateIn(facts) : undefined;
+  const { allSteps, mails, needsReset, hosts, dates } = facts;
+  const date = datesOf(facts).find((one) => !dates.all.includes(one));
   const outside = allSteps
     .filter(({ to }) => to === 'outside')
     .map(({ server, facts }) => `${facts.shape} to ${hosts.roleOf(server).service}`);

@@ -20,7 +20,7 @@ export function scriptText(finding: string, race: ScriptRace): string {
   return `${HEAD}\n${dataOf({ finding, ...race })}\n${importsOf(parts)}\n${code.join('')}`;
 }
 
-function partsOf({ server, reads, simulatedMs }: ScriptRace): readonly string[] {
+function partsOf({ server, reads, dates }: ScriptRace): readonly string[] {
   const queried = [...new Set(reads.flatMap((read) => read.server ?? []))];
   const ofServer = (part: string) => (name: string) => `sim/servers/${name}/script-${part}.mjs`;
   const queries = queried.map(ofServer('query'));
@@ -31,7 +31,7 @@ function partsOf({ server, reads, simulatedMs }: ScriptRace): readonly string[] 
     ),
     ...[...new Set([server, ...queried])].map(ofServer('proxy')),
     ...queries,
-    ...(simulatedMs === undefined ? [] : [`${PARTS}/dates.mjs`]),
+    ...(dates === undefined ? [] : [`${PARTS}/dates.mjs`]),
     `${PARTS}/main.mjs`,
   ];
 }

@@ -17,6 +17,7 @@ import { prepare, withOwnIds } from '../world/starts.ts';
 import { walk } from '../world/walk.ts';
 import { AccountValues, wholeOf, withoutOldCookies, type Results } from './account-values.ts';
 import { accountsIn, isMail, neededBy, opsOf, type Account } from './accounts.ts';
+import { madeUpDates } from './dates.ts';
 import { Exchanges, NO_RESPONSE, type Exchange } from './exchanges.ts';
 import { guess } from './fit.ts';
 import { holdOf } from './hold.ts';
@@ -111,8 +112,7 @@ export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planne
   const withCode = templatesOf(rehearsed.steps).find(({ source }) => source.needsMail);
   if (withCode !== undefined) return { why: whyNoMail(withCode.source) };
   const probe = yield* probeOf(player, rehearsed, unsent(task.further.probes), hold.database);
-  const isOfSearch = task.walk.some(({ op }) => 'returnsAll' in Object(op));
-  const simulatedMs = isOfSearch ? Math.floor(lab.wallMs) : undefined;
+  const dates = madeUpDates(task.walk, Math.floor(lab.wallMs));
   return {
     race: raceOf({
       ...rehearsed,
@@ -121,7 +121,7 @@ export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planne
       databases,
       hosts: lab.hosts,
       given: trial.case,
-      simulatedMs,
+      dates,
     }),
   };
 }

@@ -3,6 +3,7 @@
  * a fixed seed. So each worker and each shard gets the same list.
  */
 import { functionOf } from '../../../../properties/services/health/calls.ts';
+import type { Counters } from '../../../../reports/result/counters.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
@@ -40,6 +41,11 @@ export class Surveyor {
     this.#options = options;
     this.#drawn = context.drawn(1 + pass);
     this.quiet = quietPlan(this.#drawn);
+  }
+
+  /** The warnings of the search for requests, if the workload has one. */
+  get counters(): Counters | undefined {
+    return this.workload.walk === undefined ? this.#searchedWalk()?.counters : undefined;
   }
 
   /** All that the first trials need. @param watch gets the run of the survey, even if that is cached */

@@ -1,4 +1,5 @@
 /** The search for a walk that a workload of routes brings with it, as `Workload.searchRoutes`. */
+import type { Counters } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan, System, Workload } from '../../../engine/author/scenario.ts';
 import type { PlannedCall } from '../trial.ts';
 
@@ -6,6 +7,8 @@ export interface Explored {
   readonly walk: readonly PlannedCall[];
   /** By the routes that have never succeeded: the refusal of the request that came furthest. */
   readonly refused: ReadonlyMap<string, string>;
+  /** Its warnings for the summary. */
+  readonly counters?: Counters;
 }
 
 /** @param routes those of all documents of the scenario. @param plan that of the worlds of the survey */

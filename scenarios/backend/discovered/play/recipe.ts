@@ -12,6 +12,8 @@ export interface Route extends SeenRoute {
     readonly base: string;
     /** The media type of the body, if it has one. */
     readonly type?: string;
+    /** The shapes of the whole request, with other alternatives of its body. */
+    readonly otherShapes: readonly Shape[];
     /** By the name of a parameter of the query. */
     readonly styles: Readonly<Record<string, QueryStyle>>;
   };

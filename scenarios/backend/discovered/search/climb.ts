@@ -152,6 +152,7 @@ export class Climb {
     if (book.roles.length > roles && !isKept) this.#dropNewRole(change, shared);
     if ('lacks' in attempt) return yield* this.#waitFor(attempt, change, shared, scope);
     this.#tried.add(keyOf(change));
+    if (isKept) this.#shape = change.shape ?? this.#shape;
     this.#hear(attempt, shared);
     if (isKept) this.#keep(attempt);
     else this.#budget.noteNoProgress(change.effort ?? 'shown');

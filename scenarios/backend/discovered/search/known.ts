@@ -2,6 +2,7 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { LOGIN_VALUES } from '../../services/linked-calls.ts';
 import { codesIn } from '../../services/whole-result.ts';
 import {
   fieldOf,
@@ -58,12 +59,19 @@ export function knownOf(route: Route, attempt: Attempt, book: Book): Known {
     reads: areasIn(sent.steps, 'reads'),
     commits: areasIn(sent.steps, 'commits'),
     lands,
-    gives: firstOfEach(gives, ({ at, value }) => `${at[0] === 'sent' ? at.join() : ''} ${value}`).slice(
-      0,
-      GIVES_MAX,
-    ),
+    gives: usefulAmong(gives, route),
     mayEndSession: !isSafe(route) && mayEndSession(attempt, book),
   };
+}
+
+/** With a document, the name of a value says where it goes. So each place counts, the outer ones first. */
+function usefulAmong(gives: Known['gives'], { document, name }: Route): Known['gives'] {
+  if (document === undefined && name !== LOGIN_VALUES)
+    return firstOfEach(gives, ({ at, value }) => `${at[0] === 'sent' ? at.join() : ''} ${value}`).slice(
+      0,
+      GIVES_MAX,
+    );
+  return gives.toSorted((a, b) => a.at.length - b.at.length).slice(0, 2 * GIVES_MAX);
 }
 
 /** It changes the account or a row of its login, stores a token, or changes only the program's memory. */

@@ -19,7 +19,6 @@ export class Search {
   readonly errors = new Map<string, Attempt>();
   /** Its limit has ended it. */
   isCutShort = false;
-  readonly #requestsMax: number;
   readonly #progress = new Progress();
   /** By a line that has answered: its statuses. */
   readonly #statuses = new Map<string, Set<number>>();
@@ -28,9 +27,8 @@ export class Search {
   /** The attempt that the book has for each route. */
   readonly #entered = new Map<Climb, Attempt>();
 
-  /** @param keys null: the clients log in by themselves. @param requestsMax in each world */
-  constructor(keys: Keys | null, requestsMax: number) {
-    this.#requestsMax = requestsMax;
+  /** @param keys null: the clients log in by themselves. */
+  constructor(keys: Keys | null) {
     this.#entrances = keys && new Entrances(this.climbs, keys);
   }
 
@@ -50,9 +48,13 @@ export class Search {
     this.climbs.sort((a, b) => rankOf(a.route) - rankOf(b.route));
   }
 
-  /** It may go on in another world, if a request has ended this one. @throws Obstacle */
-  *run(attempter: Attempter): Script {
-    const shared = this.#sharedBy(attempter);
+  /**
+   * It may go on in another world, if a request has ended this one.
+   * @param requestsMax it ends when this world has had so many
+   * @throws Obstacle
+   */
+  *run(attempter: Attempter, requestsMax: number): Script {
+    const shared = this.#sharedBy(attempter, requestsMax);
     const { known, logins, roles } = this.book;
     const size = (): string =>
       [
@@ -105,12 +107,12 @@ export class Search {
     return isNew;
   }
 
-  #sharedBy(attempter: Attempter): Shared {
+  #sharedBy(attempter: Attempter, requestsMax: number): Shared {
     return {
       attempter,
       progress: this.#progress,
       failedRoles: this.#failedRoles,
-      isSpent: () => attempter.player.stage.log.sent >= this.#requestsMax,
+      isSpent: () => attempter.player.stage.log.sent >= requestsMax,
       hear: ({ name }, attempt) => {
         madeAt(this.#statuses, attempt.observed.line, () => new Set()).add(attempt.sent.status);
         const hasFailed = (attempt.crash ?? attempt.observed.uncaught) !== undefined;

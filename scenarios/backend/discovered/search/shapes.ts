@@ -3,7 +3,7 @@ import { isWithin, keyOf } from '../play/recipe.ts';
 import type { Place, Shape } from '../watch/observed.ts';
 
 const DEPTH_MAX = 7;
-const ITEMS_MAX = 5;
+const ITEMS_MAX = 20;
 
 export function shapeAt(root: Shape | undefined, at: Place): Shape | undefined {
   return at.reduce<Shape | undefined>((shape, name) => {
@@ -62,8 +62,8 @@ export function placesIn(shape: Shape, at: Place, withOptional = false): readonl
   const { properties = {}, required = [] } = shape;
   const names = withOptional ? [...new Set([...Object.keys(properties), ...required])] : required;
   const inner = names.flatMap((name) => placesIn(shapeAt(shape, [name]) ?? {}, [...at, name]));
-  // A body may be one text or one file.
-  const isPart = at.length === 0 || (at.length === 1 && shape.type !== 'string');
+  // A body may be a single value.
+  const isPart = at.length < 2 && (shape.type ?? 'object') === 'object';
   return inner.length > 0 || isPart ? inner : [at];
 }
 

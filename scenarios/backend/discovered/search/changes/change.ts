@@ -8,7 +8,7 @@ import {
   type Source,
   type Step,
 } from '../../play/recipe.ts';
-import type { Place } from '../../watch/observed.ts';
+import type { Place, Shape } from '../../watch/observed.ts';
 import type { Attempt } from '../attempt.ts';
 import { placed, type Facts } from '../first-guess.ts';
 import { overlaps } from '../shapes.ts';
@@ -25,6 +25,8 @@ export interface Change {
   readonly winsTie?: true;
   /** The recipe is for this new kind of user. */
   readonly role?: Role;
+  /** The request has this shape from now on. */
+  readonly shape?: Shape;
 }
 
 export function setting({ recipe }: Attempt, fields: readonly Field[]): Change {

@@ -4,6 +4,7 @@ import { isSafe, keyOf, type Field } from '../../play/recipe.ts';
 import { failsValidation, isUnwelcome, lookupsOfFields, type Attempt } from '../attempt.ts';
 import type { Facts } from '../first-guess.ts';
 import { isRequired, overlaps } from '../shapes.ts';
+import { branchChanges, choiceChanges, parameterChanges } from './alternatives.ts';
 import { markerChanges, offeredChanges, uniqueChanges } from './asked-fields.ts';
 import { dropping, setting, type Change } from './change.ts';
 import { comparisonChanges } from './comparisons.ts';
@@ -60,6 +61,7 @@ const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generato
     for (const { at } of broken) if (!isRequired(at, facts.shape)) yield dropping(best, at);
     if (broken.length > 0) return;
     yield* exampleChanges(best, facts);
+    yield* parameterChanges(best, facts);
     yield* links.itemChanges(best, facts);
     yield* links.makerChanges(best, facts);
     yield* stateChanges(best, facts);
@@ -104,9 +106,11 @@ const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generato
   },
 
   *blind(best, facts) {
+    if (isAtGuard(best, facts)) return;
+    yield* branchChanges(best, facts);
+    yield* choiceChanges(best, facts);
     // A document has told the forms, unless the program refuses them.
-    const knowsForms = facts.route.document !== undefined && ![400, 422].includes(best.sent.status);
-    if (knowsForms || isAtGuard(best, facts)) return;
+    if (facts.route.document !== undefined && ![400, 422].includes(best.sent.status)) return;
     const suspects = lacksRow(best)
       ? []
       : suspectFields(best)
