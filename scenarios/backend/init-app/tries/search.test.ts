@@ -55,14 +55,14 @@ describe('the router', () => {
       for (const name of ['boats']) app.get('/' + name + '/:id', count(name)).post('/' + name, count('oars'));
       app.listen(3000);`;
     const { tried, result } = await found(server(code), needing('pg', 'express'));
-    expect(tried.router).toEqual({ frameworks: ['Express'], routes: 2, writes: 1 });
+    expect(tried.router).toEqual({ frameworks: ['Express'], routes: 2, writes: 1, ofLogin: [] });
     expect(result).toContain('its database lacks oars, boats');
   });
 
   test('may be unknown, and no response is lost if there are many', async () => {
     const code = `for (let port = 3000; port < 3025; port += 1) ${listen.replace('3000', 'port')}`;
     const { tried } = await found(server(code));
-    expect(tried.router).toEqual({ frameworks: [], routes: 0, writes: 0 });
+    expect(tried.router).toEqual({ frameworks: [], routes: 0, writes: 0, ofLogin: [] });
     expect(tried.responses).toHaveLength(50);
   });
 });
