@@ -6,11 +6,11 @@ import { zeroCounts } from '../../../reports/result/counters.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import type { Explored } from '../atomic/world/route-search.ts';
 import { LOGIN_VALUES } from '../services/linked-calls.ts';
-import { SEARCH_REQUESTS } from './options.ts';
 import { errorsOf, refusalOf } from './outcomes.ts';
 import { withMadeUpValues } from './play/call-log.ts';
 import type { Route } from './play/recipe.ts';
 import { Rehearsal } from './rehearsal.ts';
+import { afterRequests, SEARCH_REQUESTS } from './search/limits.ts';
 import { Search } from './search/search.ts';
 import { Searcher } from './searcher.ts';
 import { errorLines } from './summary.ts';
@@ -39,7 +39,7 @@ export function searchDocumented(routes: readonly Route[], system: System, plan:
       if (own.length === 0) continue;
       search.add([OF_LOGIN, ...own], () => []);
       const requests = Math.max(SEARCH_REQUESTS, REQUESTS_PER_ROUTE * own.length);
-      yield* search.run(attempter, attempter.player.stage.log.sent + requests);
+      yield* search.run(attempter, afterRequests(attempter.player.stage.log.sent + requests));
     }
   });
   const { known } = search.book;

@@ -3,10 +3,11 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Learner, System } from '../../engine/author/scenario.ts';
 import { learn } from '../../engine/run/learning.ts';
 import { baseOf, programOf, spareReplicas, withHost } from './entrance.ts';
-import { checkPatterns, fieldsGivenFor, isWanted, SEARCH_REQUESTS, type Choices } from './options.ts';
+import { checkPatterns, fieldsGivenFor, isWanted, type Choices } from './options.ts';
 import { outcomesOf, type Learnt } from './outcomes.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { routesOf } from './routes.ts';
+import { afterRequests, SEARCH_REQUESTS, whenStalled } from './search/limits.ts';
 import { Search } from './search/search.ts';
 import { Searcher } from './searcher.ts';
 import { SeedPasswords } from './seed-passwords.ts';
@@ -24,7 +25,7 @@ export function learnRoutes(learner: Learner, choices: Choices, tag = ''): Learn
 }
 
 function learntFrom(system: System, choices: Choices): Learnt {
-  const { url, accounts = [], searchRequests = SEARCH_REQUESTS } = choices;
+  const { url, accounts = [], searchRequests } = choices;
   const program = programOf(system, url);
   const [host = -1] = program.hosts;
   const passwords = new SeedPasswords(system);
@@ -48,7 +49,7 @@ function learntFrom(system: System, choices: Choices): Learnt {
       routes.filter((route) => isWanted(route, choices)),
       (route) => fieldsGivenFor(route, choices),
     );
-    yield* search.run(attempter, searchRequests);
+    yield* search.run(attempter, searchRequests === undefined ? whenStalled : afterRequests(searchRequests));
   });
   if (obstacle !== undefined && search.climbs.length === 0)
     throw new CannotRun(
@@ -67,6 +68,6 @@ function learntFrom(system: System, choices: Choices): Learnt {
     ...found,
     nowMs: searcher.nowMs,
     obstacle: laterObstacle ?? obstacle,
-    limit: search.isCutShort ? searchRequests : undefined,
+    limit: search.isCutShort ? (searchRequests ?? SEARCH_REQUESTS) : undefined,
   };
 }

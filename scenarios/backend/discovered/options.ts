@@ -26,12 +26,9 @@ export interface DiscoveredOptions extends Pick<CallsOptions, 'thinkMs' | 'perSe
       readonly headers?: Readonly<Record<string, Json>>;
     };
   };
-  /** The most requests of the search before the first seed. Default: 1,500. */
+  /** The most requests of the search before the first seed. Default: 1,500, or fewer if it stalls. */
   readonly searchRequests?: number;
 }
-
-/** A limit in time would give each machine another result. */
-export const SEARCH_REQUESTS = 1_500;
 
 /** The options on which the learning depends. */
 export type Choices = Omit<DiscoveredOptions, 'thinkMs' | 'perSecond'>;

@@ -53,7 +53,7 @@ export interface Learnt extends Outcomes {
   readonly nowMs: number;
   /** Why the search has ended early, if it has. */
   readonly obstacle: string | undefined;
-  /** The number of requests that has ended the search, if that has. */
+  /** The most requests that the search had. Undefined: it has tried all that it can. */
   readonly limit: number | undefined;
 }
 

@@ -120,7 +120,7 @@ describe('options', () => {
   test('`searchRequests` ends the search, and the summary says how to search longer', async () => {
     const { summary } = await learningOf(program, { searchRequests: 2 });
     expect(summary).toContain('The search ended before these');
-    expect(summary).toMatch(/limit of 2 requests\..* discovered\({ searchRequests: 8 }\)/);
+    expect(summary).toMatch(/not tried everything yet\..* discovered\({ searchRequests: 8 }\)/);
   });
 
   test('a pattern that fits no route is an error', async () => {

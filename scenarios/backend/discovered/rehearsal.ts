@@ -17,6 +17,8 @@ export interface WalkCall extends Planned {
 
 /** Each seed of trials repeats the walk. Beyond so many requests, only the first user reads. */
 const SHORT_WALK = 80;
+/** Beyond so many, the second user sends only the POSTs. Those make things, and most races are among them. */
+const LONG_WALK = 120;
 
 export class Rehearsal {
   /** By route: the response that it has got in place of a success. */
@@ -58,15 +60,17 @@ export class Rehearsal {
       );
     const lasting = writes.filter(({ mayEndSession }) => !mayEndSession);
     const removes = ({ route }: Known): boolean => route.method === 'DELETE';
+    const isPost = ({ route }: Known): boolean => route.method === 'POST';
     // A trial may send a request as any user who has logged in before it.
     for (const role of new Set(writes.flatMap(({ recipe }) => recipe.role ?? [])))
       for (const user of [0, 1]) yield* player.sessions.of(role, user);
     for (const [user, numbers] of (['least', 'small'] as const).entries()) {
       const round = new Round(player, user, numbers);
-      for (const known of lasting.filter((one) => !removes(one))) yield* this.#call(known, round);
+      const own = user === 0 || log.calls.length < LONG_WALK ? lasting : lasting.filter(isPost);
+      for (const known of own.filter((one) => !removes(one))) yield* this.#call(known, round);
       for (const known of user === 0 || log.calls.length < SHORT_WALK ? reads : [])
         yield* this.#call(known, round);
-      for (const known of lasting.filter(removes)) yield* this.#call(known, round);
+      for (const known of own.filter(removes)) yield* this.#call(known, round);
     }
     for (const numbers of ['least', 'small'] as const)
       for (const known of all.filter(({ mayEndSession }) => mayEndSession))
@@ -140,18 +144,19 @@ class Round {
       ...(user === 1 && all.length > links.length ? [all] : []),
       ...(links.length > 0 ? [links] : []),
     ];
+    const existing = (): Scope =>
+      new Scope(
+        user,
+        this.#all.filter((call) => !this.#isAffected(call, 'removed')),
+      );
     const tries: readonly (readonly [Scope, Numbers, (readonly Field[])?])[] = [
+      // A read needs no thing of its own.
+      ...(isSafe(route) && recipe.before.length === 0 ? [[existing(), this.#numbers] as const] : []),
       ...additions.map((fields) => [usual(), this.#numbers, fields] as const),
       [usual(), this.#numbers],
       [new Scope(user), 'small'],
       // A user may have only one such thing.
-      [
-        new Scope(
-          user,
-          this.#all.filter((call) => !this.#isAffected(call, 'removed')),
-        ),
-        'small',
-      ],
+      [existing(), 'small'],
     ];
     for (const [scope, numbers, fields] of tries) {
       const mark = yield* log.mark();

@@ -64,7 +64,7 @@ function helpOf({ refusals, limit }: Learnt): readonly string[] {
   return [
     ...(isCutShort
       ? [
-          `The search ended at its limit of ${exact(limit)} requests. With atomicCalls(), later seeds search on. To search longer before the first seed: discovered({ searchRequests: ${4 * limit} })`,
+          `The search has not tried everything yet. With atomicCalls(), later seeds search on. To search longer before the first seed: discovered({ searchRequests: ${4 * limit} })`,
         ]
       : []),
     ...(refusals.some(({ cause }) => cause === 'limit')

@@ -9,6 +9,7 @@ import { EFFORTS, type Effort } from './changes/index.ts';
 import { Climb, type Shared } from './climb.ts';
 import { Entrances, type Keys } from './entrances.ts';
 import { knownOf } from './known.ts';
+import type { Limit, Standing } from './limits.ts';
 import { optionalFieldsOf } from './optional-fields.ts';
 import { Progress } from './progress.ts';
 
@@ -26,6 +27,7 @@ export class Search {
   readonly #entrances: Entrances | null;
   /** The attempt that the book has for each route. */
   readonly #entered = new Map<Climb, Attempt>();
+  #writes: Omit<Standing, 'requests'> = { working: 0, all: 0, latestAt: 0 };
 
   /** @param keys null: the clients log in by themselves. */
   constructor(keys: Keys | null) {
@@ -50,11 +52,11 @@ export class Search {
 
   /**
    * It may go on in another world, if a request has ended this one.
-   * @param requestsMax it ends when this world has had so many
+   * @param isOver says from the requests of this world whether it must end
    * @throws Obstacle
    */
-  *run(attempter: Attempter, requestsMax: number): Script {
-    const shared = this.#sharedBy(attempter, requestsMax);
+  *run(attempter: Attempter, isOver: Limit): Script {
+    const shared = this.#sharedBy(attempter, isOver);
     const { known, logins, roles } = this.book;
     const size = (): string =>
       [
@@ -79,7 +81,10 @@ export class Search {
     for (const climb of this.climbs) {
       yield* climb.advance(shared, effort);
       const isNew = this.#enter(climb);
-      showProgress(`${writes.filter(({ working }) => working !== null).length} of ${writes.length} writes`);
+      const working = writes.filter((one) => one.working !== null).length;
+      if (working > this.#writes.working)
+        this.#writes = { working, all: writes.length, latestAt: shared.attempter.player.stage.log.sent };
+      showProgress(`${working} of ${writes.length} writes`);
       heartbeat();
       // A greater effort would be wasted on routes that only wait for this one.
       if (isNew && effort === 'blind') return;
@@ -107,12 +112,12 @@ export class Search {
     return isNew;
   }
 
-  #sharedBy(attempter: Attempter, requestsMax: number): Shared {
+  #sharedBy(attempter: Attempter, isOver: Limit): Shared {
     return {
       attempter,
       progress: this.#progress,
       failedRoles: this.#failedRoles,
-      isSpent: () => attempter.player.stage.log.sent >= requestsMax,
+      isSpent: () => isOver({ requests: attempter.player.stage.log.sent, ...this.#writes }),
       hear: ({ name }, attempt) => {
         madeAt(this.#statuses, attempt.observed.line, () => new Set()).add(attempt.sent.status);
         const hasFailed = (attempt.crash ?? attempt.observed.uncaught) !== undefined;
