@@ -50,7 +50,7 @@ describe('a program without logins', () => {
         await table('notes').insertOne({ text: req.body.text });
         res.sendStatus(201);
       });
-      app.post('/photos', require('multer')().single('picture'), async (req, res) => {
+      app.post('/photos', require('multer')({ fileFilter: (req, file, take) => take(null, file.mimetype === 'application/pdf') }).single('picture'), async (req, res) => {
         if (!req.file || !req.body.title) return res.sendStatus(400);
         await table('photos').insertOne({ title: req.body.title, size: req.file.size });
         res.sendStatus(201);

@@ -137,3 +137,39 @@ describe('a program without a sign-up', () => {
     expect(summary).toContain('discovered({ accounts: [');
   });
 });
+
+test('a guard that refuses with 400 gets each known user, also after one that it does not take', async () => {
+  const { working } = await learningOf({
+    server: serverWith(`
+      const staff = new Set();
+      const guests = new Set();
+      const entrance = (users) => (req, res) => {
+        const token = crypto.randomUUID();
+        users.add(token);
+        res.json({ token });
+      };
+      const only = (users) => (req, res, next) => {
+        const token = req.get('authorization')?.slice(7);
+        if (token === undefined) return refuse(res, 400, 'Log in first');
+        if (!staff.has(token) && !guests.has(token)) return refuse(res, 400, 'Unknown token');
+        if (!users.has(token)) return refuse(res, 400, 'Wrong door');
+        next();
+      };
+      app.post('/guests', entrance(guests));
+      app.post('/staff', entrance(staff));
+      ${storing('/notes', 'only(guests)')}
+      ${storing('/boats', 'only(staff)')}`),
+  });
+  expect(working).toEqual(expect.arrayContaining(['POST /notes', 'POST /boats']));
+});
+
+test("a logout in the program's memory does not keep the later routes from working", async () => {
+  const { working } = await learningOf({
+    server: serverWith(`${tokenLogin}${signUp}
+      const ended = new Set();
+      const isOn = (req, res, next) => (ended.has(req.get('authorization')) ? refuse(res, 400, 'Over') : next());
+      app.post('/leave', member, (req, res) => res.json({ all: ended.add(req.get('authorization')).size }));
+      ${storing('/notes', 'member', 'isOn')}`),
+  });
+  expect(working).toContain('POST /notes');
+});

@@ -5,9 +5,10 @@
 import type { Words } from '../../../sim/distributions.ts';
 import type { CallContext } from '../services/calls.ts';
 import type { Known } from '../services/known-values.ts';
-import { FILE, keysOf } from '../services/known-values.ts';
+import { keysOf } from '../services/known-values.ts';
 import { singular } from '../services/response-values.ts';
 import { isReceiver, type Limits } from '../services/same-values.ts';
+import { FILE } from '../services/uploads.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { fieldsToSend } from './fields.ts';

@@ -1,9 +1,10 @@
 /** Sends the calls of `openApi()` and `discovered()` with the `fetch` of a client's program. */
 import type { Json } from '../../../core/observe-requests.ts';
 import type { Guest } from '../../../sim/guest/index.ts';
-import { FILE, FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
+import { FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
 import { EarlierWrites, type Limits } from './same-values.ts';
 import type { Signer } from './signing.ts';
+import { UPLOADS, type Upload } from './uploads.ts';
 import { wholeResult } from './whole-result.ts';
 
 interface Fields {
@@ -67,9 +68,6 @@ export class RouteError extends Error {
 const SHOWN_MAX = 200;
 /** Fewer than the failures from which `healthy()` takes a route for broken. */
 const GUESSES_MAX = 3;
-/** A picture of one pixel, because most uploads take only pictures. */
-const PNG =
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
 
 export class HttpCalls {
   readonly #client: Guest;
@@ -189,15 +187,17 @@ export class HttpCalls {
 
   #encoded(body: unknown, type: string): NonNullable<RequestInit['body']> {
     const { Blob, FormData } = this.#web;
-    const picture = (): Blob => new Blob([Buffer.from(PNG, 'base64')], { type: 'image/png' });
+    const blobOf = (file: Upload): Blob => new Blob([file.bytes], { type: file.type });
     if (type.includes('json')) return JSON.stringify(body);
-    if (body === FILE) return picture();
+    const whole = UPLOADS.get(body);
+    if (whole !== undefined) return blobOf(whole);
     if (typeof body !== 'object' || body === null) return String(body);
     if (!type.startsWith('multipart/')) return String(new URLSearchParams(pairsOf(body as Fields)));
     const form = new FormData();
     for (const [name, value] of pairsOf(body as Fields)) {
-      if (value === FILE) form.append(name, picture(), 'picture.png');
-      else form.append(name, value);
+      const file = UPLOADS.get(value);
+      if (file === undefined) form.append(name, value);
+      else form.append(name, blobOf(file), file.name);
     }
     return form;
   }

@@ -19,9 +19,6 @@ export interface Known {
   readonly otherwise: unknown;
 }
 
-/** Stands in a planned request for an uploaded file. */
-export const FILE = '$file';
-
 /** Stands before the keys of what the login has returned. No response replaces those values. */
 export const FROM_LOGIN = '$';
 

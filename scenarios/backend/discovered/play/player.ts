@@ -117,7 +117,7 @@ export class Player {
       fields,
       after: [...before, ...edits, ...(session?.calls ?? [])],
       cookieGivers: session?.calls ?? [...givers, ...before].filter(({ op: own }) => !('headers' in own)),
-      credential: session && carrier ? { carrier, login: session.login } : null,
+      credential: session && carrier ? { carrier, login: session.login, serial: log.sent } : null,
     });
     // Programs limit the logins from one address. But with a document, each client is a user.
     const isOfUser = session !== null || route.document !== undefined || route.name === LOGIN_VALUES;

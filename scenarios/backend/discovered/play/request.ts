@@ -17,7 +17,7 @@ export interface Parts {
   /** The calls that must come before it. It sends the cookies of `cookieGivers`. */
   readonly after: readonly Call[];
   readonly cookieGivers: readonly Call[];
-  readonly credential: { readonly carrier: Carrier; readonly login: Call } | null;
+  readonly credential: { readonly carrier: Carrier; readonly login: Call; readonly serial: number } | null;
 }
 
 type Tree = Record<string, unknown>;
@@ -27,7 +27,7 @@ const TYPES = {
   form: 'application/x-www-form-urlencoded',
   multipart: 'multipart/form-data',
 };
-/** It shows how a guard refuses a token that it has not given. */
+/** It shows how a guard refuses a token that it has not given. A logout may remember one, so each differs. */
 const UNKNOWN_TOKEN = 'not0a0token0of0this0application';
 
 export function referenceTo({ index }: Call, at: Place): Reference {
@@ -78,7 +78,7 @@ function headersOf({ credential, cookieGivers }: Parts, own: Tree): Tree {
   const headers: Tree = {};
   if (credential !== null) {
     const { header, prefix, at } = credential.carrier;
-    const token = at === null ? UNKNOWN_TOKEN : referenceTo(credential.login, at);
+    const token = at === null ? `${UNKNOWN_TOKEN}${credential.serial}` : referenceTo(credential.login, at);
     if (header === 'cookie') jar.set(prefix, token);
     else headers[header] = joined([prefix, token], '');
   }

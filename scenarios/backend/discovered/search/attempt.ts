@@ -4,8 +4,8 @@ import type { Step } from '../../../../properties/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
 import type { Lab, Script } from '../../atomic/world/lab.ts';
-import { FILE } from '../../services/known-values.ts';
 import type { HttpCall } from '../../services/http-calls.ts';
+import { UPLOADS } from '../../services/uploads.ts';
 import type { Call, Mark, Sent } from '../play/call-log.ts';
 import { leavesIn, type Cell, type Leaf } from '../play/cells.ts';
 import type { Draft, Lack, Player } from '../play/player.ts';
@@ -124,7 +124,7 @@ export class Attempter {
     const observed = { ...rest, validations: validations.map((one) => inRightPart(one, route)) };
     yield* log.undo(sent);
     catalog.hear(sent.changes);
-    const values = leavesIn(parts).filter(({ value }) => value !== FILE);
+    const values = leavesIn(parts).filter(({ value }) => !UPLOADS.has(value));
     const isOfVariable = this.#watching.variableTest();
     const complaint = sentencesOf(sent, observed);
     const failed = observed.validations.flatMap((one) => one.failed);

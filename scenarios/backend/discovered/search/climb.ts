@@ -89,6 +89,7 @@ export class Climb {
     for (; change !== undefined; change = this.#next(shared, effort)) yield* this.#try(change, shared, scope);
     yield* shared.attempter.endSeries();
     yield* player.stage.log.reset(mark);
+    if (this.best !== null && mayLogOutInMemory(this.route, this.best)) player.sessions.forget();
   }
 
   #next(shared: Shared, effort: Effort): Next | undefined {
@@ -208,6 +209,14 @@ export class Climb {
     shared.progress.hear(this.route.name, attempt);
     shared.hear(this.route, attempt);
   }
+}
+
+/** No undo brings such a session back. */
+function mayLogOutInMemory(route: Route, { sent, session, earlier }: Attempt): boolean {
+  const hasUser = session.length + earlier.length > 0;
+  return (
+    hasUser && sent.isSuccess && sent.changes.length === 0 && (!isSafe(route) || sent.steps.length === 0)
+  );
 }
 
 /** It adds a role that the book lacks. */

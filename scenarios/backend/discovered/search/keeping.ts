@@ -1,6 +1,6 @@
 /** Decides whether a change of a recipe stays. */
 import { isWithin } from '../play/recipe.ts';
-import type { Attempt } from './attempt.ts';
+import { isUnwelcome, type Attempt } from './attempt.ts';
 import type { Change } from './changes/change.ts';
 import type { Progress } from './progress.ts';
 import { shapeAt } from './shapes.ts';
@@ -13,6 +13,8 @@ export function keepsChange(
   progress: Progress,
 ): boolean {
   if (best === null || (next.works && best.works)) return true;
+  // An edit may block the account, and the guard then does more work to refuse it.
+  if (change.role !== undefined && isUnwelcome(next) && !isUnwelcome(best)) return false;
   if (change.isDemanded === true && !isUnknownToValidator(next, change)) return true;
   return isBetter(next, best, change, progress);
 }

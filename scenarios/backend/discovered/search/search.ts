@@ -21,7 +21,7 @@ export class Search {
   /** Its limit has ended it. */
   isCutShort = false;
   readonly #progress = new Progress();
-  /** By a line that has answered: its statuses. */
+  /** By a line that may have refused: the statuses of its requests. */
   readonly #statuses = new Map<string, Set<number>>();
   readonly #failedRoles = new Set<string>();
   readonly #entrances: Entrances | null;
@@ -38,9 +38,9 @@ export class Search {
     return this.#entrances?.unusedAccounts ?? [];
   }
 
-  /** A line that gives several statuses is in a helper, so the line of its caller says more. */
-  lineOf({ observed: { line, callerLine } }: Attempt): string {
-    return (this.#statuses.get(line)?.size ?? 0) > 1 ? callerLine : line;
+  /** A line that comes with several statuses is in a helper, or its error is caught. It has not refused. */
+  lineOf({ observed: { line, otherLines } }: Attempt): string {
+    return [line, ...otherLines].find((one) => this.#statuses.get(one)?.size === 1) ?? line;
   }
 
   /** @param given the owner's values for a route */
@@ -119,7 +119,8 @@ export class Search {
       failedRoles: this.#failedRoles,
       isSpent: () => isOver({ requests: attempter.player.stage.log.sent, ...this.#writes }),
       hear: ({ name }, attempt) => {
-        madeAt(this.#statuses, attempt.observed.line, () => new Set()).add(attempt.sent.status);
+        for (const line of [attempt.observed.line, ...attempt.observed.otherLines])
+          madeAt(this.#statuses, line, () => new Set()).add(attempt.sent.status);
         const hasFailed = (attempt.crash ?? attempt.observed.uncaught) !== undefined;
         if (hasFailed || (attempt.sent.status >= 500 && !this.errors.has(name)))
           this.errors.set(name, attempt);

@@ -124,8 +124,8 @@ export interface Observed {
   readonly isCostly?: true;
   /** The line of its own code that has thrown first, or else has answered: `src/auth.ts:14`. May be empty. */
   readonly line: string;
-  /** The last branch or function of another file before that line. Without one, it is the same line. */
-  readonly callerLine: string;
+  /** The line that has thrown last, the one that has answered, and the branch of another file before that. */
+  readonly otherLines: readonly string[];
 }
 
 /** The request that is about to be sent. */

@@ -71,6 +71,9 @@ export class Probes {
   /** A helper may have made the error. The line that throws it says more. */
   thrown<T>(error: T, number: number): T {
     this.#note(error, (notes) => {
+      // A handler of errors throws the same one again.
+      if (notes.lastThrown !== error) notes.lastThrownAt = number;
+      notes.lastThrown = error;
       if (notes.unthrown !== error) return;
       notes.thrownAt = number;
       notes.unthrown = undefined;

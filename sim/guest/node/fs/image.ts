@@ -7,6 +7,7 @@ import { Buffer } from 'node:buffer';
 import type { Stats } from 'node:fs';
 import { lstatSync, readdirSync, readlinkSync } from 'node:fs';
 import * as system from 'node:path';
+import { heartbeat } from '../../../heartbeat.ts';
 import { dirname, relative } from 'node:path/posix';
 import { isEnvFile, noteEnvFile } from '../../../platform/env-files.ts';
 import { isIn, realPath, slashed } from '../../../platform/real-paths.ts';
@@ -76,9 +77,13 @@ export class Image {
 
   /** The entry at a path, without following a symbolic link; null: there is none. */
   entry(path: string): ImageEntry | null {
-    let known = this.#known.get(path);
-    if (known === undefined) this.#known.set(path, (known = this.#look(path)));
-    return known;
+    const known = this.#known.get(path);
+    if (known !== undefined) return known;
+    const found = this.#look(path);
+    this.#known.set(path, found);
+    // A search through all packages takes long here. It is no endless loop, because the files are finite.
+    if (found !== null) heartbeat();
+    return found;
   }
 
   /** In one order on every system, because the order of first looks decides the ids. */

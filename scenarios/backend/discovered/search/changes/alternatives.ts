@@ -1,4 +1,5 @@
 /** Tries the other requests that a shape allows. The program may refuse the first one for its state. */
+import { FILE, UPLOADS } from '../../../services/uploads.ts';
 import { withFields } from '../../play/recipe.ts';
 import type { Place } from '../../watch/observed.ts';
 import type { Attempt } from '../attempt.ts';
@@ -13,6 +14,22 @@ export function* choiceChanges(best: Attempt, facts: Facts): Generator<Change> {
   for (const { at } of best.recipe.fields)
     for (const value of shapeAt(facts.shape, at)?.enum?.slice(1, CHOICES_MAX) ?? [])
       yield replacing(best, at, { type: 'fixed', value }, facts);
+}
+
+/** A program may take only one type of file. All uploads of a request get the same one. */
+export function* fileChanges(best: Attempt): Generator<Change> {
+  const files = best.recipe.fields.filter(
+    ({ source }) => source.type === 'fresh' && source.shape.format === 'file',
+  );
+  const isChecked = best.observed.comparisons.some(
+    ({ left, right }) => /\bpng$/.test(`${left}`) || /\bpng$/.test(`${right}`),
+  );
+  if (files.length === 0 || !(isChecked || best.sent.status === 415)) return;
+  for (const value of [...UPLOADS.keys()].filter((one) => one !== FILE))
+    yield setting(
+      best,
+      files.map(({ at }) => ({ at, source: { type: 'fixed', value: String(value) } })),
+    );
 }
 
 /** The other alternatives of a `oneOf` or an `anyOf`. */

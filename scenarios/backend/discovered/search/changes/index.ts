@@ -4,7 +4,7 @@ import { isSafe, keyOf, type Field } from '../../play/recipe.ts';
 import { failsValidation, isUnwelcome, lookupsOfFields, type Attempt } from '../attempt.ts';
 import type { Facts } from '../first-guess.ts';
 import { isRequired, overlaps } from '../shapes.ts';
-import { branchChanges, choiceChanges, parameterChanges } from './alternatives.ts';
+import { branchChanges, choiceChanges, fileChanges, parameterChanges } from './alternatives.ts';
 import { markerChanges, offeredChanges, uniqueChanges } from './asked-fields.ts';
 import { dropping, setting, type Change } from './change.ts';
 import { comparisonChanges } from './comparisons.ts';
@@ -60,6 +60,7 @@ const CHANGES: Readonly<Record<Effort, (best: Attempt, facts: Facts) => Generato
     const broken = links.brokenReferences(best, facts);
     for (const { at } of broken) if (!isRequired(at, facts.shape)) yield dropping(best, at);
     if (broken.length > 0) return;
+    yield* fileChanges(best);
     yield* exampleChanges(best, facts);
     yield* parameterChanges(best, facts);
     yield* links.itemChanges(best, facts);

@@ -37,12 +37,26 @@ function refusesUser(best: Attempt): boolean {
   return isUnwelcome(best) || (!best.sent.isSuccess && wantedOfAccount(best).length > 0);
 }
 
+/** A refusal that has looked at no data and at no field can only be about the user, whatever its status. */
+function isStoppedAtOnce({ sent, observed, recipe }: Attempt): boolean {
+  const hasLooked = [...observed.read, ...observed.missing].some(
+    ([part]) => part === 'body' || part === 'path',
+  );
+  return (
+    recipe.role !== null &&
+    !sent.isSuccess &&
+    sent.steps.length === 0 &&
+    !hasLooked &&
+    observed.validations.length === 0
+  );
+}
+
 export function* knownRoleChanges(best: Attempt, { book }: Facts): Generator<Change> {
   const { recipe } = best;
   const isOptional =
     recipe.role === null && best.sent.isSuccess && best.observed.missing.some(([part]) => part === 'headers');
   const givesToken = book.logins.some(({ route }) => route === best.sent.op.f);
-  if (!refusesUser(best) && !(isOptional && !givesToken)) return;
+  if (!refusesUser(best) && !isStoppedAtOnce(best) && !(isOptional && !givesToken)) return;
   // Only a login justifies an edit, and a login has no user.
   const before = recipe.before.filter(({ edit }) => edit === undefined);
   for (const role of book.roles.keys())

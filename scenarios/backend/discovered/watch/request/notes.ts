@@ -18,9 +18,11 @@ export class Notes {
   /** The numbers of probes, which stand for lines. */
   lastAt: number | undefined;
   thrownAt: number | undefined;
+  lastThrownAt: number | undefined;
   answeredAt: number | undefined;
   /** The first error, if the program has made it and not thrown it yet. */
   unthrown: unknown;
+  lastThrown: unknown;
   /** An adapter is at work. What it reads or calls is not the program's doing. */
   isMuted = false;
   /** A validator is at work, and may call itself for the values inside. */
@@ -103,6 +105,8 @@ export class Notes {
     const missing = [...this.#missing.values()];
     const hasNames = [...missing, ...this.#read.values()].some(([part]) => part === 'files');
     if (this.wantsFiles && !hasNames) missing.push(['files', ANY_FILE]);
+    const answering = lines[this.answeredAt ?? this.lastAt ?? -1] ?? '';
+    const entered = [...this.blocks].map((block) => lines[block] ?? '');
     const line = lines[this.thrownAt ?? this.answeredAt ?? this.lastAt ?? -1] ?? '';
     return {
       blocks: this.blocks,
@@ -115,9 +119,8 @@ export class Notes {
       ...(this.uncaught !== undefined && { uncaught: this.uncaught }),
       ...(this.isCostly && { isCostly: true }),
       line,
-      callerLine: lineBefore(
-        line,
-        [...this.blocks].map((block) => lines[block] ?? ''),
+      otherLines: [lines[this.lastThrownAt ?? -1] ?? '', answering, lineBefore(answering, entered)].filter(
+        (one) => one !== '',
       ),
     };
   }
