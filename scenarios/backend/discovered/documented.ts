@@ -65,8 +65,7 @@ export function searchDocumented(routes: readonly Route[], system: System, plan:
 /** Its name only decides how late a route is sent. */
 function riskOf({ name, method, path }: Route): (typeof RISKS)[number] {
   const isOfAccount = method !== 'GET' && /password|revoke|deactivate|\/me\/?$/i.test(name);
-  // Without a parameter, it may remove the session or the account itself.
-  const removesOwn = method === 'DELETE' && (isOfAccount || !path.includes('{'));
-  if (removesOwn || /log-?out|sign-?out/i.test(name)) return 'high';
-  return isOfAccount ? 'some' : 'none';
+  if ((isOfAccount && method === 'DELETE') || /log-?out|sign-?out/i.test(name)) return 'high';
+  // Without a parameter, a DELETE may remove the session itself.
+  return isOfAccount || (method === 'DELETE' && !path.includes('{')) ? 'some' : 'none';
 }

@@ -32,9 +32,10 @@ const real = require('nodemailer');
 const server = { host: ${quote(host)}, port: ${port} };
 
 function createTransport(options, defaults) {
-  const { jsonTransport, streamTransport, pool, maxConnections } = Object(options);
+  const { jsonTransport, streamTransport } = Object(options);
   if (jsonTransport || streamTransport) return real.createTransport(options, defaults);
-  return real.createTransport({ ...server, ...(pool && { pool, maxConnections }) }, defaults);
+  const kept = Object.entries(Object(options)).filter(([name]) => /^(pool|maxConnections)$|Timeout$/.test(name));
+  return real.createTransport({ ...server, ...Object.fromEntries(kept) }, defaults);
 }
 
 async function createTestAccount(...args) {

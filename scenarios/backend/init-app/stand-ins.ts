@@ -66,7 +66,7 @@ const expressLimit = `// Stands in for express-rate-limit, and lets all requests
 ${whyNoLimit}
 const real = require('express-rate-limit');
 
-const rateLimit = (options) => real({ ...options, skip: () => true });
+const rateLimit = (options) => real({ ...options, limit: 1e9, max: 1e9 });
 
 module.exports = Object.assign(rateLimit, real, { default: rateLimit, rateLimit });
 `;

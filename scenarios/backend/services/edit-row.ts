@@ -6,7 +6,7 @@ import { supervisorOf } from '../../../sim/supervisor.ts';
 
 /** A value of `set`, or an item of such a value, may be a `KeyOfRow`. */
 export interface ClientEdit extends RowEdit {
-  /** Many calls need the row of `where`. It is inserted with `set` if it is missing, and never changed. */
+  /** Many calls need the row of `where`. It is inserted with `set` if it is missing, and keeps its values. */
   readonly isShared?: true;
 }
 

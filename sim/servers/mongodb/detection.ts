@@ -12,7 +12,7 @@ export const detection: Detection = {
   host: 'mongo',
   port: 27_017,
   loginError: /Authentication failed/,
-  dropping: /(^|\.)drop(Database)?\b/,
+  dropping: /^([^(]*\.)?drop(Database)?\(/,
   migrationTools: { 'migrate-mongo': ['up'] },
   urlOf({ address, path, query, words }) {
     // A driver refuses a replica set of another name.

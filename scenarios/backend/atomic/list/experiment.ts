@@ -97,7 +97,9 @@ class Lists {
   /** The survey from whose walk these calls come. */
   surveyWith(calls: readonly PlannedCall[]): Survey {
     const survey = this.surveyor(0).survey();
-    const isOfFirst = calls.every(({ op, index }, i) => isDeepStrictEqual(op, survey.walk[index ?? i]?.op));
+    const { walk = [] } = workloadOf(this.#context);
+    // The calls of other workloads follow, and differ in each pass.
+    const isOfFirst = calls.every(({ op, index }, i) => isDeepStrictEqual(op, walk[index ?? i]?.op ?? op));
     return isOfFirst || workloadOf(this.#context).later === undefined
       ? survey
       : this.#laterSurveyor().survey();

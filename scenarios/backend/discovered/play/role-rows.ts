@@ -1,5 +1,5 @@
 /**
- * An account may need a row that nothing has made, such as its role. All accounts share such a row, so an
+ * An account may need the row of a role that nothing has made. All accounts share such a row, so an
  * edit finds it by its name, and inserts it only if it is missing.
  */
 import { createHash } from 'node:crypto';
@@ -25,8 +25,6 @@ interface SharedEdit extends Edit {
 
 /** The name of a row that the program has not named. */
 export const FIRST_ROLE = 'admin';
-/** A role may need a row of its own, such as a tenant. */
-const DEPTH_MAX = 2;
 const LONG_AGO = '2000-01-01T00:00:00.000Z';
 
 /** Only its name tells a role from other things that an account may have, and those come from requests. */
@@ -35,24 +33,19 @@ export function isAboutRoles({ name, references = '' }: Pick<Column, 'name' | 'r
 }
 
 /** A value for this foreign key. Undefined: no row with this name can be made. */
-export function sharedKeyFor(
-  { references }: Column,
-  name: string,
-  catalog: Catalog,
-  depth = 1,
-): SharedKey | undefined {
-  if (references === undefined || depth > DEPTH_MAX) return undefined;
+export function sharedKeyFor({ references }: Column, name: string, catalog: Catalog): SharedKey | undefined {
+  if (references === undefined) return undefined;
   const label = labelOf(tableOf(references), catalog);
-  const $shared = label && sharedRowOf(label, name, catalog, depth);
+  const $shared = label && sharedRowOf(label, name, catalog);
   return $shared && { $shared, key: fieldOf(references) };
 }
 
 /** @param column the program has looked for this name there */
 export function sharedEditOf(column: string, name: string, catalog: Catalog): Edit | undefined {
   const label = catalog.columns.get(column) ?? { name: column, shape: {} };
-  const shared = sharedRowOf(label, name, catalog, 1);
+  const shared = sharedRowOf(label, name, catalog);
   if (shared === undefined) return undefined;
-  const title = `a row with ${column} = ${JSON.stringify(name)}`;
+  const title = `a row with ${column} = ${JSON.stringify(shared.set[shared.label])}`;
   const edit: SharedEdit = { table: shared.table, isInsert: true, fields: [], title, shared };
   return edit;
 }
@@ -87,7 +80,7 @@ function isPlainText({ name, shape, references, isList }: Column): boolean {
   return shape.type === 'string' && !shape.format && !references && !isList && !fieldOf(name).includes('.');
 }
 
-function sharedRowOf(label: Column, wanted: string, catalog: Catalog, depth: number): SharedRow | undefined {
+function sharedRowOf(label: Column, wanted: string, catalog: Catalog): SharedRow | undefined {
   const table = tableOf(label.name);
   const choices = label.shape.enum ?? [wanted];
   const name =
@@ -96,19 +89,19 @@ function sharedRowOf(label: Column, wanted: string, catalog: Catalog, depth: num
     .columnsOf(table)
     .filter((one) => one.name !== label.name && !fieldOf(one.name).includes('.'))
     .filter(({ isRequired, isGenerated }) => isRequired === true || isGenerated === true)
-    .map((one) => [fieldOf(one.name), valueOf(one, String(name), catalog, depth)] as const);
+    .map((one) => [fieldOf(one.name), valueOf(one, String(name))] as const);
   if (others.some(([, value]) => value === undefined)) return undefined;
   const set = { ...Object.fromEntries(others), [fieldOf(label.name)]: name } as SharedRow['set'];
   return { table, label: fieldOf(label.name), set };
 }
 
 /** Each name gives other values, because a column may be unique. */
-function valueOf(column: Column, name: string, catalog: Catalog, depth: number): Json | undefined {
+function valueOf(column: Column, name: string): Json | undefined {
   const { shape, references, isList, isKey, isUnique } = column;
   const hex = createHash('sha256').update(name).digest('hex');
   if (isList === true) return [];
-  if (references !== undefined)
-    return catalog.valuesOf(references)[0] ?? sharedKeyFor(column, FIRST_ROLE, catalog, depth + 1);
+  // A row that needs another one is more than a role.
+  if (references !== undefined) return undefined;
   if (shape.enum !== undefined) return shape.enum[0];
   if (shape.type === 'boolean') return true;
   if (shape.type === 'object') return {};

@@ -77,7 +77,7 @@ function loginChanges(reading: Reading, tried: LoginTried): Variables[] {
   // The lifetimes of two tokens have the same form, and the same words in their names.
   const levels = [...new Set(blamed.map((name) => blameIn(text, name)))].slice(0, maxBlamed);
   const groups = levels.map((level) => blamed.filter((name) => blameIn(text, name) === level));
-  const lacking = suspects.filter((name) => !app.env.has(name));
+  const lacking = suspects.filter((name) => !app.env.has(name) && !isSwitch(valuesOf(name)[0]));
   const durations = suspects.filter((name) => isDuration(app.env.get(name)));
   const changes = [
     ...groups.slice(0, 1).map((names) => together(names, 0)),
@@ -86,6 +86,11 @@ function loginChanges(reading: Reading, tried: LoginTried): Variables[] {
     ...groups.map((names) => together(names, 1)),
   ];
   return changes.filter(({ size }) => size > 0);
+}
+
+/** An unset switch stays off, because it may skip one of the program's checks. */
+function isSwitch(value: string | undefined): boolean {
+  return /^(true|false|yes|no|on|off|[01])$/i.test(value ?? '');
 }
 
 /** The project's own variables that the program has read. It has reached its servers, so theirs are right. */

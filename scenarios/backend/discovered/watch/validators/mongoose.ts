@@ -113,7 +113,8 @@ function defaultsOf({ paths }: Schema): NonNullable<SeenModel['defaults']> {
 
 function shapeOfDefault(base: Shape, first: unknown, second: unknown): Shape {
   if (base === DATE) return { ...base, ...exampleOf(safely(() => new Date(Number(first)).toISOString())) };
-  if (first === second) return { ...base, ...exampleOf(first) };
+  // A constant text may come from a variable, and the search takes nothing from those.
+  if (first === second) return typeof first === 'string' ? base : { ...base, ...exampleOf(first) };
   return /^[\da-f]{8}-[\da-f-]{27}$/.test(String(first)) ? { ...base, format: 'uuid' } : base;
 }
 
