@@ -38,7 +38,12 @@ function renamed(text: string): string {
 }
 
 function withNonsense(files: Files): Files {
-  const entries = Object.entries(files);
+  // The type of a column must stay.
+  const entries = Object.entries(files).map(([path, text]) =>
+    path.endsWith('.sql')
+      ? ([path, String(text).replace(/\btext\b/g, 'TEXT')] as const)
+      : ([path, text] as const),
+  );
   return Object.fromEntries(
     entries.map(([path, text]) => [
       renamed(path),
