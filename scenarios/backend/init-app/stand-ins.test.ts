@@ -43,13 +43,13 @@ test('the stand-in for bcrypt makes cheap hashes in each style of call, and veri
   await expect(bcrypt.hash(undefined, 12)).rejects.toThrow();
 });
 
-test('the stand-in for a rate limiter keeps its options and its other exports, and skips each request', () => {
-  type Limiter = (options: object) => { readonly max: number; skip(): boolean };
+test('the stand-in for a rate limiter keeps its options and its other exports, and raises the limit', () => {
+  type Limiter = (options: object) => object;
   const real = Object.assign((options: object) => options, { MemoryStore: Map });
   const module = { exports: {} as Limiter & Record<string, unknown> };
   const { text } = standInFiles.find(({ path }) => path === 'express-rate-limit.cjs')!;
   compileFunction(text, ['module', 'require'])(module, () => real);
   const { exports: limiter } = module;
-  expect([limiter({ max: 5 }).max, limiter({ max: 5 }).skip()]).toEqual([5, true]);
+  expect(limiter({ max: 5, windowMs: 9 })).toEqual({ max: 1e9, limit: 1e9, windowMs: 9 });
   expect({ ...limiter }).toEqual({ default: limiter, rateLimit: limiter, MemoryStore: Map });
 });

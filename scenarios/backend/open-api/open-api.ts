@@ -106,11 +106,11 @@ function callsOf(
     drawRequest(document, route, baseOf(route), context) as unknown as CallFields;
   const draws = Object.fromEntries(routes.map((route) => [route.name, draw(route)]));
   const warnings = warningsOf(document);
-  let searched: Workload['routes'];
+  let searched: Workload['documented'];
   return {
     ...calls(draws, options),
     ...(warnings.length > 0 && { counters: zeroCounts({ 'document-warnings': warnings }) }),
-    get routes() {
+    get documented() {
       return (searched ??= routes.map((route) => searchedRoute(document, route, baseOf(route))));
     },
   };

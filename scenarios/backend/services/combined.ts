@@ -29,8 +29,8 @@ export function combined(...workloads: readonly Workload[]): Workload {
   const workload: Workload = {
     forClients: workloads.flatMap(({ forClients = [] }) => forClients),
     ...(searchRoutes && { searchRoutes }),
-    get routes() {
-      return workloads.flatMap(({ routes = [] }) => routes);
+    get documented() {
+      return workloads.flatMap(({ documented = [] }) => documented);
     },
     ...(workloads.some((one) => one.forSystem !== undefined) && { forSystem }),
     get counters() {

@@ -4,7 +4,7 @@ import type { Learner, Workload } from '../../engine/author/scenario.ts';
 import { editsFor } from './load-edits.ts';
 import { drawCallOf, withSingleCalls } from './single-calls.ts';
 
-/** @param searchRoutes given if the workload that it makes has `routes` */
+/** @param searchRoutes given if the workload that it makes has `documented` */
 export function lazyWorkload(
   make: (learner: Learner) => Workload,
   searchRoutes?: Workload['searchRoutes'],
@@ -35,8 +35,8 @@ export function lazyWorkload(
     get requestsPerRound() {
       return made?.requestsPerRound;
     },
-    get routes() {
-      return made?.routes;
+    get documented() {
+      return made?.documented;
     },
     ...(searchRoutes && { searchRoutes }),
     editsFor,

@@ -194,10 +194,14 @@ export interface Workload {
   readonly functions?: readonly string[];
   /** A generated workload may have to ask the system. It needs no module of the user. @internal */
   forSystem?(learner: Learner): Workload;
-  /** Searches for calls of `routes` that work. `atomicCalls()` runs it, and knows its type. @internal */
+  /** Nothing uses these two. Test doubles that were written for 0.6.0 may have them. @internal */
+  drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
+  /** @internal */
+  readonly routes?: readonly string[];
+  /** Searches for calls of `documented` that work. `atomicCalls()` runs it, and knows its type. @internal */
   readonly searchRoutes?: (...given: never[]) => unknown;
   /** What its documents say of each route, as plain data. Known after the first draw. @internal */
-  readonly routes?: readonly { readonly name: string }[] | undefined;
+  readonly documented?: readonly { readonly name: string }[] | undefined;
   /** Calls that are known to work in this order. Known after the first draw. @internal */
   readonly walk?: readonly { readonly client: number; readonly op: unknown }[] | undefined;
   /**

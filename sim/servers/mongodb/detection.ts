@@ -12,7 +12,7 @@ export const detection: Detection = {
   host: 'mongo',
   port: 27_017,
   loginError: /Authentication failed/,
-  dropping: /^([^(]*\.)?drop(Database)?\(/,
+  dropping: /^([^(]*\.)?drop(Database)?(?![\w.-])/,
   migrationTools: { 'migrate-mongo': ['up'] },
   urlOf({ address, path, query, words }) {
     // A driver refuses a replica set of another name.

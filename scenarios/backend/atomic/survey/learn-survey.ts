@@ -134,7 +134,7 @@ export class Surveyor {
 
   /** A combined workload may have other calls, too. They come last, because the routes count their calls. */
   #callsBeside(walk: readonly PlannedCall[]): readonly PlannedCall[] {
-    const { functions = [], routes: ofDocuments = [] } = this.workload;
+    const { functions = [], documented: ofDocuments = [] } = this.workload;
     const routes =
       this.workload.walk === undefined
         ? ofDocuments.map(({ name }) => name)
@@ -152,7 +152,7 @@ export class Surveyor {
   }
 
   #searchedWalk(): Explored | undefined {
-    const { routes, searchRoutes } = this.workload;
+    const { documented: routes, searchRoutes } = this.workload;
     if (searchRoutes === undefined) return undefined;
     return this.#learn(
       'requests that succeed',

@@ -12,4 +12,4 @@ export interface Explored {
 }
 
 /** @param routes those of all documents of the scenario. @param plan that of the worlds of the survey */
-export type RouteSearch = (routes: Workload['routes'], system: System, plan: ScenarioPlan) => Explored;
+export type RouteSearch = (routes: Workload['documented'], system: System, plan: ScenarioPlan) => Explored;
