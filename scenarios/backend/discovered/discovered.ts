@@ -9,7 +9,7 @@ import { learnRoutes } from './learn.ts';
 import { drawsOf } from './load.ts';
 import { checkOptions, type DiscoveredOptions } from './options.ts';
 import type { Learnt } from './outcomes.ts';
-import { withMadeUpValues } from './play/call-log.ts';
+import { walkOf } from './play/call-log.ts';
 import { countersOf, operationsOf } from './summary.ts';
 
 /** With more requests in the walk, the baseline runs would take minutes. */
@@ -50,7 +50,7 @@ function workloadOf(learnt: Learnt, pace: DiscoveredOptions): Workload {
   return {
     ...load,
     counters,
-    walk: walked.map(({ client, op }) => ({ client, op: withMadeUpValues(op) })),
+    walk: walkOf(walked),
     hasLongCalls: walked.length > MANY_REQUESTS,
     ...(working.length > 0 && { requestsPerRound: walked.length }),
   };

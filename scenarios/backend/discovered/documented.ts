@@ -7,7 +7,7 @@ import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import type { Explored } from '../atomic/world/route-search.ts';
 import { LOGIN_VALUES } from '../services/linked-calls.ts';
 import { errorsOf, refusalOf } from './outcomes.ts';
-import { withMadeUpValues } from './play/call-log.ts';
+import { walkOf } from './play/call-log.ts';
 import type { Route } from './play/recipe.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { afterRequests, SEARCH_REQUESTS } from './search/limits.ts';
@@ -56,7 +56,7 @@ export function searchDocumented(routes: readonly Route[], system: System, plan:
     return message === '' ? 'the search ended before it' : message;
   };
   return {
-    walk: rehearsal.calls.map(({ client, op }) => ({ client, op: withMadeUpValues(op) })),
+    walk: walkOf(rehearsal.calls),
     refused: new Map(routes.filter(({ name }) => !walked.has(name)).map((one) => [one.name, messageOf(one)])),
     counters: zeroCounts({ 'document-warnings': errorLines({ errors: errorsOf(search) }) }),
   };

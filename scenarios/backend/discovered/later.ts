@@ -5,7 +5,7 @@ import type { Learner, Workload } from '../../engine/author/scenario.ts';
 import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
 import type { Learnt } from './outcomes.ts';
-import { withMadeUpValues } from './play/call-log.ts';
+import { walkOf } from './play/call-log.ts';
 import { countersOf } from './summary.ts';
 
 /** The longer search starts from the beginning, because a world cannot be kept. */
@@ -20,8 +20,7 @@ export function laterRoutesOf(first: Learnt, learner: Learner, choices: Choices)
     seeds: Math.ceil(refusals.length / WRITES_PER_SEED),
     find() {
       const later = learnRoutes(learner, { ...choices, searchRequests: LONGER * limit }, 'longer');
-      const walk = later.calls.map(({ client, op }) => ({ client, op: withMadeUpValues(op) }));
-      return { walk, counters: laterCounters(first, later) };
+      return { walk: walkOf(later.calls), counters: laterCounters(first, later) };
     },
   };
 }

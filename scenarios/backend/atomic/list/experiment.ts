@@ -96,13 +96,10 @@ class Lists {
 
   /** The survey from whose walk these calls come. */
   surveyWith(calls: readonly PlannedCall[]): Survey {
-    const survey = this.surveyor(0).survey();
-    const { walk = [] } = workloadOf(this.#context);
+    const { walk = [], later } = workloadOf(this.#context);
     // The calls of other workloads follow, and differ in each pass.
     const isOfFirst = calls.every(({ op, index }, i) => isDeepStrictEqual(op, walk[index ?? i]?.op ?? op));
-    return isOfFirst || workloadOf(this.#context).later === undefined
-      ? survey
-      : this.#laterSurveyor().survey();
+    return (isOfFirst || later === undefined ? this.surveyor(0) : this.#laterSurveyor()).survey();
   }
 
   #laterSurveyor(): Surveyor {

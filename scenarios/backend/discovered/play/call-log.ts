@@ -67,6 +67,13 @@ export function withMadeUpValues(op: unknown): unknown {
   return fillIn<MadeUp>(op, '$fresh', ({ value }) => value);
 }
 
+/** These calls as the walk of `atomicCalls()`. */
+export function walkOf(
+  calls: readonly Planned[],
+): readonly { readonly client: number; readonly op: unknown }[] {
+  return calls.map(({ client, op }) => ({ client, op: withMadeUpValues(op) }));
+}
+
 export class CallLog {
   readonly lab: Lab;
   readonly calls: Call[] = [];

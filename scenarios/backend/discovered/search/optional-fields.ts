@@ -1,15 +1,14 @@
 /** Guesses values for the fields that a working request can do without. Races hide behind them, too. */
-import { isWithin, type Field, type Known } from '../play/recipe.ts';
+import type { Field, Known } from '../play/recipe.ts';
 import type { Place } from '../watch/observed.ts';
 import type { Attempt } from './attempt.ts';
 import { mayBeId, withGuesses, type Facts } from './first-guess.ts';
-import { placesIn, shapeAt } from './shapes.ts';
+import { overlaps, placesIn, shapeAt } from './shapes.ts';
 
 export function optionalFieldsOf(working: Attempt, facts: Facts): NonNullable<Known['optional']> {
   const { fields } = working.recipe;
   const body = facts.route.operation === undefined ? ['body'] : ['body', 'variables'];
-  const isAbsent = (at: Place): boolean =>
-    !fields.some((one) => isWithin(one.at, at) || isWithin(at, one.at));
+  const isAbsent = (at: Place): boolean => !fields.some((one) => overlaps(one.at, at));
   const places = placesIn(shapeAt(facts.shape, body) ?? {}, body, true).filter(
     (at) => at.length > body.length && isAbsent(at),
   );

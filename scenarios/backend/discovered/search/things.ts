@@ -50,8 +50,8 @@ export function valueOfLogin(at: Place, route: Route, book: Book): readonly Sour
 }
 
 /** `post` for `/users/{id}/posts` and for `/posts/{id}`. */
-function thingOf({ path, operation }: Route): string {
-  return operation === undefined ? (ownersOf(path.replace(CREATES, '')).at(-1) ?? '') : '';
+function thingOf({ path }: Route): string {
+  return ownersOf(path.replace(CREATES, '')).at(-1) ?? '';
 }
 
 function ownerOfParameter(name: string, { path }: Route): string {
