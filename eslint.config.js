@@ -181,6 +181,16 @@ const layers = {
     ['open-api', 'try-start'],
     ['init-app'],
   ],
+  'scenarios/backend/atomic': [
+    ['plan'],
+    ['requests'],
+    ['world'],
+    ['survey'],
+    ['search'],
+    ['kinds'],
+    ['list', 'trials'],
+    ['fixes', 'script'],
+  ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],
 };
 for (const name of foldersIn('sim/guest'))
@@ -206,6 +216,11 @@ const layerZones = Object.entries(layers)
 const inGuest = (names) => names.map((name) => `./sim/guest/${name}`);
 const guestFolders = layers['sim/guest'].flat();
 const entryZones = [
+  {
+    target: './scenarios/backend/atomic/*/**',
+    from: './scenarios/backend/atomic/*.ts',
+    message: 'These files join the layers of atomic/, and are above all of them.',
+  },
   {
     target: ['./scenarios', './sim/servers'],
     from: './sim/guest',

@@ -31,7 +31,7 @@
 export { atEnd } from './engine/author/at-end.ts';
 export type { AtEndOptions } from './engine/author/at-end.ts';
 export { atomicCalls } from './backend/atomic/atomic-calls.ts';
-export type { AtomicCallsOptions } from './backend/atomic/options.ts';
+export type { AtomicCallsOptions } from './backend/atomic/plan/options.ts';
 export { healthy } from './backend/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';

@@ -6,15 +6,11 @@ import { assert } from '../assert.ts';
 import { common, isAmong, isExternalService, isLog } from './areas.ts';
 import { identityOf, numbersItems, risingIn } from './counters.ts';
 import type { IsExcepted, Item } from './items.ts';
-import type { Run } from './noise.ts';
-import { Runs } from './noise.ts';
-import type { Outcome, OwnedStep } from './outcome.ts';
-import { causedSteps, nameIn } from './outcome.ts';
+import { type Run, Runs } from './noise.ts';
+import { type Outcome, type OwnedStep, causedSteps, nameIn } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import type { Step } from './steps.ts';
-import { areasIn, lastingCommits } from './steps.ts';
-import type { Column, Row } from './table.ts';
-import { dataRows } from './table.ts';
+import { type Step, areasIn, lastingCommits } from './steps.ts';
+import { type Column, type Row, dataRows } from './table.ts';
 
 export interface PartFacts {
   readonly roles: Roles;

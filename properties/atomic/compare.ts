@@ -2,11 +2,9 @@
 import { countAt, firstOfEach } from '../map-entries.ts';
 import { isAmong } from './areas.ts';
 import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
-import type { Field, Item } from './items.ts';
-import { isShortLived } from './items.ts';
+import { type Field, type Item, isShortLived } from './items.ts';
 import type { Run, Runs } from './noise.ts';
-import type { Outcome, Side } from './outcome.ts';
-import { causedSteps, hasSucceeded } from './outcome.ts';
+import { type Outcome, type Side, causedSteps, hasSucceeded } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import { areasIn, withAll, type Step } from './steps.ts';
 import { isTime } from './tokens.ts';

@@ -2,8 +2,7 @@
  * Finds the counters that a program keeps in place of a sequence: a key for `INCR`, or a document with the
  * next invoice number. As with a sequence, neither a gap nor the order of its numbers counts.
  */
-import type { Field, Item } from './items.ts';
-import { isObject, textsIn } from './items.ts';
+import { type Field, type Item, isObject, textsIn } from './items.ts';
 import { isTime } from './tokens.ts';
 
 export interface Counter {

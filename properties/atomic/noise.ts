@@ -4,12 +4,9 @@
  * that looks generated is noise, and only if no other run has it.
  */
 import { addAt } from '../map-entries.ts';
-import { leavesOf, textsIn } from './items.ts';
-import type { IsExcepted, Item } from './items.ts';
-import { itemsOf } from './items.ts';
+import { leavesOf, textsIn, type IsExcepted, type Item, itemsOf } from './items.ts';
 import type { Outcome } from './outcome.ts';
-import type { Token } from './tokens.ts';
-import { looksGenerated, mayBeDrawn, tokensOf } from './tokens.ts';
+import { type Token, looksGenerated, mayBeDrawn, tokensOf } from './tokens.ts';
 import { fieldName, View, Vocabulary } from './view.ts';
 
 /** One run, ready to be compared. */

@@ -1,5 +1,6 @@
 /** The result of one trial, as plain data. */
 import type { ChangeFacts } from '../../core/observe-requests.ts';
+import { assert } from '../assert.ts';
 import type { Step } from './steps.ts';
 
 /** The number of a party of a trial: 0 is A, 1 is B, and so on. */
@@ -72,4 +73,17 @@ export function causedSteps({ steps }: Outcome): readonly OwnedStep[] {
 
 export function hasSucceeded({ responses }: Outcome, side: Side): boolean {
   return responses[side]?.result === 'succeeded';
+}
+
+export function responseIn({ responses }: Outcome, side: Side): Response {
+  const response = responses[side];
+  assert(response != null, `the trial has sent party ${side}`);
+  return response;
+}
+
+/** The steps of the first request of an order, with those of its jobs. */
+export function stepsOfFirst(outcome: Outcome, first: Side): readonly OwnedStep[] {
+  const steps = causedSteps(outcome);
+  const second = steps.findIndex(({ owner }) => typeof owner === 'number' && owner !== first);
+  return second < 0 ? steps : steps.slice(0, second);
 }

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DataChange, Outcome } from './outcome.ts';
 import { added, charge, key, outcome, roles, row, step } from './outcomes.test-support.ts';
-import type { RaceFacts } from './race.ts';
-import { judgeRace } from './race.ts';
+import { type RaceFacts, judgeRace } from './race.ts';
 import { FIRST_SERIAL } from './tokens.ts';
 
 /** Makes the outcome of a run. Each run gets another number, for its ids and times. */

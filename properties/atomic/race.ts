@@ -5,21 +5,16 @@
  * The rule asks for the runs that it needs, so trials on restored data and fresh runs are judged by the same
  * code.
  */
-import { assert } from '../assert.ts';
 import { common, isAmong, isLog } from './areas.ts';
-import type { Comparison, Difference } from './compare.ts';
-import { countsIn, differenceOf, readAmong } from './compare.ts';
+import { countsIn, differenceOf, readAmong, type Comparison, type Difference } from './compare.ts';
 import type { IsExcepted } from './items.ts';
 import { leftOutOf, type LeftOut } from './left-out.ts';
-import type { Run } from './noise.ts';
-import { Runs, shapeOf } from './noise.ts';
-import type { Outcome, Response, Side } from './outcome.ts';
-import { causedSteps, hasSucceeded } from './outcome.ts';
+import { Runs, shapeOf, type Run } from './noise.ts';
+import { causedSteps, hasSucceeded, responseIn, type Outcome, type Response, type Side } from './outcome.ts';
 import { givesNewValue } from './repeats.ts';
 import type { Roles } from './roles.ts';
 import { areasIn, withAll } from './steps.ts';
-import type { Row } from './table.ts';
-import { differingIn, linksIn, rowsOf } from './table.ts';
+import { differingIn, linksIn, rowsOf, type Row } from './table.ts';
 
 /** Requests one after the other. */
 export interface Order {
@@ -267,12 +262,6 @@ function responsesFit(together: Outcome, reference: Outcome): boolean {
   return together.responses.every((_, side) =>
     fits(responseIn(together, side), reference.responses[side] ?? null),
   );
-}
-
-function responseIn({ responses }: Outcome, side: number): Response {
-  const response = responses[side];
-  assert(response != null, 'this run has sent both requests');
-  return response;
 }
 
 /** A repeat can explain other values, but no further row. */

@@ -1,8 +1,7 @@
 /** Learns from the baseline run what each area of data and each background step is for. */
 import { common, isLog } from './areas.ts';
 import type { Owner, Side } from './outcome.ts';
-import type { Step } from './steps.ts';
-import { areasIn, lastingCommits, withAll } from './steps.ts';
+import { type Step, areasIn, lastingCommits, withAll } from './steps.ts';
 
 /** The names of steps that programs send by themselves. */
 export interface Background {

@@ -4,8 +4,7 @@
 import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { assert } from '../assert.ts';
-import type { LoggedRequest } from '../services/write-log.ts';
-import { asksForWork, WriteLog } from '../services/write-log.ts';
+import { type LoggedRequest, asksForWork, WriteLog } from '../services/write-log.ts';
 import { areaOfAnyTable, areaOfKey, areaOfOutside, areaOfTable, changesOutside, shownArea } from './areas.ts';
 
 /** The fields that are not read-only are complete when it has its response. */

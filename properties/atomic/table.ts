@@ -2,10 +2,8 @@
 import { dataOfKey } from '../../core/text/shapes.ts';
 import { groupBy } from '../map-entries.ts';
 import { isAmong, isExternalService, shownArea } from './areas.ts';
-import type { Comparison } from './compare.ts';
-import { countsIn, readAmong } from './compare.ts';
-import type { Item } from './items.ts';
-import { leavesOf, valuesIn } from './items.ts';
+import { type Comparison, countsIn, readAmong } from './compare.ts';
+import { type Item, leavesOf, valuesIn } from './items.ts';
 import type { Run } from './noise.ts';
 import type { Roles } from './roles.ts';
 import type { View } from './view.ts';

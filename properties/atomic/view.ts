@@ -5,10 +5,8 @@
  */
 import type { Json } from '../../core/observe-requests.ts';
 import { addAt, madeAt } from '../map-entries.ts';
-import type { Field, Item } from './items.ts';
-import { isObject, opened, textsIn } from './items.ts';
-import type { Token } from './tokens.ts';
-import { isTime, looksGenerated, tokensOf } from './tokens.ts';
+import { type Field, type Item, isObject, opened, textsIn } from './items.ts';
+import { type Token, isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 /** Decides which tokens of a run mean nothing. */
 export interface Noise {

@@ -4,14 +4,14 @@ import type { Planner } from '../../engine/author/experiments.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
 import { halfDoneExceptions } from '../production/suspicions.ts';
+import { trialExperiment } from './experiment.ts';
 import { tryFixes } from './fixes/try-fixes.ts';
-import { trialExperiment } from './list/experiment.ts';
-import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './options.ts';
-import { hostsOf, labOf } from './scripts.ts';
-import { taskOf } from './task.ts';
-import { ID } from './trials/found.ts';
+import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './plan/options.ts';
+import { ID, taskOf } from './plan/task.ts';
 import { judgeRepro } from './trials/judge-repro.ts';
 import { SeedJudge } from './trials/judge-seed.ts';
+import { hostsOf } from './world/hosts.ts';
+import { labOf } from './worlds.ts';
 
 /**
  * Checks that each request of a client is atomic. Only for `services()`, and it needs no `faults`.

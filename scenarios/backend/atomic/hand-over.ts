@@ -9,8 +9,8 @@ import type { Survey } from './requests/operations.ts';
 import { furtherRequestsOf } from './script/further-requests.ts';
 import { scriptText } from './script/script-text.ts';
 import type { Planned } from './script/script-world.ts';
-import { taskOf, withTask, type Task, type TaskOf, type WorkingRoute } from './task.ts';
-import type { PairTrial } from './trials/pairs.ts';
+import { taskOf, withTask, type Task, type TaskOf, type WorkingRoute } from './plan/task.ts';
+import type { PairTrial } from './search/pairs.ts';
 import type { Lab } from './world/lab.ts';
 
 const NO_SCRIPT = 'a script forces only a race of two requests';

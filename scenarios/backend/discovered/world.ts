@@ -6,7 +6,7 @@ import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import { listening } from '../../engine/run/listening.ts';
 import { runSteered } from '../../engine/run/run-seed.ts';
 import type { Steerer } from '../../engine/run/steerer.ts';
-import { quietPlan } from '../atomic/task.ts';
+import { quietPlan } from '../atomic/plan/task.ts';
 import { Hosts } from '../atomic/world/hosts.ts';
 import { Lab, type Script } from '../atomic/world/lab.ts';
 import { Obstacle } from '../atomic/world/starts.ts';

@@ -4,7 +4,7 @@ import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { atomicCalls, openApi, redis, scenario, services } from '../../index.ts';
-import { taskOf } from '../atomic/task.ts';
+import { taskOf } from '../atomic/plan/task.ts';
 
 const takes = (properties: object) => ({
   requestBody: { content: { 'application/json': { schema: { properties } } } },

@@ -4,7 +4,7 @@ import { functionOf } from '../../../properties/services/health/calls.ts';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { atomicCalls, openApi, scenario, services } from '../../index.ts';
-import { taskOf } from '../atomic/task.ts';
+import { taskOf } from '../atomic/plan/task.ts';
 
 const text = { type: 'string' };
 const body = (schema?: object, type = 'application/json') => ({

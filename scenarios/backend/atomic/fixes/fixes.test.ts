@@ -3,11 +3,11 @@ import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.t
 import { added, outcome, roles, step } from '../../../../properties/atomic/outcomes.test-support.ts';
 import { postgres } from '../../../../sim/servers/postgres/definition.ts';
 import { describeStatement } from '../../../../sim/servers/postgres/facts.ts';
-import type { Asking, Judge } from '../kinds/kind.ts';
-import { settingsOf } from '../options.ts';
-import type { PairTrial } from '../trials/pairs.ts';
+import type { Asking, Judge } from '../search/kind.ts';
+import { settingsOf } from '../plan/options.ts';
+import type { PairTrial } from '../search/pairs.ts';
 import { Hosts } from '../world/hosts.ts';
-import { fixesFor } from './candidates.ts';
+import { fixesFor } from '../kinds/race/fix-candidates.ts';
 import { effectsOf, firstDifference } from './effects.ts';
 import { judgeFix, observeUnfixed } from './verdict.ts';
 

@@ -1,14 +1,19 @@
 /** Asks for the trials of a race, with a fix and without it, and judges whether the fix helps. */
-import { causedSteps, hasSucceeded } from '../../../../properties/atomic/outcome.ts';
-import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
+import {
+  causedSteps,
+  hasSucceeded,
+  responseIn,
+  stepsOfFirst,
+  type Outcome,
+  type Side,
+} from '../../../../properties/atomic/outcome.ts';
 import { A_THEN_B, B_THEN_A } from '../../../../properties/atomic/race.ts';
 import type { Loser } from '../../../../properties/data/fixes.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import type { Asking, Judge } from '../kinds/kind.ts';
-import { race } from '../kinds/race.ts';
-import { responseIn } from '../requests/cases.ts';
-import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
-import { hasTwoReplicas, type PairSchedule, type PairTrial } from '../trials/pairs.ts';
+import { race } from '../kinds/race/race.ts';
+import { holdsOf } from '../search/holds.ts';
+import type { Asking, Judge } from '../search/kind.ts';
+import { hasTwoReplicas, type PairSchedule, type PairTrial } from '../search/pairs.ts';
 import { effectsOf, firstDifference, type Effects } from './effects.ts';
 
 /** The race without a fix. */

@@ -2,17 +2,17 @@
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import { lostCounts } from '../../../../properties/atomic/lost-counts.ts';
-import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { responseIn, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import * as cases from '../requests/cases.ts';
+import type { Case, Request, Trial } from '../plan/trial.ts';
 import { textOf } from '../requests/fields.ts';
 import { exampleOf, isSafe } from '../requests/operations.ts';
 import { renewed } from '../requests/partners.ts';
-import { isExcepted } from '../trials/pairs.ts';
-import type { Case, Request, Trial } from '../trial.ts';
+import * as cases from '../search/cases.ts';
+import type { Asking, Judge, TrialKind } from '../search/kind.ts';
+import { isExcepted } from '../search/pairs.ts';
 import type { Move } from '../world/moves.ts';
-import type { Asking, Judge, TrialKind } from './kind.ts';
 
 /** Each run begins with the first party, which makes the counter. */
 type BurstTrial = Trial<Case<Request>, 'one' | 'serial' | 'burst'>;
@@ -65,8 +65,7 @@ export const bursts: TrialKind<BurstTrial> = {
       const outcome = yield trial;
       if ((yield* compare(trial, outcome, judge)).length > 0)
         progress.suspects.push({ trial, isHarmful: true });
-      progress.hasVerdict ||=
-        !cases.isLoggedOut(outcome) && cases.responseIn(outcome, 0).result === 'succeeded';
+      progress.hasVerdict ||= !cases.isLoggedOut(outcome) && responseIn(outcome, 0).result === 'succeeded';
       progress.left.delete(given);
     }
   },

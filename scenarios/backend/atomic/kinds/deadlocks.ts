@@ -2,15 +2,15 @@
 import { describeTwoSteps, nameOfPair, responseText } from '../../../../properties/atomic/findings.ts';
 import { nameIn, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import type { Settings } from '../options.ts';
-import * as cases from '../requests/cases.ts';
+import type { Settings } from '../plan/options.ts';
+import * as cases from '../search/cases.ts';
 import { textOf } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import { mirrorsOf, PARTNER_NUMBER, partnersOfOtherOperation, renewed } from '../requests/partners.ts';
 import { lockingSteps } from '../survey/traits.ts';
-import * as pairs from '../trials/pairs.ts';
-import { keyOfTrial, type Case, type Request } from '../trial.ts';
-import type { Listed, TrialKind } from './kind.ts';
+import * as pairs from '../search/pairs.ts';
+import { keyOfTrial, type Case, type Request } from '../plan/trial.ts';
+import type { Listed, TrialKind } from '../search/kind.ts';
 
 /** After the likely pairs of requests. */
 const RANK = 4.5;

@@ -6,19 +6,18 @@ import type { Outcome, StepName } from '../../../../properties/atomic/outcome.ts
 import { isFinishedByRepeat } from '../../../../properties/atomic/repeats.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { isJourney } from '../../services/journeys/journey.ts';
-import type { Settings } from '../options.ts';
-import * as cases from '../requests/cases.ts';
-import type { Operation, Survey } from '../requests/operations.ts';
-import { callOf } from '../requests/operations.ts';
-import { faultsOf } from '../trials/holds.ts';
-import { isBefore, type Case, type PlannedCall, type Request, type Trial } from '../trial.ts';
+import type { Settings } from '../plan/options.ts';
+import * as cases from '../search/cases.ts';
+import { type Operation, type Survey, callOf } from '../requests/operations.ts';
+import { faultsOf } from '../search/holds.ts';
+import { isBefore, type Case, type PlannedCall, type Request, type Trial } from '../plan/trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { aimFault, type Bench, type Move, type StepFault } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
 import { TrialRun } from '../world/trial-run.ts';
 import { walk } from '../world/walk.ts';
-import type { Asking, FirstRun, Judge, Listed, TrialKind } from './kind.ts';
+import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
 
 interface SingleCase extends Case<Request> {
   /** The areas that such a request always writes. */

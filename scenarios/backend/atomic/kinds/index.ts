@@ -2,15 +2,15 @@ import assert from 'node:assert';
 import { bursts } from './bursts.ts';
 import { deadlocks } from './deadlocks.ts';
 import { halfDone } from './half-done.ts';
-import type { TrialKind } from './kind.ts';
-import { otherUsers } from './other-users.ts';
+import type { TrialKind } from '../search/kind.ts';
+import { otherUsers } from './other-users/other-users.ts';
 import { ownWork } from './own-work.ts';
 import { pools } from './pools.ts';
-import { race } from './race.ts';
+import { race } from './race/race.ts';
 import { redeliveries } from './redeliveries.ts';
 import { staleReads } from './stale-reads.ts';
 import { startUps } from './start-ups.ts';
-import { timers } from './timers.ts';
+import { timers } from './timers/timers.ts';
 
 export const trialKinds: readonly TrialKind[] = [
   race,

@@ -2,12 +2,8 @@
 import { ascending } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/atomic/findings.ts';
-import {
-  nameIn,
-  type Outcome,
-  type OwnedStep,
-  type StepName,
-} from '../../../../properties/atomic/outcome.ts';
+import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
+import { nameIn, responseIn } from '../../../../properties/atomic/outcome.ts';
 import {
   areInFlightAtOnce,
   isBeforeIn,
@@ -20,14 +16,14 @@ import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { wholeText } from '../../../../properties/run/requests.ts';
-import * as cases from '../requests/cases.ts';
-import { textOf } from '../requests/fields.ts';
-import { isExcepted, UNSURE } from '../trials/pairs.ts';
-import { keyOfTrial, type Case, type Request, type Trial } from '../trial.ts';
+import { keyOfTrial, type Case, type Request, type Trial } from '../plan/trial.ts';
+import { textOf, textsOf } from '../requests/fields.ts';
+import * as cases from '../search/cases.ts';
+import type { Asking, Judge, TrialKind } from '../search/kind.ts';
+import { isExcepted, UNSURE } from '../search/pairs.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench, Move } from '../world/moves.ts';
 import type { TrialRun } from '../world/trial-run.ts';
-import type { Asking, Judge, TrialKind } from './kind.ts';
 
 /**
  * A step is delayed on its way (`sent`), or the response before it is late (`hold`). Or so many `twins` with
@@ -335,11 +331,11 @@ function* rowsOf(
   const reference = referenceOf(trial);
   const usual = withAllJobs(yield reference, roles);
   // A request that has failed may count as not made.
-  if (cases.responseIn(outcome, 0).result !== cases.responseIn(usual, 0).result) return [];
+  if (responseIn(outcome, 0).result !== responseIn(usual, 0).result) return [];
   const facts = {
     roles,
     isExcepted: settings.exceptsData,
-    requests: cases.textsOf(trial.case.parties),
+    requests: textsOf(trial.case.parties),
     needsRepeats: trial.isQuick === true,
   };
   const judging = judgeOwnWork(withAllJobs(outcome, roles), usual, facts);

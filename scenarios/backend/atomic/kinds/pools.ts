@@ -1,17 +1,17 @@
 /** Requests that hold one connection of a pool and ask for another must not use up that pool. */
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
-import * as cases from '../requests/cases.ts';
+import * as cases from '../search/cases.ts';
 import { textOf } from '../requests/fields.ts';
 import { exampleOf } from '../requests/operations.ts';
 import { renewed } from '../requests/partners.ts';
-import { isExcepted } from '../trials/pairs.ts';
-import type { Case, Request, Trial } from '../trial.ts';
+import { isExcepted } from '../search/pairs.ts';
+import type { Case, Request, Trial } from '../plan/trial.ts';
 import type { Call, Lab, Script } from '../world/lab.ts';
 import type { Bench, Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
 import type { TrialRun } from '../world/trial-run.ts';
-import type { TrialKind } from './kind.ts';
+import type { TrialKind } from '../search/kind.ts';
 
 /** `holder` and `asker` are as in `Traits`, and `unique` as in `Operation`. */
 interface PoolCase extends Case<Request> {

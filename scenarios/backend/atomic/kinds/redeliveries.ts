@@ -6,12 +6,12 @@ import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { doubledBy, isHarmful } from '../../../../properties/atomic/redelivery.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { signaturesOf } from '../../services/signing.ts';
-import * as cases from '../requests/cases.ts';
+import * as cases from '../search/cases.ts';
 import { textOf } from '../requests/fields.ts';
 import type { Survey } from '../requests/operations.ts';
-import * as pairs from '../trials/pairs.ts';
-import type { Case, Request } from '../trial.ts';
-import type { Asking, Judge, TrialKind } from './kind.ts';
+import * as pairs from '../search/pairs.ts';
+import type { Case, Request } from '../plan/trial.ts';
+import type { Asking, Judge, TrialKind } from '../search/kind.ts';
 
 /** `read`: the areas that some step only reads. A counter that is only raised is not among them. */
 type Redelivery = pairs.PairTrial<Case<Request> & { readonly read: readonly string[] }>;

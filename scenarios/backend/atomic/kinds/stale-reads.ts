@@ -2,19 +2,19 @@
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, responseText } from '../../../../properties/atomic/findings.ts';
-import { nameIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import { nameIn, responseIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
-import * as cases from '../requests/cases.ts';
-import { textOf } from '../requests/fields.ts';
+import { keyOfTrial, type Case, type Request, type Trial } from '../plan/trial.ts';
+import { textOf, textsOf } from '../requests/fields.ts';
 import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, otherEditOf, partnersOfOtherOperation } from '../requests/partners.ts';
-import * as pairs from '../trials/pairs.ts';
-import { keyOfTrial, type Case, type Request, type Trial } from '../trial.ts';
+import * as cases from '../search/cases.ts';
+import type { Asking, Judge, Listed, TrialKind } from '../search/kind.ts';
+import * as pairs from '../search/pairs.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
-import type { Asking, Judge, Listed, TrialKind } from './kind.ts';
 
 /** Its parties are A, B, and the read that follows them. A is that read too, or another write. */
 interface ReadCase extends Case<Request> {
@@ -78,8 +78,7 @@ export const staleReads: TrialKind<ReadTrial> = {
           progress.suspects.push({ trial, isHarmful: true });
           return;
         }
-      progress.hasVerdict ||=
-        cases.responseIn(forwards, 1).result === 'succeeded' && !cases.isLoggedOut(forwards);
+      progress.hasVerdict ||= responseIn(forwards, 1).result === 'succeeded' && !cases.isLoggedOut(forwards);
       progress.left.delete(given);
     }
   },
@@ -254,7 +253,7 @@ function* compare(
     (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, judge.roles).length > 0,
   );
   if (hasWritingRead) return null;
-  const facts = { ...pairs.plainFacts(judge), requests: cases.textsOf(given.parties), ignoresUnread: true };
+  const facts = { ...pairs.plainFacts(judge), requests: textsOf(given.parties), ignoresUnread: true };
   const known = new Map<string, Outcome>();
   const judged = (shown: (one: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
     pairs.compareWithOrders<ReadTrial>(shown(outcome), facts, function* (order, repeat) {

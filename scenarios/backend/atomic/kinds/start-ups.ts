@@ -6,14 +6,14 @@ import { doubledOrLost } from '../../../../properties/atomic/start-ups.ts';
 import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { keyOfTrial, type Case, type Hold } from '../plan/trial.ts';
 import type { StartUp, Survey } from '../requests/operations.ts';
-import * as pairs from '../trials/pairs.ts';
-import { keyOfTrial, type Case } from '../trial.ts';
+import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
+import * as pairs from '../search/pairs.ts';
 import type { Script } from '../world/lab.ts';
-import { perform, type Bench, type Hold, type Move } from '../world/moves.ts';
+import { perform, type Bench, type Move } from '../world/moves.ts';
 import { waitOrThrow } from '../world/starts.ts';
 import type { TrialRun } from '../world/trial-run.ts';
-import type { Asking, FirstRun, Judge, Listed, TrialKind } from './kind.ts';
 
 interface Start {
   readonly service: string;

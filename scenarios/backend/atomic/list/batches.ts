@@ -5,10 +5,10 @@
 import { sum } from 'd3-array';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 import { trialKinds } from '../kinds/index.ts';
-import type { Listed } from '../kinds/kind.ts';
-import type { Settings } from '../options.ts';
+import type { Listed } from '../search/kind.ts';
+import type { Settings } from '../plan/options.ts';
 import type { Survey } from '../requests/operations.ts';
-import type { Depth } from '../trial.ts';
+import type { Depth } from '../plan/trial.ts';
 
 export interface Ranked extends Listed {
   readonly kind: string;

@@ -2,9 +2,8 @@ import { expect, test } from 'vitest';
 import { projectWith } from '../../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
-import type { Scenario } from '../../../index.ts';
-import { atomicCalls, calls, postgres, scenario, services } from '../../../index.ts';
-import { taskOf, type TaskOf } from '../task.ts';
+import { type Scenario, atomicCalls, calls, postgres, scenario, services } from '../../../index.ts';
+import { taskOf, type TaskOf } from '../plan/task.ts';
 
 /** The routes with a mistake come last here and in the alphabet. */
 const routes = {

@@ -1,21 +1,11 @@
 /** For `run --changed`: which functions and tables the parties of trials use. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
-import {
-  ANY_TABLE,
-  functionsOf,
-  type Actor,
-  type Mark,
-  type Usage,
-} from '../../../engine/author/selection.ts';
+import type { Actor, Mark, Usage } from '../../../engine/author/selection.ts';
+import { ANY_TABLE, functionsOf } from '../../../engine/author/selection.ts';
 import { REST, START } from '../../../engine/changed/work.ts';
-import {
-  hasWorked,
-  type Operation,
-  type ScheduledJob,
-  type Survey,
-  type Timer,
-} from '../requests/operations.ts';
-import { keyOfPosition, type Subject } from '../trial.ts';
+import type { Operation, ScheduledJob, Survey, Timer } from '../requests/operations.ts';
+import { hasWorked } from '../requests/operations.ts';
+import { keyOfPosition, type Subject } from '../plan/trial.ts';
 
 const nameOfTimer = ({ lines }: Timer): string => `timer ${lines[0]}`;
 const nameOfJob = ({ area }: ScheduledJob): string => `scheduled job on ${shownArea(area)}`;

@@ -1,6 +1,6 @@
 /** Reads the body of a request as JSON, and writes it again: JSON itself, a form, or a message of gRPC. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import type { HttpRequest } from '../trial.ts';
+import type { HttpRequest } from '../plan/trial.ts';
 
 /** A body has one character for each byte. */
 interface BodyFormat {

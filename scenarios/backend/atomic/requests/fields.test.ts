@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { areNamedAlike, asksAgain, fieldsOf, labelOf, routeOf, withFields } from './fields.ts';
-import type { HttpRequest, Request } from '../trial.ts';
+import type { HttpRequest, Request } from '../plan/trial.ts';
 
 function http(target: string, body = '', headers: Record<string, string> = {}): HttpRequest {
   return {

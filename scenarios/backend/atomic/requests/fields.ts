@@ -5,7 +5,7 @@ import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import type { Users } from '../../../../properties/atomic/findings.ts';
 import { singular } from '../../services/response-values.ts';
 import { bodyFormatOf } from './bodies.ts';
-import type { HttpRequest, Request } from '../trial.ts';
+import type { HttpRequest, Request } from '../plan/trial.ts';
 
 export type Value = string | number | boolean;
 /** By their places: `path 2`, `query page`, `header idempotency-key`, `body items 0 id`, or `user`. */
@@ -223,4 +223,9 @@ function rewrittenJson(value: Json, name: string, rewrite: Rewrite): Json {
   // A path has a number as text, and a body may want it as a number.
   if (typeof value === 'string') return String(changed);
   return typeof value === 'number' && Number.isFinite(Number(changed)) ? Number(changed) : changed;
+}
+
+/** The values of requests. They are no noise. */
+export function textsOf(requests: readonly Request[]): readonly string[] {
+  return requests.flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]);
 }

@@ -3,11 +3,8 @@ import assert from 'node:assert';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';
-import type { Traits } from '../survey/traits.ts';
-import type { SeenId } from '../world/gate.ts';
-import type { Slots, Ticking } from '../world/ticks.ts';
+import type { Case, PlannedCall, Position, Request, Slots, Start, Ticking } from '../plan/trial.ts';
 import type { Fields } from './fields.ts';
-import type { Case, PlannedCall, Position, Request, Start } from '../trial.ts';
 
 /** One request of the walk. */
 export interface Instance {
@@ -155,4 +152,31 @@ export function withoutTrials(walk: readonly PlannedCall[], whyNone?: string): S
   const roles = { idle: [], routine: [], jobs: [], read: [], caches: [], queues: [], incidental: [] };
   const nothing = { operations: [], ids: [], walkEvents: 0, working: 0, failing: new Map(), untried: [] };
   return { walk, roles, ...nothing, whyNone };
+}
+
+export interface Traits {
+  /** Something may run beside its own steps: a job, a callback, or another branch. */
+  readonly hasOwnWork: boolean;
+  /** The areas in which a transaction locks rows, in that order. */
+  readonly locks: readonly string[];
+  /** Two such requests may take their locks in different orders. */
+  readonly mayDeadlock: boolean;
+  /** The names of the step that takes a connection, and of one that needs another meanwhile. */
+  readonly secondConnection?: { readonly holder: string; readonly asker: string } | undefined;
+  /**
+   * The same, if each request changes its connection between two steps. A pool that takes turns does that,
+   * too. Null: it has such steps, and keeps its connection.
+   */
+  readonly otherConnection?: Traits['secondConnection'] | null;
+  /** The names of the steps that read a key and then write it, if pairs would not show a lost count. */
+  readonly counter?: string | undefined;
+}
+
+/** A word that may name a thing, where it has first come. */
+export interface SeenId {
+  readonly word: string;
+  readonly call: number;
+  /** The plain word before it, and how often the call has had that: `id 2`. */
+  readonly place: string;
+  readonly isOfResponse: boolean;
 }

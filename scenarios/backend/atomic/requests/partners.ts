@@ -1,11 +1,9 @@
 /** Chooses second requests whose arguments meet those of a first one. */
 import assert from 'node:assert';
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
-import type { Fields, Value } from './fields.ts';
-import { areNamedAlike, fieldsOf, labelOf, USER, withFields } from './fields.ts';
+import { type Fields, type Value, areNamedAlike, fieldsOf, labelOf, USER, withFields } from './fields.ts';
 import { exampleOf, type Instance, type Operation, type Sample } from './operations.ts';
-import type { Position, Request } from '../trial.ts';
-import { isBefore } from '../trial.ts';
+import { type Position, type Request, isBefore } from '../plan/trial.ts';
 import { areOfOneKind, mirrorOfUsers } from './users.ts';
 
 const OF_SAME_OPERATION_MAX = 7;

@@ -1,7 +1,7 @@
 /** Tells which values belong to which user of the walk. So a request can change sides, or log in again. */
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { addAt, madeAt } from '../../../../properties/map-entries.ts';
-import { isBefore, type Position, type Request } from '../trial.ts';
+import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { fieldsOf, USER, withFields, type Value } from './fields.ts';
 import type { Instance, Operation } from './operations.ts';
 

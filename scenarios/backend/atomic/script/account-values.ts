@@ -4,12 +4,13 @@ import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import { withValues } from '../../services/references.ts';
 import type { WholeResult } from '../../services/whole-result.ts';
-import type { Account, Ops } from './accounts.ts';
+import type { Ops } from '../requests/walk-ops.ts';
+import type { Account } from './accounts.ts';
 import type { Exchange } from './exchanges.ts';
 import { giversOf } from './givers.ts';
-import { responseOf, valuesAt } from './parts/values.mjs';
 import { isPassword, type FoundValue } from './request-values.ts';
 import { freeName, nameOfVariable, type Variable } from './variables.ts';
+import { responseOf, valuesAt } from './parts/values.mjs';
 
 /** By the places of their calls in the walk. */
 export type Results = readonly (Json | undefined)[];

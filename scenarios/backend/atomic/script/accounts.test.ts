@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../../core/observe-requests.ts';
+import type { Case, Link } from '../plan/trial.ts';
+import { opsOf } from '../requests/walk-ops.ts';
 import { editsNeeded } from '../trials/needed-edits.ts';
-import type { Case, Link } from '../trial.ts';
 import { AccountValues, withoutOldCookies } from './account-values.ts';
-import { accountsIn, opsOf } from './accounts.ts';
+import { accountsIn } from './accounts.ts';
 import { NO_RESPONSE, type Exchange } from './exchanges.ts';
 import { guess } from './fit.ts';
 import { Templates } from './templates.ts';

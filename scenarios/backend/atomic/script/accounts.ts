@@ -2,10 +2,9 @@
  * A script can neither edit a database nor read a mail. So it asks for each account that the walk has made in
  * such a way, and begins with its login.
  */
-import type { Json } from '../../../../core/observe-requests.ts';
 import { editsIn, isAside, isSharedEdit } from '../../services/linked-calls.ts';
-import { referencesIn, withNeeded } from '../../services/references.ts';
-import type { PlannedCall } from '../trial.ts';
+import { referencesIn } from '../../services/references.ts';
+import { neededBy, type Op, type Ops } from '../requests/walk-ops.ts';
 
 /** Its numbers are places in the whole walk. */
 export interface Account {
@@ -17,19 +16,6 @@ export interface Account {
   readonly login: number | undefined;
   /** `an account with users.role = "admin"` */
   readonly about: string;
-}
-
-export type Ops = ReadonlyMap<number, Op>;
-
-interface Op {
-  readonly f?: string;
-  readonly headers?: Json;
-  readonly body?: Json;
-  readonly after?: Json;
-}
-
-export function opsOf(calls: readonly PlannedCall[]): Ops {
-  return new Map(calls.map(({ op, index }, i) => [index ?? i, Object(op) as Op]));
 }
 
 export function accountsIn(ops: Ops): readonly Account[] {
@@ -64,10 +50,6 @@ function aboutOf({ maker, steps, login = -1 }: Omit<Account, 'about'>, ops: Ops)
     ...(traits.length > 0 ? [`with ${traits.join(' and ')}`] : []),
     ...(routes.length > 0 ? [`that has been through ${[...new Set(routes)].join(' and ')}`] : []),
   ].join(' ');
-}
-
-export function neededBy(places: readonly number[], ops: Ops): readonly number[] {
-  return withNeeded(places, (place) => ops.get(place));
 }
 
 function isOfAccount(op: unknown): boolean {

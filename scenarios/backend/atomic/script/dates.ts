@@ -1,5 +1,5 @@
 /** Finds the dates that a search has made up. A real server has another day, so the script moves them. */
-import type { PlannedCall } from '../trial.ts';
+import type { PlannedCall } from '../plan/trial.ts';
 
 export interface MadeUpDates {
   /** The time of the simulated clock. */

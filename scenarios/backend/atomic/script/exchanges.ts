@@ -5,8 +5,8 @@ import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
 import { wholeResponse } from '../../../../sim/wire/whole-response.ts';
 import { isResending } from '../../services/resend.ts';
+import type { HttpRequest, Request } from '../plan/trial.ts';
 import { routeOf } from '../requests/fields.ts';
-import type { HttpRequest, Request } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
 import { responseOf, type Response } from './parts/values.mjs';
 

@@ -3,7 +3,7 @@ import { common } from '../../../../properties/atomic/areas.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { exampleOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, partnersOfOtherOperation } from '../requests/partners.ts';
-import type { Case, Request } from '../trial.ts';
+import type { Case, Request } from '../plan/trial.ts';
 
 export interface FurtherRequests {
   /** They read what the pair writes. */

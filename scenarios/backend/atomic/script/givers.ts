@@ -6,8 +6,8 @@ import { madeAt } from '../../../../properties/map-entries.ts';
 import { singular } from '../../services/response-values.ts';
 import { isSafe } from '../requests/operations.ts';
 import type { Exchange } from './exchanges.ts';
-import { valuesAt, type Place } from './parts/values.mjs';
 import type { FoundValue } from './request-values.ts';
+import { valuesAt, type Place } from './parts/values.mjs';
 
 export interface Given {
   readonly giver: Exchange;

@@ -1,7 +1,7 @@
 /** Names the statement at which a script holds A. */
 import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
-import { shapeOf } from './parts/values.mjs';
 import type { Readable } from './reads.ts';
+import { shapeOf } from './parts/values.mjs';
 
 /** The proxy holds the nth statement that begins with this text, or its result. */
 export type ScriptHold = { readonly nth: number } & (

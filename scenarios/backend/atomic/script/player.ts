@@ -1,8 +1,8 @@
 /** Sends templates in a simulated world, as a script sends them to real servers. */
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { crash } from '../../../../sim/nemesis/crashes.ts';
-import { RESTART_MS } from '../task.ts';
-import type { Case } from '../trial.ts';
+import { RESTART_MS } from '../plan/task.ts';
+import type { Case } from '../plan/trial.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
@@ -10,8 +10,8 @@ import { Obstacle, restore, waitOrThrow } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
 import { waitForPrograms, waitForStart } from '../world/walk.ts';
 import { NO_RESPONSE, type Exchange, type Exchanges, type HttpCall } from './exchanges.ts';
-import { fill, valuesAt, type Response, type Values } from './parts/values.mjs';
 import type { Template } from './templates.ts';
+import { fill, valuesAt, type Response, type Values } from './parts/values.mjs';
 
 export interface Played {
   readonly response: Response;

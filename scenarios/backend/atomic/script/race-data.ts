@@ -2,16 +2,16 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { counted } from '../../../../reports/words/figures.ts';
-import type { Case } from '../trial.ts';
+import type { Case } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
 import { datesIn, type MadeUpDates } from './dates.ts';
 import type { ScriptHold } from './hold.ts';
-import type { Place } from './parts/values.mjs';
 import type { Read, Readable } from './reads.ts';
 import type { Rehearsed } from './rehearsal.ts';
 import { mayFail, templatesOf } from './runs.ts';
 import type { Template } from './templates.ts';
 import type { Variable } from './variables.ts';
+import type { Place } from './parts/values.mjs';
 
 export interface ScriptRequest {
   /** The method and the URL. */

@@ -6,10 +6,10 @@ import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { ScriptFacts } from '../../../../sim/servers/index.ts';
-import { changeOf, explains, isSuccess, textsOf, type Values } from './parts/values.mjs';
 import { foundAt } from './player.ts';
 import type { Look, Run } from './runs.ts';
 import { asText, type Template } from './templates.ts';
+import { changeOf, explains, isSuccess, textsOf, type Values } from './parts/values.mjs';
 
 export type Read = {
   readonly label: string;

@@ -5,7 +5,7 @@
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { isSafe } from '../requests/operations.ts';
-import type { PairTrial } from '../trials/pairs.ts';
+import type { PairTrial } from '../search/pairs.ts';
 import type { Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { Obstacle, restore } from '../world/starts.ts';

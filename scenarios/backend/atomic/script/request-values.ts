@@ -1,6 +1,6 @@
 /** Finds the values in the texts of a request, with their places. Those texts need not be written anew. */
 import { isUtf8 } from 'node:buffer';
-import type { HttpRequest } from '../trial.ts';
+import type { HttpRequest } from '../plan/trial.ts';
 
 /** The texts of a request, as a script has them: its target, its body, and the value of each header. */
 export interface Texts {

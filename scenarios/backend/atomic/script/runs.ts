@@ -1,14 +1,14 @@
 /** Makes the runs of a script in a simulated world: both orders, and the overlap. */
 import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
-import type { PairTrial } from '../trials/pairs.ts';
+import type { PairTrial } from '../search/pairs.ts';
 import { performTrial } from '../trials/restored-trial.ts';
 import type { Script } from '../world/lab.ts';
 import { restore } from '../world/starts.ts';
 import { NO_RESPONSE } from './exchanges.ts';
-import { isSuccess, type Response, type Values } from './parts/values.mjs';
 import type { Played, Player } from './player.ts';
 import type { Template } from './templates.ts';
+import { isSuccess, type Response, type Values } from './parts/values.mjs';
 
 /** The requests of a script. */
 export interface Steps {

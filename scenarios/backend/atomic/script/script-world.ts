@@ -7,8 +7,10 @@ import { serviceAt } from '../../../../properties/services/service-at.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
 import { wordsOf } from '../../services/needed-calls.ts';
 import { SIGN_HEADER } from '../../services/signing.ts';
-import type { TaskOf } from '../task.ts';
-import { isBefore, type PlannedCall, type Request } from '../trial.ts';
+import type { TaskOf } from '../plan/task.ts';
+import { isBefore, type PlannedCall, type Request } from '../plan/trial.ts';
+import { neededBy, opsOf } from '../requests/walk-ops.ts';
+import type { PairTrial } from '../search/pairs.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
@@ -16,26 +18,33 @@ import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
 import { walk } from '../world/walk.ts';
 import { AccountValues, wholeOf, withoutOldCookies, type Results } from './account-values.ts';
-import { accountsIn, isMail, neededBy, opsOf, type Account } from './accounts.ts';
+import { accountsIn, isMail, type Account } from './accounts.ts';
 import { madeUpDates } from './dates.ts';
 import { Exchanges, NO_RESPONSE, type Exchange } from './exchanges.ts';
 import { guess } from './fit.ts';
+import type { FurtherRequests } from './further-requests.ts';
 import { holdOf } from './hold.ts';
-import { isSuccess } from './parts/values.mjs';
 import { Player } from './player.ts';
 import { raceOf, type ScriptRace } from './race-data.ts';
 import type { Readable } from './reads.ts';
 import { rehearse, whyNoMail, type Rehearsed } from './rehearsal.ts';
 import { runEachWay, templatesOf } from './runs.ts';
 import { literalOf, type Template } from './templates.ts';
+import { isSuccess } from './parts/values.mjs';
 
 /** `why` ends a sentence that begins with "No script was written:". */
+export interface ScriptTask extends Pick<TaskOf<'trial'>, 'walk' | 'roles'> {
+  readonly type: 'script';
+  readonly trial: PairTrial;
+  readonly further: FurtherRequests;
+}
+
 export type Planned = { readonly race: ScriptRace } | { readonly race?: undefined; readonly why: string };
 
 const NO_HOLD = 'A sends nothing to a database at the place where it must be held';
 
 /** @throws Obstacle */
-export function* planScript(bench: Bench, task: TaskOf<'script'>): Script<Planned> {
+export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
   const { lab, roles } = bench;
   const withIds = <T>(parties: readonly T[]): readonly T[] =>
     withOwnIds({ ...task.trial.case, parties }, lab).parties as T[];

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Exchange } from './exchanges.ts';
 import { guess } from './fit.ts';
-import { fill, responseOf, valuesAt } from './parts/values.mjs';
 import { CONSTANT, Templates } from './templates.ts';
+import { fill, responseOf, valuesAt } from './parts/values.mjs';
 
 type Headers = Record<string, string>;
 

@@ -5,15 +5,13 @@
  */
 import { areaOfTable } from '../../../../properties/atomic/areas.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { UniqueKeys } from '../world/server-data.ts';
 
 export interface Hazard {
   readonly area: string;
   /** The values that a check before an insert has looked for. Two requests race if they share these. */
   readonly checked: readonly string[];
 }
-
-/** By area: the columns or fields of each unique index. */
-export type UniqueKeys = ReadonlyMap<string, readonly (readonly string[])[]>;
 
 /** @param steps of one request, in order */
 export function hazardsIn(steps: readonly Step[], uniqueKeys: UniqueKeys): readonly Hazard[] {

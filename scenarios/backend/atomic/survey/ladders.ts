@@ -5,15 +5,14 @@
 import assert from 'node:assert';
 import { isAmong } from '../../../../properties/atomic/areas.ts';
 import { Runs } from '../../../../properties/atomic/noise.ts';
-import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.ts';
+import { responseIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
+import type { Request } from '../plan/trial.ts';
 import { fieldsOf, withFields } from '../requests/fields.ts';
 import type { Operation, Sample } from '../requests/operations.ts';
-import type { Lab, Script } from '../world/lab.ts';
 import { otherValues, renewed } from '../requests/partners.ts';
+import type { Lab, Script } from '../world/lab.ts';
 import { sendAlone } from '../world/trial-run.ts';
-import type { Request } from '../trial.ts';
-import { responseIn } from '../requests/cases.ts';
 
 export interface Ladder {
   readonly requests: readonly Request[];

@@ -7,20 +7,20 @@ import type { Counters } from '../../../../reports/result/counters.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts';
 import type { Watch } from '../../../engine/author/selection.ts';
+import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts';
 import { probesIn } from '../../../engine/run/refusals.ts';
-import type { SteeredRun } from '../../../engine/run/steerer.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
-import type { SurveyOptions } from '../options.ts';
+import type { SteeredRun } from '../../../engine/run/steerer.ts';
+import type { SurveyOptions } from '../plan/options.ts';
+import { quietPlan, withTask, type Task } from '../plan/task.ts';
+import type { PlannedCall } from '../plan/trial.ts';
 import { hasWorked, withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
-import { quietPlan, withTask, type Task } from '../task.ts';
-import type { PlannedCall } from '../trial.ts';
 import type { Lab } from '../world/lab.ts';
 import type { Explored, RouteSearch } from '../world/route-search.ts';
 import { planWalk } from '../world/walk.ts';
 import { sampleAtLimit, type Climb } from './ladders.ts';
-import { limitsToFind, type Limit, type Wanted } from './limits.ts';
+import { limitsToFind, type Limit, type LimitTask, type Wanted } from './limits.ts';
 
 export class Surveyor {
   /** The plan of all worlds of this pass, without a task. */
@@ -120,7 +120,7 @@ export class Surveyor {
 
   #limitInMemory({ walk }: Survey, { name, sample, ladders }: Wanted): Limit {
     for (const ladder of this.workload.hasLongCalls === true ? [] : ladders) {
-      const task: Task = {
+      const task: LimitTask = {
         type: 'ladder',
         walk,
         start: sample.start,
@@ -170,7 +170,7 @@ export class Surveyor {
   }
 
   /** @returns undefined if a program has failed */
-  #run<Result>(task: Task): Result | undefined {
+  #run<Result>(task: LimitTask): Result | undefined {
     return (this.#runWhole(task).steered as Lab<Result>).result;
   }
 

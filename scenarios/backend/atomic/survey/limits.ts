@@ -2,9 +2,8 @@
 import { common } from '../../../../properties/atomic/areas.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
+import { keyOfPosition, type Start } from '../plan/trial.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
-import type { TaskOf } from '../task.ts';
-import { keyOfPosition } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore, sendAll, statesAt } from '../world/starts.ts';
@@ -18,6 +17,12 @@ export interface Wanted {
   readonly ladders: readonly Ladder[];
   readonly usesMemory: boolean;
 }
+
+export type LimitTask = Pick<Survey, 'walk'> &
+  (
+    | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }
+    | { readonly type: 'ladder'; readonly start: Start; readonly ladder: Ladder }
+  );
 
 export interface Limit {
   readonly name: string;
@@ -44,7 +49,11 @@ function checksFirst({ samples: [first], lookups, writes }: Operation, { caches 
 /**
  * @param found gets each limit at once, because a failure of a program may end the world. @throws Obstacle
  */
-export function* findLimits(lab: Lab, { walk, roles, wanted }: TaskOf<'limits'>, found: Limit[]): Script {
+export function* findLimits(
+  lab: Lab,
+  { walk, roles, wanted }: LimitTask & { type: 'limits' },
+  found: Limit[],
+): Script {
   const states = yield* statesAt(
     lab,
     walk,

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
-import type { PlannedCall } from '../trial.ts';
+import type { PlannedCall } from '../plan/trial.ts';
 
 const REQUESTS_LEAST = 80;
 /** A walk whose calls make no more than this is never cut. */

@@ -1,10 +1,9 @@
 /** Sends requests of the walk again, each from the state before it. */
-import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
+import { responseIn, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import type { Background } from '../../../../properties/atomic/roles.ts';
 import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
-import { responseIn } from '../requests/cases.ts';
+import type { Request } from '../plan/trial.ts';
 import type { Operation, Sample } from '../requests/operations.ts';
-import type { Request } from '../trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore } from '../world/starts.ts';

@@ -5,18 +5,10 @@
 import { common } from '../../../../properties/atomic/areas.ts';
 import { areasIn, certainAreas, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import type { Slots } from '../plan/trial.ts';
 import type { ScheduledJob } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
-import {
-  DAY_MS,
-  HOUR_MS,
-  JOB_START_US,
-  MINUTE_MS,
-  MONTH_MS,
-  PERIODS_MS,
-  skipToRun,
-  type Slots,
-} from '../world/ticks.ts';
+import { DAY_MS, HOUR_MS, JOB_START_US, MINUTE_MS, MONTH_MS, PERIODS_MS, skipToRun } from '../world/ticks.ts';
 
 export interface Schedules {
   readonly jobs: readonly ScheduledJob[];

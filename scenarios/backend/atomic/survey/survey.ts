@@ -4,27 +4,22 @@
  * restored data is enough to repeat it.
  */
 import { common, isAmong, isLog } from '../../../../properties/atomic/areas.ts';
+import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
 import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { beginWork, REST } from '../../../engine/changed/work.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
-import type { Settings } from '../options.ts';
-import { responseIn } from '../requests/cases.ts';
-import {
-  exampleOf,
-  isSafe,
-  type Operation,
-  type StartUp,
-  type Survey,
-  type Timer,
-} from '../requests/operations.ts';
-import type { PlannedCall, Request } from '../trial.ts';
+import type { Settings } from '../plan/options.ts';
+import type { PlannedCall, Request } from '../plan/trial.ts';
+import type { Operation, StartUp, Survey, Timer } from '../requests/operations.ts';
+import { exampleOf, isSafe } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { timersOf } from '../world/programs.ts';
+import type { UniqueKeys } from '../world/server-data.ts';
 import { walk } from '../world/walk.ts';
-import { hazardsIn, type UniqueKeys } from './hazards.ts';
+import { hazardsIn } from './hazards.ts';
 import { isLongEnough } from './long-enough.ts';
 import { pollPeriodUs, quickUsOf, quietUsOf } from './pace.ts';
 import { ownStepsIn, Prober, type Probed, type Probes } from './prober.ts';

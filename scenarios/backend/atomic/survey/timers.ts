@@ -3,6 +3,7 @@ import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
+import type { Slots } from '../plan/trial.ts';
 import type { Timer } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { AFTER_SKIP_US, skip, timersOf } from '../world/programs.ts';
@@ -122,7 +123,7 @@ function* skipInAll(lab: Lab, ms: number): Script {
 }
 
 /** Null: it ticks whenever it runs. Undefined: it has not ticked again. */
-function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<ticks.Slots | null | undefined> {
+function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<Slots | null | undefined> {
   const { host, key } = loop;
   const timers = timersOf(lab);
   if (loop.repeats) return null;
@@ -131,7 +132,7 @@ function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<ticks.Slots | 
     yield* skip(lab, timers.leftMs(host, key) + LATE_MS);
     if ((yield* stepsOfRound(lab, loop)).length > 0) return null;
   }
-  function* ticksAt(slots: ticks.Slots): Script<boolean> {
+  function* ticksAt(slots: Slots): Script<boolean> {
     yield* ticks.approach(lab, { key, slots }, [host], 0);
     yield* ticks.awaitSlot(lab, { key, slots });
     return (yield* stepsOfRound(lab, loop)).length > 0;
@@ -139,7 +140,7 @@ function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<ticks.Slots | 
   for (const everyMs of loop.hasOwnLine ? PERIODS_MS : PERIODS_MS.slice(0, 2)) {
     const plain = { atMs, everyMs };
     const armed = { ...plain, needsArming: true };
-    const ticksTwice = function* (slots: ticks.Slots): Script<boolean> {
+    const ticksTwice = function* (slots: Slots): Script<boolean> {
       return (yield* ticksAt(slots)) && (yield* ticksAt(slots));
     };
     if (!(yield* ticksTwice(plain)) && !(yield* ticksTwice(armed))) continue;

@@ -3,24 +3,7 @@ import { pairs } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
-
-export interface Traits {
-  /** Something may run beside its own steps: a job, a callback, or another branch. */
-  readonly hasOwnWork: boolean;
-  /** The areas in which a transaction locks rows, in that order. */
-  readonly locks: readonly string[];
-  /** Two such requests may take their locks in different orders. */
-  readonly mayDeadlock: boolean;
-  /** The names of the step that takes a connection, and of one that needs another meanwhile. */
-  readonly secondConnection?: { readonly holder: string; readonly asker: string } | undefined;
-  /**
-   * The same, if each request changes its connection between two steps. A pool that takes turns does that,
-   * too. Null: it has such steps, and keeps its connection.
-   */
-  readonly otherConnection?: Traits['secondConnection'] | null;
-  /** The names of the steps that read a key and then write it, if pairs would not show a lost count. */
-  readonly counter?: string | undefined;
-}
+import type { Traits } from '../requests/operations.ts';
 
 /** A request that sends nothing for so long waits for a timer, or for a callback. */
 const PAUSE_US = 20_000;

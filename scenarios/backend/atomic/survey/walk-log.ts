@@ -12,7 +12,7 @@ import { wordsOf } from '../../services/needed-calls.ts';
 import type { Instance } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
-import { keyOfPosition, type Position, type Request } from '../trial.ts';
+import { keyOfPosition, type Position, type Request } from '../plan/trial.ts';
 import type { Visitor, Walked } from '../world/walk.ts';
 
 export interface Logged extends Instance {

@@ -2,8 +2,8 @@
 import { causedSteps, hasSucceeded } from '../../../../properties/atomic/outcome.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { isSafe } from '../requests/operations.ts';
-import type { TaskOf, WorkingRoute } from '../task.ts';
-import type { Request } from '../trial.ts';
+import type { TaskOf, WorkingRoute } from '../plan/task.ts';
+import type { Request } from '../plan/trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { prepare, restore, withOwnIds } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';

@@ -4,12 +4,11 @@ import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import { kindOf } from '../kinds/index.ts';
-import type { Verdict } from '../kinds/kind.ts';
-import type { Settings } from '../options.ts';
-import type { PlannedCall, Trial } from '../trial.ts';
+import type { Settings } from '../plan/options.ts';
+import { ID } from '../plan/task.ts';
+import type { PlannedCall, Trial } from '../plan/trial.ts';
+import type { Verdict } from '../search/kind.ts';
 import { editsNeeded } from './needed-edits.ts';
-
-export const ID = 'atomic-calls';
 
 /** Adds a finding to the result of its run: as a violation, or as a warning. */
 export function withFound(

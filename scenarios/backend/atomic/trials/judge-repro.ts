@@ -3,11 +3,11 @@ import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
-import { progressOf, type Judge, type Verdict } from '../kinds/kind.ts';
-import { withTask, type TaskOf, type WorkingRoute } from '../task.ts';
-import type { Subject, Trial } from '../trial.ts';
+import { ID, withTask, type TaskOf, type WorkingRoute } from '../plan/task.ts';
+import type { Subject, Trial } from '../plan/trial.ts';
+import { progressOf, type Judge, type Verdict } from '../search/kind.ts';
 import type { Lab } from '../world/lab.ts';
-import { ID, withFound } from './found.ts';
+import { withFound } from './found.ts';
 import { FreshRuns, resultOf } from './fresh-runs.ts';
 import { withEditLines } from './needed-edits.ts';
 

@@ -9,11 +9,11 @@ import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Judging, SteeredRun } from '../../../engine/run/steerer.ts';
 import { inPhase } from '../../../engine/schedule/phases.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
-import { progressOf, type Judge, type Progress, type Suspect } from '../kinds/kind.ts';
-import { taskOf, withTask, type TaskOf } from '../task.ts';
-import { keyOfTrial, type PlannedCall, type Subject } from '../trial.ts';
+import { ID, taskOf, withTask, type TaskOf } from '../plan/task.ts';
+import { keyOfTrial, type PlannedCall, type Subject } from '../plan/trial.ts';
+import { progressOf, type Judge, type Progress, type Suspect } from '../search/kind.ts';
 import type { Lab } from '../world/lab.ts';
-import { ID, withFound } from './found.ts';
+import { withFound } from './found.ts';
 import { FreshRuns, type Confirmation } from './fresh-runs.ts';
 import type { Searched } from './search-world.ts';
 

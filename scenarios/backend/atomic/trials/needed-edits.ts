@@ -3,8 +3,8 @@ import { least } from 'd3-array';
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import { editsIn } from '../../services/linked-calls.ts';
-import { neededBy, opsOf } from '../script/accounts.ts';
-import type { Case, PlannedCall } from '../trial.ts';
+import type { Case, PlannedCall } from '../plan/trial.ts';
+import { neededBy, opsOf } from '../requests/walk-ops.ts';
 
 /** The walk may have further edits, for other routes. @returns their titles */
 export function editsNeeded(

@@ -1,7 +1,7 @@
 /** One trial on restored data. The programs keep running, and so keep their memory. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { kindOf } from '../kinds/index.ts';
-import type { Trial } from '../trial.ts';
+import type { Trial } from '../plan/trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { perform, type Bench, type Performed } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';

@@ -4,16 +4,10 @@ import { groupBy } from '../../../../properties/map-entries.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { TracedCall } from '../../services/needed-calls.ts';
 import { kindOf } from '../kinds/index.ts';
-import { progressOf, type Judge, type Progress, type Suspect } from '../kinds/kind.ts';
-import type { TaskOf } from '../task.ts';
-import {
-  keyOfPosition,
-  keyOfTrial,
-  type Case,
-  type PlannedCall,
-  type Subject,
-  type Trial,
-} from '../trial.ts';
+import { progressOf, type Judge, type Progress, type Suspect } from '../search/kind.ts';
+import type { TaskOf } from '../plan/task.ts';
+import type { Case, PlannedCall, Subject, Trial } from '../plan/trial.ts';
+import { keyOfPosition, keyOfTrial } from '../plan/trial.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';

@@ -3,7 +3,7 @@ import { causedSteps, type Outcome } from '../../../../properties/atomic/outcome
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { neededCalls, type TracedCall } from '../../services/needed-calls.ts';
 import { referencesIn } from '../../services/references.ts';
-import type { Case, PlannedCall } from '../trial.ts';
+import type { Case, PlannedCall } from '../plan/trial.ts';
 import type { Gate } from '../world/gate.ts';
 import type { Walked } from '../world/walk.ts';
 

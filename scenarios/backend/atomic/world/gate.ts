@@ -8,22 +8,14 @@ import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
 import { wordsOf } from '../../services/needed-calls.ts';
 import { isResending } from '../../services/resend.ts';
+import type { HttpRequest, Link } from '../plan/trial.ts';
+import type { SeenId } from '../requests/operations.ts';
 import type { Hosts } from './hosts.ts';
-import type { HttpRequest, Link } from '../trial.ts';
 
 export interface Waiting {
   readonly connection: string;
   /** There are several if they share a connection of HTTP/2. Then they pass together. */
   readonly requests: HttpRequest[];
-}
-
-/** A word that may name a thing, where it has first come. */
-export interface SeenId {
-  readonly word: string;
-  readonly call: number;
-  /** The plain word before it, and how often the call has had that: `id 2`. */
-  readonly place: string;
-  readonly isOfResponse: boolean;
 }
 
 const RESPONSE_MAX = 6_000;

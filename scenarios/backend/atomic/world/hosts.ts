@@ -3,9 +3,9 @@ import assert from 'node:assert';
 import type { HostRole } from '../../../../properties/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';
 import type { ServiceFacts } from '../../../../sim/faults.ts';
-import { hostName } from '../../../../sim/plan.ts';
-import type { WorldPlan } from '../../../../sim/plan.ts';
+import { hostName, type WorldPlan } from '../../../../sim/plan.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
+import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 
 export class Hosts {
   readonly services: readonly ServiceFacts[];
@@ -61,4 +61,8 @@ export class Hosts {
   replicasOf(host: number): readonly number[] {
     return serviceAt(this.services, host)?.hosts ?? [];
   }
+}
+
+export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
+  return new Hosts(system.services ?? [], plan.world);
 }

@@ -5,8 +5,7 @@
 import assert from 'node:assert';
 import type { Envelope, KnownObservation, Observation } from '../../../../core/observe.ts';
 import type { Process } from '../../../../core/ports.ts';
-import type { Step } from '../../../../properties/atomic/steps.ts';
-import { StepLog } from '../../../../properties/atomic/steps.ts';
+import { type Step, StepLog } from '../../../../properties/atomic/steps.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { Probe, Steering, Traffic } from '../../../../sim/steering.ts';

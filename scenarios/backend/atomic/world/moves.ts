@@ -5,8 +5,8 @@ import type { Step } from '../../../../properties/atomic/steps.ts';
 import { lateAnswer, lostAnswer } from '../../../../sim/nemesis/answers.ts';
 import { crash } from '../../../../sim/nemesis/crashes.ts';
 import { slowStatement } from '../../../../sim/nemesis/statements.ts';
-import { RESTART_MS } from '../task.ts';
-import type { Case, Request } from '../trial.ts';
+import { RESTART_MS } from '../plan/task.ts';
+import type { Case, Hold, Request } from '../plan/trial.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
 import { TrialRun } from './trial-run.ts';
@@ -17,11 +17,6 @@ export interface Bench {
   readonly lab: Lab;
   readonly roles: Roles;
   readonly comparesBody: (request: Request) => boolean;
-}
-
-/** A party stands still after the response to this step, or inside this statement. */
-export interface Hold extends StepName {
-  readonly isInside?: true;
 }
 
 export type StepFault = 'crash' | 'lost-answer' | 'stub-error';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { responseOf } from './responses.ts';
-import type { Request } from '../trial.ts';
+import type { Request } from '../plan/trial.ts';
 
 const requestTo = (route: string) => ({ route, http: { body: '{}' } }) as Request;
 

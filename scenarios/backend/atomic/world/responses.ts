@@ -4,7 +4,7 @@ import { errorResult, listedError, saysNo } from '../../services/graphql-errors.
 import type { Resent } from '../../services/resend.ts';
 import { isGraphQl } from '../requests/fields.ts';
 import type { Call } from './lab.ts';
-import type { Request } from '../trial.ts';
+import type { Request } from '../plan/trial.ts';
 
 /** UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS leave open what was done. */
 const GRPC_FAILURES = [2, 4, 13, 14, 15];

@@ -1,7 +1,7 @@
 /** The search for a walk that a workload of routes brings with it, as `Workload.searchRoutes`. */
 import type { Counters } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan, System, Workload } from '../../../engine/author/scenario.ts';
-import type { PlannedCall } from '../trial.ts';
+import type { PlannedCall } from '../plan/trial.ts';
 
 export interface Explored {
   readonly walk: readonly PlannedCall[];

@@ -4,14 +4,13 @@ import type { ChangeFacts } from '../../../../core/observe-requests.ts';
 import { areaOfKey, areaOfOutside, areaOfTable } from '../../../../properties/atomic/areas.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/atomic/tokens.ts';
+import { addAt } from '../../../../properties/map-entries.ts';
 import type { ServiceFacts } from '../../../../sim/faults.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
 import type { Change, SavedState, Store, Table, UniqueIndex } from '../../../../sim/store.ts';
 import type { World } from '../../../../sim/world.ts';
-import type { Case } from '../trial.ts';
+import type { Case } from '../plan/trial.ts';
 import type { Hosts } from './hosts.ts';
-import { addAt } from '../../../../properties/map-entries.ts';
-import type { UniqueKeys } from '../survey/hazards.ts';
 
 export interface SavedData {
   /** @param nowMs the time from which the life of a key counts */
@@ -148,3 +147,6 @@ function changeOf({ name: service, kind: server }: ServiceFacts, change: Change,
         : areaOfTable(service, name);
   return { ...facts, area, place, ...(expiresAtMs !== undefined && { expiresInMs: expiresAtMs - nowMs }) };
 }
+
+/** By area: the columns or fields of each unique index. */
+export type UniqueKeys = ReadonlyMap<string, readonly (readonly string[])[]>;

@@ -1,19 +1,12 @@
 /** Brings a world into the state in which a trial starts. */
 import type { Background } from '../../../../properties/atomic/roles.ts';
 import { wordsOf } from '../../services/needed-calls.ts';
-import type { SeenId } from './gate.ts';
+import type { Case, Link, PlannedCall, Position, Request } from '../plan/trial.ts';
+import { isBefore, keyOfPosition } from '../plan/trial.ts';
+import type { SeenId } from '../requests/operations.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
 import { sendAlone, TrialRun } from './trial-run.ts';
-import {
-  isBefore,
-  keyOfPosition,
-  type Case,
-  type Link,
-  type PlannedCall,
-  type Position,
-  type Request,
-} from '../trial.ts';
 import { waitUntilFree, walk, type Walked } from './walk.ts';
 
 const OBSTACLE_US_MAX = 10_000_000;

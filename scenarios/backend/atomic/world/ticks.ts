@@ -1,23 +1,8 @@
 /** Makes a timer or a cron job tick when a trial wants it to. Its key must be closed. */
 import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { Slots, Ticking } from '../plan/trial.ts';
 import type { Lab, Script } from './lab.ts';
 import { AFTER_SKIP_US, restart, skip, timersOf } from './programs.ts';
-
-/** A cron job acts only at certain times. Any other timer acts whenever it runs. */
-export interface Slots {
-  /** The wall time of one tick. */
-  readonly atMs: number;
-  /** It also ticks at each multiple of this from then on. `MONTH_MS` stands for a month of the calendar. */
-  readonly everyMs: number;
-  /** A round that is overdue never ticks, even at such a time. It only sets the next timer. */
-  readonly needsArming?: boolean;
-}
-
-/** A loop of timers that sends steps. */
-export interface Ticking {
-  readonly key: string;
-  readonly slots: Slots | null;
-}
 
 export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;

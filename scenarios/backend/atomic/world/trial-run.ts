@@ -8,15 +8,14 @@ import type {
   Side,
   StepName,
 } from '../../../../properties/atomic/outcome.ts';
-import type { Background, Sent } from '../../../../properties/atomic/roles.ts';
-import { isEmptyPoll, ownerOf } from '../../../../properties/atomic/roles.ts';
+import { type Background, type Sent, isEmptyPoll, ownerOf } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Fault } from '../../../../sim/faults.ts';
 import type { Resend } from '../../services/resend.ts';
 import type { Hosts } from './hosts.ts';
 import type { Call, Lab, Script } from './lab.ts';
 import { responseOf } from './responses.ts';
-import type { Request } from '../trial.ts';
+import type { Request } from '../plan/trial.ts';
 
 const RESPONSE_US_MAX = 30_000_000;
 const SETTLE_US_MAX = 30_000_000;

@@ -13,7 +13,7 @@ import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/a
 import { longerLoad } from '../../production/longer-load.ts';
 import type { HttpResponse } from '../../services/http-calls.ts';
 import type { Lab, Script } from './lab.ts';
-import { isBefore, type HttpRequest, type PlannedCall, type Position } from '../trial.ts';
+import { isBefore, type HttpRequest, type PlannedCall, type Position } from '../plan/trial.ts';
 import { withValues } from '../../services/references.ts';
 
 /** A request of the walk, or a call that has sent none. */

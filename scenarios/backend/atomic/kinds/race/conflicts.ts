@@ -3,9 +3,9 @@
  * database does not enforce are about unique values and references (Bailis et al., Feral Concurrency Control,
  * SIGMOD 2015).
  */
-import { common, isAmong } from '../../../../properties/atomic/areas.ts';
-import type { Operation, Survey } from '../requests/operations.ts';
-import { mayShare, removes } from '../requests/partners.ts';
+import { common, isAmong } from '../../../../../properties/atomic/areas.ts';
+import type { Operation, Survey } from '../../requests/operations.ts';
+import { mayShare, removes } from '../../requests/partners.ts';
 
 export interface Conflict {
   /** Lower ranks come first. */

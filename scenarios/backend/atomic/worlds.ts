@@ -3,26 +3,25 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { Steering } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { runFixTask } from './fixes/fix-world.ts';
-import type { Settings } from './options.ts';
+import { runFixTask, type FixTask } from './fixes/fix-world.ts';
+import type { Settings } from './plan/options.ts';
+import { taskOf, type Task, type TaskOf } from './plan/task.ts';
+import type { Case } from './plan/trial.ts';
 import { withoutTrials } from './requests/operations.ts';
-import { planScript } from './script/script-world.ts';
+import { planScript, type ScriptTask } from './script/script-world.ts';
 import { climb } from './survey/ladders.ts';
-import { findLimits, type Limit } from './survey/limits.ts';
+import { findLimits, type Limit, type LimitTask } from './survey/limits.ts';
 import { survey } from './survey/survey.ts';
-import { taskOf, type Task } from './task.ts';
-import type { Case } from './trial.ts';
 import { routesThatWork } from './trials/alone.ts';
 import { tryFresh } from './trials/fresh-world.ts';
 import { searchAll } from './trials/search-world.ts';
-import { Hosts } from './world/hosts.ts';
+import { Hosts, hostsOf } from './world/hosts.ts';
 import { Lab, type Needs, type Script } from './world/lab.ts';
 import { Obstacle } from './world/starts.ts';
 import { walkTo } from './world/walk.ts';
 
-export function hostsOf({ system }: Scenario, plan: ScenarioPlan): Hosts {
-  return new Hosts(system.services ?? [], plan.world);
-}
+type WholeTask = Task &
+  (TaskOf<'subjects' | 'trial' | 'alone'> | { type: 'survey' } | LimitTask | FixTask | ScriptTask);
 
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
@@ -59,7 +58,7 @@ function* guarded(lab: Lab, task: Task, settings: Settings): Script<unknown> {
       'Run npx stormglass in the project of the scenario.',
     );
   try {
-    return yield* scriptOf(lab, task, settings);
+    return yield* scriptOf(lab, task as WholeTask, settings);
   } catch (error) {
     if (!(error instanceof Obstacle)) throw error;
     if (task.type !== 'survey' || lab.result !== undefined) return lab.result;
@@ -68,7 +67,7 @@ function* guarded(lab: Lab, task: Task, settings: Settings): Script<unknown> {
   }
 }
 
-function* scriptOf(lab: Lab, task: Task, settings: Settings): Script<unknown> {
+function* scriptOf(lab: Lab, task: WholeTask, settings: Settings): Script<unknown> {
   const { comparesBody } = settings;
   switch (task.type) {
     case 'fix':

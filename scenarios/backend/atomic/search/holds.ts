@@ -1,12 +1,12 @@
 /** Chooses the steps at which a trial holds a request, or hits it with a fault. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong } from '../../../../properties/atomic/areas.ts';
-import type { Outcome, OwnedStep, Side, StepName } from '../../../../properties/atomic/outcome.ts';
+import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import { causedSteps, nameIn } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import type { Step } from '../../../../properties/atomic/steps.ts';
-import { areasIn, isWrite } from '../../../../properties/atomic/steps.ts';
-import type { Hold, StepFault } from '../world/moves.ts';
+import { areasIn, isWrite, type Step } from '../../../../properties/atomic/steps.ts';
+import type { Hold } from '../plan/trial.ts';
+import type { StepFault } from '../world/moves.ts';
 
 export interface Held {
   readonly hold: Hold;
@@ -18,13 +18,6 @@ export interface Held {
 
 /** A request that writes in a loop does not get a trial for each round. */
 const HOLDS_MAX = 12;
-
-/** The steps of the first request of an order, with those of its jobs. */
-export function stepsOfFirst(outcome: Outcome, first: Side): readonly OwnedStep[] {
-  const steps = causedSteps(outcome);
-  const second = steps.findIndex(({ owner }) => typeof owner === 'number' && owner !== first);
-  return second < 0 ? steps : steps.slice(0, second);
-}
 
 /**
  * One hold before each write, and one where a worker takes the job. Two holds do the same if no step between

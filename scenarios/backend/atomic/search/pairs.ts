@@ -1,12 +1,12 @@
 /** What the kinds of trials with two parties share: their schedules, and their references. */
 import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
 import { judgeRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
-import type { Asking, Judge } from '../kinds/kind.ts';
-import type { Settings } from '../options.ts';
-import { requestOf, sentTo } from '../requests/cases.ts';
-import type { Case, Request, Trial } from '../trial.ts';
+import type { Settings } from '../plan/options.ts';
+import type { Case, Hold, Request, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
-import type { Hold, Move } from '../world/moves.ts';
+import type { Move } from '../world/moves.ts';
+import { requestOf, sentTo } from './cases.ts';
+import type { Asking, Judge } from './kind.ts';
 
 export type PairSchedule =
   /** The references. */

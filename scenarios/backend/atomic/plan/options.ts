@@ -1,10 +1,10 @@
 /** The options of `atomicCalls()`. */
 import { inspect } from 'node:util';
-import { shownArea } from '../../../properties/atomic/areas.ts';
-import { nameOfPair, nameOfSingle } from '../../../properties/atomic/findings.ts';
-import { patternOf } from '../../../properties/patterns.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
-import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { shownArea } from '../../../../properties/atomic/areas.ts';
+import { nameOfPair, nameOfSingle } from '../../../../properties/atomic/findings.ts';
+import { patternOf } from '../../../../properties/patterns.ts';
+import { checkNames } from '../../../engine/author/check-names.ts';
+import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import type { Request } from './trial.ts';
 
 const KIND_NAMES = [

@@ -1,18 +1,18 @@
 /** The trials of a scenario as an experiment for the seeds. */
 import { isDeepStrictEqual } from 'node:util';
-import { addCounters } from '../../../../reports/result/counters.ts';
-import type { Experiment, PlanContext } from '../../../engine/author/experiments.ts';
-import type { Scenario, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import { ScenarioError } from '../../../engine/input/scenario-error.ts';
-import type { Turn } from '../../../engine/schedule/deal.ts';
-import { handOver } from '../hand-over.ts';
-import type { Settings, SurveyOptions } from '../options.ts';
-import type { Survey } from '../requests/operations.ts';
-import { Surveyor } from '../survey/learn-survey.ts';
-import type { PlannedCall } from '../trial.ts';
-import { batchAt, laterSeedsOf, type LaterSeeds } from './later-seeds.ts';
-import { BATCHES_MAX, TrialList } from './trial-list.ts';
-import { usageIn } from './usage.ts';
+import { addCounters } from '../../../reports/result/counters.ts';
+import type { Experiment, PlanContext } from '../../engine/author/experiments.ts';
+import type { Scenario, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { Turn } from '../../engine/schedule/deal.ts';
+import { handOver } from './hand-over.ts';
+import type { Settings, SurveyOptions } from './plan/options.ts';
+import type { Survey } from './requests/operations.ts';
+import { Surveyor } from './survey/learn-survey.ts';
+import type { PlannedCall } from './plan/trial.ts';
+import { batchAt, laterSeedsOf, type LaterSeeds } from './list/later-seeds.ts';
+import { BATCHES_MAX, TrialList } from './list/trial-list.ts';
+import { usageIn } from './list/usage.ts';
 
 export function trialExperiment(
   options: SurveyOptions,

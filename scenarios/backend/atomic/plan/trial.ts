@@ -1,5 +1,6 @@
 /** Trials as plain data. Repro files store these types, so a change must keep old files readable. */
-import type { WholeRequest } from '../../../sim/wire/whole-requests.ts';
+import type { StepName } from '../../../../properties/atomic/outcome.ts';
+import type { WholeRequest } from '../../../../sim/wire/whole-requests.ts';
 
 /** One call of the walk. */
 export interface PlannedCall {
@@ -123,4 +124,25 @@ export function isBefore(a: Position, b: Position): boolean {
 
 export function keyOfPosition({ call, request }: Position): string {
   return `${call}.${request}`;
+}
+
+/** A cron job acts only at certain times. Any other timer acts whenever it runs. */
+export interface Slots {
+  /** The wall time of one tick. */
+  readonly atMs: number;
+  /** It also ticks at each multiple of this from then on. `MONTH_MS` stands for a month of the calendar. */
+  readonly everyMs: number;
+  /** A round that is overdue never ticks, even at such a time. It only sets the next timer. */
+  readonly needsArming?: boolean;
+}
+
+/** A loop of timers that sends steps. */
+export interface Ticking {
+  readonly key: string;
+  readonly slots: Slots | null;
+}
+
+/** A party stands still after the response to this step, or inside this statement. */
+export interface Hold extends StepName {
+  readonly isInside?: true;
 }

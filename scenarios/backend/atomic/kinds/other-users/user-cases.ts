@@ -1,15 +1,15 @@
 /** Chooses the requests of other users that each route meets. */
-import { common } from '../../../../properties/atomic/areas.ts';
-import { nameOfPair } from '../../../../properties/atomic/findings.ts';
-import { valuesOfBody, type UserFacts } from '../../../../properties/atomic/other-users.ts';
-import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
-import type { Listed } from '../kinds/kind.ts';
-import * as cases from '../requests/cases.ts';
-import { fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
-import type { Instance, Operation, Survey } from '../requests/operations.ts';
-import { PARTNER_NUMBER, removes, renewed } from '../requests/partners.ts';
-import { accountOf, bodyOf, isLoginOf, userOf } from '../requests/users.ts';
-import { isBefore, type Case, type Request } from '../trial.ts';
+import { common } from '../../../../../properties/atomic/areas.ts';
+import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
+import { valuesOfBody, type UserFacts } from '../../../../../properties/atomic/other-users.ts';
+import { firstOfEach, madeAt } from '../../../../../properties/map-entries.ts';
+import type { Listed } from '../../search/kind.ts';
+import * as cases from '../../search/cases.ts';
+import { fieldsOf, textOf, USER, withFields } from '../../requests/fields.ts';
+import type { Instance, Operation, Survey } from '../../requests/operations.ts';
+import { PARTNER_NUMBER, removes, renewed } from '../../requests/partners.ts';
+import { accountOf, bodyOf, isLoginOf, userOf } from '../../requests/users.ts';
+import { isBefore, type Case, type Request } from '../../plan/trial.ts';
 
 /** `known` has only the values that the other user has, too. */
 export interface UsersCase extends Case<Request>, Pick<UserFacts, 'known' | 'foreign'> {

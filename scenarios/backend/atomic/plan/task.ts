@@ -1,12 +1,7 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
-import type { Roles } from '../../../properties/atomic/roles.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { FixTask } from './fixes/fix-world.ts';
-import type { FurtherRequests } from './script/further-requests.ts';
-import type { Ladder } from './survey/ladders.ts';
-import type { Wanted } from './survey/limits.ts';
-import type { Case, PlannedCall, Start, Subject, Trial } from './trial.ts';
-import type { PairTrial } from './trials/pairs.ts';
+import type { Roles } from '../../../../properties/atomic/roles.ts';
+import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { Case, PlannedCall, Subject, Trial } from './trial.ts';
 
 /**
  * The value of `ScenarioPlan.trials`. Each world first makes the calls of the walk, as far as it needs them.
@@ -15,41 +10,34 @@ export type Task = {
   readonly walk: readonly PlannedCall[];
   /** Warnings count as violations, so that they get a repro. */
   readonly isRule?: true;
-} & (
-  | FixTask
-  | { readonly type: 'survey' }
-  | { readonly type: 'limits'; readonly roles: Roles; readonly wanted: readonly Wanted[] }
-  | { readonly type: 'ladder'; readonly start: Start; readonly ladder: Ladder }
-  | {
-      readonly type: 'subjects';
-      readonly roles: Roles;
-      readonly subjects: readonly Subject[];
-      /** The world ends at its first harmful suspect, so that the user sees a finding early. */
-      readonly stopsAtSuspect?: boolean;
-      /** It takes only so many subjects, which need little of the walk. Further worlds take the rest. */
-      readonly head?: number | undefined;
-      /** As in `Survey`. */
-      readonly whyNone?: string | undefined;
-    }
-  | {
-      readonly type: 'trial';
-      readonly roles: Roles;
-      readonly trial: Trial;
-      /** Whether the run records stack traces, for a finding. */
-      readonly isTold: boolean;
-      /** After the trial, the same world runs its references on restored data. */
-      readonly hasReferences?: boolean;
-      /** Set in a test: these routes must still work, all steps are tried, and `except` accepts nothing. */
-      readonly mustWork?: readonly WorkingRoute[];
-    }
-  | { readonly type: 'alone'; readonly roles: Roles; readonly trial: Trial }
-  | {
-      readonly type: 'script';
-      readonly roles: Roles;
-      readonly trial: PairTrial;
-      readonly further: FurtherRequests;
-    }
-);
+} &
+  /** The folders that make these worlds add their fields. */
+  (
+    | { readonly type: 'survey' | 'limits' | 'ladder' | 'fix' | 'script' }
+    | {
+        readonly type: 'subjects';
+        readonly roles: Roles;
+        readonly subjects: readonly Subject[];
+        /** The world ends at its first harmful suspect, so that the user sees a finding early. */
+        readonly stopsAtSuspect?: boolean;
+        /** It takes only so many subjects, which need little of the walk. Further worlds take the rest. */
+        readonly head?: number | undefined;
+        /** As in `Survey`. */
+        readonly whyNone?: string | undefined;
+      }
+    | {
+        readonly type: 'trial';
+        readonly roles: Roles;
+        readonly trial: Trial;
+        /** Whether the run records stack traces, for a finding. */
+        readonly isTold: boolean;
+        /** After the trial, the same world runs its references on restored data. */
+        readonly hasReferences?: boolean;
+        /** Set in a test: these routes must still work, all steps are tried, and `except` accepts nothing. */
+        readonly mustWork?: readonly WorkingRoute[];
+      }
+    | { readonly type: 'alone'; readonly roles: Roles; readonly trial: Trial }
+  );
 
 /** A route that succeeds alone. */
 export interface WorkingRoute {
@@ -87,7 +75,7 @@ export function quietPlan({ world, clients }: ScenarioPlan): ScenarioPlan {
   };
 }
 
-export function withTask(plan: ScenarioPlan, task: Task): ScenarioPlan {
+export function withTask<T extends Task>(plan: ScenarioPlan, task: T): ScenarioPlan {
   const { world, clients, harmlessRefusals } = plan;
   const isBeforeSetUp = task.type === 'trial' && task.trial.case.isBeforeSetUp === true;
   const configuration = { restartMs: RESTART_MS, ...(isBeforeSetUp && { isBeforeSetUp }) };
@@ -105,3 +93,5 @@ export function taskOf(plan: ScenarioPlan): Task {
   const schedule = isWhole ? { type: 'whole' } : trial.schedule;
   return { ...task, trial: { ...trial, kind: usual ? 'half-done' : 'race', case: given, schedule } };
 }
+
+export const ID = 'atomic-calls';

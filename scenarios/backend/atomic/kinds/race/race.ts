@@ -1,23 +1,25 @@
 /** Two requests at once must do what they do one after the other, in some order. */
-import { common } from '../../../../properties/atomic/areas.ts';
-import { describeRace, nameOfPair } from '../../../../properties/atomic/findings.ts';
-import { Runs } from '../../../../properties/atomic/noise.ts';
-import { causedSteps, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
-import type { Order, Race, RaceFacts } from '../../../../properties/atomic/race.ts';
-import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful } from '../../../../properties/atomic/race.ts';
-import { isOfTicks } from '../../../../properties/atomic/doubled-ticks.ts';
-import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
-import { stepAt } from '../../../../properties/atomic/own-work.ts';
-import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { heartbeat } from '../../../../sim/heartbeat.ts';
-import { withFixes } from '../fixes/candidates.ts';
-import { conflictOf, type Conflict } from '../list/conflicts.ts';
-import type { Settings } from '../options.ts';
-import * as cases from '../requests/cases.ts';
-import { asksAgain, fieldsOf, putsSameTarget, textOf, usersOf } from '../requests/fields.ts';
-import { callOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';
-import { distanceOf, partnersOfOtherOperation, partnersOfSameOperation } from '../requests/partners.ts';
-import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
+import { common } from '../../../../../properties/atomic/areas.ts';
+import { isOfTicks } from '../../../../../properties/atomic/doubled-ticks.ts';
+import { describeRace, nameOfPair } from '../../../../../properties/atomic/findings.ts';
+import type { LeftOut } from '../../../../../properties/atomic/left-out.ts';
+import { Runs } from '../../../../../properties/atomic/noise.ts';
+import type { Outcome, Side } from '../../../../../properties/atomic/outcome.ts';
+import { causedSteps, responseIn, stepsOfFirst } from '../../../../../properties/atomic/outcome.ts';
+import { stepAt } from '../../../../../properties/atomic/own-work.ts';
+import type { Order, Race, RaceFacts } from '../../../../../properties/atomic/race.ts';
+import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful } from '../../../../../properties/atomic/race.ts';
+import type { Roles } from '../../../../../properties/atomic/roles.ts';
+import { heartbeat } from '../../../../../sim/heartbeat.ts';
+import type { Settings } from '../../plan/options.ts';
+import type { Case, Hold, Request, Subject, Trial } from '../../plan/trial.ts';
+import { keyOfTrial } from '../../plan/trial.ts';
+import { asksAgain, fieldsOf, putsSameTarget, textOf, textsOf, usersOf } from '../../requests/fields.ts';
+import { callOf, mayWrite, type Operation, type Survey } from '../../requests/operations.ts';
+import { distanceOf, partnersOfOtherOperation, partnersOfSameOperation } from '../../requests/partners.ts';
+import * as cases from '../../search/cases.ts';
+import { holdsOf } from '../../search/holds.ts';
+import type { Asking, Judge, Listed, Progress, TrialKind } from '../../search/kind.ts';
 import {
   aimOfPair,
   compareWithOrders,
@@ -26,13 +28,13 @@ import {
   plainFacts,
   UNSURE,
   variantOfPair,
-} from '../trials/pairs.ts';
-import type { PairSchedule, PairTrial } from '../trials/pairs.ts';
-import { keyOfTrial, type Case, type Request, type Subject, type Trial } from '../trial.ts';
-import type { Hold } from '../world/moves.ts';
-import { withSidesSwapped } from '../world/trial-run.ts';
-import type { Asking, Judge, Listed, Progress, TrialKind } from './kind.ts';
-import { goesWrongAlone } from './own-work.ts';
+  type PairSchedule,
+  type PairTrial,
+} from '../../search/pairs.ts';
+import { withSidesSwapped } from '../../world/trial-run.ts';
+import { goesWrongAlone } from '../own-work.ts';
+import { conflictOf, type Conflict } from './conflicts.ts';
+import { withFixes } from './fix-candidates.ts';
 
 interface PairCase extends Case<Request> {
   /** Logs that both requests check before they add to them. For this pair they are data. */
@@ -299,7 +301,7 @@ function* tryOverlap(
 
 function acts(outcome: Outcome, side: Side): boolean {
   return (
-    cases.responseIn(outcome, side).result === 'succeeded' ||
+    responseIn(outcome, side).result === 'succeeded' ||
     outcome.steps.some(({ owner, commits }) => owner === side && commits.length > 0)
   );
 }
@@ -331,7 +333,7 @@ function patternOf(given: PairCase, orders: readonly Outcome[], { exceptsData }:
 /** @param backwards the outcome of B, then A */
 function swapped(given: PairCase, backwards: Outcome): PairCase {
   const writes = stepsOfFirst(backwards, 1).some(({ commits }) => commits.length > 0);
-  const { status } = cases.responseIn(backwards, 1);
+  const { status } = responseIn(backwards, 1);
   return { ...given, parties: given.parties.toReversed(), expected: { status, writes } };
 }
 
@@ -380,7 +382,7 @@ function factsOf({ case: given }: PairTrial, judge: Judge): RaceFacts {
   return {
     ...plainFacts(judge),
     roles: rolesOf(given, judge),
-    requests: cases.textsOf([a, b]),
+    requests: textsOf([a, b]),
     isIdempotent: asksAgain(a, b),
     isRepeat: usersOf(a, b) === 'one' && textOf(a) === textOf(b),
     isOverwrite: putsSameTarget(a, b),

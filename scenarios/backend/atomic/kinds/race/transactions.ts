@@ -1,5 +1,5 @@
 /** Reads from the steps of one request which transaction each is in. */
-import type { Step } from '../../../../properties/atomic/steps.ts';
+import type { Step } from '../../../../../properties/atomic/steps.ts';
 
 /** The step that has begun its transaction. Null: it is in none. @param own the steps of its request */
 export function transactionOf(step: Step, own: readonly Step[]): Step | null {

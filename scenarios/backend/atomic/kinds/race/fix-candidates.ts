@@ -1,18 +1,18 @@
 /** Finds the fixes that fit the steps of a race, and what those steps prove. It needs no world. */
-import { common } from '../../../../properties/atomic/areas.ts';
-import type { Described } from '../../../../properties/atomic/findings.ts';
-import { causedSteps, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
-import type { Race } from '../../../../properties/atomic/race.ts';
-import { racingSteps } from '../../../../properties/atomic/racing-steps.ts';
-import { areasIn, isWrite, type Step } from '../../../../properties/atomic/steps.ts';
-import { decidingLines } from '../../../../properties/data/deciding-lines.ts';
-import type { Fix, Fixes } from '../../../../properties/data/fixes.ts';
-import { Plumbing } from '../../../../properties/data/plumbing.ts';
-import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { serviceAt } from '../../../../properties/services/service-at.ts';
-import { definitionOf, type RowLock, type ServerFixes } from '../../../../sim/servers/index.ts';
-import type { UniqueIndex } from '../../../../sim/store.ts';
-import type { Judge } from '../kinds/kind.ts';
+import { common } from '../../../../../properties/atomic/areas.ts';
+import type { Described } from '../../../../../properties/atomic/findings.ts';
+import { causedSteps, type Outcome, type OwnedStep } from '../../../../../properties/atomic/outcome.ts';
+import type { Race } from '../../../../../properties/atomic/race.ts';
+import { racingSteps } from '../../../../../properties/atomic/racing-steps.ts';
+import { areasIn, isWrite, type Step } from '../../../../../properties/atomic/steps.ts';
+import { decidingLines } from '../../../../../properties/data/deciding-lines.ts';
+import type { Fix, Fixes } from '../../../../../properties/data/fixes.ts';
+import { Plumbing } from '../../../../../properties/data/plumbing.ts';
+import { firstOfEach } from '../../../../../properties/map-entries.ts';
+import { serviceAt } from '../../../../../properties/services/service-at.ts';
+import { definitionOf, type RowLock, type ServerFixes } from '../../../../../sim/servers/index.ts';
+import type { UniqueIndex } from '../../../../../sim/store.ts';
+import type { Judge } from '../../search/kind.ts';
 import { isOutside, transactionOf } from './transactions.ts';
 
 /** The value of `Fix.change`. Without any field, it changes nothing. */

@@ -1,24 +1,19 @@
 /** Two users ask one replica at once. Neither may get the data or the rights of the other. */
-import { describeTwoSteps, responseText, type Described } from '../../../../properties/atomic/findings.ts';
-import {
-  foreignWriteIn,
-  isDenied,
-  leakIn,
-  type Leak,
-  type UserFacts,
-} from '../../../../properties/atomic/other-users.ts';
-import { nameIn, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
-import type { Step } from '../../../../properties/atomic/steps.ts';
-import type { Row } from '../../../../properties/atomic/table.ts';
-import { nameOf, sentBy, subjectsOfUsers, type UsersCase } from '../list/user-cases.ts';
-import * as cases from '../requests/cases.ts';
-import { textOf } from '../requests/fields.ts';
-import { exampleOf } from '../requests/operations.ts';
-import * as pairs from '../trials/pairs.ts';
-import { keyOfTrial, type Request, type Subject } from '../trial.ts';
-import type { Lab, Script } from '../world/lab.ts';
-import type { TrialRun } from '../world/trial-run.ts';
-import type { Asking, Judge, Progress, TrialKind } from './kind.ts';
+import { describeTwoSteps, responseText, type Described } from '../../../../../properties/atomic/findings.ts';
+import type { Leak, UserFacts } from '../../../../../properties/atomic/other-users.ts';
+import { foreignWriteIn, isDenied, leakIn } from '../../../../../properties/atomic/other-users.ts';
+import { nameIn, type Outcome, type Side } from '../../../../../properties/atomic/outcome.ts';
+import type { Step } from '../../../../../properties/atomic/steps.ts';
+import type { Row } from '../../../../../properties/atomic/table.ts';
+import { keyOfTrial, type Request, type Subject } from '../../plan/trial.ts';
+import { textOf, textsOf } from '../../requests/fields.ts';
+import { exampleOf } from '../../requests/operations.ts';
+import * as cases from '../../search/cases.ts';
+import type { Asking, Judge, Progress, TrialKind } from '../../search/kind.ts';
+import * as pairs from '../../search/pairs.ts';
+import type { Lab, Script } from '../../world/lab.ts';
+import type { TrialRun } from '../../world/trial-run.ts';
+import { nameOf, sentBy, subjectsOfUsers, type UsersCase } from './user-cases.ts';
 
 type UsersTrial = pairs.PairTrial<UsersCase>;
 
@@ -177,7 +172,7 @@ function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<Use
   const foreign = foreignWriteIn(outcome, orders);
   if (foreign === null) return null;
   // A request may write the rows of others in one batch. Then the data is that of an order.
-  const facts = { ...pairs.plainFacts(judge), requests: cases.textsOf(trial.case.parties) };
+  const facts = { ...pairs.plainFacts(judge), requests: textsOf(trial.case.parties) };
   const race = yield* pairs.compareWithOrders<UsersTrial>(outcome, facts, function* (schedule, repeat) {
     return yield { ...trial, repeat, ...(schedule !== null && { schedule }) };
   });

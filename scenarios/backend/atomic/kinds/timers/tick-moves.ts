@@ -1,22 +1,22 @@
 /** The moves of a trial in which a timer ticks, or a scheduled job runs. */
-import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
-import { common } from '../../../../properties/atomic/areas.ts';
-import type { Response, Side } from '../../../../properties/atomic/outcome.ts';
-import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { certainAreas, type Step } from '../../../../properties/atomic/steps.ts';
-import type { Resent } from '../../services/resend.ts';
-import { isJob, isTick, requestsOf, tickAt, tickSideOf } from '../list/timer-cases.ts';
-import type { JobTick, Tick, TimerCase, TimerTick } from '../list/timer-cases.ts';
-import { sentTo } from '../requests/cases.ts';
-import { withNewTokens } from '../requests/users.ts';
-import { QUIET_US } from '../survey/pace.ts';
-import type { Request } from '../trial.ts';
-import type { Lab, Script } from '../world/lab.ts';
-import type { Bench, Move } from '../world/moves.ts';
-import { timersOf } from '../world/programs.ts';
-import * as ticks from '../world/ticks.ts';
-import { opOf, type TrialRun } from '../world/trial-run.ts';
-import { pairMoves, type PairSchedule } from './pairs.ts';
+import { partsOf } from '../../../../../properties/atomic/all-or-nothing.ts';
+import { common } from '../../../../../properties/atomic/areas.ts';
+import type { Response, Side } from '../../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../../properties/atomic/roles.ts';
+import { certainAreas, type Step } from '../../../../../properties/atomic/steps.ts';
+import type { Resent } from '../../../services/resend.ts';
+import type { JobTick, Tick, TimerCase, TimerTick } from './timer-cases.ts';
+import { isJob, isTick, requestsOf, tickAt, tickSideOf } from './timer-cases.ts';
+import { sentTo } from '../../search/cases.ts';
+import { withNewTokens } from '../../requests/users.ts';
+import { QUIET_US } from '../../survey/pace.ts';
+import type { Request } from '../../plan/trial.ts';
+import type { Lab, Script } from '../../world/lab.ts';
+import type { Bench, Move } from '../../world/moves.ts';
+import { timersOf } from '../../world/programs.ts';
+import * as ticks from '../../world/ticks.ts';
+import { opOf, type TrialRun } from '../../world/trial-run.ts';
+import { pairMoves, type PairSchedule } from '../../search/pairs.ts';
 
 /** A hold must stay below usual leases. */
 const OVERTAKES_US = 900_000;

@@ -1,19 +1,19 @@
 /**
  * Chooses the requests, the states and the ages of the data with which each timer or scheduled job is tried.
  */
-import { common, isExternalService, shownArea } from '../../../../properties/atomic/areas.ts';
-import { nameOfPair } from '../../../../properties/atomic/findings.ts';
-import type { Side } from '../../../../properties/atomic/outcome.ts';
-import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { firstOfEach } from '../../../../properties/map-entries.ts';
-import type { Listed } from '../kinds/kind.ts';
-import * as cases from '../requests/cases.ts';
-import type { Operation, ScheduledJob, Survey, Timer } from '../requests/operations.ts';
-import { loginOf } from '../requests/users.ts';
-import { QUIET_US } from '../survey/pace.ts';
-import { isBefore, keyOfPosition, type Case, type Request } from '../trial.ts';
-import { linksOf } from '../world/starts.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS, type Ticking } from '../world/ticks.ts';
+import { common, isExternalService, shownArea } from '../../../../../properties/atomic/areas.ts';
+import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
+import type { Side } from '../../../../../properties/atomic/outcome.ts';
+import type { Roles } from '../../../../../properties/atomic/roles.ts';
+import { firstOfEach } from '../../../../../properties/map-entries.ts';
+import { isBefore, keyOfPosition, type Case, type Request, type Ticking } from '../../plan/trial.ts';
+import type { Operation, ScheduledJob, Survey, Timer } from '../../requests/operations.ts';
+import { loginOf } from '../../requests/users.ts';
+import * as cases from '../../search/cases.ts';
+import type { Listed } from '../../search/kind.ts';
+import { QUIET_US } from '../../survey/pace.ts';
+import { linksOf } from '../../world/starts.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS } from '../../world/ticks.ts';
 
 export interface TimerTick extends Ticking, Pick<Timer, 'host' | 'names'> {
   /** `timer jobs.ts:12` */

@@ -1,13 +1,22 @@
 /** A timer, a cron job or a scheduled job races with requests, and with the tick of another replica. */
-import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
-import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
-import { doubledByTicks, fieldsOfReplicas } from '../../../../properties/atomic/doubled-ticks.ts';
-import { describeRace, describeTwoSteps, type Shown } from '../../../../properties/atomic/findings.ts';
-import { causedSteps, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
-import { isHarmful, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
-import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { areasIn, isWrite } from '../../../../properties/atomic/steps.ts';
-import type { Row } from '../../../../properties/atomic/table.ts';
+import { partsOf } from '../../../../../properties/atomic/all-or-nothing.ts';
+import { common, isAmong, isExternalService } from '../../../../../properties/atomic/areas.ts';
+import { doubledByTicks, fieldsOfReplicas } from '../../../../../properties/atomic/doubled-ticks.ts';
+import { describeRace, describeTwoSteps, type Shown } from '../../../../../properties/atomic/findings.ts';
+import type { Outcome, Side } from '../../../../../properties/atomic/outcome.ts';
+import { causedSteps, stepsOfFirst } from '../../../../../properties/atomic/outcome.ts';
+import { isHarmful, type Race, type RaceFacts } from '../../../../../properties/atomic/race.ts';
+import type { Roles } from '../../../../../properties/atomic/roles.ts';
+import { areasIn, isWrite } from '../../../../../properties/atomic/steps.ts';
+import type { Row } from '../../../../../properties/atomic/table.ts';
+import { keyOfTrial, type Request } from '../../plan/trial.ts';
+import { textsOf } from '../../requests/fields.ts';
+import * as cases from '../../search/cases.ts';
+import { holdsOf } from '../../search/holds.ts';
+import type { Asking, Judge, Progress, TrialKind, Verdict } from '../../search/kind.ts';
+import * as pairs from '../../search/pairs.ts';
+import { age } from '../../world/ticks.ts';
+import { LATER, movesOfTicks } from './tick-moves.ts';
 import {
   isJob,
   isTick,
@@ -16,15 +25,10 @@ import {
   subjectsOfTimers,
   tickAt,
   tickSideOf,
-} from '../list/timer-cases.ts';
-import type { JobTick, Tick, TimerCase } from '../list/timer-cases.ts';
-import * as cases from '../requests/cases.ts';
-import { holdsOf, stepsOfFirst } from '../trials/holds.ts';
-import * as pairs from '../trials/pairs.ts';
-import { LATER, movesOfTicks } from '../trials/tick-moves.ts';
-import { keyOfTrial, type Request } from '../trial.ts';
-import { age } from '../world/ticks.ts';
-import type { Asking, Judge, Progress, TrialKind, Verdict } from './kind.ts';
+  type JobTick,
+  type Tick,
+  type TimerCase,
+} from './timer-cases.ts';
 
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
@@ -211,7 +215,7 @@ function* compare(
   const facts = {
     ...pairs.plainFacts(judge),
     roles: { ...judge.roles, read },
-    requests: cases.textsOf(requestsOf(given)),
+    requests: textsOf(requestsOf(given)),
     onLeftOut,
   };
   if (isTwice) {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AtomicCallsOptions } from './options.ts';
-import { checkOptions, settingsOf } from './options.ts';
+import { type AtomicCallsOptions, checkOptions, settingsOf } from './options.ts';
 
 test.each([
   [{ except: 'orders' }, "except of atomicCalls() takes a list of texts; got 'orders'."],

@@ -2,15 +2,15 @@
 import assert from 'node:assert';
 import type { Shown } from '../../../../properties/atomic/findings.ts';
 import { textsIn } from '../../../../properties/atomic/items.ts';
-import type { DataChange, Outcome, Response, Side } from '../../../../properties/atomic/outcome.ts';
+import type { DataChange, Outcome, Side } from '../../../../properties/atomic/outcome.ts';
+import { responseIn, stepsOfFirst } from '../../../../properties/atomic/outcome.ts';
 import { isBeginningOfSerial } from '../../../../properties/atomic/tokens.ts';
 import { definitions } from '../../../../sim/servers/index.ts';
-import type { Verdict } from '../kinds/kind.ts';
-import { stepsOfFirst } from '../trials/holds.ts';
-import type { Case, Request } from '../trial.ts';
+import type { Case, Request } from '../plan/trial.ts';
+import { textOf, textsOf } from '../requests/fields.ts';
+import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import { linksOf } from '../world/starts.ts';
-import { fieldsOf, textOf } from './fields.ts';
-import type { Operation, Sample, Survey } from './operations.ts';
+import type { Verdict } from './kind.ts';
 
 /** Restoring the data, and the idle second between two trials, cost as much as so many events. */
 export const TRIAL_EVENTS = 50;
@@ -41,12 +41,6 @@ export function requestOf({ parties }: Case<Request>, side: Side): Request {
   return request;
 }
 
-export function responseIn({ responses }: Outcome, side: Side): Response {
-  const response = responses[side];
-  assert(response != null, `the trial has sent party ${side}`);
-  return response;
-}
-
 /** Whether the first request has done what it did in the survey. */
 export function isAsExpected({ expected }: Case, outcome: Outcome): boolean {
   const { status, result } = responseIn(outcome, 0);
@@ -75,11 +69,6 @@ export function breaksSerials(given: Case<Request>, outcome: Outcome): boolean {
     given.hasShortSerials !== true &&
     (outcome.changes.some(isCut) || (hasError && !isAsExpected(given, outcome)))
   );
-}
-
-/** The values of requests. They are no noise. */
-export function textsOf(requests: readonly Request[]): readonly string[] {
-  return requests.flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]);
 }
 
 /** An operation that only reads has no samples. Any of its successes will do. */
