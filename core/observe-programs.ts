@@ -359,6 +359,8 @@ export type ProgramObservation =
   | { kind: 'dataExpired'; key: string; value: string; agoUs: number }
   /** A stub treated a request badly, for the nth time (from 1) on this host. Only in recorded runs. */
   | { kind: 'stubFailed'; request: string; nth: number; how: 'error' | 'lost-answer' | 'late-answer' }
+  /** The options of a stub, or the operation of GraphQL, say whether a request changes anything there. */
+  | { kind: 'stubAsked'; request: string; effect: 'reads' | 'writes' }
   /** The program's next printed lines belong to this request. */
   | { kind: 'workedOn'; request: string }
   /**

@@ -202,4 +202,6 @@ export interface ChangeFacts {
   readonly headers?: { readonly [name: string]: Json } | undefined;
   readonly response?: Json | undefined;
   readonly isRefused?: boolean;
+  /** As in the note `stubAsked`. */
+  readonly effect?: RequestFacts['effect'] | undefined;
 }

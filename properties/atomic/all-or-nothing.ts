@@ -3,25 +3,30 @@
  * finished, undone or marked it.
  */
 import { assert } from '../assert.ts';
-import { common, isAmong, isExternalService, isLog } from './areas.ts';
+import { common, isAmong, isExternalService } from './areas.ts';
+import { isLog, isUnusedCount, onlyTells } from './bookkeeping.ts';
 import { identityOf, numbersItems, risingIn } from './counters.ts';
 import type { IsExcepted, Item } from './items.ts';
-import { type Run, Runs } from './noise.ts';
-import { type Outcome, type OwnedStep, causedSteps, nameIn } from './outcome.ts';
+import { Runs, type Run } from './noise.ts';
+import { causedSteps, nameIn, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { type Step, areasIn, lastingCommits } from './steps.ts';
-import { type Column, type Row, dataRows } from './table.ts';
+import { areasIn, lastingCommits, type Step } from './steps.ts';
+import { dataRows, type Column, type Row } from './table.ts';
 
 export interface PartFacts {
   readonly roles: Roles;
   readonly isExcepted: IsExcepted;
   /** The areas that such a request always writes. Other writes are optional. */
   readonly usual: readonly string[];
+  /** The text of the request, and its values. */
+  readonly requests?: readonly string[];
 }
 
 export interface HalfDone {
   /** `read`, `unread`: whether requests read a part that remains or is missing. `mail`: only mails differ. */
   readonly differs: 'read' | 'unread' | 'mail';
+  /** It is the part that remains which no request reads. */
+  readonly isRestUnread?: boolean;
   /** The last write that remains, and the first that is missing. */
   readonly done: Step;
   readonly missing: Step | null;
@@ -39,7 +44,7 @@ export function partsOf(step: Step, { caches, incidental, middleware }: Roles): 
 
 /** @param whole the same request without a fault */
 export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts): HalfDone | null {
-  const { roles, isExcepted, usual } = facts;
+  const { roles, isExcepted, usual, requests = [] } = facts;
   const runs = new Runs([], isExcepted);
   const brokenRun = runs.add(broken);
   const wholeRun = runs.add(whole);
@@ -76,11 +81,19 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
   }
   if (isHandled(broken, whole, { remains, missing: missingAreas }, roles)) return null;
   const isRead = (area: string): boolean => isExternalService(area) || isAmong(area, roles.read);
-  const matters = missingAreas.filter((area) => isRead(area) || !isLog(area));
-  const isHarmful = matters.length > 0 && [...matters, ...remains].some(isRead);
+  const isData = (area: string): boolean =>
+    wanted.some(
+      (item) =>
+        item.area === area &&
+        ((isRead(area) && !isUnusedCount(item, whole, roles)) || !onlyTells(item, wholeRun, requests, roles)),
+    );
+  const matters = missingAreas.filter(isData);
+  const isRestUnread = matters.length > 0 && !remains.some(isData);
+  const isHarmful = matters.length > 0 && !isRestUnread && [...matters, ...remains].some(isRead);
   const first = missing.find((step) => common(areasOf(step), matters).length > 0) ?? firstMissing;
   return {
     differs: isHarmful ? 'read' : 'unread',
+    ...(isRestUnread && { isRestUnread }),
     done: writeOf(done, broken),
     missing: writeOf(first, whole),
     rows,
@@ -92,15 +105,15 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
 function lastingAreas(
   left: readonly Item[],
   wanted: readonly Item[],
-  { roles, usual }: PartFacts,
+  { roles, usual, requests = [] }: PartFacts,
 ): readonly string[] {
   const counters = risingIn(wanted)
-    .filter((one) => numbersItems(one, wanted))
+    .filter((counter) => numbersItems(counter, wanted, requests))
     .map(({ identity }) => identity);
   return left
     .filter((item) => item.kind !== 'mail' && !counters.includes(identityOf(item)))
     .map(({ area }) => area)
-    .filter((area) => isAmong(area, usual) && !(isLog(area) && !isAmong(area, roles.read)));
+    .filter((area) => isAmong(area, usual) && !(isLog(area, roles) && !isAmong(area, roles.read)));
 }
 
 /** A `COMMIT` means little to a reader, so a finding shows the first write of its transaction. */

@@ -3,6 +3,7 @@
  * Its name begins with that of its service: `db/orders`. Steps and changes meet in these names.
  */
 import { nameOfKey, nameOfTable } from '../../core/text/shapes.ts';
+import { mayOnlyCompute } from '../data/name-hints.ts';
 import { isWritingRoute } from '../suspicions/writes.ts';
 
 /** A function of a database may use any table. */
@@ -45,16 +46,7 @@ export function common(some: readonly string[], others: readonly string[]): read
   return some.filter((area) => isAmong(area, others));
 }
 
-/** Guesses from its name whether an area is an audit log or the like. */
-export function isLog(area: string): boolean {
-  return /audit|(?<!cata|b|dia)logs?\b|log_|event|histor|activit|metric|analytic/.test(shownArea(area));
-}
-
-/** Outside services take a POST for these, too, and keep nothing. */
-const COMPUTES =
-  /verif|validat|calculat|estimat|embedding|completion|translat|geocod|moderat|classif|predict|convert|\b(rates|score|oauth2?)\b/i;
-
-/** @param route of a request to an outside service */
-export function changesOutside(route: string): boolean {
-  return isWritingRoute(route) && !(route.startsWith('POST') && COMPUTES.test(route));
+/** @param route of a request to an outside service @param effect as its stub has stated it */
+export function changesOutside(route: string, effect?: 'reads' | 'writes'): boolean {
+  return isWritingRoute(route, effect) && (effect !== undefined || !mayOnlyCompute(route));
 }

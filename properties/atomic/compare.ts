@@ -1,17 +1,18 @@
 /** Compares the data that two requests have left together with the data of one order. */
-import { countAt, firstOfEach } from '../map-entries.ts';
-import { isAmong } from './areas.ts';
+import { firstOfEach } from '../map-entries.ts';
+import { common, isAmong } from './areas.ts';
+import { countsWrites, isUnusedCount, mayBeVersion } from './bookkeeping.ts';
 import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
-import { type Field, type Item, isShortLived } from './items.ts';
-import type { Run, Runs } from './noise.ts';
-import { type Outcome, type Side, causedSteps, hasSucceeded } from './outcome.ts';
+import { isShortLived, type Field, type Item } from './items.ts';
+import { longerDurationsOf, type Run, type Runs } from './noise.ts';
+import { causedSteps, hasSucceeded, nameIn, type Outcome, type Side } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { areasIn, withAll, type Step } from './steps.ts';
+import { areasIn, isInsert, namesOfSteps, withAll, type Step } from './steps.ts';
 import { isTime } from './tokens.ts';
 import type { View } from './view.ts';
 
-/** `unread`: only data differs that no request reads. */
-export type Difference = 'none' | 'unread' | 'read';
+/** `unread`: only data differs that no request reads. `bookkeeping`: or what may be a version or a duration. */
+export type Difference = 'none' | 'unread' | 'bookkeeping' | 'read';
 
 export interface Comparison {
   readonly runs: Runs;
@@ -21,37 +22,41 @@ export interface Comparison {
   readonly orders: readonly Run[];
   /** Only the number of requests to outside services counts, and not what they say. */
   readonly ignoresPayloads?: boolean;
+  /** The names of steps that no order has, and whose writes count all the same. */
+  readonly onTrial?: readonly string[] | undefined;
 }
-
-/** Version fields. They rise even if a second write stores the same values. */
-export const VERSION = /^_*(v|ver|version|rev|revision|lock_?version)$/i;
 
 /** @param notMade the requests that `reference` lacks, because they were refused together */
 export function differenceOf(comparison: Comparison, reference: Run, notMade: readonly Side[]): Difference {
   const { runs, roles, together, ignoresPayloads = false } = comparison;
   const counts = countsIn(comparison, reference, notMade);
-  const { identities, issued } = countersOf(together, reference);
-  const middleware = middlewareOf(together, notMade, roles);
-  const [own, other] = [together, reference].map((run): Shown => ({
-    view: runs.viewOf(run, issued),
-    items: withoutFieldsOf(middleware, ignoresPayloads ? withoutPayloads(run.items) : run.items).filter(
-      (item) => counts(item) && !identities.includes(identityOf(item)) && !roles.caches.includes(item.area),
-    ),
-  })) as [Shown, Shown];
-  const levelled = {
-    ...own,
-    items: withVersionsOf(other.items, own.items, rewrittenAreas(together.outcome, reference.outcome)),
-  };
-  const isEqual = (select: (shown: Shown) => readonly Item[]): boolean =>
-    levelled.view.canonical(select(levelled)) === other.view.canonical(select(other));
   if (hasStaleEntry(comparison, reference, counts)) return 'read';
-  if (isEqual(({ items }) => items)) return 'none';
-  return isEqual(({ view, items }) => readAmong(items, view, roles)) ? 'unread' : 'read';
-}
-
-interface Shown {
-  readonly view: View;
-  readonly items: readonly Item[];
+  const { identities, issued } = countersOf(together, reference, runs.requests);
+  const middleware = middlewareOf(together, notMade, roles);
+  const compared = ({ items, outcome }: Run): readonly Item[] =>
+    withoutFieldsOf(middleware, ignoresPayloads ? withoutPayloads(items) : items, outcome).filter(
+      (item) => counts(item) && !identities.includes(identityOf(item)) && !roles.caches.includes(item.area),
+    );
+  const own = compared(together);
+  const theirs = compared(reference);
+  if (runs.viewOf(together, issued).canonical(own) === runs.viewOf(reference, issued).canonical(theirs))
+    return 'none';
+  const readIn = (run: Run, items: readonly Item[], ignored: readonly string[] = []): string => {
+    const view = runs.viewOf(run, issued, ignored);
+    return view.canonical(
+      readAmong(
+        items.filter((item) => !isUnusedCount(item, run.outcome, roles)),
+        view,
+        roles,
+      ),
+    );
+  };
+  if (readIn(together, own) === readIn(reference, theirs)) return 'unread';
+  const durations = longerDurationsOf(together, reference, roles);
+  const levelled = own.map((item) => withVersionOf({ ...reference, items: theirs }, item, together.outcome));
+  return readIn(together, levelled, durations) === readIn(reference, theirs, durations)
+    ? 'bookkeeping'
+    : 'read';
 }
 
 /** The writes that middleware has made for requests that count as not made. */
@@ -66,15 +71,17 @@ function middlewareOf(
 }
 
 /** Leaves out the columns that these statements name, and the times and versions that change with them. */
-function withoutFieldsOf(steps: readonly Step[], items: readonly Item[]): readonly Item[] {
+function withoutFieldsOf(steps: readonly Step[], items: readonly Item[], outcome: Outcome): readonly Item[] {
   return items.flatMap((item) => {
     const words = steps.flatMap(({ name, commits }) =>
       commits.includes(item.area) ? name.split(/\W+/) : [],
     );
     if (words.length === 0 || item.action !== 'changed') return [item];
     const fields = item.fields.filter(
-      ({ path, after }) =>
-        !words.includes(path.replace(/\..*/, '')) && !VERSION.test(path) && !isTime(String(after)),
+      (field) =>
+        !words.includes(field.path.replace(/\..*/, '')) &&
+        !countsWrites(item, field, outcome) &&
+        !isTime(String(field.after)),
     );
     return fields.length === 0 ? [] : [{ ...item, fields }];
   });
@@ -106,7 +113,7 @@ interface Exemption {
 
 /** The items that may differ from this reference, with the evidence for that. */
 export function exemptionsOf(
-  { roles, together, orders }: Comparison,
+  { roles, together, orders, onTrial = [] }: Comparison,
   reference: Run,
   notMade: readonly Side[],
 ): readonly Exemption[] {
@@ -120,10 +127,11 @@ export function exemptionsOf(
     covers: (item) => areas.includes(item.area) && isMeant(item),
   });
   const isNew = ({ action }: Item): boolean => action === 'added';
-  const amounts = new Set(together.items.filter((item) => hasOtherAmount(item, reference)).map(identityOf));
-  const handled = handledAreas(
-    together.outcome,
-    [reference, ...orders].map(({ outcome }) => outcome),
+  const amounts = together.items.filter((item) => hasOtherAmount(item, together, reference)).map(identityOf);
+  const isNoAmount = (item: Item): boolean => !amounts.includes(identityOf(item));
+  const usual = [...onTrial, ...[reference, ...orders].flatMap(({ outcome }) => namesOfSteps(outcome.steps))];
+  const answers = causedSteps(together.outcome).filter(
+    ({ name, hasResult }) => hasResult && !usual.includes(name),
   );
   const always = [
     inAreas('it is the bookkeeping of a queue', roles.queues),
@@ -135,22 +143,18 @@ export function exemptionsOf(
     ),
     inAreas(
       'a statement that no order has wrote it, as a refund does',
-      handled,
-      (item) => !amounts.has(identityOf(item)),
+      areasIn(answers, 'writes'),
+      isNoAmount,
     ),
   ];
   if (notMade.length === 0) return always;
-  const undone = notMade.flatMap((side) => undoneAreas(together.outcome, side));
+  const undone = notMade.flatMap((side) => undoneAreas(together.outcome, side, orders));
   const inserts = middlewareOf(together, notMade, roles).filter(({ facts }) => !/^update/i.test(facts.name));
   return [
     ...always,
     inAreas('middleware adds to it for a refused request, too', areasIn(inserts, 'commits'), isNew),
     inAreas('requests write it whatever becomes of them', roles.incidental),
-    inAreas(
-      'a refused request has undone or marked its write',
-      undone,
-      (item) => !amounts.has(identityOf(item)),
-    ),
+    inAreas('a refused request has undone or marked its write', undone, isNoAmount),
     inAreas('a refused request adds to it in an order, too', areasOfRefusals(orders), isNew),
     {
       why: 'it is a temporary key of a refused request',
@@ -160,19 +164,22 @@ export function exemptionsOf(
 }
 
 /** Whether both runs have changed one amount of this row or key, but to different values. */
-function hasOtherAmount(item: Item, reference: Run): boolean {
-  const other = reference.items.find(
-    (one) => one.action === 'changed' && identityOf(one) === identityOf(item),
+function hasOtherAmount(item: Item, together: Run, reference: Run): boolean {
+  const isAmount = ({ after }: Field): boolean => /^-?[\d.]+$/.test(String(after)) && !isTime(String(after));
+  return item.fields.some((field) => {
+    const theirs = sameFieldIn(reference, item, field);
+    if (theirs === undefined || field.after === theirs.after || !isAmount(field) || !isAmount(theirs))
+      return false;
+    return !countsWrites(item, field, together.outcome) || !countsWrites(item, theirs, reference.outcome);
+  });
+}
+
+/** Undefined: not both runs have changed it. */
+function sameFieldIn({ items }: Run, item: Item, { path }: Field): Field | undefined {
+  const other = items.find(
+    (theirs) => theirs.action === 'changed' && identityOf(theirs) === identityOf(item),
   );
-  const isAmount = ({ path, after }: Field): boolean =>
-    /^-?[\d.]+$/.test(String(after)) && !isTime(String(after)) && !VERSION.test(path);
-  return (
-    item.action === 'changed' &&
-    item.fields.some((field) => {
-      const theirs = other?.fields.find(({ path }) => path === field.path);
-      return theirs !== undefined && isAmount(field) && isAmount(theirs) && field.after !== theirs.after;
-    })
-  );
+  return item.action === 'changed' ? other?.fields.find((field) => field.path === path) : undefined;
 }
 
 /**
@@ -191,20 +198,33 @@ function strayAreas(outcomes: readonly [Outcome, Outcome]): readonly string[] {
   );
 }
 
-/** A write that no order makes is the program's answer to the conflict, such as a refund. */
-function handledAreas(together: Outcome, references: readonly Outcome[]): readonly string[] {
-  const usual = new Set(references.flatMap(({ steps }) => steps.map(({ name }) => name)));
-  return areasIn(
-    causedSteps(together).filter(({ name, hasResult }) => hasResult && !usual.has(name)),
-    'writes',
+/**
+ * A refused request has undone or marked a write if it changes that area again, and with another statement
+ * or other words than a request that succeeds.
+ */
+function undoneAreas({ steps }: Outcome, side: Side, orders: readonly Run[]): readonly string[] {
+  const gistOf = ({ text, values }: Step): string =>
+    [text, ...values].join(' ').replace(/[\w.:+@-]*\d[\w.:+@-]*/g, '');
+  const ofSuccess = orders.flatMap(({ outcome }) =>
+    outcome.steps
+      .filter(({ owner }) => typeof owner === 'number' && hasSucceeded(outcome, owner))
+      .map(gistOf),
   );
-}
-
-/** A refused request that has committed to an area twice has undone or marked its first write. */
-function undoneAreas({ steps }: Outcome, side: Side): readonly string[] {
-  const commits = new Map<string, number>();
-  for (const step of steps) if (step.owner === side) for (const area of step.commits) countAt(commits, area);
-  return [...commits].flatMap(([area, count]) => (count > 1 ? [area] : []));
+  const own = steps.filter(({ owner }) => owner === side);
+  return own.flatMap((step, i) => {
+    const mayUndo =
+      step.hasResult && (step.keys.length > 0 || !isInsert(step)) && !ofSuccess.includes(gistOf(step));
+    // A refund may be the statement of the charge, with the opposite amount.
+    const repeatsMore =
+      own.slice(0, i).some(({ name }) => name === step.name) &&
+      !isInsert(step) &&
+      orders.every(
+        ({ outcome }) =>
+          nameIn(own, step).nth >
+          outcome.steps.filter(({ owner, name }) => owner === side && name === step.name).length,
+      );
+    return mayUndo || repeatsMore ? common(step.writes, areasIn(own.slice(0, i), 'commits')) : [];
+  });
 }
 
 /** A request may write although it is refused, as it does when it keeps a rejected order. */
@@ -219,42 +239,26 @@ function areasOfRefusals(orders: readonly Run[]): readonly string[] {
 function countersOf(
   together: Run,
   reference: Run,
+  requests: readonly string[],
 ): { readonly identities: readonly string[]; readonly issued: readonly number[] } {
   const theirs = risingIn(reference.items);
   const counters = risingIn(together.items).filter((own) => {
     const other = theirs.find(({ identity }) => identity === own.identity);
-    return other !== undefined && own.to >= other.to && numbersItems(other, reference.items);
+    return other !== undefined && own.to >= other.to && numbersItems(other, reference.items, requests);
   });
   return { identities: counters.map(({ identity }) => identity), issued: counters.flatMap(numbersOf) };
 }
 
-/** The areas that the run together has written more often than the reference. */
-function rewrittenAreas(together: Outcome, reference: Outcome): readonly string[] {
-  const writesIn = ({ steps }: Outcome, area: string): number =>
-    steps.filter(({ hasResult, writes, commits }) => hasResult && [...writes, ...commits].includes(area))
-      .length;
-  return areasIn(together.steps, 'commits').filter(
-    (area) => writesIn(together, area) > writesIn(reference, area),
-  );
-}
-
-/** A version that a further write has raised hides no write. So it takes the value of the order. */
-function withVersionsOf(
-  reference: readonly Item[],
-  items: readonly Item[],
-  rewritten: readonly string[],
-): readonly Item[] {
-  return items.map((item) => {
-    if (!rewritten.includes(item.area)) return item;
-    const other = reference.find((one) => one.action === 'changed' && identityOf(one) === identityOf(item));
-    const fields = item.fields.map((field) => {
-      const theirs = other?.fields.find(({ path }) => path === field.path);
-      return theirs !== undefined && VERSION.test(field.path) && Number(field.after) > Number(theirs.after)
-        ? theirs
-        : field;
-    });
-    return { ...item, fields };
+/** A version that a further write has raised hides no write. So it takes the value of the reference. */
+function withVersionOf(reference: Run, item: Item, outcome: Outcome): Item {
+  const fields = item.fields.map((field) => {
+    const theirs = sameFieldIn(reference, item, field);
+    const isRaised = theirs !== undefined && Number(field.after) > Number(theirs.after);
+    return isRaised && mayBeVersion(item, field, outcome) && countsWrites(item, theirs, reference.outcome)
+      ? theirs
+      : field;
   });
+  return { ...item, fields };
 }
 
 /** The items that requests read, and the new ones that those refer to. */

@@ -2,7 +2,8 @@
  * Finds the counters that a program keeps in place of a sequence: a key for `INCR`, or a document with the
  * next invoice number. As with a sequence, neither a gap nor the order of its numbers counts.
  */
-import { type Field, type Item, isObject, textsIn } from './items.ts';
+import { groupBy } from '../map-entries.ts';
+import { isObject, textsIn, type Field, type Item } from './items.ts';
 import { isTime } from './tokens.ts';
 
 export interface Counter {
@@ -13,18 +14,20 @@ export interface Counter {
 
 /** The most numbers that two requests take from one counter. */
 const STEP_MAX = 4;
-const NUMBER_FIELD = /^_?id$|number|(^|_)(no|nr|num|seq|ref)$|[a-z](No|Nr|Num|Seq|Ref)$|reference/i;
 
 export function identityOf({ area, name, key }: Item): string {
   return JSON.stringify([area, name, key]);
 }
 
-/** The items in which nothing but one number has risen a little. */
+/** The items in which nothing but one number has risen a little. A new one may say what it counts. */
 export function risingIn(items: readonly Item[]): readonly Counter[] {
   return items.flatMap((item) => {
     const isKey = ({ after }: Field): boolean =>
       item.action === 'added' && textsIn(item.key).includes(String(after));
-    const [field, ...more] = item.fields.filter((one) => !isTime(String(one.after)) && !isKey(one));
+    const isLabel = ({ after }: Field): boolean => item.action === 'added' && !(Number(after) > 0);
+    const [field, ...more] = item.fields.filter(
+      (own) => !isTime(String(own.after)) && !isKey(own) && !isLabel(own),
+    );
     if (field === undefined || more.length > 0) return [];
     const from = Number(field.before ?? 0);
     const to = Number(field.after ?? NaN);
@@ -38,17 +41,27 @@ export function numbersOf({ from, to }: Pick<Counter, 'from' | 'to'>): readonly 
   return Array.from({ length: to - from }, (_, i) => from + 1 + i);
 }
 
-/** Whether a new item has one of its numbers as its key, or in a field that is named so. */
-export function numbersItems(counter: Counter, items: readonly Item[]): boolean {
+/**
+ * Whether new items have its numbers: as their keys, or all in one field.
+ * @param requests their texts and values. A number among those has not come from the counter
+ */
+export function numbersItems(counter: Counter, items: readonly Item[], requests: readonly string[]): boolean {
   const numbers = numbersOf(counter);
-  return items.some((item) => {
-    if (item.action !== 'added' || identityOf(item) === counter.identity) return false;
-    const isOneKey = !isObject(item.key) || Object.keys(item.key).length === 1;
-    const texts = [
-      ...(item.kind === 'key' ? [item.name] : []),
-      ...(isOneKey ? textsIn(item.key) : []),
-      ...item.fields.flatMap(({ path, after }) => (NUMBER_FIELD.test(path) ? [String(after)] : [])),
-    ];
-    return texts.some((text) => numbers.includes(Number(/(?<![a-z\d])\d+$/i.exec(text)?.[0])));
-  });
+  const numberIn = (text: string): number => Number(/(?<![a-z\d.])\d+$/i.exec(text)?.[0]);
+  const added = items.filter((item) => item.action === 'added' && identityOf(item) !== counter.identity);
+  const keys = added.flatMap(({ kind, name, key }) => [
+    ...(kind === 'key' ? [name] : []),
+    ...(!isObject(key) || Object.keys(key).length === 1 ? textsIn(key) : []),
+  ]);
+  const fields = groupBy(
+    added.flatMap(({ area, fields: own }) =>
+      own.map(({ path, after }) => ({ place: `${area} ${path}`, text: String(after) })),
+    ),
+    ({ place }) => place,
+  );
+  const hasAll = (cells: readonly { text: string }[]): boolean =>
+    numbers.every((number) =>
+      cells.some(({ text }) => numberIn(text) === number && !requests.includes(text) && !isTime(text)),
+    );
+  return keys.some((key) => numbers.includes(numberIn(key))) || [...fields.values()].some(hasAll);
 }

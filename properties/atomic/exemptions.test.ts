@@ -11,7 +11,7 @@ import { isBeginningOfSerial } from './tokens.ts';
 function judge(together: Outcome, order: Outcome, alone = order, more: Partial<Roles> = {}) {
   const leftOut: LeftOut[] = [];
   const judging = judgeRace(together, {
-    roles: roles(more),
+    roles: roles({ logs: [], ...more }),
     isExcepted: () => false,
     requests: [],
     isIdempotent: false,
@@ -24,22 +24,27 @@ function judge(together: Outcome, order: Outcome, alone = order, more: Partial<R
     const sides = next.value.order?.sides;
     next = judging.next(sides === undefined ? together : sides.length === 1 ? alone : order);
   }
-  return { isRace: next.value !== null, leftOut };
+  const differs = typeof next.value === 'object' ? next.value?.differs : next.value;
+  return { isRace: differs !== undefined, differs, leftOut };
 }
 
 const both = (changes: DataChange[], steps: OwnedStep[] = []) => outcome([200, 200], changes, steps);
 const product = (before: Json, after: Json) => row('products', 1, before, after);
 const write = (owner: number, name: string) => step(owner, name, ['db/products']);
 
-test('a longer duration is left out as a guess, but a smaller sum of durations counts', () => {
-  const run = (duration: number) => both([product({ duration: 0 }, { duration })]);
-  expect(judge(run(40), run(30))).toEqual({
-    isRace: false,
-    leftOut: [
-      { text: 'products.duration: it is larger, but its name says that it is a duration', isGuess: true },
-    ],
+test('a number that has grown by the seconds of the pause may be a duration, whatever its name', () => {
+  const hit = write(0, 'find');
+  const run = (seats: number, hitUntilUs = 900_000) => ({
+    ...both([added('orders', 1, { seats })]),
+    hit,
+    hitUntilUs,
   });
-  expect(judge(run(15), run(30)).isRace).toBe(true);
+  expect(judge(run(1), run(0)).differs).toBe('bookkeeping');
+  expect(
+    [judge(run(1, 20_000), run(0)), judge(run(40), run(30)), judge(run(0), run(1))].map(
+      ({ differs }) => differs,
+    ),
+  ).toEqual(['read', 'read', 'read']);
 });
 
 test('a number of a moved sequence does not count, but an amount near it does', () => {
@@ -96,25 +101,78 @@ test('middleware may count a refused request, but the request must not leave an 
   expect([isRace(4), isRace(3)]).toEqual([false, true]);
 });
 
-test('a higher version counts unless a further write explains it', () => {
-  const run = (version: number, writes: number) =>
+test.each(['version', 'likes'])(
+  '%s may be a version if it rises with each write, beside other fields',
+  (name) => {
+    const run = (count: number, writes: number, state = 'paid') =>
+      both(
+        [product({ [name]: 1, state: 'open' }, { [name]: count, state })],
+        Array.from({ length: writes }, () => write(0, 'save')),
+      );
+    expect(judge(run(3, 2), run(2, 1)).differs).toBe('bookkeeping');
+    expect(judge(run(3, 1), run(2, 1)).differs).toBe('read');
+    expect(judge(run(3, 2, 'open'), run(2, 1, 'open')).differs).toBe('read');
+  },
+);
+
+test('an exact count is no data if no request uses it, but a lost count and an amount are', () => {
+  const run = (count: number, writes: number) =>
     both(
-      [product({ version: 1 }, { version })],
-      Array.from({ length: writes }, () => write(0, 'save')),
+      [product({ loads: 0 }, { loads: count })],
+      Array.from({ length: writes }, () => write(0, 'add')),
     );
-  expect(judge(run(3, 2), run(2, 1)).isRace).toBe(false);
-  expect(judge(run(3, 1), run(2, 1)).isRace).toBe(true);
+  const differs = (together: Outcome, order: Outcome, unusedCounts = ['db/products']) =>
+    judge(together, order, order, { unusedCounts }).differs;
+  expect([differs(run(1, 1), run(2, 2)), differs(run(1, 1), run(2, 2), [])]).toEqual(['unread', 'read']);
+  expect([differs(run(1, 2), run(2, 2)), differs(run(10, 2), run(5, 1))]).toEqual(['read', 'read']);
 });
 
-test('a lost count in a short-lived key and a further POST that seems to compute are named as guesses', () => {
-  const verify = charge({ to: 'ann' }, { name: 'POST /verifications' });
+test('a lost count in a short-lived key is named as a guess', () => {
   const { isRace, leftOut } = judge(
-    both([key('tries', '0', '1', 30_000), verify, verify]),
-    both([key('tries', '0', '2', 30_000), verify]),
+    both([key('tries', '0', '1', 30_000)]),
+    both([key('tries', '0', '2', 30_000)]),
   );
   expect(isRace).toBe(false);
-  expect(leftOut.flatMap(({ text, isGuess }) => (isGuess ? [text] : []))).toEqual([
-    'tries: it has lost a count, but it expires within a minute',
-    'POST /verifications: it was sent more often, but its path says that it only computes',
+  expect(leftOut.filter(({ isGuess }) => isGuess)).toMatchObject([
+    { subject: 'tries', reason: 'it has lost a count, but it expires within a minute' },
   ]);
+});
+
+test.each([
+  ['POST /graphql', 'writes', true],
+  ['POST /verifications', 'writes', true],
+  ['POST /verifications', undefined, false],
+  ['POST /charges', 'reads', false],
+  ['POST /charges', undefined, true],
+] as const)('a further %s whose stub says "%s" is a race: %s', (name, effect, isRace) => {
+  const post = charge({ to: 'ann' }, { name, effect });
+  expect(judge(both([post, post]), both([post])).isRace).toBe(isRace);
+});
+
+test('a 500 that no order gives is a warning if it leaves nothing behind, and a violation otherwise', () => {
+  const first = added('orders', 1);
+  const order = both([first, added('orders', 2)]);
+  const alone = outcome([200, null], [first]);
+  const differs = (status: number, ...changes: DataChange[]) =>
+    judge(outcome([200, status], [first, ...changes]), order, alone).differs;
+  expect([differs(500), differs(500, added('items', 1)), differs(500, added('orders', 2))]).toEqual([
+    'error',
+    'read',
+    'read',
+  ]);
+  expect([differs(503), judge(outcome([200, 500], [first]), outcome([200, 500], [first])).differs]).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
+
+test('two inserts of a refused request are no undo, but an update after an insert is', () => {
+  const first = added('orders', 1);
+  const insert = (owner: number, atUs: number) => step(owner, 'insert', ['db/orders'], atUs);
+  const mark = step(1, 'mark', ['db/orders'], 3, { reads: ['db/orders'] });
+  const order = outcome([200, 409], [first], [insert(0, 1)]);
+  const run = (last: OwnedStep) =>
+    outcome([200, 409], [first, added('orders', 2)], [insert(0, 1), insert(1, 2), last]);
+  const alone = outcome([200, null], [first], [insert(0, 1)]);
+  expect([insert(1, 3), mark].map((last) => judge(run(last), order, alone).isRace)).toEqual([true, false]);
 });

@@ -41,6 +41,8 @@ interface RaceWords {
   readonly users: Users;
   readonly queues: readonly string[];
   readonly isDriver: IsDriver;
+  /** A has lost a race against a third request before. */
+  readonly hasLost?: boolean;
   /** For parties that are not just two requests, or another rule. */
   readonly own?: OwnWords;
 }
@@ -73,14 +75,13 @@ export function describeRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  { onTwo, users, queues, isDriver, own }: RaceWords,
+  { onTwo, users, queues, isDriver, own, hasLost = false }: RaceWords,
 ): Described {
   const name = own?.name ?? nameOfPair(a.route, b.route);
   const steps = racingSteps(together, race.orders, queues);
   const deciding = steps === null ? NOWHERE : decidingOf(...steps, together.steps);
   const { first: readAt, second: writeAt, handler = handlerOf(together, deciding) } = deciding;
-  const data = race.differing.length > 0 ? race.differing.map((row) => row.data) : writtenBy(steps?.[1]);
-  const mistake = { ...mistakeOf(deciding, data, name), caller: a.route };
+  const mistake = { ...mistakeOf(deciding, dataOfRace(race, steps), name), caller: a.route };
   const partyOf = (side: number): Pick<TrialReport['requests'][number], 'noun' | 'response'> => {
     const noun = own?.nouns?.[side];
     return noun === undefined ? { response: responseText(together, side) } : { noun };
@@ -112,7 +113,9 @@ export function describeRace(
       ...(earlierPlace !== undefined && { earlierPlace }),
       ...(!race.differing.some(isLoss) && { isMinor: true }),
       cause: `Fails when ${overlapOf(readAt, writeAt)}. Passes when B runs before or after A.`,
-      message: own?.message ?? messageOfRace(a, b, race, together),
+      message:
+        own?.message ??
+        `${messageOfRace(a, b, race, together)}${hasLost ? ' A has lost a race against a third request before.' : ''}`,
       evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
       trial,
       details: shortLinesOf(trial),
@@ -120,21 +123,33 @@ export function describeRace(
   };
 }
 
+export function dataOfRace({ differing }: Race, steps: readonly [Step, Step] | null): readonly string[] {
+  return differing.length > 0 ? differing.map((row) => row.data) : writtenBy(steps?.[1]);
+}
+
 export function responseText({ responses }: Outcome, side: number): string {
   return `${responses[side]?.status} ${responses[side]?.body}`.trim();
 }
 
-function messageOfRace(a: Shown, b: Shown, { differs }: Race, together: Outcome): string {
+function messageOfRace(a: Shown, b: Shown, { differs, failed }: Race, together: Outcome): string {
   const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
   const [statusA, statusB] = together.responses.map((response) => response?.status);
   assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
   const got = statusA === statusB ? `both get ${statusA}` : `get ${statusA} and ${statusB}`;
+  if (failed !== undefined) return `${both} ${got}. ${errorWords('AB'.charAt(failed), differs)}`;
   return {
+    error: '',
     responses: `${both} ${got}. Neither order of the two gives these responses.`,
     repeat: `${both} ${got}. Neither order gives these responses, but the data is that of one order.`,
     read: `${both} leave data that neither order of the two leaves.`,
     unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
+    bookkeeping: `${both} leave a number that neither order of the two leaves. It may be a version or a duration.`,
   }[differs];
+}
+
+/** @param who has failed only beside the other party */
+export function errorWords(who: string, differs: Race['differs']): string {
+  return `${who} fails in neither order of the two. It leaves ${differs === 'error' ? 'nothing' : 'data'} behind.`;
 }
 
 function stepsOfRace(first: OwnedStep, second: OwnedStep, deciding: Deciding): TrialReport['steps'] {
@@ -186,7 +201,7 @@ export function describeHalfDone(
   const excuse = isRepeatable
     ? ' But its caller sees a failure, and a repeat finishes it.'
     : differs === 'unread'
-      ? ' No request reads the missing data.'
+      ? ` No request reads the ${halfDone.isRestUnread === true ? 'data that remains' : 'missing data'}.`
       : '';
   const trial: TrialReport = {
     requests: [{ name: '', remark: '', text: request.text }],
@@ -238,6 +253,8 @@ export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
   readonly areApart?: boolean;
   /** Another step of the function that has asked for the first. It tells that function from a helper. */
   readonly neighbour?: Step | undefined;
+  /** The line of the second step, if the caller knows it better. */
+  readonly secondLine?: string | undefined;
   /** Only this step tells the mistake from others. The two then count as apart. */
   readonly isKnownBy?: 'first' | 'second';
   /** The line to point at if no step has one. */
@@ -260,7 +277,7 @@ export function describeTwoSteps(facts: TwoSteps): Described {
     return {
       first:
         facts.neighbour === undefined ? line : (ownLineBeside(one, facts.neighbour, outcome.steps) ?? line),
-      second: more.first,
+      second: facts.secondLine ?? more.first,
       way,
       lines: { first: lines, second: more.lines, both: [...new Set([...lines, ...more.lines])].sort() }[
         facts.isKnownBy ?? 'both'

@@ -41,7 +41,7 @@ export function itemsOf(changes: readonly DataChange[], isExcepted: IsExcepted):
     const { kind, area, name, key, before, after, expiresInMs = Infinity } = change;
     const table = shownArea(area);
     if (isShortLived(change) || isExcepted(table) || isExcepted(name)) return [];
-    if (kind === 'request' && (change.isRefused === true || !changesOutside(name))) return [];
+    if (kind === 'request' && (change.isRefused === true || !changesOutside(name, change.effect))) return [];
     const action = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
     const isNamed = action === 'removed' && (key !== undefined || kind === 'key');
     const all = isNamed ? [] : action === 'removed' ? fieldsOf(undefined, before) : fieldsOf(before, after);

@@ -22,9 +22,6 @@ export interface BurstRuns {
   readonly burst: Outcome;
 }
 
-/** A random number is seldom so close to another one. */
-const STEP_MAX = 1_000;
-
 /** The whole numbers in keys, by their labels. */
 export function countsOf(changes: readonly DataChange[]): ReadonlyMap<string, Count> {
   return new Map(
@@ -57,12 +54,7 @@ export function lostCounts({ one, serial, burst }: BurstRuns, isExcepted: IsExce
     const wanted = inOrder.get(label)?.to ?? NaN;
     const step = (wanted - from) / further;
     const counted = (to - from) / step;
-    const isLost =
-      Number.isInteger(step) &&
-      Math.abs(step) <= STEP_MAX &&
-      Number.isInteger(counted) &&
-      counted >= 0 &&
-      counted < further;
+    const isLost = Number.isInteger(step) && Number.isInteger(counted) && counted >= 0 && counted < further;
     if (!isLost || isExcepted(name) || isExcepted(shownArea(area))) return [];
     return [{ label, cells: [to, wanted, from].map(String), area, data: dataOfKey(name), counts: true }];
   });

@@ -3,10 +3,13 @@
  * So a value is noise if a repeat of the same run does not have it. Without a repeat, only a time or a word
  * that looks generated is noise, and only if no other run has it.
  */
+import { sum } from 'd3-array';
+import { wasDuration } from '../data/name-hints.ts';
 import { addAt } from '../map-entries.ts';
-import { leavesOf, textsIn, type IsExcepted, type Item, itemsOf } from './items.ts';
+import { itemsOf, leavesOf, textsIn, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';
-import { type Token, looksGenerated, mayBeDrawn, tokensOf } from './tokens.ts';
+import type { Roles } from './roles.ts';
+import { looksGenerated, mayBeDrawn, tokensOf, type Token } from './tokens.ts';
 import { fieldName, View, Vocabulary } from './view.ts';
 
 /** One run, ready to be compared. */
@@ -16,25 +19,21 @@ export interface Run {
   readonly vocabulary: Vocabulary;
 }
 
-const DURATION = /duration|elapsed|latency|took|response_?time/i;
 const DRAWN_SPARE = 8;
-const ID_FIELD = /(^|[._])(id|no|ref|code|token)$|Id$|[nN]umber$|[rR]eference$/;
 
 /** The runs from one state. */
 export class Runs {
+  /** The texts of the requests, and their values. */
+  readonly requests: readonly string[];
   readonly #isExcepted: IsExcepted;
   readonly #all: Run[] = [];
   readonly #repeats = new Map<Run, Run>();
   /** The tokens of the requests, and of the data before the trial. */
   readonly #old = new Set<string>();
   readonly #randomFields = new Set<string>();
-  /**
-   * Whether the name of a field may tell that it is a duration. A caller that makes repeats asks them first.
-   */
-  trustsNames = true;
 
-  /** @param requests the texts of the requests */
   constructor(requests: readonly string[], isExcepted: IsExcepted) {
+    this.requests = requests;
     this.#isExcepted = isExcepted;
     this.#addOld(requests);
   }
@@ -59,11 +58,11 @@ export class Runs {
     return true;
   }
 
-  /** @param issued numbers that counters have given out */
-  viewOf(run: Run, issued: readonly number[] = []): View {
+  /** @param issued numbers that counters have given out @param ignored fields, by `fieldName` */
+  viewOf(run: Run, issued: readonly number[] = [], ignored: readonly string[] = []): View {
     const repeat = this.#repeats.get(run);
     const others = this.#all.filter((other) => other !== run);
-    const handedOut = idsOfOutside(run);
+    const handedOut = idsOfOutside(run, this.#all);
     // Further numbers differ in a repeat.
     const drawnMax = run.outcome.steps.length + run.outcome.changes.length + DRAWN_SPARE;
     const isGenerated = ({ type, text }: Token): boolean => {
@@ -76,19 +75,13 @@ export class Runs {
       );
     };
     const numbers = new Set([...issued, ...handedOut.map(Number).filter(Number.isInteger)]);
-    return new View(run.vocabulary, { isGenerated, issued: numbers, randomFields: this.randomFields });
+    const randomFields = new Set([...this.randomFields, ...ignored]);
+    return new View(run.vocabulary, { isGenerated, issued: numbers, randomFields });
   }
 
-  /** By `fieldName`: those that differ between repeats, those that name a connection, and durations. */
+  /** By `fieldName`: those that differ between repeats, and those that name a connection. */
   get randomFields(): ReadonlySet<string> {
-    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all), ...this.guessedFields]);
-  }
-
-  /** Only their names say that they are durations. */
-  get guessedFields(): readonly string[] {
-    return this.trustsNames
-      ? longerDurationsOf(this.#all).filter((name) => !this.#randomFields.has(name))
-      : [];
+    return new Set([...this.#randomFields, ...sessionFieldsOf(this.#all)]);
   }
 
   #runOf(outcome: Outcome): Run {
@@ -132,19 +125,25 @@ function sessionFieldsOf(runs: readonly Run[]): readonly string[] {
 }
 
 /**
- * A held request takes longer. A slower repeat shows that only for milliseconds, so the name of a field must
- * tell. A lost update makes a sum smaller, and still counts. @param runs the one with the hold comes first
+ * The fields that may tell how long a held request took. A slower repeat shows milliseconds, but not whole
+ * seconds. A lost update makes a sum smaller, so only larger sums qualify.
  */
-function longerDurationsOf(runs: readonly Run[]): readonly string[] {
-  const [held, ...others] = runs.map(({ items }) => {
-    const sums = new Map<string, number>();
-    for (const item of items)
-      for (const field of item.fields.filter(({ path }) => DURATION.test(path)))
-        sums.set(fieldName(item, field), (sums.get(fieldName(item, field)) ?? 0) + Number(field.after));
-    return sums;
-  });
-  return [...(held ?? [])].flatMap(([name, sum]) =>
-    others.length > 0 && others.every((sums) => sum > (sums.get(name) ?? 0)) ? [name] : [],
+export function longerDurationsOf(held: Run, reference: Run, { logs }: Roles): readonly string[] {
+  const { hit, hitUntilUs } = held.outcome;
+  const heldSeconds =
+    hit === null || hitUntilUs === Infinity ? 0 : Math.round((hitUntilUs - hit.answeredUs) / 1e6);
+  const sumOf = ({ items }: Run, name: string): number =>
+    sum(
+      items.flatMap((item) => item.fields.filter((field) => fieldName(item, field) === name)),
+      ({ after }) => Number(after),
+    );
+  return held.items.flatMap((item) =>
+    item.fields.flatMap((field) => {
+      const name = fieldName(item, field);
+      const excess = sumOf(held, name) - sumOf(reference, name);
+      const fitsHold = item.action === 'added' && item.kind === 'record' && excess <= 2 * heldSeconds;
+      return excess > 0 && (logs === undefined ? wasDuration(field.path) : fitsHold) ? [name] : [];
+    }),
   );
 }
 
@@ -156,12 +155,24 @@ export function shapeOf(items: readonly Item[]): string {
     .join();
 }
 
-/** A stub often numbers what it has made: `ch_1`, `ch_2`. */
-function idsOfOutside({ outcome }: Run): readonly string[] {
-  return outcome.changes.flatMap(({ after, response }) => {
-    const sent = textsIn(after);
-    return [...leavesOf(response)].flatMap(([path, value]) =>
-      ID_FIELD.test(path) && /\d/.test(String(value)) && !sent.includes(String(value)) ? [String(value)] : [],
+/** A stub often numbers what it has made: `ch_1`, `ch_2`. A plain number is an id if a run has the next, too. */
+function idsOfOutside(run: Run, all: readonly Run[]): readonly string[] {
+  const givenIn = ({ outcome }: Run): readonly { place: string; text: string }[] =>
+    outcome.changes.flatMap(({ name, after, response }) =>
+      [...leavesOf(response)]
+        .map(([path, value]) => ({ place: `${name} ${path}`, text: String(value) }))
+        .filter(({ text }) => /^[\w-]*\d[\w-]*$/.test(text) && !textsIn(after).includes(text)),
     );
-  });
+  const counted = all
+    .map(givenIn)
+    .flatMap((given) =>
+      given.filter(({ place, text }) =>
+        given.some((next) => next.place === place && Number(next.text) === Number(text) + 1),
+      ),
+    );
+  const isId = ({ place, text }: { place: string; text: string }): boolean =>
+    Number.isNaN(Number(text)) || counted.some((other) => other.place === place);
+  return givenIn(run)
+    .filter(isId)
+    .map(({ text }) => text);
 }

@@ -3,7 +3,8 @@
  * That work is its jobs, the callbacks that it causes, and its own branches.
  */
 import { common, isAmong, isExternalService } from './areas.ts';
-import { countsIn, readAmong, VERSION, type Comparison } from './compare.ts';
+import { mayBeVersion } from './bookkeeping.ts';
+import { countsIn, readAmong, type Comparison } from './compare.ts';
 import type { IsExcepted, Item } from './items.ts';
 import { Runs, type Run } from './noise.ts';
 import type { Outcome, OwnedStep, StepName } from './outcome.ts';
@@ -128,7 +129,7 @@ export function* judgeOwnWork(
     const items = run.items.filter(counts).map((item) => ({
       ...item,
       fields: item.fields.filter(
-        (field) => !VERSION.test(field.path) && !attempts.has(fieldName(item, field)),
+        (field) => !mayBeVersion(item, field, run.outcome) && !attempts.has(fieldName(item, field)),
       ),
     }));
     return {

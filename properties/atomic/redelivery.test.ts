@@ -1,17 +1,25 @@
 import { expect, test } from 'vitest';
 import type { DataChange } from './outcome.ts';
 import { added, charge, key, outcome, roles, row } from './outcomes.test-support.ts';
-import { doubledBy, isHarmful } from './redelivery.ts';
+import { doubledBy } from './redelivery.ts';
 
 function verdictOf(once: readonly DataChange[], twice: readonly DataChange[], status = 200): string {
-  const rows = doubledBy(outcome([200, null], once), outcome([200, status], twice), roles(), () => false);
-  return rows.length === 0 ? 'passed' : isHarmful(rows, roles().read) ? 'violation' : 'warning';
+  const known = roles({ logs: ['db/trail'] });
+  const { rows, harmful } = doubledBy(
+    outcome([200, null], once),
+    outcome([200, status], twice),
+    known.read,
+    known,
+    () => false,
+  );
+  return rows.length === 0 ? 'passed' : harmful.length > 0 ? 'violation' : 'warning';
 }
 
 const moved = (table: string, column: string, to: number | string) => [
   row(table, 1, { [column]: typeof to === 'string' ? '10.00' : 10 }, { [column]: to }),
 ];
 const rows = (table: string, count: number) => Array.from({ length: count }, (_, id) => added(table, id));
+const paid = [row('invoices', 2, { state: 'open' }, { state: 'paid' })];
 
 test.each([
   ['an amount moves twice', moved('invoices', 'paid', 15), moved('invoices', 'paid', 20), 'violation'],
@@ -21,9 +29,21 @@ test.each([
   ['so is an entry', rows('ledger_entries', 1), rows('ledger_entries', 2), 'warning'],
   ['a charge is made twice', [charge({ n: 1 })], [charge({ n: 1 }), charge({ n: 1 })], 'warning'],
   ['an amount moves once', moved('invoices', 'paid', 15), moved('invoices', 'paid', 15), 'passed'],
-  ['attempts are counted', moved('invoices', 'attempts', 11), moved('invoices', 'attempts', 12), 'passed'],
-  ['a version goes up', moved('invoices', '__v', 11), moved('invoices', '__v', 12), 'passed'],
-  ['each delivery is logged', rows('webhook_calls', 1), rows('webhook_calls', 2), 'passed'],
+  ['a count moves twice', moved('invoices', 'version', 11), moved('invoices', 'version', 12), 'violation'],
+  [
+    'it does so beside work that is done once',
+    [...paid, ...moved('orders', 'sold', 11)],
+    [...paid, ...moved('orders', 'sold', 12)],
+    'warning',
+  ],
+  [
+    'an amount does so',
+    [...paid, ...moved('orders', 'attempts', 15)],
+    [...paid, ...moved('orders', 'attempts', 20)],
+    'violation',
+  ],
+  ['an unread row does so', [...paid, ...rows('calls', 1)], [...paid, ...rows('calls', 2)], 'passed'],
+  ['each delivery is in a log', rows('trail', 1), rows('trail', 2), 'passed'],
 ])('%s', (_, once, twice, expected) => {
   expect(verdictOf(once, twice)).toBe(expected);
 });

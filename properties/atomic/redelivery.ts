@@ -1,44 +1,53 @@
 /** The rule for a webhook that comes a second time: it must not do its work again. */
 import { dataOfKey } from '../../core/text/shapes.ts';
-import { isAmong, isLog, shownArea } from './areas.ts';
-import { itemsOf, type IsExcepted, type Item } from './items.ts';
+import { isAmong, isExternalService, shownArea } from './areas.ts';
+import { isLog } from './bookkeeping.ts';
+import { itemsOf, valuesIn, type Field, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Row } from './table.ts';
 import { isTime } from './tokens.ts';
 
-/** A program may count or log each delivery on purpose. */
-const BOOKKEEPING =
-  /hook|deliver(y|ies)|attempt|retr(y|ies)|duplicate|(receive\w?|requests?)_?count|version|revision|rate.?limit|inbox|(?<![a-z])(tries|times|seen|seq|v|stats?)(?![a-z])/i;
-/** Two deliveries may each make a row, and keep its number. */
-const REFERENCE = /(^|[_.])id$|[a-z]Id$/;
+export interface Doubled {
+  /** Their columns are two deliveries, one, and none. */
+  readonly rows: readonly Row[];
+  /** Those with a number that requests read, and that cannot be a count of the deliveries. */
+  readonly harmful: readonly Row[];
+}
 
 /**
- * Finds the numbers that move twice as far, and what is added twice.
- * @returns rows whose columns are two deliveries, one, and none
+ * Finds the numbers that move twice as far, and what is added twice. A program that does a part of its work
+ * only once may count or log each delivery on purpose.
+ * @param read the areas that a step reads without changing them
  */
 export function doubledBy(
   once: Outcome,
   twice: Outcome,
+  read: readonly string[],
   roles: Roles,
   isExcepted: IsExcepted,
-): readonly Row[] {
-  if (twice.responses.some((one) => one?.result !== 'succeeded')) return [];
+): Doubled {
+  if (twice.responses.some((response) => response?.result !== 'succeeded')) return { rows: [], harmful: [] };
   const isWork = ({ area }: Item): boolean =>
     ![roles.incidental, roles.queues, roles.caches].some((areas) => isAmong(area, areas)) &&
-    !isLog(area) &&
-    !BOOKKEEPING.test(shownArea(area));
+    !isLog(area, roles);
   const single = itemsOf(once.changes, isExcepted).filter(isWork);
   const double = itemsOf(twice.changes, isExcepted).filter(isWork);
-  return [...movedTwice(single, double), ...addedTwice(single, double)];
+  const rows = [...movedTwice(single, double), ...addedTwice(single, double)];
+  const isDoubled = ({ area, name }: Item, { path, after }: Field): boolean =>
+    isTime(String(after)) ||
+    rows.some((row) => row.area === area && (row.counts || row.label === labelOf(name, path)));
+  const doesSomeOnce = single.some((item) => item.fields.some((field) => !isDoubled(item, field)));
+  const mayCount = ({ cells: [, after, before], area, counts }: Row): boolean =>
+    doesSomeOnce && !isExternalService(area) && (counts || Number(after) - Number(before) === 1);
+  return {
+    rows: rows.filter((row) => !mayCount(row) || isAmong(row.area, read)),
+    harmful: rows.filter((row) => !row.counts && !mayCount(row) && isAmong(row.area, read)),
+  };
 }
 
-/**
- * A second row may be a record of the delivery. So only a number that requests read is surely wrong.
- * @param read the areas that a step reads without changing them
- */
-export function isHarmful(rows: readonly Row[], read: readonly string[]): boolean {
-  return rows.some(({ counts, area }) => !counts && isAmong(area, read));
+function labelOf(name: string, path: string): string {
+  return path === '' ? name : `${name}: ${path}`;
 }
 
 function movedTwice(single: readonly Item[], double: readonly Item[]): readonly Row[] {
@@ -47,9 +56,8 @@ function movedTwice(single: readonly Item[], double: readonly Item[]): readonly 
       action === 'changed' || (kind === 'key' && action === 'added')
         ? fields.flatMap(({ path, before = 0, after }) => {
             const isNumber = [before, after].every((one) => /^-?\d+(\.\d+)?$/.test(String(one)));
-            if (!isNumber || isTime(String(after)) || BOOKKEEPING.test(path) || REFERENCE.test(path))
-              return [];
-            const label = path === '' ? name : `${name}: ${path}`;
+            if (!isNumber || isTime(String(after)) || refersTo(items, String(after))) return [];
+            const label = labelOf(name, path);
             const data = kind === 'key' ? dataOfKey(name) : `${shownArea(area)}.${path}`;
             return { place: JSON.stringify([label, key]), label, area, data, before, after };
           })
@@ -63,6 +71,11 @@ function movedTwice(single: readonly Item[], double: readonly Item[]): readonly 
     const isDoubled = step !== 0 && Math.abs((Number(after) - Number(one)) / step - 1) < 1e-9;
     return isDoubled ? { label, cells: [after, one, before].map(String), area, data, counts: false } : [];
   });
+}
+
+/** Two deliveries may each make a row, and keep its number. */
+function refersTo(items: readonly Item[], value: string): boolean {
+  return items.some(({ action, key }) => action === 'added' && valuesIn(key ?? null).includes(value));
 }
 
 function addedTwice(single: readonly Item[], double: readonly Item[]): readonly Row[] {

@@ -11,9 +11,9 @@ const STATUS_TEXT = /^(OK|Created|Accepted)$/;
 /**
  * Whether a response has a value that is neither from the requests, nor a time, nor from the rows. Two
  * callers may then each have got a token, although the data is that of one request.
- * @param requests their texts
+ * @param requests their texts @param allowsWords plain words, as of a message, do not count
  */
-export function givesNewValue(together: Outcome, requests: readonly string[]): boolean {
+export function givesNewValue(together: Outcome, requests: readonly string[], allowsWords = false): boolean {
   const stored = [
     ...together.changes.flatMap(({ kind, name, key, before, after }) =>
       kind === 'record' || kind === 'key' ? [name, ...[key, before, after].flatMap(textsIn)] : [],
@@ -36,7 +36,9 @@ export function givesNewValue(together: Outcome, requests: readonly string[]): b
   return (
     responses.some(({ setsCookie }) => setsCookie === true) ||
     seconds.some(isAlone) ||
-    texts.flatMap(wordsOf).some((word) => !known.has(word))
+    texts
+      .flatMap(wordsOf)
+      .some((word) => !known.has(word) && !(allowsWords && !/\d/.test(word) && !looksGenerated(word)))
   );
 }
 

@@ -1,7 +1,7 @@
 /** Learns from the baseline run what each area of data and each background step is for. */
-import { common, isLog } from './areas.ts';
+import { common, isAmong } from './areas.ts';
 import type { Owner, Side } from './outcome.ts';
-import { type Step, areasIn, lastingCommits, withAll } from './steps.ts';
+import { areasIn, isInsert, lastingCommits, namesOfSteps, withAll, type Step } from './steps.ts';
 
 /** The names of steps that programs send by themselves. */
 export interface Background {
@@ -27,6 +27,10 @@ export interface Roles extends Background {
    * Only these writes are left out, and not their tables.
    */
   readonly middleware?: readonly string[];
+  /** Audit logs and the like. Repros of 0.6.0 and earlier lack them, and are judged by their old rules. */
+  readonly logs?: readonly string[];
+  /** Requests only raise the numbers in these areas, and use no result. */
+  readonly unusedCounts?: readonly string[];
 }
 
 /** A request of the baseline run, with its own steps. */
@@ -35,6 +39,8 @@ export interface Seen {
   readonly steps: readonly Step[];
   readonly status: number;
   readonly isSafe: boolean;
+  /** The body of its response. */
+  readonly body?: string;
 }
 
 /** A request of a trial. `toUs` is Infinity while it has no response. */
@@ -68,14 +74,8 @@ export function isEmptyPoll(step: Step, { idle }: Pick<Background, 'idle'>): boo
 
 /** @param steps of a time without requests */
 export function learnBackground(steps: readonly Step[]): Background {
-  const idle = withAll(
-    [],
-    steps.map(({ name }) => name),
-  );
-  const routine = withAll(
-    [],
-    steps.flatMap((step) => (isEmptyPoll(step, { idle }) ? [] : [step.name])),
-  );
+  const idle = namesOfSteps(steps);
+  const routine = namesOfSteps(steps.filter((step) => !isEmptyPoll(step, { idle })));
   return { idle, routine, jobs: [] };
 }
 
@@ -91,8 +91,9 @@ export function learnRoles(
   const own = requests.flatMap(({ steps }) => steps);
   const queues = queuesIn(own, idle, jobs);
   const caches = cachesIn(requests);
-  const unread = [...queues, ...logsIn(requests)];
   const always = incidentalIn(requests);
+  const logs = logsIn(requests, [...caches, ...queues, ...areasIn(always, 'commits')]);
+  const unread = [...queues, ...logs];
   const updated = updatedByRoutes(own, always);
   const middleware = always.flatMap(({ name, commits }) =>
     common(commits, updated).length > 0 ? [name] : [],
@@ -102,6 +103,8 @@ export function learnRoles(
     read: areasIn([...own, ...jobs.flat()], 'reads').filter((area) => !unread.includes(area)),
     caches,
     queues,
+    logs,
+    unusedCounts: unusedCountsIn(requests, jobs.flat()),
     incidental: areasIn(always, 'commits').filter(
       (area) => !caches.includes(area) && !updated.includes(area),
     ),
@@ -110,22 +113,60 @@ export function learnRoles(
 }
 
 /**
- * An audit log may be shown, and still only tells of other data. So requests of several kinds add to it, most
- * of them beside that data and without reading the log. None changes an entry.
+ * An audit log may be shown, and still only tells of other data. So requests of several kinds add to it,
+ * mostly beside other data and without reading it. A ledger always goes with the same table, and a log does
+ * not. @param plumbing areas that tell nothing of a request
  */
-function logsIn(requests: readonly Seen[]): readonly string[] {
+function logsIn(requests: readonly Seen[], plumbing: readonly string[]): readonly string[] {
   const all = requests.flatMap(({ steps }) => steps);
-  return areasIn(all, 'commits').filter((area) => {
-    if (!isLog(area) || all.some(({ reads, writes }) => reads.includes(area) && writes.includes(area)))
-      return false;
-    const writers = requests.filter(({ steps }) => areasIn(steps, 'commits').includes(area));
+  const appends = (step: Step): boolean =>
+    step.keys.length > 0 ? step.facts.action === 'appends' : step.to === 'database' && isInsert(step);
+  const writersOf = (area: string): readonly Seen[] =>
+    requests.filter(({ steps }) => areasIn(steps, 'commits').includes(area));
+  const areMany = (writers: readonly Seen[]): boolean =>
+    new Set(writers.map(({ kind }) => kind)).size >= LOG_KINDS_LEAST;
+  const candidates = areasIn(all, 'commits').filter(
+    (area) => all.every((step) => !step.writes.includes(area) || appends(step)) && areMany(writersOf(area)),
+  );
+  const dataOf = ({ steps }: Seen): readonly string[] =>
+    areasIn(steps, 'commits').filter((area) => !candidates.includes(area) && !plumbing.includes(area));
+  return candidates.filter((area) => {
+    const writers = writersOf(area);
     const loggers = writers.filter(
-      ({ steps }) => !areasIn(steps, 'commits').every(isLog) && !areasIn(steps, 'reads').includes(area),
+      (seen) => dataOf(seen).length > 0 && !areasIn(seen.steps, 'reads').includes(area),
     );
-    return (
-      new Set(loggers.map(({ kind }) => kind)).size >= LOG_KINDS_LEAST && 2 * loggers.length > writers.length
-    );
+    const beside = loggers.map(dataOf);
+    return areMany(loggers) && 2 * loggers.length > writers.length && beside.reduce(common).length === 0;
   });
+}
+
+/** An increment is no read if its result reaches no response and no later step, and changes no path. */
+function unusedCountsIn(requests: readonly Seen[], jobs: readonly Step[]): readonly string[] {
+  const numbersIn = (texts: readonly unknown[]): readonly number[] =>
+    (JSON.stringify(texts).match(/(?<![a-z\d.:-])\d+(?![\w.:-])/gi) ?? []).map(Number);
+  const pathOf = ({ status, steps }: Seen): string => [status >= 400, ...namesOfSteps(steps)].join();
+  const used = requests.flatMap((seen) =>
+    seen.steps.filter((step, i) => {
+      const results = [
+        ...numbersIn(step.rows),
+        ...step.keys.flatMap(({ before }) => numbersIn([before ?? 0]).map((old) => old + 1)),
+      ];
+      const later = numbersIn([
+        seen.body,
+        ...seen.steps.slice(i + 1).map(({ text, values }) => [text, values]),
+      ]);
+      const mayDecide = requests.some((other) => other.kind === seen.kind && pathOf(other) !== pathOf(seen));
+      const isIncrement = step.writes.length > 0 && step.hasResult && step.facts.action !== 'script';
+      return (
+        !isIncrement || (results.length > 0 && (mayDecide || results.some((value) => later.includes(value))))
+      );
+    }),
+  );
+  const read = areasIn([...used, ...jobs], 'reads');
+  return areasIn(
+    requests.flatMap(({ steps }) => steps),
+    'reads',
+  ).filter((area) => !isAmong(area, read));
 }
 
 /** Middleware writes for requests of several kinds, whatever becomes of them. */

@@ -1,16 +1,15 @@
 /** The rule for two programs that start at once: no data may be doubled or lost. */
 import { dataOfKey } from '../../core/text/shapes.ts';
 import { isAmong, shownArea } from './areas.ts';
-import { itemsOf, valuesIn, type IsExcepted } from './items.ts';
+import { itemsOf, valuesIn, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Row } from './table.ts';
 import { isTime } from './tokens.ts';
+import { fieldName } from './view.ts';
 
 type Amount = Omit<Row, 'cells'> & { readonly value: number };
 type Amounts = ReadonlyMap<string, Amount>;
-
-const ID = /(^|_)(id|by)$|[a-z](Id|By)$/;
 
 export interface StartRuns {
   readonly together: Outcome;
@@ -24,9 +23,9 @@ export function doubledOrLost(
   roles: Roles,
   isExcepted: IsExcepted,
 ): readonly Row[] {
-  const [own = new Map(), ...others] = [together, ...references].map((one) =>
-    amountsOf(one, roles, isExcepted),
-  );
+  const runs = [together, ...references].map(({ changes }) => itemsOf(changes, isExcepted));
+  const noIds = runs.flatMap(fieldsWithoutIds);
+  const [own = new Map(), ...others] = runs.map((items) => amountsOf(items, roles, noIds));
   const all: Amounts = new Map([own, ...others].flatMap((amounts) => [...amounts]));
   const rows = [...all.values()].flatMap(({ value: _, ...row }) => {
     const cellIn = (amounts: Amounts): string => {
@@ -46,13 +45,23 @@ export function doubledOrLost(
   );
 }
 
+/** The fields, by `fieldName`, with a value that is not the key of a new row. */
+function fieldsWithoutIds(items: readonly Item[]): readonly string[] {
+  const ids = new Set(items.flatMap(({ action, key }) => (action === 'added' ? valuesIn(key ?? null) : [])));
+  return items.flatMap((item) =>
+    item.fields.flatMap((field) =>
+      field.after === null || ids.has(String(field.after)) ? [] : fieldName(item, field),
+    ),
+  );
+}
+
 /** How many rows each area has gained, and the numbers in its rows. Ids and their gaps play no part. */
-function amountsOf({ changes }: Outcome, { queues, read }: Roles, isExcepted: IsExcepted): Amounts {
+function amountsOf(items: readonly Item[], { queues, read }: Roles, noIds: readonly string[]): Amounts {
   const amounts = new Map<string, Amount>();
   const add = (row: Omit<Row, 'cells'>, more: number): void => {
     amounts.set(row.label, { ...row, value: (amounts.get(row.label)?.value ?? 0) + more });
   };
-  for (const { kind, area, name, key, action, fields, isTemporary } of itemsOf(changes, isExcepted)) {
+  for (const { kind, area, name, key, action, fields, isTemporary } of items) {
     if (isTemporary || queues.includes(area)) continue;
     const data = kind === 'key' ? dataOfKey(name) : shownArea(area);
     if (action !== 'changed')
@@ -65,7 +74,7 @@ function amountsOf({ changes }: Outcome, { queues, read }: Roles, isExcepted: Is
         : /^-?[\d.]+$/.test(String(after))
           ? Number(after)
           : NaN;
-      if (Number.isNaN(value) || isTime(String(after)) || ID.test(path)) continue;
+      if (Number.isNaN(value) || isTime(String(after)) || !noIds.includes(`${area} ${path}`)) continue;
       const title = isSummed ? `sum of ${data}` : [name, ...valuesIn(key ?? null)].join(' ');
       add(
         {

@@ -4,8 +4,16 @@
 import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { assert } from '../assert.ts';
-import { type LoggedRequest, asksForWork, WriteLog } from '../services/write-log.ts';
-import { areaOfAnyTable, areaOfKey, areaOfOutside, areaOfTable, changesOutside, shownArea } from './areas.ts';
+import { asksForWork, WriteLog, type LoggedRequest } from '../services/write-log.ts';
+import {
+  areaOfAnyTable,
+  areaOfKey,
+  areaOfOutside,
+  areaOfTable,
+  changesOutside,
+  common,
+  shownArea,
+} from './areas.ts';
 
 /** The fields that are not read-only are complete when it has its response. */
 export interface Step {
@@ -32,7 +40,9 @@ export interface Step {
   inTransaction?: boolean;
   /** It waits for data, or it only reads. */
   readonly blocks: boolean;
-  readonly isLookup: boolean;
+  isLookup: boolean;
+  /** It is an outside POST, and only its path says that it reads. */
+  isGuessedRead?: boolean;
   /** Other requests can act between its read and its write. */
   readonly canStop: boolean;
   /** The areas on which its result depends. */
@@ -43,6 +53,8 @@ export interface Step {
   commits: readonly string[];
   /** False: it has neither found nor changed anything. */
   hasResult: boolean;
+  /** Set if it has asked to remove rows or keys. */
+  removes?: true;
   /** Set if its server has noted a key or a document that it used. */
   hasUsedData?: true;
   readonly keys: KeyUse[];
@@ -108,6 +120,7 @@ export class StepLog {
       step.place = note.place || step.place || note.within;
       step.stack = note.stack ?? step.stack;
     } else if (note.kind === 'dataUsed') this.#useKey(step, note);
+    else if (note.kind === 'stubAsked') this.#askOutside(step, note.effect);
     else if (note.kind === 'statementRan') this.#ran(step, request, note);
     else if (note.kind === 'requestAnswered') return this.#answer(step, request, note, envelope.at);
     return step;
@@ -121,9 +134,8 @@ export class StepLog {
   #stepOf(request: LoggedRequest): Step | undefined {
     const { taken, facts, server, owner, at } = request;
     if (!asksForWork(request) || facts.routine !== undefined || taken.via === undefined) return undefined;
-    const { service, role } = this.#roleOf(server);
-    const writesOutside = role === 'outside' && changesOutside(facts.shape);
-    return {
+    const { role } = this.#roleOf(server);
+    const step: Step = {
       request: taken.request,
       name: this.#stepName(taken.from, server, facts.shape),
       text: taken.text,
@@ -138,10 +150,10 @@ export class StepLog {
       answeredUs: Infinity,
       status: null,
       blocks: facts.blocks === true,
-      isLookup: role === 'outside' ? !writesOutside : facts.effect === 'reads',
+      isLookup: facts.effect === 'reads',
       canStop: facts.readsThenWrites === true,
-      reads: role === 'outside' && !writesOutside ? [areaOfOutside(service)] : [],
-      writes: writesOutside ? [areaOfOutside(service)] : [],
+      reads: [],
+      writes: [],
       commits: [],
       hasResult: facts.kind === 'http',
       keys: [],
@@ -150,6 +162,16 @@ export class StepLog {
       stack: taken.stack ?? [],
       handler: this.handlerOf(taken.cause),
     };
+    if (role === 'outside') this.#askOutside(step, undefined);
+    return step;
+  }
+
+  #askOutside(step: Step, effect: RequestFacts['effect'] | undefined): void {
+    const areas = [areaOfOutside(this.#roleOf(step.server).service)];
+    step.isLookup = !changesOutside(step.facts.shape, effect);
+    step.isGuessedRead = step.isLookup && effect === undefined && step.facts.name === 'POST';
+    step.reads = step.isLookup ? areas : [];
+    step.writes = step.isLookup ? [] : areas;
   }
 
   #stepName(sender: number, server: number, what: string): string {
@@ -168,6 +190,7 @@ export class StepLog {
     if (!isBlind) step.reads = withAll(step.reads, [area]);
     if (isChanged || (facts.effect === 'writes' && how !== 'read'))
       step.writes = withAll(step.writes, [area]);
+    if (facts.action === 'removes') step.removes = true;
     if (isChanged) step.commits = withAll(step.commits, [area]);
     step.hasResult ||= isChanged || (use.wasThere && facts.action !== 'script' && !step.blocks);
     // A shape keeps ids that are plain words, and a driver sends a script as its text or as its digest.
@@ -190,6 +213,7 @@ export class StepLog {
     step.reads = withAll(step.canStop ? named : named.filter((area) => !added.includes(area)), hidden);
     step.writes = withAll(areasOf(result.writes.map(({ target }) => target)), hidden);
     step.rows = rows;
+    if (result.writes.some(({ kind }) => kind === 'removal')) step.removes = true;
     step.inTransaction = request.inTransaction && facts.hasConnectionTransactions === true;
     step.hasResult = !result.isEmpty && facts.isControl !== true;
     request.changedAreas = [...changed, ...hidden];
@@ -227,10 +251,7 @@ export function withAll(some: readonly string[], more: readonly string[]): reado
 
 /** All areas that these steps use in one way. */
 export function areasIn(steps: readonly Step[], use: 'reads' | 'writes' | 'commits'): readonly string[] {
-  return withAll(
-    [],
-    steps.flatMap((step) => step[use]),
-  );
+  return [...new Set(steps.flatMap((step) => step[use]))];
 }
 
 export function isWrite({ writes, commits }: Step): boolean {
@@ -240,13 +261,22 @@ export function isWrite({ writes, commits }: Step): boolean {
 /** The areas of its commit, without keys that expire by themselves. */
 export function lastingCommits({ commits, keys }: Step): readonly string[] {
   if (keys.length === 0) return commits;
-  return withAll(
-    [],
-    keys.flatMap(({ area, isChanged, isTemporary }) => (isChanged && !isTemporary ? [area] : [])),
-  );
+  return [...new Set(keys.flatMap((use) => (use.isChanged && !use.isTemporary ? [use.area] : [])))];
 }
 
 /** Its keys, and the tables that it writes. Its `reads` may have any word of its statement. */
 export function certainAreas({ keys, writes }: Step): readonly string[] {
   return [...keys.map(({ area }) => area), ...writes];
+}
+
+export function isInsert({ writes, reads }: Step): boolean {
+  return writes.length > 0 && common(writes, reads).length === 0;
+}
+
+export function isDeadlock({ error = '' }: Step): boolean {
+  return /\bdeadlock detected\b/.test(error);
+}
+
+export function namesOfSteps(steps: readonly Step[]): readonly string[] {
+  return [...new Set(steps.map(({ name }) => name))];
 }

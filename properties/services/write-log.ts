@@ -11,6 +11,8 @@ import { RequestIndex } from './request-index.ts';
 
 /** Later notes fill in the fields that are not read-only. */
 export interface LoggedRequest extends IndexedRequest {
+  /** As in the note `stubAsked`. */
+  stubEffect?: 'reads' | 'writes';
   readonly parent: this | null;
   /**
    * Its root, or else the call whose transaction is open on its connection. `pg` sends a statement that has
@@ -62,6 +64,7 @@ export class WriteLog<Own extends object = object> {
     const request = 'request' in note ? this.requests.get(note.request as string) : undefined;
     if (request === undefined) return undefined;
     if (note.kind === 'dataUsed') this.#use(request, note);
+    else if (note.kind === 'stubAsked') request.stubEffect = note.effect;
     else if (note.kind === 'statementRan') this.#ran(request, note);
     else if (note.kind === 'requestAnswered') {
       if (request.answeredAt !== null) return undefined;

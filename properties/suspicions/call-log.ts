@@ -117,6 +117,7 @@ export class CallLog {
     requestAnswered: (o, e) => this.#hear(o, e),
     statementRan: (o, e) => this.#hear(o, e),
     dataUsed: (o, e) => this.#hear(o, e),
+    stubAsked: (o, e) => this.#hear(o, e),
     stubFailed: ({ request: id, how }) => {
       const request = this.#log.requests.get(id);
       if (request === undefined) return;

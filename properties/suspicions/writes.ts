@@ -1,6 +1,7 @@
 /** Finds the writes of a request: to rows, documents, keys, or an outside service. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { shapeOfKey, shortShape } from '../../core/text/shapes.ts';
+import { mayOnlyAsk } from '../data/name-hints.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
 import type { LoggedRequest } from '../services/write-log.ts';
 
@@ -20,10 +21,6 @@ export interface Written {
 }
 
 type Taken = ObservationOf<'requestTaken'>;
-
-/** Routes that take a POST, and only answer. */
-const QUESTION =
-  /^(get|list|search|query|find|lookup|check|verify|validate|status|quote|graphql|token|introspect)$/;
 
 export function statementWrites(
   { taken, facts, result }: LoggedRequest,
@@ -51,17 +48,22 @@ export function keyWrite(
   return { kind, step: label, target, label, text: `${text}\n${key}`, hasChanged: before !== after };
 }
 
-/** Whether a request to an outside service has an effect there. @param route `POST /charges` */
-export function isWritingRoute(route: string): boolean {
-  const [method = '', ...words] = route.split(/[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])/);
-  if (method === 'POST') return !words.some((word) => QUESTION.test(word.toLowerCase()));
-  return ['PATCH', 'PUT', 'DELETE'].includes(method);
+/**
+ * Whether a request to an outside service has an effect there.
+ * @param route `POST /charges` @param effect as its stub has stated it
+ */
+export function isWritingRoute(route: string, effect?: 'reads' | 'writes'): boolean {
+  if (effect !== undefined) return effect === 'writes';
+  return /^(POST|PATCH|PUT|DELETE) /.test(route) && !mayOnlyAsk(route);
 }
 
 /** Null: it only reads. */
-export function outsideWrite({ taken: { text }, facts }: IndexedRequest, service: string): Written | null {
+export function outsideWrite(
+  { taken: { text }, facts, stubEffect }: LoggedRequest,
+  service: string,
+): Written | null {
   const { name: method, shape: route } = facts;
-  if (!isWritingRoute(route)) return null;
+  if (!isWritingRoute(route, stubEffect)) return null;
   const label = `${route} to ${service}`;
   const kind = method === 'DELETE' ? 'removal' : method === 'PUT' ? 'change' : 'post';
   return { kind, step: label, target: service, label, text, hasChanged: true };

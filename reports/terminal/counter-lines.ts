@@ -10,7 +10,14 @@ import { addonLines, inVainLines } from './program-lines.ts';
 import { refusalLines } from './refusal-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines, uncheckedLines } from './service-lines.ts';
 import { pairLines, unsweptLines } from './sweep-lines.ts';
-import { guessLines, leftOutLines, trialLines, unfinishedLines, untriedLines } from './trial-lines.ts';
+import {
+  boundsLines,
+  guessLines,
+  leftOutLines,
+  trialLines,
+  unfinishedLines,
+  untriedLines,
+} from './trial-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
 export type SummaryLine = readonly [label: string, text: string];
@@ -32,6 +39,7 @@ const formats: { readonly [section: string]: Format } = {
   'atomic-untried': untriedLines,
   'atomic-left-out': leftOutLines,
   'atomic-guessed': guessLines,
+  'atomic-caps': boundsLines,
   'set-up-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 600)]),
   'document-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 700)]),
   recorded: (counts) => Object.keys(counts).map((text) => ['recorded', text]),

@@ -10,6 +10,7 @@ import { uncalledChecks } from '../result/verdict.ts';
 import { counted, duration, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { experimentWords } from '../words/experiment-words.ts';
+import { BOUNDS } from './trial-lines.ts';
 
 export function noFailureTitle(campaign: CampaignTally): string {
   const { scenarios } = campaign;
@@ -39,7 +40,9 @@ export function whatIsLeft(campaign: CampaignTally): string {
     others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, noun);
   const since = campaign.scenarios.find(isPartial)?.changed?.since;
   const flag = since === undefined ? '--until-covered' : `--changed ${oneLine(since, 60)}`;
+  const hasBounds = campaign.scenarios.some(({ counters }) => counters?.['atomic-caps'] !== undefined);
   return [
+    hasBounds && noFailureTitle(campaign) === 'Passed' && ` ${BOUNDS}`,
     since !== undefined && ' The other experiments were not tried.',
     pairsLeft.length > 0 &&
       ` ${exact(pairsLeft.length)} of ${counted(pairs, 'pair')} ${pairsLeft.length === 1 ? 'is' : 'are'} left.`,

@@ -2,11 +2,15 @@
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
-import { oneLine } from '../words/observation-words.ts';
+import { oneLine as shortLine } from '../words/observation-words.ts';
+import { oneLine } from '../words/visible-text.ts';
 
 type Line = readonly [label: string, text: string];
 
 const LISTED_MAX = 5;
+const TEXT_MAX = 300;
+/** What a trial never goes beyond, whatever its caps. */
+export const BOUNDS = 'Races were tried with two requests and one pause.';
 
 export function hasTrials({ counters }: Pick<ScenarioTally, 'counters'>): boolean {
   return counters?.['atomic-pairs'] !== undefined;
@@ -68,26 +72,46 @@ export function untriedLines(counts: Counts): readonly Line[] {
 /** @param counts by sentences */
 export function leftOutLines(counts: Counts): readonly Line[] {
   const sentences = Object.keys(counts).sort();
-  const heading: Line = ['left out', 'atomicCalls() did not count these:'];
+  const heading: Line = ['left out', 'atomicCalls() did not try or count these:'];
   return sentences.length === 0
     ? []
-    : [heading, ...sentences.map((text): Line => ['', `· ${oneLine(text)}`])];
+    : [heading, ...sentences.map((text): Line => ['', `· ${oneLine(text, TEXT_MAX)}`])];
 }
 
 /** @param counts by sentences */
 export function guessLines(counts: Counts): readonly Line[] {
-  const sentences = Object.keys(counts)
-    .sort()
-    .map((text) => `${oneLine(text)}.`);
-  const heading =
-    'Two requests at once left what no order leaves, and atomicCalls() guessed that it does no harm.';
-  return sentences.length === 0 ? [] : [['warning', [heading, ...sentences].join(' ')]];
+  const sentences = Object.keys(counts).sort();
+  const more = sentences.length - LISTED_MAX;
+  return [
+    ...sentences.slice(0, LISTED_MAX).map((text): Line => ['warning', `${oneLine(text, TEXT_MAX)}.`]),
+    ...(more > 0
+      ? [['warning', `${exact(more)} more are under counters.atomic-guessed in the JSON report.`] as const]
+      : []),
+  ];
+}
+
+/** @param caps how often each was reached */
+export function boundsLines(caps: Counts): readonly Line[] {
+  return [['bounds', `${BOUNDS} At most ${Object.keys(caps).join(', ')}.`]];
+}
+
+/** One line on all that the trials of a campaign have left out. Null: it has no trials, or nothing. */
+export function leftOutSentence(scenarios: readonly Pick<ScenarioTally, 'counters'>[]): string | null {
+  const sections = ['atomic-left-out', 'atomic-guessed', 'atomic-untried'];
+  const entries = scenarios.flatMap(({ counters }) =>
+    sections.flatMap((section) => Object.keys(counters?.[section] ?? {})),
+  );
+  const isCapped = scenarios.some(({ counters }) =>
+    Object.values(counters?.['atomic-caps'] ?? {}).some((times) => times > 0),
+  );
+  const raise = isCapped ? '; the option effort of atomicCalls() raises the caps' : '';
+  return entries.length === 0 ? null : `${exact(entries.length)}, which --verbose lists${raise}`;
 }
 
 function listed(texts: readonly string[], section: string): readonly Line[] {
   const more = texts.length - LISTED_MAX;
   return [
-    ...texts.slice(0, LISTED_MAX).map((text): Line => ['', `· ${oneLine(text)}`]),
+    ...texts.slice(0, LISTED_MAX).map((text): Line => ['', `· ${shortLine(text)}`]),
     ...(more > 0
       ? [['', `· and ${exact(more)} more, under counters.${section} in the JSON report`] as const]
       : []),

@@ -214,6 +214,7 @@ const programs = {
       : `changed ${shortValue(o.key)} from ${shortValues(o.before, o.after).join(' to ')}`,
   statementRan: (o) => `ran the statement of request ${o.request}`,
   dataExpired: (o) => `removed ${shortValue(o.key)}, which had expired ${us(o.agoUs)} before`,
+  stubAsked: (o) => `request ${o.request} ${o.effect === 'reads' ? 'only reads' : 'writes'}`,
   stubFailed: (o) => `${stubFailures[o.how]} request ${o.request}`,
   callRejected: (o) => `saw call ${o.id} fail with ${oneLine(o.error)}`,
   rested: (o) => `let the system rest for ${preciseDuration(o.restUs)}`,

@@ -1,4 +1,4 @@
-/** The end of a campaign in five lines: the verdict, and what was really tried. */
+/** The end of a campaign in a few lines: the verdict, what was really tried, and what was left out. */
 import { sum } from 'd3-array';
 import { newFindingsOf } from '../../result/findings.ts';
 import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
@@ -19,6 +19,7 @@ import {
   paint,
   verdictSentence,
 } from '../terminal.ts';
+import { leftOutSentence } from '../trial-lines.ts';
 import { paragraph, width } from './width.ts';
 
 /** @param listsUntried also list each pair that could not be tried */
@@ -88,6 +89,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   const [first = '', ...rest] = paragraph('', shortVerdict(campaign), 3);
   const { pairs, pairsLeft, pairsNotTried, kindsLeft, functions, neverSucceeded, notCalled, dropped } =
     leftToTry(campaign);
+  const leftOut = leftOutSentence(campaign.scenarios);
   const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
   // A kind of experiment lists its pairs only in its first seed.
   const soFar = kindsLeft.length > 0 ? ' listed so far' : '';
@@ -109,6 +111,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     ...rest,
     `  faults  ${injectedFaults(campaign, width - 10)}`,
     `  tried   ${tried.join('; ')}`,
+    ...(leftOut === null ? [] : [`  left out ${leftOut}`]),
   ];
 }
 

@@ -6,6 +6,7 @@ import type { Steerer } from '../../engine/run/steerer.ts';
 import { halfDoneExceptions } from '../production/suspicions.ts';
 import { trialExperiment } from './experiment.ts';
 import { tryFixes } from './fixes/try-fixes.ts';
+import { LeftOutLog } from './plan/caps.ts';
 import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './plan/options.ts';
 import { ID, taskOf } from './plan/task.ts';
 import { judgeRepro } from './trials/judge-repro.ts';
@@ -46,15 +47,21 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     goesOn: true,
     watch: () => ({ on: {} }),
     tryFixes: (scenario, asked) => tryFixes(scenario, asked, settingsFor(scenario)),
-    experiments: [trialExperiment({ bodies: options.bodies, skip: options.skip }, settingsFor)],
+    experiments: [
+      trialExperiment({ bodies: options.bodies, skip: options.skip, effort: options.effort }, settingsFor),
+    ],
     steer: (scenario, plan, world) => labOf(scenario, plan, settingsOfPlan(scenario, plan), world),
     judge(scenario, plan, first, judging) {
       const task = taskOf(plan);
       if (task.type !== 'trial' && task.type !== 'subjects') return first.result;
+      const settings = settingsOfPlan(scenario, plan);
+      const leftOut = new LeftOutLog(settings.effort);
       const judge = {
         roles: task.roles,
         hosts: hostsOf(scenario, plan),
-        settings: settingsOfPlan(scenario, plan),
+        settings,
+        leftOut,
+        isRestoring: false,
       };
       return task.type === 'trial'
         ? judgeRepro(plan, task, first, judge, judging.run)

@@ -26,7 +26,9 @@ type WholeTask = Task &
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
   const hosts = hostsOf(scenario, plan);
-  return new Lab(hosts, world, needsOf(task, hosts), (lab) => guarded(lab, task, settings));
+  return new Lab(hosts, world, { ...needsOf(task, hosts), effort: settings.effort }, (lab) =>
+    guarded(lab, task, settings),
+  );
 }
 
 function needsOf(task: Task, hosts: Hosts): Needs {
@@ -92,7 +94,7 @@ function* scriptOf(lab: Lab, task: WholeTask, settings: Settings): Script<unknow
     case 'subjects': {
       const { roles } = task;
       const bench = { lab, roles, comparesBody };
-      const judge = { roles, hosts: lab.hosts, settings, isRestoring: true };
+      const judge = { roles, hosts: lab.hosts, settings, leftOut: lab.leftOut, isRestoring: true };
       yield* task.type === 'trial' ? tryFresh(bench, task, judge) : searchAll(bench, task, judge);
       return lab.result;
     }

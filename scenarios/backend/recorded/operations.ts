@@ -1,4 +1,5 @@
 /** Says what a recorded request is: its name, and whether it reads, writes or logs in. */
+import { operationOf as graphQlOperationOf } from '../../../sim/wire/graphql.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, parsed } from '../services/journeys/fields.ts';
 import { firstError, type JourneyCall } from '../services/journeys/journey.ts';
@@ -131,8 +132,6 @@ function documentOf({ request }: Pick<Sent, 'request'>): string {
 
 /** The kind of its operation, and its first field. */
 function graphQlOf(exchange: Sent): readonly [kind: string, field: string] | undefined {
-  // The list of variables may have braces, too.
-  const operation = /(?:^\s*|\b(query|mutation)\b[^{(]*(?:\([^)]*\)\s*)?)\{\s*(?:\w+\s*:\s*)?(\w+)/;
-  const [, kind = 'query', field] = operation.exec(documentOf(exchange)) ?? [];
-  return field === undefined ? undefined : [kind, field];
+  const operation = graphQlOperationOf(documentOf(exchange));
+  return operation && [operation.isQuery ? 'query' : 'mutation', operation.field];
 }

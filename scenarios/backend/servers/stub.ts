@@ -2,6 +2,7 @@
  * A stub for an external HTTP service, such as a payment provider. A script defines its answers, and the seed
  * draws its errors and delays.
  */
+import { inspect } from 'node:util';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { Range } from '../../engine/author/scenario.ts';
@@ -11,7 +12,7 @@ import type { Service } from '../services/services.ts';
 
 export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/stub/routes.ts';
 
-/** Errors and delays of a stub. */
+/** Options of `stub()`. */
 export interface StubOptions {
   /** Time for a response in ms (default 5–100). */
   readonly latencyMs?: Range;
@@ -25,6 +26,11 @@ export interface StubOptions {
   readonly lateAnswers?: number;
   /** Delay of late responses in ms (default 5,000–60,000). */
   readonly lateMs?: Range;
+  /**
+   * The POSTs that only read, such as `'POST /quotes/:id'`; `'*'` stands for all. Each other POST then counts
+   * as a write, which must not be doubled. A request of GraphQL says itself whether it writes.
+   */
+  readonly reads?: readonly string[];
 }
 
 /**
@@ -33,7 +39,7 @@ export interface StubOptions {
  * `export default { 'POST /charges': ({ body }) => ({ charged: body.amount }) }`. `/-/requests` lists the
  * requests that it executed.
  * @param answers the module, relative to the file that calls `stub()`
- * @throws ScenarioError if it is missing, or if a share is not from 0 to 1
+ * @throws ScenarioError if it is missing, or if an option is wrong
  */
 export function stub(answers: string, options: StubOptions = {}): Service {
   checkNames('options of stub()', options, {
@@ -42,6 +48,7 @@ export function stub(answers: string, options: StubOptions = {}): Service {
     lostAnswers: true,
     lateAnswers: true,
     lateMs: true,
+    reads: true,
   });
   if (typeof answers !== 'string')
     throw new ScenarioError(
@@ -58,8 +65,15 @@ export function stub(answers: string, options: StubOptions = {}): Service {
       `Write ${name}: 0.05.`,
     );
   }
+  const { reads } = options;
+  const isPost = (route: unknown): boolean => typeof route === 'string' && /^(\*|POST \/\S*)$/.test(route);
+  if (reads !== undefined && !(Array.isArray(reads) && reads.every(isPost)))
+    throw new ScenarioError(
+      `reads of stub() takes a list of routes with the method POST; got ${inspect(reads)}.`,
+      "Write reads: ['POST /search'].",
+    );
   const shares = { errors, lostAnswers, lateAnswers };
-  const settings = { latencyMs: pair(latencyMs), lateMs: pair(lateMs), ...shares };
+  const settings = { latencyMs: pair(latencyMs), lateMs: pair(lateMs), ...shares, reads };
   return { run: serverProgram('stub'), env: { STUB: JSON.stringify(settings), STUB_ANSWERS: file } };
 }
 

@@ -3,8 +3,9 @@
  * does no harm: the run without the others must still show the finding, or the whole run is used.
  */
 import { rollup } from 'd3-array';
-import { common, isLog } from '../../../properties/atomic/areas.ts';
+import { common, shownArea } from '../../../properties/atomic/areas.ts';
 import { areasIn, type Step } from '../../../properties/atomic/steps.ts';
+import { mayBeLog } from '../../../properties/data/name-hints.ts';
 
 export interface TracedCall {
   /** The text of its requests. */
@@ -24,7 +25,12 @@ export function neededCalls(earlier: readonly TracedCall[], last: TracedCall): R
   const calls = [...earlier, last].map((call) => {
     const told = new Set([...wordsOf(call.sent), ...call.gave]);
     const used = new Set([...told, ...call.steps.flatMap(valuesOf)]);
-    return { ...call, told, used, commits: areasIn(call.steps, 'commits').filter((area) => !isLog(area)) };
+    return {
+      ...call,
+      told,
+      used,
+      commits: areasIn(call.steps, 'commits').filter((area) => !mayBeLog(shownArea(area))),
+    };
   });
   const users = rollup(
     calls.flatMap(({ used }) => [...used]),
@@ -47,7 +53,9 @@ export function neededCalls(earlier: readonly TracedCall[], last: TracedCall): R
         ({ key }) => place === earlier.length || (key !== undefined && 2 * usersOf(key) <= calls.length),
       );
     // An insert needs the rows that it refers to, although it names only its own table.
-    const written = call.steps.filter(({ writes }) => writes.some((area) => !isLog(area))).flatMap(valuesOf);
+    const written = call.steps
+      .filter(({ writes }) => writes.some((area) => !mayBeLog(shownArea(area))))
+      .flatMap(valuesOf);
     const makers = written.map((word) =>
       calls.findIndex(({ told }) => told.has(word) && !SHORT_NUMBER.test(word)),
     );

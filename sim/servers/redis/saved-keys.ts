@@ -1,7 +1,8 @@
 /** Saves the keys of a server. A saved state holds only those that commands have changed since. */
-import type { Change, SavedState, Store } from '../../store.ts';
+import type { Change, EditResult, RowEdit, SavedState, Store } from '../../store.ts';
 import type { Row } from '../changes.ts';
 import { changesBetween } from '../changes.ts';
+import { Hash } from './data/hash.ts';
 import { Stream } from './data/stream.ts';
 import { rowOf } from './key-rows.ts';
 import type { Entry, KeyKeeper, Keyspace } from './keyspace.ts';
@@ -54,6 +55,23 @@ export class SavedKeys implements Store, KeyKeeper {
         if (this.#states.size === 0) server.savedKeys = null;
       },
     };
+  }
+
+  /** Sets a string, or fields of a hash. `where.key` names the key, and the column `''` a whole string. */
+  edit({ place, where, set }: RowEdit): EditResult {
+    const db = this.#server.databases[Number(place)];
+    const key = String(where?.['key']);
+    const entry = db === undefined ? null : copied(entryOf(db, key));
+    if (db === undefined || entry === null) return { error: 'it has no such key' };
+    let { value } = entry;
+    for (const [field, text] of Object.entries(set)) {
+      if (value instanceof Hash) value.set(field, String(text));
+      else if (typeof value === 'string' && field === '') value = String(text);
+      else return { error: 'only a whole string, or a field of a hash, can be set' };
+    }
+    this.keep(db, key);
+    this.#server.together(() => this.#putBack(db, key, { ...entry, value }));
+    return { row: set };
   }
 
   runs(words: readonly string[] | null): void {

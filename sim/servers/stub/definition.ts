@@ -13,6 +13,7 @@ export const stub: ServerDefinition = {
       body,
       status = 200,
       response,
+      effect,
     } = after as { readonly [name: string]: Json };
     return {
       kind: 'request',
@@ -21,6 +22,7 @@ export const stub: ServerDefinition = {
       headers: headers as ChangeFacts['headers'],
       response,
       isRefused: Number(status) >= 300,
+      ...(effect !== undefined && { effect: effect as ChangeFacts['effect'] }),
     };
   },
   makeHost: makeStubHost,

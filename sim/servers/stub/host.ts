@@ -3,9 +3,12 @@ import type { Random } from '../../../core/ports.ts';
 import type { Guest } from '../../guest/index.ts';
 import { currentRequest, probeOf } from '../../guest/index.ts';
 import { streamOf } from '../../random.ts';
+import { graphQlOperationsIn } from '../../wire/graphql.ts';
 import { overridesHere } from '../overrides.ts';
 
 export type StubFailure = 'error' | 'lost-answer' | 'late-answer';
+
+export type Effect = 'reads' | 'writes';
 
 export interface StubHost {
   /**
@@ -17,6 +20,11 @@ export interface StubHost {
   readonly failureFor: (drawn: StubFailure | null) => StubFailure | null;
   /** The stub is about to treat the current request badly. @returns false if an override spares it */
   readonly fails: (how: StubFailure) => boolean;
+  /**
+   * Notes what the current request does, if that is known. GraphQL says so itself.
+   * @param declared by the stub's option `reads`
+   */
+  readonly effectOf: (body: string, declared: Effect | undefined) => Effect | undefined;
 }
 
 /** Timestamps and random ids differ between runs with other timing. */
@@ -49,6 +57,13 @@ export function makeStubHost(guest: Guest): StubHost {
       if (answersWell?.host === ports.node && (answersWell.nth ?? nth) === nth) return false;
       ports.note?.({ kind: 'stubFailed', request: currentRequest(guest), nth, how });
       return true;
+    },
+    effectOf(body, declared) {
+      const operations = graphQlOperationsIn(body);
+      const ofGraphQl = operations.every(({ isQuery }) => isQuery) ? 'reads' : 'writes';
+      const effect = operations.length > 0 ? ofGraphQl : declared;
+      if (effect !== undefined) ports.note?.({ kind: 'stubAsked', request: currentRequest(guest), effect });
+      return effect;
     },
   };
 }

@@ -14,8 +14,7 @@ import type { Json } from '../../store.ts';
 import { savedList } from '../saved-list.ts';
 import { simulator } from '../simulator.ts';
 import { syncFolder } from '../sync-folder.ts';
-import type { StubFailure } from './host.ts';
-import type { StubHost } from './host.ts';
+import type { Effect, StubFailure, StubHost } from './host.ts';
 import type { Answers, StubRequest } from './routes.ts';
 import { findRoute } from './routes.ts';
 
@@ -25,6 +24,7 @@ interface Settings {
   readonly errors: number;
   readonly lostAnswers: number;
   readonly lateAnswers: number;
+  readonly reads?: readonly string[];
 }
 
 interface Transpiled {
@@ -38,14 +38,18 @@ const FOLDER = '/var/lib/stub';
 
 const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
-const { randomFor, failureFor, fails } = (simulator()?.host as StubHost | undefined) ?? {
+const { randomFor, failureFor, fails, effectOf } = (simulator()?.host as StubHost | undefined) ?? {
   randomFor: () => Math.random,
   failureFor: (drawn: StubFailure | null) => drawn,
   fails: () => true,
+  effectOf: () => undefined,
 };
 const requests: StubRequest[] = [];
 /** `response`: if it was given as JSON. */
-const results = new WeakMap<StubRequest, { readonly status: number; readonly response?: unknown }>();
+const results = new WeakMap<
+  StubRequest,
+  { readonly status: number; readonly response?: unknown; readonly effect: Effect | undefined }
+>();
 const starting = start();
 simulator()?.showData((isWanted = () => true) =>
   requests
@@ -106,6 +110,7 @@ async function answer(
     return send(404, { error: `no answer to ${method} ${path}` });
   }
 
+  const effect = effectOf(sent, declaredEffectOf(method, path));
   const random = randomFor(words);
   const failure = failureFor(failureOf(random()));
   const latencyMs = between(settings.latencyMs, random);
@@ -115,7 +120,8 @@ async function answer(
   const asked: StubRequest = { method, path, query: Object.fromEntries(searchParams), headers, body };
   const value = await route.answer({ ...asked, params: route.params, requests: [...requests] });
   requests.push(asked);
-  results.set(asked, value instanceof Response ? { status: value.status } : { status: 200, response: value });
+  const result = value instanceof Response ? { status: value.status } : { status: 200, response: value };
+  results.set(asked, { ...result, effect });
   // The line before it may have no end.
   await log
     .write(`\n${JSON.stringify(asked)}`)
@@ -135,6 +141,12 @@ async function answer(
   }
   if (value instanceof Response) send(value.status, parsed(await value.text()));
   else send(200, value);
+}
+
+function declaredEffectOf(method: string, path: string): Effect | undefined {
+  if (settings.reads === undefined || method !== 'POST') return undefined;
+  const reads = Object.fromEntries(settings.reads.map((route) => [route, () => null]));
+  return findRoute(reads, method, path) === null ? 'writes' : 'reads';
 }
 
 function failureOf(chance: number): StubFailure | null {

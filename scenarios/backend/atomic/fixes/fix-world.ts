@@ -70,7 +70,14 @@ function* resultOf(lab: Lab, task: FixTask, settings: Settings): Script<FixResul
   if (work.type === 'walk') return { value: yield* effectsOfWalk(lab, task.walk) };
   const { roles } = work;
   const bench = { lab, roles, comparesBody: settings.comparesBody };
-  const judge: Judge = { roles, hosts: lab.hosts, settings, isRestoring: true };
+  const judge: Judge = {
+    roles,
+    hosts: lab.hosts,
+    settings,
+    leftOut: lab.leftOut,
+    isRestoring: true,
+    allowsErrors: true,
+  };
   if (work.type === 'fresh') {
     yield* tryFresh(
       bench,

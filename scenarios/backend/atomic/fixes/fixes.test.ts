@@ -3,11 +3,12 @@ import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.t
 import { added, outcome, roles, step } from '../../../../properties/atomic/outcomes.test-support.ts';
 import { postgres } from '../../../../sim/servers/postgres/definition.ts';
 import { describeStatement } from '../../../../sim/servers/postgres/facts.ts';
-import type { Asking, Judge } from '../search/kind.ts';
+import { fixesFor } from '../kinds/race/fix-candidates.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import { settingsOf } from '../plan/options.ts';
+import type { Asking, Judge } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import { Hosts } from '../world/hosts.ts';
-import { fixesFor } from '../kinds/race/fix-candidates.ts';
 import { effectsOf, firstDifference } from './effects.ts';
 import { judgeFix, observeUnfixed } from './verdict.ts';
 
@@ -103,7 +104,14 @@ describe('the verdict', () => {
     repeat: 0,
   };
   const hosts = new Hosts([], { servers: 0, clients: 2 } as ConstructorParameters<typeof Hosts>[1]);
-  const judge: Judge = { roles: roles(), hosts, settings: settingsOf({}, []), isRestoring: true };
+  const judge: Judge = {
+    roles: roles(),
+    hosts,
+    settings: settingsOf({}, []),
+    isRestoring: true,
+    leftOut: new LeftOutLog(),
+    allowsErrors: true,
+  };
   const bySide = (first: number, own: number, other: number) => (first === 0 ? [own, other] : [other, own]);
   const rowsFor = (statuses: readonly number[]) =>
     statuses.filter((one) => one === 200).map((_, id) => added('items', id));

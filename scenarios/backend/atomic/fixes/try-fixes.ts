@@ -6,6 +6,7 @@ import { withOverrides } from '../../../../sim/servers/index.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { FixesToTry } from '../../../engine/run/steerer.ts';
 import type { Change } from '../kinds/race/fix-candidates.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import { taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial } from '../plan/trial.ts';
@@ -82,7 +83,14 @@ class Worlds {
     const { roles, trial, hasReferences } = taskOf(asked.plan) as TaskOf<'trial'>;
     this.#scenario = scenario;
     this.#asked = asked;
-    this.#judge = { roles, hosts: hostsOf(scenario, asked.plan), settings, isRestoring: false };
+    this.#judge = {
+      roles,
+      hosts: hostsOf(scenario, asked.plan),
+      settings,
+      leftOut: new LeftOutLog(),
+      isRestoring: false,
+      allowsErrors: true,
+    };
     this.#ofTrial = { roles, trial: trial as PairTrial };
     this.#needsFresh = hasReferences !== true;
   }

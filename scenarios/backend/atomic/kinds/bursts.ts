@@ -2,16 +2,14 @@
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import { lostCounts } from '../../../../properties/atomic/lost-counts.ts';
-import { responseIn, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import { hasSucceeded, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Case, Request, Trial } from '../plan/trial.ts';
-import { textOf } from '../requests/fields.ts';
 import { exampleOf, isSafe } from '../requests/operations.ts';
 import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
 import type { Asking, Judge, TrialKind } from '../search/kind.ts';
-import { isExcepted } from '../search/pairs.ts';
 import type { Move } from '../world/moves.ts';
 
 /** Each run begins with the first party, which makes the counter. */
@@ -23,51 +21,34 @@ const RANK = 4.7;
 const BURST = 3;
 const GATHER_US = 30_000;
 
-const nameOf = (route: string): string => nameOfPair(route, 'a burst');
+const nameOf = (given: Case<Request>): string => nameOfPair(cases.requestOf(given, 0).route, 'a burst');
 
 export const bursts: TrialKind<BurstTrial> = {
   id: 'bursts',
-  counter: 'atomic-pairs',
 
-  list(survey, settings) {
+  nameOf,
+
+  list(survey) {
     const counting = survey.operations
-      .filter(
-        (one) =>
-          one.traits?.counter !== undefined && !isExcepted(nameOf(one.name), [exampleOf(one)], settings),
-      )
+      .filter(({ traits }) => traits?.counter !== undefined)
       .sort((a, b) => Number(isSafe(exampleOf(b))) - Number(isSafe(exampleOf(a))));
     // Middleware counts for many routes. A read can be repeated best.
-    return firstOfEach(counting, (one) => one.traits?.counter).flatMap((operation) => {
+    return firstOfEach(counting, ({ traits }) => traits?.counter).flatMap((operation) => {
       const sample = cases.anySampleOf(operation);
       if (sample?.request.http === undefined) return [];
       const others = Array.from({ length: BURST }, (_, i) => renewed(sample.request, operation, i + 1));
-      const own = [cases.caseOf(sample, others, [operation], survey)];
-      const events = BURST * operation.events + cases.TRIAL_EVENTS;
-      return [
-        {
-          name: nameOf(operation.name),
-          cases: own,
-          firstCases: own,
-          usesMemory: false,
-          rank: RANK,
-          isUrgent: true,
-          depth: 'all',
-          events,
-          trialsPerCase: 3,
-        },
-      ];
+      const given = cases.caseOf(sample, others, [operation], survey);
+      return cases.listed(nameOf(given), [given], {
+        rank: RANK,
+        events: BURST * operation.events,
+        trialsPerCase: 3,
+      });
     });
   },
 
-  *search(subject, judge, progress) {
-    for (const given of subject.cases) {
-      const trial: BurstTrial = { kind: bursts.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
-      const outcome = yield trial;
-      if ((yield* compare(trial, outcome, judge)).length > 0)
-        progress.suspects.push({ trial, isHarmful: true });
-      progress.hasVerdict ||= !cases.isLoggedOut(outcome) && responseIn(outcome, 0).result === 'succeeded';
-      progress.left.delete(given);
-    }
+  *trialsOf(given) {
+    const trial: BurstTrial = { kind: bursts.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
+    return hasSucceeded(yield trial, 0) ? [trial] : [];
   },
 
   moves({ case: { parties }, schedule }) {
@@ -110,12 +91,12 @@ export const bursts: TrialKind<BurstTrial> = {
     );
     const described = describeTwoSteps({
       rule: bursts.id,
-      name: nameOf(request.route),
+      name: nameOf(trial.case),
       route: request.route,
       message: `${BURST} requests ${request.route} at once on one replica all succeed, but a counter misses some of them.`,
       cause: (first) =>
         `Fails when they read the counter${first} before one has written it. Passes when they come one by one.`,
-      requests: [{ name: '', remark: '', text: textOf(request) }],
+      requests: cases.toldAlone(request),
       steps:
         write === undefined
           ? []
@@ -131,11 +112,7 @@ export const bursts: TrialKind<BurstTrial> = {
     return { state: 'found', described, isHarmful: true };
   },
 
-  variantOf: ({ schedule, repeat }) => ['burst', 'serial', 'one'].indexOf(schedule) + 3 * repeat,
-  aimOf: () => null,
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  isAccepted: ({ case: given }, settings) =>
-    isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
+  variantOf: (schedule) => ['burst', 'serial', 'one'].indexOf(schedule),
 };
 
 /** A count that depends on time or on chance differs in a repeat. */

@@ -1,23 +1,28 @@
 /** One request with a fault at one of its steps must do all or nothing. */
 import assert from 'node:assert';
-import { judgeHalfDone, partsOf, type HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
+import { judgeHalfDone, partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { risingIn } from '../../../../properties/atomic/counters.ts';
 import { describeHalfDone, nameOfSingle } from '../../../../properties/atomic/findings.ts';
-import type { Outcome, StepName } from '../../../../properties/atomic/outcome.ts';
+import { itemsOf } from '../../../../properties/atomic/items.ts';
+import { causedSteps, type Outcome, type StepName } from '../../../../properties/atomic/outcome.ts';
 import { isFinishedByRepeat } from '../../../../properties/atomic/repeats.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { isWrite, namesOfSteps } from '../../../../properties/atomic/steps.ts';
 import { isJourney } from '../../services/journeys/journey.ts';
-import type { Settings } from '../plan/options.ts';
+import type { Case, PlannedCall, Request, Trial } from '../plan/trial.ts';
+import { isBefore, keyOfPosition } from '../plan/trial.ts';
+import { textsOf } from '../requests/fields.ts';
+import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import * as cases from '../search/cases.ts';
-import { type Operation, type Survey, callOf } from '../requests/operations.ts';
 import { faultsOf } from '../search/holds.ts';
-import { isBefore, type Case, type PlannedCall, type Request, type Trial } from '../plan/trial.ts';
+import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
+import { checkByVerdict } from '../search/search.ts';
 import type { Lab, Script } from '../world/lab.ts';
-import { aimFault, type Bench, type Move, type StepFault } from '../world/moves.ts';
+import { afterLoss, aimFault, type Bench, type Move, type StepFault } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
 import { TrialRun } from '../world/trial-run.ts';
 import { walk } from '../world/walk.ts';
-import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
 
 interface SingleCase extends Case<Request> {
   /** The areas that such a request always writes. */
@@ -46,123 +51,148 @@ const RECOVERY_EVENTS_MAX = 20_000;
 
 export const halfDone: TrialKind<SingleTrial> = {
   id: 'half-done',
-  counter: 'atomic-singles',
+  nameOf: (given) => nameOfSingle(cases.requestOf(given, 0).route),
 
-  list: (survey, settings) => survey.operations.flatMap((one) => listed(one, survey, settings)),
+  list: (survey) => survey.operations.flatMap((operation) => listed(operation, survey)),
 
-  *search({ cases: all }, judge, progress) {
-    for (const listedCase of all) {
-      const plain = { kind: halfDone.id, case: listedCase, isOnOne: true, repeat: 0 };
-      const breaksSerials = cases.breaksSerials(listedCase, yield { ...plain, schedule: WHOLE });
-      const given: SingleCase = breaksSerials ? { ...listedCase, hasShortSerials: true } : listedCase;
-      const trial = { ...plain, case: given };
-      const whole = yield { ...trial, schedule: WHOLE };
-      if (!cases.isAsExpected(given, whole)) continue;
-      for (const { fault, at } of faultsOf(whole, judge.roles)) {
-        const faulty: SingleTrial = { ...trial, schedule: { type: 'fault', fault, at } };
-        const broken = yield faulty;
-        const found = compare(broken, whole, given, judge);
-        if (found === null) continue;
-        const isRepeatable = found.differs === 'read' && (yield* tryRepeat(faulty, broken, whole, judge));
-        progress.suspects.push({
-          trial: { ...trial, schedule: { type: 'fault', fault: fault === 'halt' ? 'crash' : fault, at } },
-          isHarmful: found.differs === 'read' && !isRepeatable,
-          unread: found.differs === 'unread' ? `without ${found.missing?.writes.join()}` : undefined,
-        });
-      }
-      progress.hasVerdict = true;
-      progress.left.delete(listedCase);
-    }
+  caseAfter({ given, later }, { roles }) {
+    const parts = later.map((step) => partsOf(step, roles)).filter(({ length }) => length > 0);
+    // A repeat of the request is the second party.
+    const parties = given.parties.with(1, cases.requestOf(given, 0));
+    return parts.length < 2 ? null : { ...given, parties, usual: parts.flat() };
   },
 
-  moves({ case: given, schedule }) {
-    const send = { type: 'send', side: 0, request: cases.requestOf(given, 0) } as const;
-    if (schedule.type === 'whole') return [send];
-    const { fault, at, isRepeated = false } = schedule;
-    const repeat = (...moves: readonly Move[]): readonly Move[] => (isRepeated ? moves : []);
-    const again = { ...send, side: 1 };
-    if (fault !== 'halt')
-      return [
-        { type: 'inject', fault, at },
-        send,
-        ...repeat({ type: 'settle' }, { type: 'await-restart' }, again),
-      ];
-    const meanwhile = repeat(again, { type: 'await-overtaking' });
+  *trialsOf(listedCase, { judge, progress, seen }) {
+    const plain = { kind: halfDone.id, case: listedCase, isOnOne: true, repeat: 0 };
+    const breaksSerials =
+      listedCase.loss === undefined && cases.breaksSerials(listedCase, yield { ...plain, schedule: WHOLE });
+    const given: SingleCase = breaksSerials ? { ...listedCase, hasShortSerials: true } : listedCase;
+    const trial = { ...plain, case: given };
+    const whole = cases.afterWinner(yield { ...trial, schedule: WHOLE });
+    if (given.loss === undefined && !cases.isAsExpected(given, whole)) return null;
+    progress.hasVerdict = true;
+    // The first number of a counter looks like any other 1, so a later state must tell the two apart.
+    const isFirstNumber = risingIn(itemsOf(whole.changes, () => false)).some(({ to }) => to === 1);
+    const path = [isFirstNumber, ...namesOfSteps(causedSteps(whole).filter(isWrite))].join();
+    const faults = cases.isNew(path, seen) ? faultsOf(whole, judge.roles) : [];
+    return faults.map(({ fault, at }) => ({ ...trial, schedule: { type: 'fault', fault, at } }));
+  },
+
+  *check(trial, { judge }) {
+    // A quick trial does not wait for a recovery.
+    const checked = yield* checkByVerdict(
+      halfDone,
+      { ...trial, isQuick: trial.case.loss !== undefined },
+      judge,
+    );
+    const { schedule } = trial;
+    if (typeof checked === 'string' || schedule.type === 'whole') return checked;
+    const fault = schedule.fault === 'halt' ? 'crash' : schedule.fault;
+    return { ...checked, trial: { ...trial, schedule: { ...schedule, fault } } };
+  },
+
+  moves({ case: given, schedule, isQuick }) {
+    const recovery: Move = {
+      type: 'script',
+      script: (run, { lab, roles }) => waitForRecovery(lab, run, roles),
+    };
+    const waits =
+      given.loss !== undefined &&
+      schedule.type === 'fault' &&
+      schedule.isRepeated !== true &&
+      isQuick !== true;
     return [
-      { type: 'hold', at },
-      send,
-      { type: 'await-hold' },
-      ...meanwhile,
-      { type: 'look' },
-      { type: 'release' },
+      ...afterLoss(movesOf(given, schedule), given),
+      ...(waits ? [{ type: 'settle' } as const, recovery] : []),
     ];
   },
 
-  *verdict(trial, outcome, judge) {
+  *verdict(trial, given, judge) {
+    const outcome = cases.afterWinner(given);
     // The finding names the line of a write that only the whole request makes.
-    const whole = yield { ...trial, schedule: WHOLE, repeat: 0, needsStacks: true };
-    const found = compare(outcome, whole, trial.case, judge);
-    if (found === null) return cases.passedIfWorking(trial.case, whole);
-    const request = cases.shown(cases.requestOf(trial.case, 0));
+    const whole = cases.afterWinner(yield { ...trial, schedule: WHOLE, repeat: 0, needsStacks: true });
+    const { roles, settings } = judge;
+    const request = cases.requestOf(trial.case, 0);
+    const { usual, loss } = trial.case;
+    const found = judgeHalfDone(outcome, whole, {
+      roles,
+      usual,
+      isExcepted: settings.exceptsData,
+      requests: textsOf([request]),
+    });
+    if (found === null)
+      return loss === undefined ? cases.passedIfWorking(trial.case, whole) : { state: 'passed' };
     const isRepeatable = found.differs === 'read' && (yield* tryRepeat(trial, outcome, whole, judge));
-    const facts = { isDriver: cases.isDriver, isRepeatable };
+    const fault = `${faultWords(trial, outcome, judge)}${loss === undefined ? '' : ' after a lost race'}`;
     return {
       state: 'found',
-      described: describeHalfDone(request, found, faultWords(trial, outcome, judge), facts),
+      described: describeHalfDone(cases.shown(request), found, fault, {
+        isDriver: cases.isDriver,
+        isRepeatable,
+      }),
       isHarmful: found.differs === 'read' && !isRepeatable,
+      unread: found.differs === 'unread' ? `without ${found.missing?.writes.join()}` : undefined,
     };
   },
 
-  variantOf: ({ schedule }) => (schedule.type === 'whole' ? 1 : 2 * Number(schedule.isRepeated === true)),
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  aimOf: ({ schedule }) => (schedule.type === 'whole' ? null : schedule.at),
-
-  isAccepted({ case: given }, settings) {
-    const { route, call } = cases.requestOf(given, 0);
-    return settings.exceptsRoute(route, call) || settings.exceptsSingle(route, call, given.usual);
-  },
+  variantOf: (schedule) => (schedule.type === 'whole' ? 1 : schedule.isRepeated === true ? 2 : 0),
+  aimOf: (schedule) => (schedule.type === 'whole' ? null : schedule.at),
+  isAccepted: (given, settings) =>
+    settings.exceptsSubject(halfDone.nameOf(given), given.parties) ||
+    settings.mayBeHalfDone(cases.requestOf(given, 0).call, given.usual),
 
   duringWalk: ({ case: given, schedule }, bench, calls) =>
-    schedule.type === 'whole' || schedule.fault === 'halt' || schedule.isRepeated === true
+    schedule.type === 'whole' ||
+    schedule.fault === 'halt' ||
+    schedule.isRepeated === true ||
+    given.loss !== undefined
       ? null
       : breakCall(bench, calls, given, schedule.fault, schedule.at),
 };
 
-function listed(operation: Operation, survey: Survey, settings: Settings): readonly Listed<SingleCase>[] {
-  const { name, samples, instances, usual, usesMemory, writingSteps } = operation;
-  const call = callOf(operation);
-  const isExcepted = settings.exceptsRoute(name, call) || settings.exceptsSingle(name, call, usual);
+function listed(operation: Operation, survey: Survey): readonly Listed<SingleCase>[] {
+  const { name, samples, instances, usual, usesMemory, writingSteps, events } = operation;
   // A request with one write cannot be half done.
-  if (samples.length === 0 || writingSteps < 2 || isExcepted) return [];
+  if (samples.length === 0 || writingSteps < 2) return [];
   // The client's own call must make the request, so that its retries count.
-  const walked = samples.filter(
-    ({ start, request, refused }) =>
-      refused === undefined &&
-      instances.some(
-        ({ position, request: own }) =>
-          position.call === start.call && position.request === start.request && own.http === request.http,
-      ),
-  );
+  const isWalked = ({ start, request, refused }: Sample): boolean =>
+    refused === undefined &&
+    instances.some(
+      ({ position, request: own }) =>
+        keyOfPosition(position) === keyOfPosition(start) && own.http === request.http,
+    );
   // Without a case, the summary names it as unfinished.
-  const own = walked
-    .slice(0, 1)
+  const own = samples
+    .filter(isWalked)
     .map((sample) => ({ ...cases.caseOf(sample, [], [operation], survey), usual }));
+  // Later states mostly take the same steps, and then need only one trial.
+  const trialsPerCase = Math.ceil((writingSteps + operation.steps / 2) / Math.max(1, own.length)) + 1;
   return [
-    {
-      name: nameOfSingle(name),
-      cases: own,
-      firstCases: own,
-      usesMemory,
-      rank: RANK,
-      depth: 'all',
-      events: operation.events + cases.TRIAL_EVENTS,
-      trialsPerCase: 1 + writingSteps + Math.ceil(operation.steps / 2),
-    },
+    cases.listed(nameOfSingle(name), own, { rank: RANK, usesMemory, isUrgent: false, events, trialsPerCase }),
   ];
 }
 
-function compare(broken: Outcome, whole: Outcome, { usual }: SingleCase, judge: Judge): HalfDone | null {
-  return judgeHalfDone(broken, whole, { roles: judge.roles, usual, isExcepted: judge.settings.exceptsData });
+function movesOf(given: SingleCase, schedule: SingleTrial['schedule']): readonly Move[] {
+  const send = { type: 'send', side: 0, request: cases.requestOf(given, 0) } as const;
+  if (schedule.type === 'whole') return [send];
+  const { fault, at, isRepeated = false } = schedule;
+  const repeat = (...moves: readonly Move[]): readonly Move[] => (isRepeated ? moves : []);
+  const again = { ...send, side: 1 };
+  if (fault !== 'halt')
+    return [
+      { type: 'inject', fault, at },
+      send,
+      ...repeat({ type: 'settle' }, { type: 'await-restart' }, again),
+    ];
+  const meanwhile = repeat(again, { type: 'await-overtaking' });
+  return [
+    { type: 'hold', at },
+    send,
+    { type: 'await-hold' },
+    ...meanwhile,
+    { type: 'look' },
+    { type: 'release' },
+  ];
 }
 
 /** Whether a repeat finishes the request. The caller of a job has had its response, and repeats nothing. */

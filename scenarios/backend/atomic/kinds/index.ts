@@ -31,3 +31,10 @@ export function kindOf({ kind }: { readonly kind: string }): TrialKind {
   assert(found !== undefined, `the reader of repros lets no unknown kind pass, such as ${kind}`);
   return found;
 }
+
+/** The section of the counters that lists a subject. */
+export function counterOf({ kind }: { readonly kind: string }): string {
+  return kind === halfDone.id ? 'atomic-singles' : 'atomic-pairs';
+}
+
+export const COUNTERS = ['atomic-pairs', 'atomic-singles'];

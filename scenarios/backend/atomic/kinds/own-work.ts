@@ -16,11 +16,12 @@ import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { wholeText } from '../../../../properties/run/requests.ts';
-import { keyOfTrial, type Case, type Request, type Trial } from '../plan/trial.ts';
-import { textOf, textsOf } from '../requests/fields.ts';
+import type { Case, Request, Trial } from '../plan/trial.ts';
+import { textsOf } from '../requests/fields.ts';
 import * as cases from '../search/cases.ts';
 import type { Asking, Judge, TrialKind } from '../search/kind.ts';
-import { isExcepted, UNSURE } from '../search/pairs.ts';
+import { UNSURE } from '../search/pairs.ts';
+import { checkByVerdict } from '../search/search.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench, Move } from '../world/moves.ts';
 import type { TrialRun } from '../world/trial-run.ts';
@@ -50,7 +51,8 @@ type OwnTrial = Trial<Case<Request>, Schedule>;
 
 /** After the requests that race with themselves. */
 const RANK = 2.5;
-const SLOW_STEPS_MAX = 8;
+/** Each trial lets several jobs and callbacks end. */
+const COST = 3;
 const REPEATS_MAX = 3;
 /** A slow step must stay below usual timeouts and leases. */
 const SLOW_US_MAX = 4_000_000;
@@ -65,59 +67,35 @@ const nameOf = (route: string): string => nameOfPair(route, 'its own work');
 
 export const ownWork: TrialKind<OwnTrial> = {
   id: 'own-work',
-  counter: 'atomic-pairs',
+  nameOf: (given) => nameOf(cases.requestOf(given, 0).route),
+  cost: COST,
+  retries: true,
 
-  list: (survey, settings) =>
+  list: (survey) =>
     survey.operations.flatMap((operation) => {
-      const name = nameOf(operation.name);
-      const own = operation.samples
-        .slice(0, 2)
-        .map((sample) => ({ ...cases.caseOf(sample, [], [operation], survey), ageMs: 0 }));
-      const [first] = own;
-      if (
-        operation.traits?.hasOwnWork !== true ||
-        first === undefined ||
-        isExcepted(name, first.parties, settings)
-      )
-        return [];
-      const { usesMemory, events } = operation;
-      return [
-        {
-          name,
-          cases: own,
-          firstCases: own,
-          usesMemory,
-          rank: RANK,
-          isUrgent: true,
-          depth: 'all',
-          events: events + cases.TRIAL_EVENTS,
-          trialsPerCase: 3,
-        },
-      ];
+      const { name, samples, traits, usesMemory, events } = operation;
+      const own = samples.map((sample) => ({ ...cases.caseOf(sample, [], [operation], survey), ageMs: 0 }));
+      const isWanted = traits?.hasOwnWork === true && own.length > 0;
+      return isWanted
+        ? cases.listed(nameOf(name), own, { rank: RANK, usesMemory, events, trialsPerCase: 2 })
+        : [];
     }),
 
-  *search(subject, judge, progress) {
-    const seen = new Set<string>();
-    for (const given of subject.cases) {
-      const plain = plainTrial(given);
-      const whole = withAllJobs(yield plain, judge.roles);
-      if (!cases.isAsExpected(given, whole)) continue;
-      progress.hasVerdict = true;
-      let isSure = true;
-      for (const slow of delaysIn(whole, judge).filter((one) => !seen.has(JSON.stringify(one)))) {
-        seen.add(JSON.stringify(slow));
-        const found = yield* tryDelay(plain, slow, whole, judge);
-        if (found === null) continue;
-        const trial: OwnTrial = { ...found.trial, isQuick: false };
-        if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
-        const rows = yield* rowsAtEnd(trial, yield trial, judge);
-        isSure &&= rows !== null;
-        if (rows === null || rows.length === 0) continue;
-        progress.suspects.push({ trial, isHarmful: true });
-        return;
-      }
-      if (isSure) progress.left.delete(given);
-    }
+  *trialsOf(given, { judge, progress, seen }) {
+    const plain = plainTrial(given);
+    const whole = withAllJobs(yield plain, judge.roles);
+    if (!cases.isAsExpected(given, whole)) return null;
+    progress.hasVerdict = true;
+    const delays = delaysIn(whole, judge).filter((slow) => cases.isNew(JSON.stringify(slow), seen));
+    return delays.map((slow) => ({ ...plain, schedule: { slow } }));
+  },
+
+  *check({ case: given, schedule: { slow } }, { judge }) {
+    const plain = plainTrial(given);
+    const found = slow && (yield* tryDelay(plain, slow, withAllJobs(yield plain, judge.roles), judge));
+    return found == null
+      ? 'passed'
+      : yield* checkByVerdict(ownWork, { ...found.trial, isQuick: false }, judge);
   },
 
   moves({ case: given, schedule, isQuick }) {
@@ -156,12 +134,8 @@ export const ownWork: TrialKind<OwnTrial> = {
     return { state: 'found', described, isHarmful: true };
   },
 
-  variantOf: ({ schedule, repeat, isQuick }) =>
-    Number(schedule.isReference === true) + 2 * Number(isQuick === true) + 4 * repeat,
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  aimOf: ({ schedule }) => schedule.slow?.step ?? null,
-  isAccepted: ({ case: given }, settings) =>
-    isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
+  variantOf: ({ isReference }) => Number(isReference === true),
+  aimOf: ({ slow }) => slow?.step ?? null,
 };
 
 /**
@@ -181,7 +155,7 @@ export function* goesWrongAlone(
     const own = withAllJobs(together, judge.roles).steps.filter(
       ({ owner }) => owner === side || owner === 'job',
     );
-    for (const slow of delaysIn(whole, judge)) {
+    for (const slow of judge.leftOut.take('trials', nameOf(request.route), delaysIn(whole, judge), COST)) {
       const found = yield* tryDelay(plain, slow, whole, judge);
       const { slow: late, rival } = found?.trial.schedule ?? {};
       const hasOvertaken = isBeforeIn(own, rival?.step, late?.step);
@@ -208,8 +182,7 @@ function delaysIn({ steps }: Outcome, { roles }: Judge): readonly Delay[] {
   return steps
     .filter((step) => laterRivalsOf(step, steps, roles).length > 0)
     .toSorted((a, b) => Number(b.commits.length > 0) - Number(a.commits.length > 0))
-    .flatMap((step) => delaysOf(step, steps))
-    .slice(0, SLOW_STEPS_MAX);
+    .flatMap((step) => delaysOf(step, steps));
 }
 
 function delaysOf(step: OwnedStep, steps: readonly OwnedStep[]): readonly Delay[] {
@@ -401,7 +374,7 @@ function describe(
     route: request.route,
     message: `${request.route} races with its own ${starter === undefined && rival.owner === 0 ? 'branches' : work}. If one step is slow, other data remains in the end.`,
     cause: (_, second) => `Fails when the step${second} is slow. Passes when it comes before the ${work}.`,
-    requests: [{ name: '', remark: '', text: textOf(request) }],
+    requests: cases.toldAlone(request),
     ...(starter === undefined
       ? { steps: [overtakes, late] }
       : { steps: [[`It starts its ${work}`, starter], late], between: [overtakes] }),

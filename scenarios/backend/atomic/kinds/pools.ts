@@ -1,17 +1,16 @@
 /** Requests that hold one connection of a pool and ask for another must not use up that pool. */
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
-import * as cases from '../search/cases.ts';
-import { textOf } from '../requests/fields.ts';
-import { exampleOf } from '../requests/operations.ts';
+import { isCallbackOf, isOwn, isSameFunction, type Frame } from '../../../../properties/data/plumbing.ts';
+import { WINNER, type Case, type Request, type Trial } from '../plan/trial.ts';
 import { renewed } from '../requests/partners.ts';
-import { isExcepted } from '../search/pairs.ts';
-import type { Case, Request, Trial } from '../plan/trial.ts';
+import * as cases from '../search/cases.ts';
+import type { TrialKind } from '../search/kind.ts';
+import { secondConnectionIn } from '../survey/traits.ts';
 import type { Call, Lab, Script } from '../world/lab.ts';
-import type { Bench, Move } from '../world/moves.ts';
+import { afterLoss, type Bench, type Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
 import type { TrialRun } from '../world/trial-run.ts';
-import type { TrialKind } from '../search/kind.ts';
 
 /** `holder` and `asker` are as in `Traits`, and `unique` as in `Operation`. */
 interface PoolCase extends Case<Request> {
@@ -24,8 +23,6 @@ type PoolTrial = Trial<PoolCase, 'alone' | 'burst'>;
 
 /** After the likely pairs of requests. */
 const RANK = 4.6;
-/** A database seldom takes more connections. */
-const REQUESTS_MAX = 100;
 /** If requests get so many, their pool counts as one without a limit. */
 const MANY_CONNECTIONS = 20;
 const REFUSALS_MAX = 3;
@@ -41,10 +38,10 @@ const nameOf = (route: string): string => nameOfPair(route, 'a full pool');
 
 export const pools: TrialKind<PoolTrial> = {
   id: 'pools',
-  counter: 'atomic-pairs',
   hasFreshReferences: true,
+  nameOf: (given) => nameOf(cases.requestOf(given, 0).route),
 
-  list(survey, settings) {
+  list(survey) {
     const others = survey.operations
       .map(({ traits }) => traits?.otherConnection)
       .filter((one) => one !== undefined);
@@ -53,45 +50,39 @@ export const pools: TrialKind<PoolTrial> = {
     return survey.operations.flatMap((operation) => {
       const { unique, traits } = operation;
       const steps = traits?.secondConnection ?? (takesTurns ? null : traits?.otherConnection);
-      const name = nameOf(operation.name);
       const sample = cases.anySampleOf(operation);
-      if (
-        steps == null ||
-        sample?.request.http === undefined ||
-        isExcepted(name, [exampleOf(operation)], settings)
-      )
-        return [];
-      const own = [{ ...cases.caseOf(sample, [], [operation], survey), ...steps, unique }];
-      const events = operation.events + 10 * operation.steps + cases.TRIAL_EVENTS;
-      return [
-        {
-          name,
-          cases: own,
-          firstCases: own,
-          usesMemory: false,
-          rank: RANK,
-          isUrgent: true,
-          depth: 'all',
-          events,
-          trialsPerCase: 2,
-          statements: steps.asker,
-        },
-      ];
+      if (steps == null || sample?.request.http === undefined) return [];
+      const given = { ...cases.caseOf(sample, [], [operation], survey), ...steps, unique };
+      const events = operation.events + 10 * operation.steps;
+      return cases.listed(nameOf(operation.name), [given], {
+        rank: RANK,
+        events,
+        trialsPerCase: 2,
+        statements: steps.asker,
+      });
     });
   },
 
-  *search(subject, judge, progress) {
-    for (const given of subject.cases) {
-      const trial: PoolTrial = { kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 };
-      const outcome = yield { ...trial, isQuick: judge.isRestoring };
-      if (outcome.pool?.isStarved === true) progress.suspects.push({ trial, isHarmful: true });
-      progress.hasVerdict ||= outcome.pool !== undefined;
-      progress.left.delete(given);
-    }
+  caseAfter({ given, steps, later }) {
+    const needs = secondConnectionIn(steps);
+    return needs !== undefined && later.some(({ name }) => name === needs.asker)
+      ? { ...given, ...needs, unique: [] }
+      : null;
+  },
+
+  *trialsOf(given) {
+    return [{ kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 }];
+  },
+
+  *check(trial, { judge }): Asking<PoolTrial, Checked<PoolTrial>> {
+    const { pool } = yield { ...trial, isQuick: judge.isRestoring };
+    if (pool === undefined) return 'undecided';
+    return pool.isStarved ? { trial, isHarmful: true, data: [] } : 'passed';
   },
 
   moves({ case: given, schedule, isQuick }) {
-    if (schedule === 'alone') return [{ type: 'send', side: 0, request: cases.requestOf(given, 0) }];
+    if (schedule === 'alone')
+      return afterLoss([{ type: 'send', side: 0, request: cases.requestOf(given, 0) }], given);
     // The next trial needs a program that is not stuck.
     const unstick: Move = {
       type: 'script',
@@ -116,8 +107,9 @@ export const pools: TrialKind<PoolTrial> = {
     const given = trial.case;
     const request = cases.requestOf(given, 0);
     const alone = yield { ...trial, schedule: 'alone', needsStacks: true };
-    const holder = alone.steps.find(({ name }) => name === given.holder);
-    const asker = alone.steps.find(
+    const own = alone.steps.filter(({ owner }) => owner !== WINNER);
+    const holder = own.find(({ name }) => name === given.holder);
+    const asker = own.find(
       ({ name, takenUs, connection }) =>
         name === given.asker && takenUs > (holder?.takenUs ?? 0) && connection !== holder?.connection,
     );
@@ -125,10 +117,10 @@ export const pools: TrialKind<PoolTrial> = {
       rule: pools.id,
       name: nameOf(request.route),
       route: request.route,
-      message: `${pool.size} requests ${request.route} at once hold all connections of a pool, and wait for another one. None of them can go on.`,
+      message: `${pool.size} requests ${request.route} at once ${given.loss === undefined ? '' : 'lose a race, '}hold all connections of a pool, and wait for another one. None of them can go on.`,
       cause: (_, second) =>
         `Fails when each connection is taken before a request asks for its second one${second}. Passes with fewer requests.`,
-      requests: [{ name: '', remark: '', text: textOf(request) }],
+      requests: cases.toldAlone(request),
       steps:
         holder === undefined || asker === undefined
           ? []
@@ -137,6 +129,12 @@ export const pools: TrialKind<PoolTrial> = {
               ['Then each needs another', asker],
             ],
       isKnownBy: 'second',
+      secondLine:
+        asker &&
+        lineThatLeaves(
+          asker,
+          own.filter(({ connection }) => connection === holder?.connection),
+        ),
       pointsAtSecond: true,
       outcome: alone,
       runs: [],
@@ -145,27 +143,45 @@ export const pools: TrialKind<PoolTrial> = {
     return { state: 'found', described, isHarmful: true };
   },
 
-  variantOf: ({ schedule }) => Number(schedule === 'alone'),
-  aimOf: () => null,
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  isAccepted: ({ case: given }, settings) =>
-    isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
+  variantOf: (schedule) => Number(schedule === 'alone'),
 };
 
-/** Holds each request as soon as it has its connection, until one gets none. Then all go on. */
+/**
+ * The function that has the first connection is to blame, and not the one that it calls without it. It is the
+ * innermost one that also sends a step on that connection, or is the callback of its transaction.
+ */
+function lineThatLeaves({ stack }: Step, held: readonly Step[]): string | undefined {
+  const frames = held.flatMap((step) => step.stack.filter(isOwn));
+  const hasConnection = (frame: Frame): boolean =>
+    frames.every(({ line }) => line !== frame.line) &&
+    frames.some((other) => isSameFunction(frame, other) || isCallbackOf(other, frame));
+  return stack.filter(isOwn).find(hasConnection)?.line;
+}
+
+/**
+ * Holds each request as soon as it has its connection, until one gets none. Then all go on. In a case with a
+ * loss, all wait in their race, and the winner runs first.
+ */
 function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
   const held = new Map<string, Call>();
   let latest: Call | undefined;
   const hasConnection = (): boolean => [...held.values()].some((call) => call === latest);
   lab.listener = {
     answered(step) {
-      if (latest === undefined || step.name !== given.holder || !run.isWork(step) || hasConnection()) return;
+      if (
+        latest === undefined ||
+        step.name !== (given.loss?.name ?? given.holder) ||
+        !run.isWork(step) ||
+        hasConnection()
+      )
+        return;
       held.set(step.connection, latest);
       lab.steering.delay(step.connection, true);
     },
   };
+  const most = lab.leftOut.most('poolRequests');
   let isFull = false;
-  for (let sent = 0; !isFull && sent < REQUESTS_MAX && sent - held.size < REFUSALS_MAX; sent += 1) {
+  for (let sent = 0; !isFull && sent < most && sent - held.size < REFUSALS_MAX; sent += 1) {
     const request = cases.requestOf(given, 0);
     const call = run.send(sent, sent === 0 ? request : renewed(request, given, sent));
     latest = call;
@@ -174,6 +190,11 @@ function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
     isFull = !isOver();
   }
   lab.listener = {};
+  if (!isFull && held.size === most) lab.leftOut.reached('poolRequests', pools.nameOf(given));
+  if (given.loss !== undefined) {
+    const winner = run.send(most, cases.requestOf(given, WINNER));
+    yield* lab.until(() => winner.end !== null, STALL_US);
+  }
   for (const connection of held.keys()) lab.steering.delay(connection, false);
   if (!isFull && held.size < MANY_CONNECTIONS) return;
   run.pool = {

@@ -1,69 +1,62 @@
 /** Providers deliver a webhook at least once, so a second delivery of an event must change nothing more. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair, responseText } from '../../../../properties/atomic/findings.ts';
-import type { Outcome } from '../../../../properties/atomic/outcome.ts';
-import { doubledBy, isHarmful } from '../../../../properties/atomic/redelivery.ts';
-import type { Row } from '../../../../properties/atomic/table.ts';
+import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import { doubledBy } from '../../../../properties/atomic/redelivery.ts';
+import { isNamedAsWebhook } from '../../../../properties/data/name-hints.ts';
 import { signaturesOf } from '../../services/signing.ts';
-import * as cases from '../search/cases.ts';
-import { textOf } from '../requests/fields.ts';
-import type { Survey } from '../requests/operations.ts';
-import * as pairs from '../search/pairs.ts';
 import type { Case, Request } from '../plan/trial.ts';
-import type { Asking, Judge, TrialKind } from '../search/kind.ts';
+import { fieldsOf, unknownHeadersOf, USER } from '../requests/fields.ts';
+import { exampleOf, type Survey } from '../requests/operations.ts';
+import { isDigest } from '../requests/users.ts';
+import * as cases from '../search/cases.ts';
+import type { TrialKind } from '../search/kind.ts';
+import * as pairs from '../search/pairs.ts';
 
-/** `read`: the areas that some step only reads. A counter that is only raised is not among them. */
-type Redelivery = pairs.PairTrial<Case<Request> & { readonly read: readonly string[] }>;
+interface RedeliveryCase extends Case<Request> {
+  /** The areas that some step only reads. A counter that is only raised is not among them. */
+  readonly read: readonly string[];
+  /** It may as well be an ordinary request, whose repeat is a new order. */
+  readonly mayBeOrdinary?: true;
+}
+
+type Redelivery = pairs.PairTrial<RedeliveryCase>;
 
 /** After the likely pairs of requests. */
 const RANK = 4.6;
-const ofProvider = /stripe|hub-signature|shopify|svix|webhook|paddle|slack/;
 
 const nameOf = (route: string): string => nameOfPair(route, 'its second delivery');
 
 export const redeliveries: TrialKind<Redelivery> = {
   id: 'redeliveries',
-  counter: 'atomic-pairs',
+  nameOf: (given) => nameOf(cases.requestOf(given, 0).route),
 
-  list: (survey, settings) =>
+  list: (survey) =>
     survey.operations.flatMap((operation) => {
-      const name = nameOf(operation.name);
       const own = operation.samples
-        .filter(({ request, expected }) => expected.writes && isWebhook(request))
-        .filter(({ request }) => !pairs.isExcepted(name, [request], settings))
-        .map((sample) => ({
+        .filter(({ request, expected }) => expected.writes && mayBeSigned(request, survey))
+        .map((sample): RedeliveryCase => ({
           ...cases.caseOf(sample, [sample.request], [operation], survey),
           read: readIn(survey),
+          ...(!followsConvention(sample.request) && { mayBeOrdinary: true }),
         }));
-      const events = 2 * operation.events + cases.TRIAL_EVENTS;
-      const { usesMemory } = operation;
-      const listed = { name, cases: own, firstCases: own, usesMemory, rank: RANK, events, trialsPerCase: 2 };
-      return own.length === 0 ? [] : { ...listed, isUrgent: true, depth: 'all' };
+      const { name, usesMemory, events } = operation;
+      return own.length === 0
+        ? []
+        : cases.listed(nameOf(name), own, { rank: RANK, usesMemory, events: 2 * events, trialsPerCase: 2 });
     }),
 
-  *search(subject, judge, progress) {
-    for (const given of subject.cases) {
-      const schedule = pairs.ordered(0, 1);
-      const trial: Redelivery = {
-        kind: redeliveries.id,
-        case: given,
-        schedule,
-        isOnOne: false,
-        repeat: 0,
-      };
-      const outcome = yield trial;
-      progress.hasVerdict ||= cases.isAsExpected(given, outcome);
-      const rows = yield* compare(trial, outcome, judge);
-      if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, trial.case.read) });
-      progress.left.delete(given);
-    }
+  *trialsOf(given) {
+    return [{ kind: redeliveries.id, case: given, schedule: pairs.ordered(0, 1), isOnOne: false, repeat: 0 }];
   },
 
   moves: pairs.movesOfRequests,
 
-  *verdict(trial, outcome, judge) {
-    const rows = yield* compare(trial, outcome, judge);
+  *verdict(trial, outcome, { roles, settings }) {
+    const { read, mayBeOrdinary = false } = trial.case;
+    const once = yield { ...trial, schedule: pairs.ordered(0) };
+    const doubled = doubledBy(once, outcome, read, roles, settings.exceptsData);
+    const rows = mayBeOrdinary ? doubled.harmful : doubled.rows;
     if (rows.length === 0) return cases.passedIfWorking(trial.case, outcome);
     const request = cases.requestOf(trial.case, 0);
     const areas = rows.map(({ area }) => area);
@@ -76,14 +69,9 @@ export const redeliveries: TrialKind<Redelivery> = {
       rule: redeliveries.id,
       name: nameOf(request.route),
       route: request.route,
-      message: `If the same event is delivered again, ${request.route} does its work a second time.`,
+      message: `If the same event is delivered again, ${request.route} does its work a second time.${mayBeOrdinary ? ' That does harm only if it is a webhook.' : ''}`,
       cause: (line) => `Fails when the second delivery also writes${line}. Passes when the event comes once.`,
-      requests: ['A', 'B'].map((name, side) => ({
-        name,
-        remark: '',
-        text: textOf(request),
-        response: responseText(outcome, side),
-      })),
+      requests: cases.toldAsPair([request, request], outcome),
       steps:
         first === undefined || again === undefined
           ? []
@@ -96,14 +84,10 @@ export const redeliveries: TrialKind<Redelivery> = {
       runs: ['twice', 'once', 'before'],
       rows,
     });
-    return { state: 'found', described, isHarmful: isHarmful(rows, trial.case.read) };
+    return { state: 'found', described, isHarmful: doubled.harmful.length > 0 && !mayBeOrdinary };
   },
 
   variantOf: pairs.variantOfPair,
-  aimOf: () => null,
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  isAccepted: ({ case: given }, settings) =>
-    pairs.isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
 };
 
 function readIn({ operations, roles }: Survey): readonly string[] {
@@ -114,16 +98,22 @@ function readIn({ operations, roles }: Survey): readonly string[] {
   );
 }
 
-/** An API may sign its ordinary requests, too. A repeat of those is a new order. */
-function isWebhook({ http, route }: Request): boolean {
-  const headers = http?.headers ?? [];
-  const signatures = signaturesOf(headers);
-  if (signatures.some(({ header }) => ofProvider.test(header))) return true;
-  const isSigned = signatures.length > 0 || headers.some(([name]) => /signature|hmac/.test(name));
-  return isSigned && (/hook/i.test(route) || headers.some(([name]) => isIdempotencyHeader(name)));
+/** A signature is a digest, or it stands in place of a login in a header that not all routes have. */
+function mayBeSigned(request: Request, { operations }: Survey): boolean {
+  const headers = unknownHeadersOf(request);
+  const isOfFew = (header: string): boolean =>
+    operations.length === 1 ||
+    operations.some((other) => unknownHeadersOf(exampleOf(other)).every(([name]) => name !== header));
+  const hasUser = fieldsOf(request).has(USER);
+  return (
+    signaturesOf(request.http?.headers ?? []).length > 0 ||
+    headers.some(([name, value]) => isDigest(value) || (!hasUser && isOfFew(name)))
+  );
 }
 
-function* compare(trial: Redelivery, twice: Outcome, judge: Judge): Asking<Redelivery, readonly Row[]> {
-  const once = yield { ...trial, schedule: pairs.ordered(0) };
-  return doubledBy(once, twice, judge.roles, judge.settings.exceptsData);
+/** No run shows that a sender repeats its requests. Only the conventions of providers say so. */
+function followsConvention({ http, route }: Request): boolean {
+  const signed = signaturesOf(http?.headers ?? []).map(({ header }) => header);
+  const names = http?.headers.map(([name]) => name) ?? [];
+  return isNamedAsWebhook(route, [...signed, ...names]) || names.some(isIdempotencyHeader);
 }

@@ -1,16 +1,18 @@
 /** After two requests at once, a read must show on each replica what it shows after some order of the two. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair, responseText } from '../../../../properties/atomic/findings.ts';
-import { nameIn, responseIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.ts';
+import { hasSucceeded, nameIn } from '../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import { keyOfTrial, type Case, type Request, type Trial } from '../plan/trial.ts';
 import { textOf, textsOf } from '../requests/fields.ts';
 import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, otherEditOf, partnersOfOtherOperation } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
-import type { Asking, Judge, Listed, TrialKind } from '../search/kind.ts';
+import type { Asking, Judge, Listed, Search, TrialKind } from '../search/kind.ts';
 import * as pairs from '../search/pairs.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Move } from '../world/moves.ts';
@@ -33,10 +35,6 @@ type Compared = Race | 'unsure' | null;
 
 /** After the likely pairs of requests. */
 const RANK = 4.4;
-const READERS_MAX = 2;
-/** Writes of other routes to the data of the same read. */
-const RIVALS_MAX = 2;
-const HOLDS_MAX = 2;
 /** A cache may be stale for so long. */
 const STALE_US = 60_000_000;
 /** The side of the read on the first replica. */
@@ -44,43 +42,36 @@ const READ = 2;
 
 export const staleReads: TrialKind<ReadTrial> = {
   id: 'stale-reads',
-  counter: 'atomic-pairs',
+  nameOf: ({ name }) => name,
+  cost: 5,
 
-  list: (survey, settings) =>
-    survey.operations
-      .flatMap((writer) => (isSafe(exampleOf(writer)) ? [] : listed(writer, survey)))
-      .filter(({ name, cases: [first] }) => !pairs.isExcepted(name, first?.parties ?? [], settings)),
+  list: (survey, leftOut) =>
+    survey.operations.flatMap((writer) => (isSafe(exampleOf(writer)) ? [] : listed(writer, survey, leftOut))),
 
-  *search(subject, judge, progress) {
-    let flushes = 0;
-    function* run(trial: ReadTrial): Asking<ReadTrial, Outcome> {
-      flushes += 1;
-      if (trial.isQuick === true) yield { ...trial, repeat: 0, schedule: { type: 'flush', nth: flushes } };
-      return yield trial;
+  *trialsOf(given, search) {
+    const { judge, progress } = search;
+    const plain = { kind: staleReads.id, case: given, isOnOne: true, repeat: 0 };
+    const forwards = yield* flushed(
+      { ...plain, isQuick: judge.isRestoring, schedule: { ...pairs.ordered(0, 1), waits: false } },
+      search,
+    );
+    progress.hasVerdict ||= hasSucceeded(forwards, 1) && !cases.isLoggedOut(forwards);
+    const placements = pairs.hasTwoReplicas(given, judge.hosts) ? [true, false] : [true];
+    return holdsIn(forwards, given, judge).flatMap((hold) =>
+      placements.map((isOnOne) => ({ ...plain, isOnOne, schedule: { ...pairs.overlap(hold), waits: true } })),
+    );
+  },
+
+  *check(trial, search) {
+    const { judge } = search;
+    for (const waits of [false, true]) {
+      const quick = { ...trial, isQuick: judge.isRestoring, schedule: { ...trial.schedule, waits } };
+      const found = yield* compare(quick, yield* flushed(quick, search), judge, (run) =>
+        flushed(run, search),
+      );
+      if (found === null || found === 'unsure') return found === null ? 'passed' : 'undecided';
     }
-    for (const given of subject.cases) {
-      const plain = { kind: staleReads.id, case: given, isOnOne: true, repeat: 0 };
-      const quick = { ...plain, isQuick: judge.isRestoring };
-      const forwards = yield* run({ ...quick, schedule: { ...pairs.ordered(0, 1), waits: false } });
-      const placements = pairs.hasTwoReplicas(given, judge.hosts) ? [true, false] : [true];
-      for (const hold of holdsIn(forwards, given, judge))
-        for (const isOnOne of placements) {
-          const schedule = { type: 'overlap', first: 0, hold, waits: true } as const;
-          const trial: ReadTrial = { ...plain, isOnOne, schedule };
-          if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
-          const isStale = function* (waits: boolean): Asking<ReadTrial, boolean> {
-            const own = { ...quick, isOnOne, schedule: { ...schedule, waits } };
-            const found = yield* compare(own, yield* run(own), judge, run);
-            return found !== null && found !== 'unsure';
-          };
-          if (!(yield* isStale(false)) || !(yield* isStale(true))) continue;
-          progress.hasVerdict = true;
-          progress.suspects.push({ trial, isHarmful: true });
-          return;
-        }
-      progress.hasVerdict ||= responseIn(forwards, 1).result === 'succeeded' && !cases.isLoggedOut(forwards);
-      progress.left.delete(given);
-    }
+    return { trial, isHarmful: true, data: [] };
   },
 
   moves(trial, hosts) {
@@ -124,12 +115,7 @@ export const staleReads: TrialKind<ReadTrial> = {
       message,
       cause: (first) =>
         `Fails when B runs while A waits for the response${first}. Passes when B runs before or after A.`,
-      requests: [a, b].map((request, side) => ({
-        name: side === 0 ? 'A' : 'B',
-        remark: side === 1 && onTwo ? 'on another replica' : '',
-        text: textOf(request),
-        response: responseText(outcome, side),
-      })),
+      requests: cases.toldAsPair([a, b], outcome, onTwo ? 'on another replica' : ''),
       steps:
         hit === null
           ? []
@@ -145,14 +131,18 @@ export const staleReads: TrialKind<ReadTrial> = {
     return { state: 'found', described, isHarmful: true };
   },
 
-  variantOf: (trial) =>
-    trial.schedule.type === 'flush' ? 0 : pairs.variantOfPair({ ...trial, schedule: trial.schedule }),
-  aimOf: ({ schedule }) => (schedule.type === 'overlap' ? schedule.hold : null),
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  isAccepted: ({ case: given }, settings) => pairs.isExcepted(given.name, given.parties, settings),
+  variantOf: (schedule) => (schedule.type === 'flush' ? 0 : pairs.variantOfPair(schedule)),
+  aimOf: (schedule) => (schedule.type === 'overlap' ? schedule.hold : null),
 };
 
-function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] {
+/** Each flush has a number of its own, so that it really runs. */
+function* flushed(trial: ReadTrial, { seen }: Search<ReadTrial>): Asking<ReadTrial, Outcome> {
+  const nth = seen.add(`flush ${seen.size}`).size;
+  if (trial.isQuick === true) yield { ...trial, repeat: 0, schedule: { type: 'flush', nth } };
+  return yield trial;
+}
+
+function listed(writer: Operation, survey: Survey, leftOut: LeftOutLog): readonly Listed<ReadCase>[] {
   const { operations } = survey;
   const [sample] = writer.samples;
   if (sample === undefined) return [];
@@ -167,7 +157,7 @@ function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] 
       (a, b) => distanceOf(sample.request, a.read, a.reader) - distanceOf(sample.request, b.read, b.reader),
     );
   const edit = otherEditOf(sample, writer, operations);
-  return readers.slice(0, READERS_MAX).map(({ reader, read }) => {
+  return leftOut.take('readers', writer.name, readers).map(({ reader, read }) => {
     const name = `${nameOfPair(reader.name, writer.name)}, then a read`;
     const { request } = sample;
     const rivals = operations
@@ -177,29 +167,17 @@ function listed(writer: Operation, survey: Survey): readonly Listed<ReadCase>[] 
           .slice(0, 1)
           .filter((rival) => !isSafe(rival) && distanceOf(request, rival, other) <= 0)
           .map((first) => ({ first, other })),
-      )
-      .slice(0, RIVALS_MAX);
+      );
     const plain = [read, ...(textOf(edit) === textOf(request) ? [] : [edit])].map((first) => ({
       first,
       other: writer,
     }));
-    const own = [...plain, ...rivals].map(({ first, other }) => ({
+    const own = [...plain, ...leftOut.take('readers', name, rivals)].map(({ first, other }) => ({
       ...cases.caseOf({ ...sample, request: first }, [request, read], [writer, other], survey),
       name,
       ageMs: 0,
     }));
-    const events = 2 * (writer.events + cases.TRIAL_EVENTS);
-    return {
-      name,
-      cases: own,
-      firstCases: own,
-      usesMemory: false,
-      rank: RANK,
-      isUrgent: true,
-      depth: 'all',
-      events,
-      trialsPerCase: 4,
-    };
+    return cases.listed(name, own, { rank: RANK, events: 2 * writer.events, trialsPerCase: 4 });
   });
 }
 
@@ -231,8 +209,8 @@ function holdsIn(
   const meets = ({ reads, commits }: Step): boolean => common(isRead ? reads : commits, written).length > 0;
   return own
     .filter(meets)
-    .slice(-HOLDS_MAX)
-    .map((step) => nameIn(own, step));
+    .map((step) => nameIn(own, step))
+    .reverse();
 }
 
 function withoutReads(outcome: Outcome): Outcome {
@@ -253,7 +231,12 @@ function* compare(
     (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, judge.roles).length > 0,
   );
   if (hasWritingRead) return null;
-  const facts = { ...pairs.plainFacts(judge), requests: textsOf(given.parties), ignoresUnread: true };
+  const facts = {
+    ...pairs.plainFacts(judge),
+    requests: textsOf(given.parties),
+    ignoresUnread: true,
+    allowsErrors: true,
+  };
   const known = new Map<string, Outcome>();
   const judged = (shown: (one: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
     pairs.compareWithOrders<ReadTrial>(shown(outcome), facts, function* (order, repeat) {

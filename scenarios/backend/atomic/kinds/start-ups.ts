@@ -6,10 +6,12 @@ import { doubledOrLost } from '../../../../properties/atomic/start-ups.ts';
 import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { keyOfTrial, type Case, type Hold } from '../plan/trial.ts';
+import type { Case, Hold } from '../plan/trial.ts';
 import type { StartUp, Survey } from '../requests/operations.ts';
+import * as cases from '../search/cases.ts';
 import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
 import * as pairs from '../search/pairs.ts';
+import { runNumberOf } from '../search/search.ts';
 import type { Script } from '../world/lab.ts';
 import { perform, type Bench, type Move } from '../world/moves.ts';
 import { waitOrThrow } from '../world/starts.ts';
@@ -30,7 +32,6 @@ type StartTrial = pairs.PairTrial<StartCase>;
 
 /** Late, because each run starts the programs anew. */
 const RANK = 900;
-const HOLDS_MAX = 4;
 /** A program that has crashed comes back after a second. */
 const QUIET_US = 3_000_000;
 const OVERTAKES_US = 4_500_000;
@@ -41,41 +42,34 @@ const SECOND_US = 1_100_000;
 
 export const startUps: TrialKind<StartTrial> = {
   id: 'start-ups',
-  counter: 'atomic-pairs',
+  nameOf: ({ name }) => name,
+  cost: 5,
 
-  list(survey, settings) {
+  list(survey) {
     const { startUps: all = [], roles } = survey;
     const dataOf = ({ writes }: StartUp): readonly string[] =>
       writes.filter((area) => !roles.queues.includes(area));
-    return all
-      .flatMap((one, i) => [
-        ...(dataOf(one).length > 0 ? listed(one, one, survey, false) : []),
-        ...(one.isInSetUp ? listed(one, one, survey, true) : []),
-        ...all
-          .slice(i + 1)
-          .flatMap((other) =>
-            common(dataOf(one), dataOf(other)).length > 0 ? listed(one, other, survey, false) : [],
-          ),
-      ])
-      .filter(({ name }) => !pairs.isExcepted(name, [], settings));
+    return all.flatMap((one, i) => [
+      ...(dataOf(one).length > 0 ? listed(one, one, survey, false) : []),
+      ...(one.isInSetUp ? listed(one, one, survey, true) : []),
+      ...all
+        .slice(i + 1)
+        .flatMap((other) =>
+          common(dataOf(one), dataOf(other)).length > 0 ? listed(one, other, survey, false) : [],
+        ),
+    ]);
   },
 
-  *search(subject, judge, progress) {
-    for (const given of subject.cases) {
-      const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
-      const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
-      // Without a write, the program leaves that work to its set-up.
-      const writes = serial.steps.some(({ owner, commits }) => owner === 0 && commits.length > 0);
-      for (const hold of writes ? [null, ...holdsIn(serial, judge)] : []) {
-        const trial: StartTrial = { ...plain, schedule: { type: 'overlap', first: 0, hold } };
-        if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
-        const rows = yield* compare(trial, yield trial, judge);
-        if (rows.length > 0) progress.suspects.push({ trial, isHarmful: isHarmful(rows, trial.case, judge) });
-        if (isHarmful(rows, trial.case, judge)) break;
-      }
-      progress.hasVerdict = true;
-      progress.left.delete(given);
-    }
+  *trialsOf(given, { judge, progress }) {
+    const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
+    const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
+    progress.hasVerdict = true;
+    // Without a write, the program leaves that work to its set-up.
+    const writes = serial.steps.some(({ owner, commits }) => owner === 0 && commits.length > 0);
+    return (writes ? [null, ...holdsIn(serial, judge)] : []).map((hold) => ({
+      ...plain,
+      schedule: pairs.overlap(hold),
+    }));
   },
 
   moves({ case: given, schedule }) {
@@ -89,10 +83,10 @@ export const startUps: TrialKind<StartTrial> = {
 
   *duringWalk(trial, bench): Script<FirstRun> {
     const { lab } = bench;
-    yield* lab.sleep(SERVERS_US + pairs.variantOfPair(trial) * SECOND_US);
+    yield* lab.sleep(SERVERS_US + runNumberOf(startUps, trial) * SECOND_US);
     yield* waitOrThrow(lab, () => lab.data.obstacle());
     const saved = lab.data.save();
-    lab.steering.reseed(pairs.variantOfPair(trial));
+    lab.steering.reseed(runNumberOf(startUps, trial));
     lab.isInTrial = lab.isTold;
     const { run } = yield* perform(bench, startUps.moves(trial, lab.hosts), trial.case, saved);
     return { outcome: run.outcome(saved.changes(lab.wallMs)), saved };
@@ -144,8 +138,6 @@ export const startUps: TrialKind<StartTrial> = {
 
   variantOf: pairs.variantOfPair,
   aimOf: pairs.aimOfPair,
-  namesOf: () => [],
-  isAccepted: (trial, settings) => pairs.isExcepted(trial.case.name, [], settings),
 };
 
 function listed(
@@ -173,19 +165,7 @@ function listed(
     keptDown: (survey.startUps ?? []).flatMap(({ hosts }) => hosts),
     ...(isBeforeSetUp && { isBeforeSetUp }),
   };
-  return [
-    {
-      name,
-      cases: [given],
-      firstCases: [given],
-      usesMemory: true,
-      rank: RANK,
-      isUrgent: true,
-      depth: 'all',
-      events: 0,
-      trialsPerCase: 1,
-    },
-  ];
+  return [cases.listed(name, [given], { rank: RANK, usesMemory: true, events: 0, trialsPerCase: 1 })];
 }
 
 /**
@@ -203,9 +183,10 @@ function holdsIn({ steps }: Outcome, { roles }: Judge): readonly Hold[] {
   const ofSameData = writes
     .filter((write) => common(write.writes, write.reads).length === 0)
     .flatMap((write) => checksOf(write).filter(({ reads }) => common(reads, write.writes).length > 0));
-  return firstOfEach([...ofSameData, ...writes.flatMap((write) => checksOf(write).slice(-1))], (step) => step)
-    .slice(0, HOLDS_MAX)
-    .map((step) => nameIn(own, step));
+  return firstOfEach(
+    [...ofSameData, ...writes.flatMap((write) => checksOf(write).slice(-1))],
+    (step) => step,
+  ).map((step) => nameIn(own, step));
 }
 
 function isCheckBefore(write: Step, { isLookup, facts, answeredUs }: Step): boolean {

@@ -5,10 +5,12 @@
 import { sum } from 'd3-array';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 import { trialKinds } from '../kinds/index.ts';
-import type { Listed } from '../search/kind.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
-import type { Survey } from '../requests/operations.ts';
 import type { Depth } from '../plan/trial.ts';
+import type { Survey } from '../requests/operations.ts';
+import type { Listed, TrialKind } from '../search/kind.ts';
+import { isAccepted } from '../search/search.ts';
 
 export interface Ranked extends Listed {
   readonly kind: string;
@@ -34,12 +36,10 @@ const LATE = { repeated: 100, usesMemory: 200 };
 /** An order and an overlap; now and then a case in which the second request is refused. */
 const TRIALS_OF_BEST = 3;
 
-export function rankedSubjects(survey: Survey, settings: Settings): readonly Ranked[] {
+export function rankedSubjects(survey: Survey, settings: Settings, leftOut: LeftOutLog): readonly Ranked[] {
   const byRank = (a: Ranked, b: Ranked): number =>
     a.rank - b.rank || Number(a.usesMemory) - Number(b.usesMemory);
-  const all = trialKinds
-    .filter(({ id }) => !settings.skips(id))
-    .flatMap((kind) => kind.list(survey, settings).map((one) => ({ ...one, kind: kind.id })));
+  const all = trialKinds.flatMap((kind) => subjectsOf(kind, survey, settings, leftOut));
   const seen = new Set<string>();
   return all
     .sort(byRank)
@@ -51,6 +51,25 @@ export function rankedSubjects(survey: Survey, settings: Settings): readonly Ran
       return { ...one, rank: one.rank + delay };
     })
     .sort(byRank);
+}
+
+function subjectsOf(
+  kind: TrialKind,
+  survey: Survey,
+  settings: Settings,
+  leftOut: LeftOutLog,
+): readonly Ranked[] {
+  if (settings.skips(kind.id)) {
+    leftOut.add({ subject: `the trials "${kind.id}"`, reason: 'skip has them' });
+    return [];
+  }
+  const listed = kind.list(survey, leftOut);
+  const excepted = listed.filter(
+    ({ name, cases: [first] }) =>
+      settings.exceptsSubject(name, []) || (first !== undefined && isAccepted(kind, first, settings)),
+  );
+  leftOut.add(...excepted.map(({ name }) => ({ subject: name, reason: 'an exception has it' })));
+  return listed.flatMap((subject) => (excepted.includes(subject) ? [] : { ...subject, kind: kind.id }));
 }
 
 export function batchesOf(

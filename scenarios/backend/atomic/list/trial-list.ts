@@ -4,7 +4,8 @@ import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { Only } from '../../../engine/author/selection.ts';
 import { SEED_EVENTS, type Turn } from '../../../engine/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
-import { kindOf, trialKinds } from '../kinds/index.ts';
+import { counterOf, COUNTERS } from '../kinds/index.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import { ID, taskOf, withTask } from '../plan/task.ts';
 import type { Subject } from '../plan/trial.ts';
@@ -27,6 +28,8 @@ export class TrialList {
   readonly #survey: Survey;
   readonly #subjects: readonly Ranked[];
   readonly #batches: readonly (readonly Entry[])[];
+  /** The search for limits comes later, and only the seeds that wait for it count its entries. */
+  readonly #leftOut: { readonly first: LeftOutLog; readonly withLimits: LeftOutLog };
   #withLimits: readonly Ranked[] | undefined;
 
   /** @param earlier it leaves out the subjects of that list */
@@ -34,6 +37,7 @@ export class TrialList {
     this.pass = surveyor.pass;
     this.#settings = settings;
     this.#surveyor = surveyor;
+    this.#leftOut = { first: new LeftOutLog(settings.effort), withLimits: new LeftOutLog(settings.effort) };
     this.#earlier = new Set(earlier === undefined ? [] : earlier.#subjects.map(({ name }) => name));
     const survey = surveyor.survey();
     this.#survey = survey;
@@ -44,7 +48,7 @@ export class TrialList {
         all: working + failing.size,
         failing: [...failing].map(([name, why]) => `${name}: ${why}`),
       });
-    this.#subjects = inPhase('list', 'the trials', () => this.#subjectsOf(survey));
+    this.#subjects = inPhase('list', 'the trials', () => this.#subjectsOf(survey, this.#leftOut.first));
     this.#batches = batchesOf(this.#subjects, survey);
   }
 
@@ -68,7 +72,15 @@ export class TrialList {
     const isLongFirst = this.pass === 0 && index === 0 && 2 * eventsOf(batches.flat()) > SEED_EVENTS;
     const hurry = isLongFirst && { stopsAtSuspect: true, head: HEAD_SUBJECTS };
     const quiet = { ...this.#surveyor.quiet, ...(harmlessRefusals.length > 0 && { harmlessRefusals }) };
-    return withTask(quiet, { type: 'subjects', walk, roles, subjects, whyNone, ...hurry });
+    return withTask(quiet, {
+      type: 'subjects',
+      walk,
+      roles,
+      subjects,
+      whyNone,
+      ...hurry,
+      ...(entries.some(({ needsLimits }) => needsLimits) && { leftOut: this.#leftOut.withLimits.entries }),
+    });
   }
 
   pairs({ actors }: Only): ReadonlyMap<string, boolean> {
@@ -97,14 +109,15 @@ export class TrialList {
     const zeros = (names: readonly string[]): Counters[string] =>
       Object.fromEntries(names.map((name) => [name, 0]));
     const namesOf = (counter: string): readonly string[] =>
-      this.#subjects.flatMap((one) => (kindOf(one).counter === counter ? [one.name] : []));
+      this.#subjects.flatMap((one) => (counterOf(one) === counter ? [one.name] : []));
     const isOnlyRead = (name: string): boolean =>
       operations.some((one) => one.name === name && !mayWrite(one));
     const refused = [...failing].flatMap(([name, why]) =>
       isOnlyRead(name) ? [] : [`${name} never succeeded in the survey (${why})`],
     );
     return {
-      ...Object.fromEntries(trialKinds.map(({ counter }) => [counter, zeros(namesOf(counter))])),
+      ...Object.fromEntries(COUNTERS.map((counter) => [counter, zeros(namesOf(counter))])),
+      ...this.#leftOut.first.counters(0),
       'atomic-untried': zeros([...refused, ...untried]),
       ...countersOfWrites(this.#survey, this.#surveyor.workload.counters),
       ...this.#surveyor.counters,
@@ -142,11 +155,12 @@ export class TrialList {
   }
 
   #subjectsWithLimits(): readonly Ranked[] {
-    this.#withLimits ??= this.#subjectsOf(this.#surveyor.withLimits(this.#survey));
+    this.#withLimits ??= this.#subjectsOf(this.#surveyor.withLimits(this.#survey), this.#leftOut.withLimits);
     return this.#withLimits;
   }
 
-  #subjectsOf(survey: Survey): readonly Ranked[] {
-    return rankedSubjects(survey, this.#settings).filter(({ name }) => !this.#earlier.has(name));
+  #subjectsOf(survey: Survey, leftOut: LeftOutLog): readonly Ranked[] {
+    leftOut.add(...(survey.leftOut ?? []));
+    return rankedSubjects(survey, this.#settings, leftOut).filter(({ name }) => !this.#earlier.has(name));
   }
 }

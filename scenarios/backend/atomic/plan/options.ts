@@ -1,7 +1,7 @@
 /** The options of `atomicCalls()`. */
 import { inspect } from 'node:util';
 import { shownArea } from '../../../../properties/atomic/areas.ts';
-import { nameOfPair, nameOfSingle } from '../../../../properties/atomic/findings.ts';
+import { nameOfSingle } from '../../../../properties/atomic/findings.ts';
 import { patternOf } from '../../../../properties/patterns.ts';
 import { checkNames } from '../../../engine/author/check-names.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
@@ -21,6 +21,9 @@ const KIND_NAMES = [
   'deadlocks',
 ] as const;
 
+/** Each request of a ladder gets a number of four digits. */
+const EFFORT_MAX = 8;
+
 /** A kind of trial of `atomicCalls()`. */
 export type KindName = (typeof KIND_NAMES)[number];
 
@@ -30,7 +33,8 @@ export interface AtomicCallsOptions {
    * Accepted findings, and data that does not count. Each finding prints the text that names it. A text is a
    * route or a function (`POST /likes`), a pair (`POST /likes + DELETE /posts/*`), the half-done requests of
    * a route (`POST /orders alone`), a table, a key or a stub (`audit_log`, `views:*`), or a column
-   * (`posts.views`).
+   * (`posts.views`). With data after a colon, a text accepts only the finding in which that data differs
+   * (`POST /likes + POST /likes: posts likes`).
    */
   readonly except?: readonly string[];
   /** Also compares the bodies of responses: of all routes, or of these. Default: only their statuses. */
@@ -39,19 +43,24 @@ export interface AtomicCallsOptions {
   readonly rule?: boolean | readonly string[];
   /** Kinds of trials that are not made. Default: none. */
   readonly skip?: readonly KindName[];
+  /** Multiplies all caps on the search: a whole number from 1 to 8 (default 1). */
+  readonly effort?: number;
 }
 
 /** The options on which a survey depends. */
-export type SurveyOptions = { readonly [Name in 'bodies' | 'skip']: AtomicCallsOptions[Name] };
+export type SurveyOptions = { readonly [Name in 'bodies' | 'skip' | 'effort']: AtomicCallsOptions[Name] };
 
 export interface Settings {
-  readonly exceptsRoute: (route: string, call: string) => boolean;
-  readonly exceptsPair: (one: string, other: string) => boolean;
-  /** @param areas that such a request writes */
-  readonly exceptsSingle: (route: string, call: string, areas: readonly string[]) => boolean;
+  /** Whether `except` has the name of a subject, or a route or a function of its requests. */
+  readonly exceptsSubject: (name: string, requests: readonly Pick<Request, 'route' | 'call'>[]) => boolean;
+  /** @param data as in `Mistake` */
+  readonly exceptsFinding: (name: string, data: readonly string[]) => boolean;
+  /** Whether the suspicion `halfDone` excepts this function, or one of the areas that it writes. */
+  readonly mayBeHalfDone: (call: string, areas: readonly string[]) => boolean;
   readonly exceptsData: (name: string) => boolean;
   readonly comparesBody: (request: Request) => boolean;
   readonly skips: (kind: KindName) => boolean;
+  readonly effort: number;
   readonly hasRules: boolean;
   /** @param names of a warning, and of its routes */
   readonly isRule: (names: readonly string[]) => boolean;
@@ -59,8 +68,19 @@ export interface Settings {
 
 /** @throws ScenarioError */
 export function checkOptions(options: AtomicCallsOptions): void {
-  checkNames('options of atomicCalls()', options, { except: true, bodies: true, rule: true, skip: true });
-  const { skip = [], ...texts } = options;
+  checkNames('options of atomicCalls()', options, {
+    except: true,
+    bodies: true,
+    rule: true,
+    skip: true,
+    effort: true,
+  });
+  const { skip = [], effort = 1, ...texts } = options;
+  if (!Number.isInteger(effort) || effort < 1 || effort > EFFORT_MAX)
+    throw new ScenarioError(
+      `effort of atomicCalls() takes a whole number from 1 to ${EFFORT_MAX}; got ${inspect(effort)}.`,
+      'Write effort: 2.',
+    );
   if (!Array.isArray(skip) || skip.some((one: KindName) => !KIND_NAMES.includes(one)))
     throw new ScenarioError(
       `skip of atomicCalls() takes a list of these kinds: ${KIND_NAMES.join(', ')}; got ${inspect(skip)}.`,
@@ -79,25 +99,36 @@ export function checkOptions(options: AtomicCallsOptions): void {
 
 /** @param halfDone the exceptions of the suspicion `halfDone`, which also hold here */
 export function settingsOf(
-  { except = [], bodies = false, rule = false, skip = [] }: AtomicCallsOptions,
+  { except = [], bodies = false, rule = false, skip = [], effort = 1 }: AtomicCallsOptions,
   halfDone: readonly string[],
 ): Settings {
-  const isPair = (text: string): boolean => text.includes(' + ');
-  const isSingle = (text: string): boolean => text.endsWith(nameOfSingle(''));
-  const excepts = matcherOf(except.filter((text) => !isPair(text) && !isSingle(text)));
-  const exceptsPair = findingMatcherOf(except.filter(isPair));
-  const exceptsSingle = findingMatcherOf(except.filter(isSingle));
+  const isOfSubject = (text: string): boolean => text.includes(' + ') || text.endsWith(nameOfSingle(''));
+  const excepts = matcherOf(except.filter((text) => !isOfSubject(text)));
+  const exceptsName = findingMatcherOf(except.filter(isOfSubject));
   const isExempt = matcherOf(halfDone);
   const hasBody = matcherOf(bodies);
   const isRule = matcherOf(rule);
   return {
-    exceptsRoute: (route, call) => excepts(route) || excepts(call),
-    exceptsPair: (one, other) => exceptsPair(nameOfPair(one, other)) || exceptsPair(nameOfPair(other, one)),
-    exceptsSingle: (route, call, areas) =>
-      exceptsSingle(nameOfSingle(route)) || [call, ...areas.map(shownArea)].some(isExempt),
+    exceptsSubject: (name, requests) =>
+      requests.some(({ route, call }) => excepts(route) || excepts(call)) ||
+      [name, name.replace(/^(.*) \+ (.*?)(, .*)?$/, '$2 + $1$3')].some(exceptsName),
+    exceptsFinding: (name, data) =>
+      data.length > 0 &&
+      except.some(
+        (text) =>
+          text.startsWith(`${name}: `) &&
+          data.every((part) =>
+            text
+              .slice(name.length + 2)
+              .split(', ')
+              .includes(part),
+          ),
+      ),
+    mayBeHalfDone: (call, areas) => [call, ...areas.map(shownArea)].some(isExempt),
     exceptsData: excepts,
     comparesBody: ({ route, call }) => hasBody(route) || hasBody(call),
     skips: (kind) => skip.includes(kind),
+    effort,
     hasRules: rule !== false,
     isRule: (names) => names.some(isRule),
   };

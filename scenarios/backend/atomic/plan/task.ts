@@ -1,6 +1,7 @@
 /** The plans of the worlds that `atomicCalls()` steers. */
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { LeftOutEntry } from './caps.ts';
 import type { Case, PlannedCall, Subject, Trial } from './trial.ts';
 
 /**
@@ -22,6 +23,8 @@ export type Task = {
         readonly stopsAtSuspect?: boolean;
         /** It takes only so many subjects, which need little of the walk. Further worlds take the rest. */
         readonly head?: number | undefined;
+        /** By the search for limits. */
+        readonly leftOut?: readonly LeftOutEntry[];
         /** As in `Survey`. */
         readonly whyNone?: string | undefined;
       }

@@ -1,5 +1,6 @@
 /** Trials as plain data. Repro files store these types, so a change must keep old files readable. */
 import type { StepName } from '../../../../properties/atomic/outcome.ts';
+import type { Cron } from '../../../../sim/wire/cron.ts';
 import type { WholeRequest } from '../../../../sim/wire/whole-requests.ts';
 
 /** One call of the walk. */
@@ -23,6 +24,12 @@ export interface HttpRequest extends WholeRequest {
   readonly isTls: boolean;
 }
 
+/** The names of further headers that say who asks, and of those with a new id in each request. */
+export interface HeaderRoles {
+  readonly users: readonly string[];
+  readonly ids: readonly string[];
+}
+
 /** One request of a client. A function that asks a database itself is sent again by its `op`. */
 export type Request = {
   readonly client: number;
@@ -30,6 +37,8 @@ export type Request = {
   readonly route: string;
   /** The name of the client's function. */
   readonly call: string;
+  /** Set if the walk has headers that HTTP does not define. Repros of 0.6.0 and earlier lack it. */
+  readonly headerRoles?: HeaderRoles;
 } & ({ readonly http: HttpRequest } | { readonly http?: undefined; readonly op: unknown });
 
 /** A state of the system: that of the walk at a position, and after some more requests. */
@@ -55,6 +64,8 @@ export interface Case<Party = unknown> {
   readonly quickUs?: number;
   readonly hasJobs: boolean;
   readonly links: readonly Link[];
+  /** Before the trial acts, the first party waits here, and loses a race against the party `WINNER`. */
+  readonly loss?: Hold;
   /** As in `Traits`, of a party. */
   readonly hasOwnWork?: boolean;
   /** Repeats have a slower network, so that durations differ. Repros of earlier releases lack it. */
@@ -108,13 +119,13 @@ export interface Subject<C extends Case = Case> {
   readonly depth: Depth;
   /** Restored data is not enough for it, so each of its trials needs a fresh world. */
   readonly usesMemory: boolean;
-  /** The keys of the trials that fresh runs have cleared. */
-  readonly cleared?: readonly string[];
 }
+
+export const WINNER = 2;
 
 export function keyOfTrial(trial: Trial): string {
   const { case: given, schedule, isOnOne, repeat, isQuick = false } = trial;
-  const state = [given.start, given.ageMs, given.hasShortSerials];
+  const state = [given.start, given.ageMs, given.hasShortSerials, given.loss];
   return JSON.stringify([trial.kind, state, given.parties, schedule, isOnOne, repeat, isQuick]);
 }
 
@@ -132,6 +143,8 @@ export interface Slots {
   readonly atMs: number;
   /** It also ticks at each multiple of this from then on. `MONTH_MS` stands for a month of the calendar. */
   readonly everyMs: number;
+  /** If it is set, this cron expression gives the times, and `everyMs` is only the least time between two. */
+  readonly cron?: Cron;
   /** A round that is overdue never ticks, even at such a time. It only sets the next timer. */
   readonly needsArming?: boolean;
 }
@@ -145,4 +158,12 @@ export interface Ticking {
 /** A party stands still after the response to this step, or inside this statement. */
 export interface Hold extends StepName {
   readonly isInside?: true;
+}
+
+/** Only the kind of a trial knows where its parties have their requests. */
+export function requestsIn(party: unknown): readonly Request[] {
+  if (typeof party !== 'object' || party === null) return [];
+  return 'route' in party && 'client' in party
+    ? [party as Request]
+    : Object.values(party).flatMap(requestsIn);
 }

@@ -3,9 +3,11 @@ import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import type { Users } from '../../../../properties/atomic/findings.ts';
+import { mayNameUser } from '../../../../properties/data/name-hints.ts';
+import { graphQlOperationsIn } from '../../../../sim/wire/graphql.ts';
 import { singular } from '../../services/response-values.ts';
-import { bodyFormatOf } from './bodies.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
+import { bodyFormatOf } from './bodies.ts';
 
 export type Value = string | number | boolean;
 /** By their places: `path 2`, `query page`, `header idempotency-key`, `body items 0 id`, or `user`. */
@@ -13,13 +15,35 @@ export type Fields = ReadonlyMap<string, Value>;
 
 /** All headers that say who asks are one field. */
 export const USER = 'user';
-const USER_HEADER =
-  /authorization|cookie|token|user(?!-agent)|api-?key|session|tenant|account|customer|actor/;
-const FIELDS_MAX = 60;
+
+/** HTTP and its extensions give these a meaning, and a program does not. */
+const STANDARD_HEADER =
+  /^(:|accept|content-|sec-|if-|grpc-|x-forwarded-|x-stormglass-)|^(authorization|cookie|host|connection|keep-alive|user-agent|origin|referer|te|transfer-encoding|cache-control|pragma|range|priority|dnt|expect|upgrade.*|x-requested-with)$/;
+
+export function customHeadersOf({ http }: Request): HttpRequest['headers'] {
+  return http?.headers.filter(([name]) => !STANDARD_HEADER.test(name)) ?? [];
+}
+
+/** Its custom headers that neither say who asks nor have an id. A signature is one of them. */
+export function unknownHeadersOf(request: Request): HttpRequest['headers'] {
+  return customHeadersOf(request).filter(([name]) => !namesUser(name, request) && !hasId(name, request));
+}
+
+function namesUser(header: string, { headerRoles }: Request): boolean {
+  if (STANDARD_HEADER.test(header)) return header === 'authorization' || header === 'cookie';
+  return headerRoles?.users.includes(header) ?? (mayNameUser(header) && !isIdempotencyHeader(header));
+}
+
+function hasId(header: string, { headerRoles }: Request): boolean {
+  return isIdempotencyHeader(header) || (headerRoles?.ids.includes(header) ?? header === 'x-request-id');
+}
 
 export function fieldsOf(request: Request): Fields {
   const fields = new Map<string, Value>();
-  rewritten(request, (name, value) => (fields.size < FIELDS_MAX && fields.set(name, value), value));
+  rewritten(request, (name, value) => {
+    fields.set(name, value);
+    return value;
+  });
   return fields;
 }
 
@@ -88,20 +112,15 @@ export function routeOf(
     .replace(/\?.*/s, '')
     .split('/')
     .map((part, i, parts) => (part !== '' && (isId(part) || isName(parts, i)) ? '*' : part));
-  const operation = /"query"\s*:\s*"[^{]*\{(?:\s|\\n)*(\w+)/.exec(rest.body)?.[1];
-  return `${method} ${path.join('/')}${operation === undefined ? '' : ` ${operation}`}`;
+  const [operation] = graphQlOperationsIn(rest.body);
+  return `${method} ${path.join('/')}${operation === undefined ? '' : ` ${operation.alias}`}`;
 }
 
-/**
- * Whether the second request only asks again for the state that the first one asks for, as a repeated PUT or
- * DELETE does. An API without these methods has the verb in its route.
- */
+/** Whether the second request only asks again for the state that the first asks for, as HTTP defines it. */
 export function asksAgain(a: Request, b: Request): boolean {
   if (a.route !== b.route) return false;
   if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
-  const isSame = textOf(a) === textOf(b) && usersOf(a, b) !== 'two';
-  const hasVerb = /^PUT |log-?out|sign-?out|\bdelete/i.test(a.route);
-  return isSame && (hasVerb || (isGraphQl(a) && a.route.includes(' remove')));
+  return a.route.startsWith('PUT ') && textOf(a) === textOf(b) && usersOf(a, b) !== 'two';
 }
 
 export function usersOf(a: Request, b: Request): Users {
@@ -143,7 +162,7 @@ function rewritten(request: Request, rewrite: Rewrite): Request {
   }
   const { http, route } = request;
   const target = rewrittenTarget(http.target, route, rewrite);
-  const headers = rewrittenHeaders(http.headers, rewrite);
+  const headers = rewrittenHeaders(http.headers, request, rewrite);
   const format = bodyFormatOf(http);
   const value = format?.read(http.body) ?? null;
   // The operation is a part of the route, and no argument.
@@ -193,21 +212,18 @@ function decoded(text: string): string {
   }
 }
 
-function rewrittenHeaders(headers: HttpRequest['headers'], rewrite: Rewrite): HttpRequest['headers'] {
-  const isOfUser = ([name]: readonly [string, string]): boolean =>
-    USER_HEADER.test(name) && !isIdempotencyHeader(name);
-  const own = headers.filter(isOfUser);
+function rewrittenHeaders(
+  headers: HttpRequest['headers'],
+  request: Request,
+  rewrite: Rewrite,
+): HttpRequest['headers'] {
+  const own = headers.filter(([name]) => namesUser(name, request));
   const user = own.length === 0 ? [] : (JSON.parse(String(rewrite(USER, JSON.stringify(own)))) as typeof own);
   const others = headers
-    .filter((header) => !isOfUser(header))
+    .filter((header) => !own.includes(header))
     .map(
       ([name, value]) =>
-        [
-          name,
-          isIdempotencyHeader(name) || name === 'x-request-id'
-            ? String(rewrite(`header ${name}`, value))
-            : value,
-        ] as const,
+        [name, hasId(name, request) ? String(rewrite(`header ${name}`, value)) : value] as const,
     );
   return [...others, ...user];
 }

@@ -3,7 +3,10 @@ import assert from 'node:assert';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';
+import { graphQlOperationsIn } from '../../../../sim/wire/graphql.ts';
+import type { LeftOutEntry } from '../plan/caps.ts';
 import type { Case, PlannedCall, Position, Request, Slots, Start, Ticking } from '../plan/trial.ts';
+import { isBefore } from '../plan/trial.ts';
 import type { Fields } from './fields.ts';
 
 /** One request of the walk. */
@@ -57,6 +60,15 @@ export interface Sample extends Pick<Case, 'expected'> {
   readonly refused?: Request;
 }
 
+/** A column, or the keys or the values of a group of keys. */
+export interface Place {
+  readonly area: string;
+  /** Empty: its server does not say which. */
+  readonly column: string;
+  /** The value chooses rows or keys there, and is not only stored. */
+  readonly selects: boolean;
+}
+
 /** The requests of one route. */
 export interface Operation {
   /** Its route. Two functions that share a route have their names after it. */
@@ -64,6 +76,10 @@ export interface Operation {
   readonly instances: readonly Instance[];
   /** The fields that have a new value in each request, such as an idempotency key. */
   readonly unique: readonly string[];
+  /** By field: the columns and keys that its values reach. */
+  readonly places?: ReadonlyMap<string, readonly Place[]>;
+  /** Whether it removes data, and whether it does nothing else. */
+  readonly removes?: 'some' | 'only' | undefined;
   readonly samples: readonly Sample[];
   /** The areas that it and its jobs look up, depend on, and change. */
   readonly lookups: readonly string[];
@@ -115,16 +131,16 @@ export interface Survey {
   readonly failing: ReadonlyMap<string, string>;
   /** Sentences about functions and routes that no trial can use. */
   readonly untried: readonly string[];
+  readonly leftOut?: readonly LeftOutEntry[];
   /** Set if the survey has ended early, so that there are no trials. */
   readonly whyNone?: string | undefined;
 }
 
-const GRAPHQL_QUERY = /"query"\s*:\s*"(\s|\\n)*(query\b[^"]*)?\{(\s|\\n)*[a-z_]/i;
-
 /** Whether the request should only read. */
 export function isSafe({ http, route }: Request): boolean {
   if (http === undefined) return false;
-  const isQuery = GRAPHQL_QUERY.test(http.body) && !/(\b|\\n)mutation\b/.test(http.body);
+  const operations = graphQlOperationsIn(http.body);
+  const isQuery = operations.length > 0 && operations.every((operation) => operation.isQuery);
   // The route of a recorded POST has the method that it names in `_method`.
   return isQuery || ['GET', 'HEAD', 'OPTIONS'].includes(http.method) || route.startsWith('GET ');
 }
@@ -179,4 +195,8 @@ export interface SeenId {
   /** The plain word before it, and how often the call has had that: `id 2`. */
   readonly place: string;
   readonly isOfResponse: boolean;
+}
+
+export function byPosition(a: Pick<Instance, 'position'>, b: Pick<Instance, 'position'>): number {
+  return isBefore(a.position, b.position) ? -1 : 1;
 }

@@ -1,20 +1,20 @@
 /** Chooses second requests whose arguments meet those of a first one. */
 import assert from 'node:assert';
+import { mayIdentify, mayRemove } from '../../../../properties/data/name-hints.ts';
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
-import { type Fields, type Value, areNamedAlike, fieldsOf, labelOf, USER, withFields } from './fields.ts';
-import { exampleOf, type Instance, type Operation, type Sample } from './operations.ts';
-import { type Position, type Request, isBefore } from '../plan/trial.ts';
+import { isBefore, type Position, type Request } from '../plan/trial.ts';
+import { areNamedAlike, fieldsOf, labelOf, USER, withFields, type Fields, type Value } from './fields.ts';
+import { exampleOf, type Instance, type Operation, type Place, type Sample } from './operations.ts';
 import { areOfOneKind, mirrorOfUsers } from './users.ts';
 
-const OF_SAME_OPERATION_MAX = 7;
-const OF_OTHER_OPERATION_MAX = 5;
-const VARIED_FIELDS_MAX = 3;
-/** Ladders use lower numbers. */
+/** The first partners vary so many fields. The other fields come after the requests of the walk. */
+const FIRST_FIELDS = 3;
+/** Ladders use other numbers. */
 export const PARTNER_NUMBER = 999;
 
 /**
  * The request with new values in its unique fields. They keep their form, so they stay valid.
- * @param number tells the new values of several requests apart, up to 999
+ * @param number tells the new values of several requests apart, up to 8,000
  */
 export function renewed(request: Request, { unique }: Pick<Operation, 'unique'>, number: number): Request {
   const fields = fieldsOf(request);
@@ -41,21 +41,16 @@ export function partnersOfSameOperation(
   const { request, start, refused } = sample;
   const again = renewed(request, operation, PARTNER_NUMBER);
   const fields = fieldsOf(request);
-  const chosen = [...fields]
-    .filter(([name]) => !operation.unique.includes(name))
-    .sort(([a], [b]) => rankOf(a) - rankOf(b));
-  const varied = chosen
-    .flatMap(([name, own]) =>
-      otherValues(name, own, start, operation, all)
-        .slice(0, 1)
-        .map((value) => withFields(again, new Map([[name, value]]))),
-    )
-    .slice(0, VARIED_FIELDS_MAX);
+  const varied = variableFieldsOf(request, operation).flatMap(([name, own]) =>
+    otherValues(name, own, start, operation, all)
+      .slice(0, 1)
+      .map((value) => withFields(again, new Map([[name, value]]))),
+  );
   // The row of the next request may be there already, while earlier requests have used theirs up.
   const next = operation.instances.filter(({ position }) => isBefore(start, position)).slice(0, 1);
   const others = [
     ...next,
-    ...nearest(operation.instances, start).slice(0, fields.size === 0 ? OF_SAME_OPERATION_MAX : 2),
+    ...nearest(operation.instances, start).slice(0, fields.size === 0 ? undefined : 2),
   ].map((one) => renewed(one.request, operation, PARTNER_NUMBER));
   const partners = [
     ...(refused === undefined ? [] : [refused]),
@@ -67,12 +62,14 @@ export function partnersOfSameOperation(
       : []),
     again,
     ...others.slice(0, 1),
-    ...varied,
+    ...varied.slice(0, FIRST_FIELDS),
     ...others,
   ];
-  const distinct = withoutAlike(partners, operation).slice(0, OF_SAME_OPERATION_MAX - 1);
-  if (again === request || sample !== operation.samples[0]) return distinct;
-  return operation.checksUnique ? [request, ...distinct] : [...distinct, request];
+  const first = withoutAlike(partners, operation);
+  const later = withoutAlike([...first, ...varied], operation).slice(first.length);
+  if (again === request || sample !== operation.samples[0]) return [...first, ...later];
+  // Only this copy has the same unique values.
+  return [...first.toSpliced(operation.checksUnique ? 0 : 2 * FIRST_FIELDS, 0, request), ...later];
 }
 
 /** The request with its roles swapped: those of two users, or of two arguments of one kind. */
@@ -82,9 +79,7 @@ export function mirrorsOf(
   all: readonly Operation[],
 ): readonly Request[] {
   const again = renewed(request, operation, PARTNER_NUMBER);
-  const chosen = [...fieldsOf(request)]
-    .filter(([name]) => !operation.unique.includes(name))
-    .sort(([a], [b]) => rankOf(a) - rankOf(b));
+  const chosen = variableFieldsOf(request, operation);
   const swaps = chosen.flatMap(([one, value], i) =>
     chosen
       .slice(i + 1)
@@ -116,7 +111,9 @@ export function otherEditOf(
   all: readonly Operation[],
 ): Request {
   const values = [...fieldsOf(request)]
-    .filter(([name]) => name.startsWith('body') && rankOf(name) === 2 && !operation.unique.includes(name))
+    .filter(
+      ([name]) => name.startsWith('body') && !selects(name, operation) && !operation.unique.includes(name),
+    )
     .map(([name, value]): [string, Value] => [
       name,
       otherValues(name, value, start, operation, all)[0] ?? (typeof value === 'number' ? value + 1 : value),
@@ -151,12 +148,13 @@ export function partnersOfOtherOperation(
   const choices = [...fieldsOf(base).keys()]
     .filter((name) => !isFixed(name))
     .flatMap((name) => {
-      const isAlike = (own: string): boolean => labelOf(own, sample.request) === labelOf(name, base);
       const candidates = [...fields].filter(([own]) => (own === USER) === (name === USER));
+      const isAlike = ([own]: [string, Value]): boolean =>
+        labelOf(own, sample.request) === labelOf(name, base);
       const [value, ...more] = [
-        ...candidates.filter(([own]) => isAlike(own)),
-        ...candidates.filter(([own]) => !isAlike(own) && mayShare(operation, own, other, name, all)),
-      ].map(([, one]) => one);
+        ...candidates.filter(isAlike),
+        ...candidates.filter((field) => !isAlike(field) && mayShare(operation, field[0], other, name, all)),
+      ].map(([, own]) => own);
       return value === undefined ? [] : [{ name, value, more }];
     });
   const chosen = choices.filter(({ name }) => !other.unique.includes(name));
@@ -168,15 +166,21 @@ export function partnersOfOtherOperation(
   const own = fields.get(USER);
   const stranger = own === undefined ? [] : otherValues(USER, own, sample.start, other, all).slice(0, 1);
   const byStranger = stranger.map((user) => withFields(aligned, new Map([[USER, user]])));
-  const partners = withoutAlike([aligned, ...crossed.slice(0, 2), ...byStranger, base], other);
-  // Two routes may compete for one new name or address. The id of a request is never shared.
-  const names = choices.filter(
-    ({ name }) => other.unique.includes(name) && /name|mail|slug|code|title/.test(labelOf(name, base)),
+  // Two routes may compete for one new value. The id of a request is never shared.
+  const competing = other.unique.flatMap((name) =>
+    [...fields]
+      .filter(
+        ([own]) => !name.startsWith('header') && own !== USER && meet(operation, own, other, name, true),
+      )
+      .map(([, value]): [string, Value] => [name, value]),
   );
-  return [...partners, ...(names.length > 0 ? [withFields(aligned, valuesOf(names))] : [])].slice(
-    0,
-    OF_OTHER_OPERATION_MAX,
-  );
+  const first = withoutAlike([aligned, ...crossed.slice(0, 2), ...byStranger, base], other);
+  const rivals = [
+    ...(competing.length > 1 ? [firstOfEach(competing, ([name]) => name)] : []),
+    ...competing.map((field) => [field]),
+  ];
+  const later = withoutAlike([...first, ...crossed], other).slice(first.length);
+  return [...first, ...rivals.map((values) => withFields(aligned, new Map(values))), ...later];
 }
 
 /**
@@ -197,21 +201,51 @@ export function distanceOf(request: Request, partner: Request, operation: Operat
   return unknown.length - Number(removesReference);
 }
 
-export function removes({ name }: Operation): boolean {
-  return /delete|remove|archive|cancel|leave/i.test(name);
+export function removes(operation: Operation): boolean {
+  return operation.removes === 'only' || mayRemove(operation.name);
 }
 
-/** Who asks and which row is meant decide more than the rest. */
-function rankOf(field: string): number {
-  if (field === USER) return 0;
-  return field.startsWith('path') || /id$|user|name$/i.test(field) ? 1 : 2;
+/** Its fields without the unique ones. Who asks and which row is meant decide more than the rest. */
+function variableFieldsOf(request: Request, operation: Operation): readonly [string, Value][] {
+  const rankOf = (field: string): number =>
+    field === USER ? 0 : selects(field, operation) ? 1 : mayIdentify(field) ? 2 : 3;
+  return [...fieldsOf(request)]
+    .filter(([name]) => !operation.unique.includes(name))
+    .sort(([a], [b]) => rankOf(a) - rankOf(b));
+}
+
+function selects(field: string, { places }: Operation): boolean {
+  return field.startsWith('path') || places?.get(field)?.some((place) => place.selects) === true;
+}
+
+/**
+ * Whether two fields reach one column or key, and at least one of them chooses by it.
+ * @param isNew the value is new in each request. Then a table is enough, if the column is not known
+ */
+function meet(
+  operation: Operation,
+  field: string,
+  other: Operation,
+  otherField: string,
+  isNew = false,
+): boolean {
+  const isSame = (own: Place, theirs: Place): boolean =>
+    own.area === theirs.area &&
+    (own.selects || theirs.selects) &&
+    (own.column === theirs.column || (isNew && [own.column, theirs.column].includes('')));
+  const theirs = other.places?.get(otherField) ?? [];
+  return operation.places?.get(field)?.some((own) => theirs.some((place) => isSame(own, place))) === true;
 }
 
 /** The earlier of two comes first, because its ids exist already. */
-function nearest(instances: readonly Instance[], { call }: Position): readonly Instance[] {
+function nearest<I extends Instance>(instances: readonly I[], { call }: Position): readonly I[] {
   const distance = ({ position }: Instance): number =>
     position.call <= call ? call - position.call : 4 * (position.call - call);
   return instances.toSorted((a, b) => distance(a) - distance(b));
+}
+
+export function fieldNamesOf({ instances }: Operation): readonly string[] {
+  return [...new Set(instances.flatMap(({ fields }) => [...fields.keys()]))];
 }
 
 /** The other values that the walk has for a field, the nearest first. */
@@ -223,29 +257,31 @@ export function otherValues(
   all: readonly Operation[],
 ): readonly Value[] {
   const label = labelOf(name, exampleOf(operation));
-  const valuesIn = (
-    instances: readonly Instance[],
-    isWanted: (field: string, request: Request) => boolean,
-  ): Value[] =>
-    nearest(instances, at).flatMap(({ fields, request }) =>
-      [...fields].flatMap(([field, one]) => (isWanted(field, request) ? [one] : [])),
+  const isWanted = (other: Operation, field: string): boolean => {
+    // A field of the body may be called `user`, too.
+    if (name === USER || field === USER) return name === field;
+    const isAlike = labelOf(field, exampleOf(other)) === label;
+    return (
+      (other === operation && field === name) ||
+      meet(operation, name, other, field) ||
+      (isAlike && (selects(name, operation) || mayIdentify(name)))
     );
-  const isName = name === USER || rankOf(name) === 1;
-  const values = isName
-    ? valuesIn(
-        all.flatMap(({ instances }) => instances),
-        // A field of the body may be called `user`, too.
-        (field, request) => (field === USER) === (name === USER) && labelOf(field, request) === label,
-      )
-    : valuesIn(operation.instances, (field) => field === name);
+  };
+  const holders = all.flatMap((other) => {
+    const wanted = fieldNamesOf(other).filter((field) => isWanted(other, field));
+    return wanted.length === 0 ? [] : other.instances.map((instance) => ({ ...instance, wanted }));
+  });
+  const values = nearest(holders, at).flatMap(({ fields, wanted }) =>
+    wanted.flatMap((field) => fields.get(field) ?? []),
+  );
   return [...new Map(values.map((one) => [String(one), one])).values()].filter(
     (one) => String(one) !== String(value),
   );
 }
 
 /**
- * Whether two fields name the same sort of thing: they, or fields with their labels, have had the same value.
- * For a part of a path, a like name is enough.
+ * Whether two fields name the same sort of thing: they meet in the data, or have had the same value. Like
+ * names add guesses to that, for values that a program hashes or looks up in its memory.
  */
 export function mayShare(
   operation: Operation,
@@ -260,6 +296,7 @@ export function mayShare(
   const some = valuesOf(operation, field);
   const others = valuesOf(other, otherField);
   return (
+    meet(operation, field, other, otherField) ||
     [...some].some((value) => others.has(value)) ||
     ([field, otherField].some((name) => name.startsWith('path')) &&
       areNamedAlike(field, exampleOf(operation), otherField, exampleOf(other)))

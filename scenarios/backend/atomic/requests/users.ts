@@ -1,9 +1,11 @@
 /** Tells which values belong to which user of the walk. So a request can change sides, or log in again. */
+import { least } from 'd3-array';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
+import { mayIdentify, mayLogIn, mayNameAccount } from '../../../../properties/data/name-hints.ts';
 import { addAt, madeAt } from '../../../../properties/map-entries.ts';
 import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { fieldsOf, USER, withFields, type Value } from './fields.ts';
-import type { Instance, Operation } from './operations.ts';
+import { byPosition, type Instance, type Operation } from './operations.ts';
 
 /** A request that gives a user new tokens. */
 export interface Login {
@@ -19,19 +21,32 @@ type Owned = ReadonlyMap<
 >;
 
 const TOKEN = /[\w.%+/~-]{16,}/g;
-const LOGS_IN = /^POST .*(log-?in|sign-?in|session|token|authenticate)/i;
 const owned = new WeakMap<readonly Operation[], Owned>();
 
 export function userOf({ fields }: Pick<Instance, 'fields'>): string | undefined {
   return fields.has(USER) ? String(fields.get(USER)) : undefined;
 }
 
-/** The same for two logins of one account, if a token or the lookup of a session tells. */
+/** Likely the same for two logins of one account. So it only says whom to try first as another user. */
 export function accountOf(instance: Instance): string | undefined {
   const user = userOf(instance);
   if (user === undefined) return undefined;
-  const claim = claimsOf(user).find(([path]) => /^(sub|id|user_?id)$/i.test(path));
-  return claim?.join() ?? instance.asker?.find((text) => /user_?id=/i.test(text)) ?? user;
+  const claim = claimsOf(user).find(([path]) => mayNameAccount(path));
+  return claim?.join() ?? instance.asker?.find((text) => mayNameAccount(text.split('=', 1)[0] ?? '')) ?? user;
+}
+
+/** Whether a field has a token that a login has given beside that of the headers, such as a refresh token. */
+export function hasTokenOfLogin(request: Request, all: readonly Operation[]): boolean {
+  const instances = all.flatMap((operation) => operation.instances);
+  const tokens = [...fieldsOf(request)].flatMap(([name, value]) =>
+    name.startsWith('body') ? tokensIn(String(value)) : [],
+  );
+  const givers = instances.filter(
+    ({ got = '', fields }) =>
+      !fields.has(USER) &&
+      tokens.some((token) => got.includes(token) && ![...fields.values()].includes(token)),
+  );
+  return givers.some((giver) => instances.some((user) => isLoginOf(user, giver)));
 }
 
 /** Whether its response has given this user a token. */
@@ -59,7 +74,9 @@ export function mirrorOfUsers(request: Request, at: Position, all: readonly Oper
   );
   const earlier = (values: ReturnType<NonNullable<typeof own>['get']> = []): readonly string[] =>
     values.flatMap(({ value, position }) => (isBefore(at, position) ? [] : [value]));
-  for (const [place, values] of own ?? [])
+  for (const [place, values] of [...(own ?? [])].sort(
+    ([a], [b]) => Number(mayIdentify(b)) - Number(mayIdentify(a)),
+  ))
     for (const [other, theirs] of byUser) {
       const mine = earlier(values);
       const their = earlier(theirs.get(place)).find(
@@ -91,12 +108,12 @@ export function areOfOneKind(one: Value, other: Value, all: readonly Operation[]
 
 const given = new WeakMap<Instance, readonly (readonly [string, string])[]>();
 
-/** The ids in its response that its request lacks, by their paths. */
+/** The values in its response that its request lacks, by their paths. */
 function givenBy(instance: Instance): readonly (readonly [string, string])[] {
   return madeAt(given, instance, () => {
     const sent = [...instance.fields.values()].map(String);
     return [...leavesOf(bodyOf(instance))].flatMap(([path, value]) =>
-      /(id|number|email|name)$/i.test(path) && typeof value !== 'object' && !sent.includes(String(value))
+      typeof value !== 'object' && typeof value !== 'boolean' && !sent.includes(String(value))
         ? [[path, String(value)] as const]
         : [],
     );
@@ -104,9 +121,7 @@ function givenBy(instance: Instance): readonly (readonly [string, string])[] {
 }
 
 function ownedIn(all: readonly Operation[]): Owned {
-  const instances = all
-    .flatMap((one) => one.instances)
-    .sort((a, b) => (isBefore(a.position, b.position) ? -1 : 1));
+  const instances = all.flatMap((one) => one.instances).sort(byPosition);
   const users = [...new Set(instances.flatMap((one) => userOf(one) ?? []))];
   const byUser = new Map<string, Map<string, { value: string; position: Position }[]>>();
   const add = (user: string, position: Position, values: readonly (readonly [string, unknown])[]): void => {
@@ -133,9 +148,7 @@ function ownedIn(all: readonly Operation[]): Owned {
     add(
       user,
       position,
-      asker.flatMap((text) =>
-        /user_?id=|\.id=| id=/i.test(text) ? [text.split(/=(?=[^=]*$)/) as [string, string]] : [],
-      ),
+      asker.map((text) => text.split(/=(?=[^=]*$)/) as [string, string]),
     );
   }
   return byUser;
@@ -145,15 +158,22 @@ function ownedIn(all: readonly Operation[]): Owned {
 function claimsOf(user: string): readonly (readonly [string, unknown])[] {
   const headers = JSON.parse(user) as readonly (readonly [string, string])[];
   const payload = /\beyJ[\w-]+\.([\w-]+)\./.exec(user)?.[1] ?? '';
-  const claims = [...leavesOf(Buffer.from(payload, 'base64url').toString())].filter(([path]) =>
-    /(sub|id|email|name)$/i.test(path),
-  );
+  const claims = payload === '' ? [] : leavesOf(Buffer.from(payload, 'base64url').toString());
   return [...claims, ...headers.map(([name, value]) => [name, value.replace(/^Bearer /, '')] as const)];
 }
 
 function tokensOf(user: string): readonly string[] {
   const headers = JSON.parse(user) as readonly (readonly [string, string])[];
-  return headers.flatMap(([, value]) => value.match(TOKEN) ?? []);
+  return headers.flatMap(([, value]) => tokensIn(value));
+}
+
+export function tokensIn(text: string): readonly string[] {
+  return text.match(TOKEN) ?? [];
+}
+
+/** Whether it has a hash of 160 bits or more, in hex or in base64. */
+export function isDigest(text: string): boolean {
+  return /[\da-f]{40}|[A-Za-z\d+/]{27,}=/.test(text);
 }
 
 /** Null: no request of the walk has given the tokens of this one. */
@@ -169,11 +189,17 @@ export function loginOf(request: Request, all: readonly Operation[]): Login | nu
   const labels = tokens.map(
     (token) => /[\w.-]+"?\s*[:=]\s*"?$/.exec(got.slice(0, Math.max(0, got.indexOf(token))))?.[0] ?? '',
   );
-  // A sign-up cannot be repeated, but a login takes the same fields.
-  const other = LOGS_IN.test(giver.request.route)
-    ? undefined
-    : instances.find((one) => LOGS_IN.test(one.request.route));
-  return { request: other === undefined ? giver.request : withFields(other.request, giver.fields), labels };
+  // A sign-up cannot be repeated, as it has new values each time. A login takes the same fields.
+  const givesAlike = (instance: Instance): boolean =>
+    instance.request.http?.method === 'POST' &&
+    (mayLogIn(instance.request.route) ||
+      (labels.some((label) => label !== '' && instance.got?.includes(label)) &&
+        [...instance.fields.keys()].some((name) => giver.fields.has(name))));
+  const rankOf = ({ request: { route } }: Instance): number =>
+    2 * Number(all.some(({ name, unique }) => name === route && unique.length > 0)) +
+    Number(!mayLogIn(route));
+  const login = least([giver, ...instances.filter(givesAlike)], rankOf) ?? giver;
+  return { request: withFields(login.request, giver.fields), labels };
 }
 
 /** @param response to the login, with its cookies */

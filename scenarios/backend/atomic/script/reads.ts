@@ -1,6 +1,7 @@
 /** Chooses the reads that tell the overlap from both orders: routes if they can, or else queries. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import { common, isLog } from '../../../../properties/atomic/areas.ts';
+import { common } from '../../../../properties/atomic/areas.ts';
+import { isLog } from '../../../../properties/atomic/bookkeeping.ts';
 import { isShortLived, opened, textsIn } from '../../../../properties/atomic/items.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
@@ -146,7 +147,7 @@ function ofQueries(
         change.kind === 'key' ? [ofKey(change, values, database)] : ofRecord(change, database, statements);
       return found.map((candidate) => ({
         candidate,
-        tier: isLog(change.area) ? 2 : Number(!roles.read.includes(change.area)),
+        tier: isLog(change.area, roles) ? 2 : Number(!roles.read.includes(change.area)),
       }));
     }),
   );

@@ -1,19 +1,20 @@
 /** Helpers for the kinds of trials whose parties are requests. */
 import assert from 'node:assert';
-import type { Shown } from '../../../../properties/atomic/findings.ts';
+import { responseText, type Shown } from '../../../../properties/atomic/findings.ts';
 import { textsIn } from '../../../../properties/atomic/items.ts';
 import type { DataChange, Outcome, Side } from '../../../../properties/atomic/outcome.ts';
 import { responseIn, stepsOfFirst } from '../../../../properties/atomic/outcome.ts';
 import { isBeginningOfSerial } from '../../../../properties/atomic/tokens.ts';
+import type { TrialReport } from '../../../../properties/data/trial-report.ts';
 import { definitions } from '../../../../sim/servers/index.ts';
-import type { Case, Request } from '../plan/trial.ts';
+import { WINNER, type Case, type Request } from '../plan/trial.ts';
 import { textOf, textsOf } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import { linksOf } from '../world/starts.ts';
-import type { Verdict } from './kind.ts';
+import type { Listed, Verdict } from './kind.ts';
 
 /** Restoring the data, and the idle second between two trials, cost as much as so many events. */
-export const TRIAL_EVENTS = 50;
+const TRIAL_EVENTS = 50;
 
 export function caseOf(
   { start, request, expected }: Sample,
@@ -33,6 +34,19 @@ export function caseOf(
     hasSlowRepeats: true,
     links: linksOf([...start.then, ...parties], ids, start.call + 1),
   };
+}
+
+/**
+ * A subject. By default it gets all its trials at once, on restored data, and seed 1 takes it.
+ * @param work `events` are those of the parties of one trial
+ */
+export function listed<C extends Case>(
+  name: string,
+  cases: readonly C[],
+  work: Pick<Listed<C>, 'rank' | 'events' | 'trialsPerCase'> & Partial<Listed<C>>,
+): Listed<C> {
+  const usual = { firstCases: cases, usesMemory: false, isUrgent: true, depth: 'all' } as const;
+  return { name, cases, ...usual, ...work, events: work.events + TRIAL_EVENTS };
 }
 
 export function requestOf({ parties }: Case<Request>, side: Side): Request {
@@ -115,10 +129,6 @@ export function passedIfLoggedIn(outcome: Outcome): Verdict {
   };
 }
 
-export function namesOfRequests({ parties }: Case<Request>): readonly string[] {
-  return parties.flatMap(({ route, call }) => [route, call]);
-}
-
 export function shown(request: Request): Shown {
   return { ...request, text: textOf(request) };
 }
@@ -127,4 +137,33 @@ export function shown(request: Request): Shown {
 export function isDriver(name: string): boolean {
   const family = name.replace(/^@/, '').replace(/[-/].*/, '');
   return definitions.some(({ detection }) => [name, family].some((one) => detection?.package.test(one)));
+}
+
+/** The requests of a finding, as A and B. @param remark on B */
+export function toldAsPair(
+  requests: readonly Request[],
+  outcome: Outcome,
+  remark = '',
+): TrialReport['requests'] {
+  return requests.map((request, side) => ({
+    name: 'AB'.charAt(side),
+    remark: side === 0 ? '' : remark,
+    text: textOf(request),
+    response: responseText(outcome, side),
+  }));
+}
+
+export function toldAlone(request: Request): TrialReport['requests'] {
+  return [{ name: '', remark: '', text: textOf(request) }];
+}
+
+export function isNew(key: string, seen: Set<string>): boolean {
+  const { size } = seen;
+  return seen.add(key).size > size;
+}
+
+/** The part of a trial after the race that its first party has lost. */
+export function afterWinner(outcome: Outcome): Outcome {
+  const end = outcome.steps.findLastIndex(({ owner }) => owner === WINNER);
+  return { ...outcome, steps: outcome.steps.slice(end + 1) };
 }

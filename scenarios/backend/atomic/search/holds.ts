@@ -16,9 +16,6 @@ export interface Held {
   readonly meetsData: boolean;
 }
 
-/** A request that writes in a loop does not get a trial for each round. */
-const HOLDS_MAX = 12;
-
 /**
  * One hold before each write, and one where a worker takes the job. Two holds do the same if no step between
  * them meets the other request, so only the first of them counts as meeting data.
@@ -57,11 +54,7 @@ export function holdsOf(
     holds.push({ hold: nameIn(steps, step), meetsData: hasMet });
     hasMet = false;
   }
-  const chosen = [
-    ...holds.filter(({ meetsData }) => meetsData),
-    ...holds.filter(({ meetsData }) => !meetsData),
-  ];
-  return chosen.slice(0, HOLDS_MAX);
+  return holds.toSorted((a, b) => Number(b.meetsData) - Number(a.meetsData));
 }
 
 interface AimedFault {
@@ -78,7 +71,7 @@ export function faultsOf(whole: Outcome, roles: Roles): readonly AimedFault[] {
   const last = steps.findLastIndex((step) => commits.includes(step));
   const between = first < 0 ? [] : steps.slice(first, hasMail ? undefined : last + 1);
   const at = (fault: AimedFault['fault'], some: readonly Step[]): readonly AimedFault[] =>
-    some.slice(0, HOLDS_MAX).map((step) => ({ fault, at: nameIn(steps, step) }));
+    some.map((step) => ({ fault, at: nameIn(steps, step) }));
   return [
     ...at('halt', hasMail ? commits : commits.slice(0, -1)),
     ...at(

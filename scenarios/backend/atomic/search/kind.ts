@@ -1,11 +1,11 @@
 /** A kind of trial says what to try and what is correct. The worlds restore data, and confirm. */
 import type { Described } from '../../../../properties/atomic/findings.ts';
-import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
-import type { Outcome, StepName } from '../../../../properties/atomic/outcome.ts';
+import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import type { KindName, Settings } from '../plan/options.ts';
+import type { Request, Case, Depth, PlannedCall, Subject, Trial } from '../plan/trial.ts';
 import type { Survey } from '../requests/operations.ts';
-import type { Case, Depth, PlannedCall, Subject, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench, Move } from '../world/moves.ts';
@@ -13,23 +13,30 @@ import type { SavedData } from '../world/server-data.ts';
 
 export interface TrialKind<T extends Trial = Trial> {
   readonly id: KindName;
-  /** The section of the counters that lists its subjects. */
-  readonly counter: string;
   /** Its cases, by subject. */
-  list(survey: Survey, settings: Settings): readonly Listed<T['case']>[];
-  /** Asks for the trials of a subject, and adds to `progress`. */
-  search(subject: Subject<T['case']>, judge: Judge, progress: Progress<T>): Asking<Trial, void>;
+  list(survey: Survey, leftOut: LeftOutLog): readonly Listed<T['case']>[];
+  /** The name of the subject of a case. */
+  nameOf(given: T['case']): string;
+  /** The trials of a case, the most promising first. Null: its state is not the expected one. */
+  trialsOf(given: T['case'], search: Search<T>): Asking<Trial, readonly T[] | null>;
+  /** So many trials of the budget count for one of its own. Default: 1. */
+  readonly cost?: number;
   /** Its schedules: how a world carries out a trial. */
   moves(trial: T, hosts: Hosts): readonly Move[];
   /** Asks for the references of a trial, which count as correct, and compares. */
   verdict(trial: T, outcome: Outcome, judge: Judge): Asking<T, Verdict>;
-  /** The fresh runs of one verdict must have different numbers. They then get other clocks and ids. */
-  variantOf(trial: T): number;
-  /** The names by which options may accept it, or make it a rule. */
-  namesOf(trial: T): readonly string[];
-  isAccepted(trial: T, settings: Settings): boolean;
-  /** The step at which it holds a party, or hits it. Null: it needs none. */
-  aimOf(trial: T): StepName | null;
+  /** Takes the place of `verdict` in a search, if there is a cheaper way. */
+  check?(trial: T, search: Search<T>): Asking<Trial, Checked<T>>;
+  /** A case stays for another world if none of its trials has had a verdict. */
+  readonly retries?: true;
+  /** Tells the runs of one verdict apart: 0 for the trial. @see runNumberOf */
+  variantOf(schedule: T['schedule']): number;
+  /** The step at which it holds a party, or hits it. Null or absent: it needs none. */
+  aimOf?(schedule: T['schedule']): StepName | null;
+  /** Whether options leave out a case. Default: `except` has its name, or one of its requests. */
+  isAccepted?(given: T['case'], settings: Settings): boolean;
+  /** Its case for the steps that only the loser of a race makes. Null: it needs none. */
+  caseAfter?(loss: Loss, judge: Judge): T['case'] | null;
   /** Runs before the data of a trial is put in place, or saved. */
   beforeData?(trial: T, bench: Bench): Script;
   /** Its trial may leave a program stuck, so each reference needs a world of its own. */
@@ -66,6 +73,26 @@ export interface Judge {
   readonly settings: Settings;
   /** Whether references run on restored data, which costs little. */
   readonly isRestoring: boolean;
+  readonly leftOut: LeftOutLog;
+  /** As in `RaceFacts`. The verdict on a fix names the error of the loser itself. */
+  readonly allowsErrors?: true;
+}
+
+/** The state of the search of one subject. */
+export interface Search<T extends Trial = Trial> {
+  readonly subject: Subject<T['case']>;
+  readonly judge: Judge;
+  readonly progress: Progress<T>;
+  /** A kind notes here what its earlier cases have covered. */
+  readonly seen: Set<string>;
+}
+
+/** A request has lost a race, and has then made steps that it makes in no order. */
+export interface Loss {
+  readonly given: Case<Request>;
+  /** All steps of the loser, and those after the race. */
+  readonly steps: readonly OwnedStep[];
+  readonly later: readonly OwnedStep[];
 }
 
 /** Grows while a search goes on, because its world may end at any time. */
@@ -75,22 +102,32 @@ export interface Progress<T extends Trial = Trial> {
   readonly left: Set<T['case']>;
   /** Whether some trial has had a verdict. */
   hasVerdict: boolean;
-  /** By their texts. */
-  readonly leftOut: Map<string, LeftOut>;
+  readonly losses: Loss[];
 }
 
-/** A trial that seems to break the rule. Only a fresh run can tell. */
-export interface Suspect<T extends Trial = Trial> {
-  readonly trial: T;
+export interface Harm {
   readonly isHarmful: boolean;
+  /** As `weightOf` gives it. Absent: all harmful findings of its kind weigh the same. */
+  readonly weight?: number;
+  /** Suspects with the same text are likely to show the same mistake. */
+  readonly mistake?: string;
   /** The areas that differ, if no request reads them. */
   readonly unread?: string | undefined;
 }
 
+/** A trial that seems to break the rule. Only a fresh run can tell. */
+export interface Suspect<T extends Trial = Trial> extends Harm {
+  readonly trial: T;
+  /** As in `Mistake`. */
+  readonly data: readonly string[];
+}
+
+export type Checked<T extends Trial = Trial> = Suspect<T> | 'passed' | 'undecided';
+
 export type Verdict =
   | { readonly state: 'passed' }
   | { readonly state: 'undecided'; readonly why: string }
-  | { readonly state: 'found'; readonly described: Described; readonly isHarmful: boolean };
+  | (Harm & { readonly state: 'found'; readonly described: Described });
 
 /** The trial of a fresh world, and the data from before it. */
 export interface FirstRun {
@@ -99,5 +136,5 @@ export interface FirstRun {
 }
 
 export function progressOf<T extends Trial>({ cases }: Subject<T['case']>): Progress<T> {
-  return { suspects: [], left: new Set(cases), hasVerdict: false, leftOut: new Map() };
+  return { suspects: [], left: new Set(cases), hasVerdict: false, losses: [] };
 }

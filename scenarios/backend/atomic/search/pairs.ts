@@ -1,16 +1,15 @@
 /** What the kinds of trials with two parties share: their schedules, and their references. */
 import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
 import { judgeRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
-import type { Settings } from '../plan/options.ts';
 import type { Case, Hold, Request, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
-import type { Move } from '../world/moves.ts';
+import { afterLoss, type Move } from '../world/moves.ts';
 import { requestOf, sentTo } from './cases.ts';
 import type { Asking, Judge } from './kind.ts';
 
 export type PairSchedule =
-  /** The references. */
-  | { readonly type: 'order'; readonly order: Order }
+  /** The references. `loses`: as in an overlap, the first party loses the race of its case. */
+  | { readonly type: 'order'; readonly order: Order; readonly loses?: true }
   /** One party is held while the other runs. Without a hold, both start at the same moment. */
   | { readonly type: 'overlap'; readonly first: Side; readonly hold: Hold | null };
 
@@ -20,7 +19,8 @@ export type PairTrial<C extends Case = Case<Request>> = Trial<C, PairSchedule>;
  * Repeats tell random values from others. One may draw the same values again, and in fresh worlds it is dear.
  */
 const REPEATS = { restoring: 3, fresh: 1 };
-const VARIANTS_MAX = 100;
+/** Variants that are so far apart have the same clock, but other ids. */
+const SAME_CLOCK = 100;
 
 /** @param between the move between the parties of an order */
 export function pairMoves(
@@ -28,7 +28,7 @@ export function pairMoves(
   start: (side: Side) => Move,
   between: Move = { type: 'settle' },
 ): readonly Move[] {
-  const overlap = (first: Side, at: Hold | 'job'): readonly Move[] => [
+  const held = (first: Side, at: Hold | 'job'): readonly Move[] => [
     { type: 'hold', at },
     start(first),
     { type: 'await-hold' },
@@ -38,28 +38,36 @@ export function pairMoves(
   ];
   if (schedule.type === 'overlap') {
     const { first, hold } = schedule;
-    return hold === null ? [start(first), start(1 - first)] : overlap(first, hold);
+    return hold === null ? [start(first), start(1 - first)] : held(first, hold);
   }
   const [first, second] = schedule.order.sides;
   if (first === undefined) return [];
-  if (schedule.order.isJobLate === true) return overlap(first, 'job');
+  if (schedule.order.isJobLate === true) return held(first, 'job');
   return second === undefined ? [start(first)] : [start(first), between, start(second)];
 }
 
 export function movesOfRequests(trial: PairTrial, hosts: Hosts): readonly Move[] {
-  return pairMoves(trial.schedule, (side) => ({ type: 'send', side, request: placed(trial, side, hosts) }));
+  const { case: given, schedule } = trial;
+  const moves = pairMoves(schedule, (side) => ({ type: 'send', side, request: placed(trial, side, hosts) }));
+  return afterLoss(moves, given, schedule.type === 'overlap' || schedule.loses === true);
 }
 
-export function variantOfPair({ schedule, repeat }: PairTrial<Case>): number {
-  if (schedule.type === 'overlap') return 3 * repeat;
+/** Orders that begin alike must still draw other ids, or those would seem to mean something. */
+export function variantOfPair(schedule: PairSchedule): number {
+  if (schedule.type === 'overlap') return 0;
   const { sides, isJobLate } = schedule.order;
-  // Orders that begin alike must still draw other ids, or those would seem to mean something.
-  const form = isJobLate === true ? 2 : Number(sides.length === 1);
-  return 1 + (sides[0] ?? 0) + 3 * repeat + VARIANTS_MAX * form;
+  const clock = sides[0] === 1 ? 2 : 1;
+  if (isJobLate === true) return clock + 2 * SAME_CLOCK;
+  return sides.length === 1 ? clock + SAME_CLOCK : clock;
 }
 
-export function aimOfPair({ schedule }: PairTrial<Case>): Hold | null {
+export function aimOfPair(schedule: PairSchedule): Hold | null {
   return schedule.type === 'overlap' ? schedule.hold : null;
+}
+
+/** @param first is held, while the other runs */
+export function overlap(hold: Hold | null, first: Side = 0): PairSchedule & { readonly type: 'overlap' } {
+  return { type: 'overlap', first, hold };
 }
 
 export function ordered(...sides: readonly Side[]): PairSchedule {
@@ -73,7 +81,7 @@ export function hasTwoReplicas({ parties: [a, b] }: Case<Request>, hosts: Hosts)
 }
 
 /** The request of one side, for the client and the replica that the trial wants. */
-function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: Hosts): Request {
+export function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: Hosts): Request {
   const a = requestOf(given, 0);
   const b = requestOf(given, 1);
   if (side === 0) return a;
@@ -87,9 +95,21 @@ function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: Hosts): 
 }
 
 /** The facts of the rule that do not depend on the parties. */
-export function plainFacts({ roles, settings, isRestoring }: Judge): Omit<RaceFacts, 'requests'> {
+export function plainFacts({
+  roles,
+  settings,
+  isRestoring,
+  allowsErrors,
+}: Judge): Omit<RaceFacts, 'requests'> {
   const repeats = isRestoring ? REPEATS.restoring : REPEATS.fresh;
-  return { roles, isExcepted: settings.exceptsData, isIdempotent: false, hasJobs: false, repeats };
+  return {
+    roles,
+    isExcepted: settings.exceptsData,
+    isIdempotent: false,
+    hasJobs: false,
+    repeats,
+    allowsErrors: allowsErrors ?? roles.logs === undefined,
+  };
 }
 
 /**
@@ -108,15 +128,6 @@ export function* compareWithOrders<T extends Trial>(
     next = judging.next(yield* run(order && { type: 'order', order }, repeat));
   }
   return next.value;
-}
-
-/** Whether `except` has the name of a pair, or one of its routes. */
-export function isExcepted(name: string, requests: readonly Request[], settings: Settings): boolean {
-  const [one = '', ...rest] = name.split(' + ');
-  return (
-    requests.some(({ route, call }) => settings.exceptsRoute(route, call)) ||
-    settings.exceptsPair(one, rest.join(' + '))
-  );
 }
 
 export const UNSURE = {

@@ -5,13 +5,17 @@
 import assert from 'node:assert';
 import { isAmong } from '../../../../properties/atomic/areas.ts';
 import { Runs } from '../../../../properties/atomic/noise.ts';
-import { responseIn, type DataChange, type Outcome } from '../../../../properties/atomic/outcome.ts';
+import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.ts';
+import { causedSteps, hasSucceeded, responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { areasIn } from '../../../../properties/atomic/steps.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import type { Request } from '../plan/trial.ts';
 import { fieldsOf, withFields } from '../requests/fields.ts';
-import type { Operation, Sample } from '../requests/operations.ts';
-import { otherValues, renewed } from '../requests/partners.ts';
+import type { Operation, Sample, Survey } from '../requests/operations.ts';
+import { otherValues, PARTNER_NUMBER, renewed } from '../requests/partners.ts';
 import type { Lab, Script } from '../world/lab.ts';
+import { waitOrThrow } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
 
 export interface Ladder {
@@ -25,91 +29,102 @@ export interface Ladder {
   readonly roles: Roles;
 }
 
-/** The requests that have succeeded, and the one that was refused after them. */
-export interface Climb {
-  readonly done: readonly Request[];
-  readonly status: string;
-  readonly refused: Request;
-}
+/** `done`: the requests that have succeeded. `gave up`: they were the last of the ladder, or its time is over. */
+export type Climb =
+  | { readonly end: 'no limit' }
+  | { readonly end: 'gave up'; readonly done: readonly Request[] }
+  | {
+      readonly end: 'limit';
+      readonly done: readonly Request[];
+      readonly status: string;
+      readonly refused: Request;
+    };
 
-const REPEATS_MAX = 120;
-const STEPS_MAX = 400;
-/** Each repeat that changes nothing but the memory of a program may need a fresh world later. */
-const UNSEEN_REPEATS_MAX = 25;
-const VARIED_MAX = 2;
-/** A varied ladder has up to so many values, and fewer if its requests take many steps. */
-const VALUES_LEAST = 4;
-const VALUES_MAX = 12;
-const VARIED_STEPS_MAX = 80;
-const LADDER_US_MAX = 120_000_000;
+/** A request of so many steps counts as one. */
+export const STEPS_PER_REQUEST = 10 / 3;
+/** A repeat that changes nothing but the memory of a program is so much dearer: it may need a fresh world. */
+const COST_OF_UNSEEN = 4.8;
+/** A field is varied at least this share of its cap, however many steps its requests take. */
+const COST_OF_VALUE_MAX = 3;
+const REQUEST_US_MAX = 1_000_000;
 
 export function laddersOf(
   { request, start, expected }: Sample,
   operation: Operation,
-  all: readonly Operation[],
-  roles: Roles,
+  { operations, roles }: Survey,
+  leftOut: LeftOutLog,
 ): readonly Ladder[] {
-  const common = {
-    writes: expected.writes,
-    usesMemory: operation.usesMemory,
-    quietUs: operation.quickUs,
-    roles,
-  };
-  const most = Math.min(
-    expected.writes ? REPEATS_MAX : UNSEEN_REPEATS_MAX,
-    Math.ceil(STEPS_MAX / Math.max(1, operation.steps)),
-  );
-  const repeats = Array.from({ length: most }, (_, i) => renewed(request, operation, i + 1));
-  const values = Math.max(
-    VALUES_LEAST,
-    Math.min(VALUES_MAX, Math.ceil(VARIED_STEPS_MAX / Math.max(1, operation.steps))),
+  const { name, unique, usesMemory, quickUs: quietUs } = operation;
+  const cost = Math.max(1, operation.steps / STEPS_PER_REQUEST);
+  const repeats = repeatsOf(
+    request,
+    operation,
+    leftOut.most('repeats', Math.max(cost, expected.writes ? 1 : COST_OF_UNSEEN)),
   );
   const varied = [...fieldsOf(request)]
-    .filter(([name]) => !operation.unique.includes(name))
-    .map(([name, value]) =>
-      otherValues(name, value, start, operation, all)
-        .slice(0, values)
-        .map((other, i) => withFields(renewed(request, operation, i + 1), new Map([[name, other]]))),
-    )
-    .filter(({ length }) => length > 1)
-    .slice(0, VARIED_MAX);
-  return [repeats, ...varied].map((requests, i) => ({
-    ...common,
+    .filter(([field]) => !unique.includes(field))
+    .map(([field, value]) => ({ field, values: otherValues(field, value, start, operation, operations) }))
+    .filter(({ values }) => values.length > 1);
+  const further = leftOut
+    .take('variedFields', name, varied)
+    .map(({ field, values }) =>
+      leftOut
+        .take('variedValues', name, values, Math.min(COST_OF_VALUE_MAX, Math.max(1, cost / 2)))
+        .map((value, i) => withFields(renewed(request, operation, i + 1), new Map([[field, value]]))),
+    );
+  const shared = { writes: expected.writes, usesMemory, quietUs, roles };
+  return [repeats, ...further].map((requests, i) => ({
+    ...shared,
     requests: [request, ...requests],
     isVaried: i > 0,
   }));
 }
 
-/** @returns null if there is no limit beyond the first request */
-export function* climb(
-  lab: Lab,
-  { requests, isVaried, writes, usesMemory, quietUs, roles }: Ladder,
-): Script<Climb | null> {
+export function repeatsOf(
+  request: Request,
+  operation: Pick<Operation, 'unique'>,
+  length: number,
+): readonly Request[] {
+  return Array.from({ length }, (_, i) => renewed(request, operation, i + (i + 1 < PARTNER_NUMBER ? 1 : 2)));
+}
+
+export function* climb(lab: Lab, ladder: Ladder): Script<Climb> {
+  const { requests, isVaried, writes, usesMemory, roles } = ladder;
   const done: Request[] = [];
-  const endUs = lab.nowUs + LADDER_US_MAX;
+  const endUs = lab.nowUs + Math.max(lab.leftOut.most('repeats'), requests.length) * REQUEST_US_MAX;
   let status = '';
   let refused: Request | null = null;
   for (const request of requests) {
-    const before =
-      done.length === 1 && writes && !isVaried && !usesMemory && lab.data.obstacle() === null
-        ? lab.data.save()
-        : null;
-    const run = yield* sendAlone(lab, roles, request, quietUs);
-    const changes = before?.changes(run.answeredMs);
-    before?.release();
-    const outcome = run.outcome([]);
-    const response = responseIn(outcome, 0);
-    const hasWritten = outcome.steps.some((step) => step.owner !== 'stray' && step.commits.length > 0);
-    const isStep = response.result === 'succeeded' && (hasWritten || !writes);
+    const looksAtData = done.length === 1 && writes && !isVaried && !usesMemory;
+    const { isStep, outcome } = yield* stepUp(lab, ladder, request, looksAtData);
     refused = isStep ? null : (refused ?? request);
     if (isStep) {
-      ({ status } = response);
+      ({ status } = responseIn(outcome, 0));
       done.push(request);
     }
-    if (isStep && changes !== undefined && !changesData(run.outcome(changes), roles)) break;
+    if (isStep && looksAtData && !changesData(outcome, roles)) return { end: 'no limit' };
     if ((!isStep && !isVaried) || lab.nowUs > endUs) break;
   }
-  return refused === null || done.length < 2 ? null : { done, status, refused };
+  if (refused === null) return isVaried ? { end: 'no limit' } : { end: 'gave up', done };
+  return done.length < 2 ? { end: 'no limit' } : { end: 'limit', done, status, refused };
+}
+
+/** `isStep`: the request has succeeded, and has written. @throws Obstacle */
+export function* stepUp(
+  lab: Lab,
+  { roles, quietUs, writes }: Ladder,
+  request: Request,
+  looksAtData = false,
+): Script<{ readonly isStep: boolean; readonly outcome: Outcome }> {
+  if (looksAtData) yield* waitOrThrow(lab, () => lab.data.obstacle());
+  const before = looksAtData ? lab.data.save() : null;
+  const run = yield* sendAlone(lab, roles, request, quietUs);
+  const outcome = run.outcome(before?.changes(run.answeredMs) ?? []);
+  before?.release();
+  return {
+    isStep: hasSucceeded(outcome, 0) && (!writes || areasIn(causedSteps(outcome), 'commits').length > 0),
+    outcome,
+  };
 }
 
 /** A repeat that changes only times and logs comes no closer to a limit. */
@@ -124,7 +139,10 @@ function changesData(outcome: Outcome, { read }: Roles): boolean {
 }
 
 /** The state before the last success. */
-export function sampleAtLimit({ start, expected }: Sample, { done, status, refused }: Climb): Sample {
+export function sampleAtLimit(
+  { start, expected }: Sample,
+  { done, status, refused }: Climb & { end: 'limit' },
+): Sample {
   const request = done.at(-1);
   assert(request !== undefined, 'a limit follows a success');
   return {

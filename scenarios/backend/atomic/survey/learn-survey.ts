@@ -12,6 +12,7 @@ import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts'
 import { probesIn } from '../../../engine/run/refusals.ts';
 import { runSteered } from '../../../engine/run/run-seed.ts';
 import type { SteeredRun } from '../../../engine/run/steerer.ts';
+import { LeftOutLog, type LeftOutEntry } from '../plan/caps.ts';
 import type { SurveyOptions } from '../plan/options.ts';
 import { quietPlan, withTask, type Task } from '../plan/task.ts';
 import type { PlannedCall } from '../plan/trial.ts';
@@ -20,7 +21,7 @@ import type { Lab } from '../world/lab.ts';
 import type { Explored, RouteSearch } from '../world/route-search.ts';
 import { planWalk } from '../world/walk.ts';
 import { sampleAtLimit, type Climb } from './ladders.ts';
-import { limitsToFind, type Limit, type LimitTask, type Wanted } from './limits.ts';
+import { gaveUp, limitsToFind, type Limit, type LimitTask, type Wanted } from './limits.ts';
 
 export class Surveyor {
   /** The plan of all worlds of this pass, without a task. */
@@ -73,7 +74,7 @@ export class Surveyor {
     const survey =
       watch === undefined ? learn(scenario, lesson) : learnAgain(scenario, lesson, watch.around, hasWorked);
     if (survey.whyNone !== undefined) return survey;
-    const skipped = limitsToFind(survey)
+    const skipped = limitsToFind(survey, new LeftOutLog())
       .filter((wanted) => this.#skips(wanted))
       .map(({ name }) => `${name} was not repeated until it is refused`);
     const failing = new Map([...refused, ...survey.failing]);
@@ -86,20 +87,23 @@ export class Surveyor {
    */
   withLimits(survey: Survey): Survey {
     const { walk, roles } = survey;
-    const wanted = limitsToFind(survey).filter((one) => !this.#skips(one));
+    const leftOut = new LeftOutLog(this.#options.effort);
+    const wanted = limitsToFind(survey, leftOut).filter((operation) => !this.#skips(operation));
     if (wanted.length === 0) return survey;
     const limits = this.#learn(
       'the limits of operations',
-      () => [walk, roles, wanted],
+      () => [walk, roles, wanted, this.#options],
       () => this.#limits(survey, wanted),
     );
     const operations = survey.operations.map((one) =>
       withLimit(
         one,
         limits.find(({ name }) => name === one.name),
+        leftOut,
       ),
     );
-    return { ...survey, operations };
+    leftOut.add(...limits.flatMap((limit) => limit.leftOut ?? []));
+    return { ...survey, operations, leftOut: leftOut.entries };
   }
 
   #limits(survey: Survey, wanted: readonly Wanted[]): readonly Limit[] {
@@ -109,7 +113,11 @@ export class Surveyor {
       restoring.length === 0 ? [] : this.#run<Limit[]>({ type: 'limits', walk, roles, wanted: restoring });
     return wanted.flatMap((one) => {
       const limit = found?.find(({ name }) => name === one.name);
-      return one.usesMemory || limit?.usesMemory === true ? this.#limitInMemory(survey, one) : (limit ?? []);
+      if (one.usesMemory || limit?.usesMemory === true) return this.#limitInMemory(survey, one);
+      const reason = 'the world of the search for a limit ended before it';
+      return (
+        limit ?? { name: one.name, sample: null, usesMemory: false, leftOut: [{ subject: one.name, reason }] }
+      );
     });
   }
 
@@ -119,17 +127,18 @@ export class Surveyor {
   }
 
   #limitInMemory({ walk }: Survey, { name, sample, ladders }: Wanted): Limit {
+    const leftOut: LeftOutEntry[] = [];
     for (const ladder of this.workload.hasLongCalls === true ? [] : ladders) {
-      const task: LimitTask = {
+      const climb = this.#run<Climb>({
         type: 'ladder',
         walk,
         start: sample.start,
         ladder: { ...ladder, usesMemory: true },
-      };
-      const climb = this.#run<Climb | null>(task);
-      if (climb != null) return { name, sample: sampleAtLimit(sample, climb), usesMemory: true };
+      });
+      if (climb?.end === 'limit') return { name, sample: sampleAtLimit(sample, climb), usesMemory: true };
+      if (climb?.end === 'gave up') leftOut.push(gaveUp(name, climb.done));
     }
-    return { name, sample: null, usesMemory: true };
+    return { name, sample: null, usesMemory: true, leftOut };
   }
 
   /** A combined workload may have other calls, too. They come last, because the routes count their calls. */
@@ -180,15 +189,12 @@ export class Surveyor {
   }
 }
 
-function withLimit(operation: Operation, limit: Limit | undefined): Operation {
+function withLimit(operation: Operation, limit: Limit | undefined, leftOut: LeftOutLog): Operation {
   if (limit === undefined) return operation;
   const { samples } = operation;
   const atLimit = limit.sample === null ? [] : [limit.sample];
-  // Each trial in memory takes a fresh world, so such an operation keeps two samples.
-  const later = limit.usesMemory ? samples.slice(1, 2 - atLimit.length) : samples.slice(1);
-  return {
-    ...operation,
-    samples: [...samples.slice(0, 1), ...atLimit, ...later],
-    usesMemory: limit.usesMemory,
-  };
+  // Each trial in memory takes a fresh world, so such an operation gets fewer states.
+  const all = samples.toSpliced(1, 0, ...atLimit);
+  const { name, usesMemory } = limit;
+  return { ...operation, samples: usesMemory ? leftOut.take('states', name, all, 1.5) : all, usesMemory };
 }

@@ -1,20 +1,25 @@
 /** Chooses the operations that may have a limit, and the script that looks for those on restored data. */
 import { common } from '../../../../properties/atomic/areas.ts';
+import { itemsOf } from '../../../../properties/atomic/items.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
+import { isTime } from '../../../../properties/atomic/tokens.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
-import { keyOfPosition, type Start } from '../plan/trial.ts';
+import { LeftOutLog, type LeftOutEntry } from '../plan/caps.ts';
+import { type Request, keyOfPosition, type Start } from '../plan/trial.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
-import { restore, sendAll, statesAt } from '../world/starts.ts';
+import { restore, sendAll, statesAt, waitOrThrow } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
-import { climb, laddersOf, sampleAtLimit, type Ladder } from './ladders.ts';
+import type { Ladder } from './ladders.ts';
+import { climb, laddersOf, repeatsOf, sampleAtLimit, STEPS_PER_REQUEST, stepUp } from './ladders.ts';
 
 export interface Wanted {
   /** The name of the operation. */
   readonly name: string;
   readonly sample: Sample;
   readonly ladders: readonly Ladder[];
+  readonly operation: Pick<Operation, 'unique' | 'steps'>;
   readonly usesMemory: boolean;
 }
 
@@ -29,15 +34,25 @@ export interface Limit {
   /** Null: no state is known in which the next request is the last that succeeds. */
   readonly sample: Sample | null;
   readonly usesMemory: boolean;
+  readonly leftOut?: readonly LeftOutEntry[];
 }
 
-export function limitsToFind({ operations, roles }: Survey): readonly Wanted[] {
-  return operations.flatMap((operation) => {
-    const { name, samples, usesMemory, lookups } = operation;
+/** A number that allows so many more requests is no limit. */
+const FAR = 1 << 20;
+
+export function limitsToFind(survey: Survey, leftOut: LeftOutLog): readonly Wanted[] {
+  return survey.operations.flatMap((operation) => {
+    const { name, samples, usesMemory, lookups, unique, steps } = operation;
     const [sample] = samples;
-    const isWanted = checksFirst(operation, roles) || (usesMemory && lookups.length === 0);
+    const isWanted = checksFirst(operation, survey.roles) || (usesMemory && lookups.length === 0);
     if (sample === undefined || !isWanted) return [];
-    return { name, sample, usesMemory, ladders: laddersOf(sample, operation, operations, roles) };
+    return {
+      name,
+      sample,
+      usesMemory,
+      operation: { unique, steps },
+      ladders: laddersOf(sample, operation, survey, leftOut),
+    };
   });
 }
 
@@ -62,24 +77,93 @@ export function* findLimits(
   for (const [i, one] of wanted.entries()) {
     showProgress(`operation ${i + 1} of ${wanted.length}`);
     const saved = states.get(keyOfPosition(one.sample.start));
-    const limit = saved === undefined ? null : yield* findLimit(lab, roles, one, saved);
-    if (limit !== null) found.push(limit);
+    if (saved !== undefined) found.push(yield* findLimit(lab, roles, one, saved));
   }
 }
 
-function* findLimit(lab: Lab, roles: Roles, wanted: Wanted, saved: SavedData): Script<Limit | null> {
-  const { name } = wanted;
+function* findLimit(lab: Lab, roles: Roles, wanted: Wanted, saved: SavedData): Script<Limit> {
+  const { name, operation } = wanted;
+  const leftOut: LeftOutEntry[] = [];
   for (const ladder of wanted.ladders) {
     yield* restore(lab, saved);
-    const climbed = yield* climb(lab, ladder);
-    if (climbed === null) continue;
+    let climbed = yield* climb(lab, ladder);
+    const far = climbed.end === 'gave up' ? yield* probeLimit(lab, ladder, saved) : null;
+    const isInReach =
+      far !== null && far <= lab.leftOut.most('toLimit', Math.max(1, operation.steps / STEPS_PER_REQUEST));
+    if (isInReach) {
+      const { request } = wanted.sample;
+      yield* restore(lab, saved);
+      climbed = yield* climb(lab, { ...ladder, requests: [request, ...repeatsOf(request, operation, far)] });
+    }
+    if (climbed.end === 'gave up')
+      leftOut.push(
+        far === null || isInReach
+          ? gaveUp(name, climbed.done)
+          : {
+              subject: name,
+              reason: `it is refused after ${far} more requests, and no trial has gone to that limit`,
+              cap: 'toLimit',
+              isGuess: true,
+            },
+      );
+    if (climbed.end !== 'limit') continue;
     const sample = sampleAtLimit(wanted.sample, climbed);
     yield* restore(lab, saved);
     yield* sendAll(lab, roles, sample.start.then, ladder.quietUs);
     const run = yield* sendAlone(lab, roles, sample.request, ladder.quietUs);
     // A limit that outlasts the data is in the memory of a program.
     const usesMemory = run.outcome([]).responses[0]?.status !== climbed.status;
-    return { name, sample: usesMemory ? null : sample, usesMemory };
+    return { name, sample: usesMemory ? null : sample, usesMemory, leftOut };
   }
-  return null;
+  return { name, sample: null, usesMemory: false, leftOut };
+}
+
+export function gaveUp(subject: string, done: readonly Request[]): LeftOutEntry {
+  return { subject, reason: `the search for a limit ended after ${done.length} requests`, cap: 'repeats' };
+}
+
+/**
+ * Moves the stored numbers as far as many repeats would, and bisects until the request is refused. No request
+ * has reached such a state, so it is thrown away. @returns how many requests succeed; null: all do
+ */
+function* probeLimit(lab: Lab, ladder: Ladder, saved: SavedData): Script<number | null> {
+  const [first, second, third] = ladder.requests;
+  if (first === undefined || second === undefined || third === undefined) return null;
+  yield* restore(lab, saved);
+  yield* stepUp(lab, ladder, first);
+  const { outcome } = yield* stepUp(lab, ladder, second, true);
+  const numbers = itemsOf(outcome.changes, () => false)
+    .filter(({ action, area }) => action === 'changed' && !ladder.roles.incidental.includes(area))
+    .flatMap(({ change, fields }) =>
+      fields.map(({ path, before, after }) => ({
+        change,
+        path,
+        value: Number(after),
+        step: Number(after) - Number(before),
+      })),
+    )
+    .filter(({ value, step }) => Number.isFinite(step) && !isTime(String(value)));
+  if (numbers.length === 0) return null;
+  yield* waitOrThrow(lab, () => lab.data.obstacle());
+  const start = lab.data.save();
+  function* succeedsAfter(repeats: number, request: Request): Script<boolean> {
+    yield* restore(lab, start);
+    // A constraint of the store may be the limit.
+    const isMoved = numbers.every(({ change, path, value, step }) =>
+      lab.data.set(change, path, value + repeats * step),
+    );
+    return isMoved && (yield* stepUp(lab, ladder, request)).isStep;
+  }
+  // The column of a number may have only 32 bits.
+  const far = Math.floor(Math.min(FAR, ...numbers.map(({ step }) => 2 ** 30 / Math.abs(step))));
+  let succeeds = 0;
+  let refused = far;
+  const hasLimit = !(yield* succeedsAfter(far, third)) && (yield* succeedsAfter(0, third));
+  while (hasLimit && refused - succeeds > 1) {
+    const middle = Math.floor((succeeds + refused) / 2);
+    if (yield* succeedsAfter(middle, third)) succeeds = middle;
+    else refused = middle;
+  }
+  start.release();
+  return hasLimit ? 2 + refused : null;
 }

@@ -3,7 +3,7 @@ import { responseIn, type Outcome, type OwnedStep } from '../../../../properties
 import type { Background } from '../../../../properties/atomic/roles.ts';
 import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import type { Request } from '../plan/trial.ts';
-import type { Operation, Sample } from '../requests/operations.ts';
+import { exampleOf, type Operation, type Sample } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore } from '../world/starts.ts';
@@ -29,8 +29,6 @@ export interface Probes {
 /** Work that follows a request by a short timer. */
 const JOB_QUIET_US = 1_500_000;
 const SETTLE_US_MAX = 30_000_000;
-const SAMPLES_MAX = 3;
-const RESCUES_MAX = 3;
 
 export function ownStepsIn({ steps }: Outcome): readonly OwnedStep[] {
   return steps.filter(({ owner, to }) => owner === 0 && to !== 'service');
@@ -54,8 +52,9 @@ export class Prober {
   *probe(logged: readonly Logged[], first: SavedData | null): Script<Probes> {
     const kept = logged.flatMap(({ saved, ...one }) => (saved === null ? [] : [{ ...one, saved }]));
     const writing = kept.filter(({ hasWritten }) => hasWritten);
-    const chosen =
-      writing.length > SAMPLES_MAX ? [...writing.slice(0, SAMPLES_MAX - 1), ...writing.slice(-1)] : writing;
+    const most = this.#lab.leftOut.most('states');
+    const chosen = writing.length > most ? [...writing.slice(0, most - 1), ...writing.slice(-1)] : writing;
+    if (chosen !== writing) this.#lab.leftOut.reached('states', exampleOf({ instances: logged }).route);
     const probed: Probed[] = [];
     for (const one of chosen) probed.push(yield* this.#probe(one, one.saved, probed.length === 0));
     if (probed.length === 0 && first !== null) probed.push(...(yield* this.#rescue(logged, first)));
@@ -93,7 +92,7 @@ export class Prober {
 
   /** Earlier calls may have used up what a request needs. So it is sent before all of them. */
   *#rescue(logged: readonly Logged[], first: SavedData): Script<readonly Probed[]> {
-    for (const one of logged.slice(0, RESCUES_MAX)) {
+    for (const one of logged.slice(0, this.#lab.leftOut.most('states'))) {
       const probed = yield* this.#probe({ ...one, position: { call: 0, request: 0 } }, first, false);
       if (probed.sample.expected.writes && responseIn(probed.outcome, 0).result === 'succeeded')
         return [{ ...probed, isAsInWalk: true }];

@@ -2,18 +2,20 @@ import { expect, test } from 'vitest';
 import { nextSlotMs } from '../world/ticks.ts';
 import { slotsOfCron } from './scheduled-jobs.ts';
 
+const NOW_MS = Date.parse('2024-02-07T10:10Z');
+
 test.each([
-  ['*/15 * * * *', '2024-02-07T11:00'],
-  ['20 * * * *', '2024-02-07T10:20'],
-  ['30 3 * * *', '2024-02-08T03:30'],
-  ['0 */6 * * *', '2024-02-08T00:00'],
-  ['0 9 * * 1', '2024-02-12T09:00'],
-  ['15,45 9 * * 1-5', '2024-02-12T09:15'],
-  ['0 0 * * 0', '2024-02-11T00:00'],
-  ['5 4 15 * *', '2024-02-15T04:05'],
-])('a job with the schedule %s is due at %s', (text, time) =>
-  expect(nextSlotMs(slotsOfCron(text)!, Date.parse('2024-02-07T10:10Z'))).toBe(Date.parse(`${time}Z`)),
+  [['*/15 * * * *'], '2024-02-07T10:15'],
+  [['30 3 * * *', 'UTC'], '2024-02-08T03:30'],
+  [['0 */6 * * *'], '2024-02-07T12:00'],
+  [['15,45 9 * * 1-5'], '2024-02-08T09:15'],
+  [['40 14 * * MON'], '2024-02-12T14:40'],
+  [['0 0 31 * *'], '2024-03-31T00:00'],
+  [['fees', '20 9 * * *', 'Europe/Berlin', '{}'], '2024-02-08T08:20'],
+  [['20 9 1 JUL *', 'Europe/Berlin'], '2024-07-01T07:20'],
+])('a job with the schedule %j is due at %s', (values, time) =>
+  expect(nextSlotMs(slotsOfCron(values, NOW_MS)!, NOW_MS)).toBe(Date.parse(`${time}Z`)),
 );
 
-test('other texts, and days that a month may lack, give no times', () =>
-  expect(['1 2 3 4 5', 'every day', '0 0 31 * *'].map(slotsOfCron)).toEqual([null, null, null]));
+test('other texts give no times', () =>
+  expect(slotsOfCron(['1 2 3 4 5', 'every day', 'SELECT * FROM a b', '*'], NOW_MS)).toBeNull());

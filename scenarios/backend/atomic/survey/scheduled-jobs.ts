@@ -3,12 +3,14 @@
  * is data of the queue. So the survey moves the clocks, and looks at what the workers do then.
  */
 import { common } from '../../../../properties/atomic/areas.ts';
-import { areasIn, certainAreas, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import type { Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, certainAreas, namesOfSteps, withAll } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import { cronAmong, nextRunMs } from '../../../../sim/wire/cron.ts';
 import type { Slots } from '../plan/trial.ts';
 import type { ScheduledJob } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
-import { DAY_MS, HOUR_MS, JOB_START_US, MINUTE_MS, MONTH_MS, PERIODS_MS, skipToRun } from '../world/ticks.ts';
+import { HOUR_MS, JOB_START_US, PERIODS_MS, skipToRun } from '../world/ticks.ts';
 
 export interface Schedules {
   readonly jobs: readonly ScheduledJob[];
@@ -24,21 +26,14 @@ export interface QueueFacts {
   readonly read: readonly string[];
 }
 
-const CRON = /^([\d*][\d,/-]*) ([\d*][\d,/-]*) ([\d*][\d,/-]*) \* ([\d*][\d,/-]*)$/;
-const DAYS_OF_EACH_MONTH = 28;
-/** 1 January 1970 was a Thursday. */
-const FIRST_WEEKDAY = 4;
-
 /** The polls of the packages must be free to run, and all other timers must be held. */
 export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFacts): Script<Schedules> {
   const polled = polls.flatMap(certainAreas);
   const prefixOf = (area: string): string => area.replace(/:.*/s, '');
   const isQueue = (area: string): boolean =>
     !written.includes(area) && polled.some((one) => prefixOf(one) === prefixOf(area));
-  const stored = lab.steps.answered.flatMap(({ values }) =>
-    values.flatMap((text) => slotsOfCron(text) ?? []),
-  );
-  const named = firstOfEach(stored, (slots) => JSON.stringify(slots));
+  const stored = lab.steps.answered.flatMap(({ values }) => slotsOfCron(values, lab.wallMs) ?? []);
+  const named = firstOfEach(stored, (slots) => JSON.stringify(slots.cron));
   const usual = PERIODS_MS.map((everyMs) => ({ atMs: 0, everyMs }));
   let queues: readonly string[] = [];
   function* jobsAt(slots: Slots): Script<readonly ScheduledJob[]> {
@@ -53,21 +48,8 @@ export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFact
         common(written, areasIn(run, 'reads'))[0] ?? common(areasIn(run, 'writes'), [...written, ...read])[0];
       const send = first && lab.sends.of(first).sent?.name;
       if (first === undefined || area === undefined || send === undefined) return [];
-      const names = withAll(
-        [],
-        run.map(({ name }) => name),
-      );
-      return [
-        {
-          slots,
-          send,
-          area,
-          host: first.sender,
-          names,
-          reads: areasIn(run, 'reads'),
-          writes: areasIn(run, 'writes'),
-        },
-      ];
+      const areas = { reads: areasIn(run, 'reads'), writes: areasIn(run, 'writes') };
+      return [{ slots, send, area, host: first.sender, names: namesOfSteps(run), ...areas }];
     });
   }
   // The jobs whose times are not known yet. One that never comes again was only delayed.
@@ -83,6 +65,8 @@ export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFact
     for (const job of once)
       if (twice.some(({ send }) => send === job.send) && left.delete(job.send)) jobs.push(job);
   }
+  for (const send of left)
+    lab.leftOut.add({ subject: `the job that begins with ${send}`, reason: 'it came at no regular time' });
   return { jobs, queues: jobs.length === 0 ? [] : queues };
 }
 
@@ -98,18 +82,13 @@ function runsIn(steps: readonly Step[], isQueue: (area: string) => boolean): rea
   });
 }
 
-/** Some queues run a job only within a minute of its time. They store that time as a cron expression. */
-export function slotsOfCron(text: string): Slots | null {
-  const fields = CRON.exec(text)?.slice(1);
-  if (fields === undefined) return null;
-  // Of a list or a range, the first time will do.
-  const [minute, hour, day, weekday] = fields.map((field) =>
-    field.startsWith('*') ? undefined : Number.parseInt(field),
-  );
-  if ((day ?? 0) > DAYS_OF_EACH_MONTH) return null;
-  const atMs = (minute ?? 0) * MINUTE_MS + (hour ?? 0) * HOUR_MS;
-  if (day !== undefined) return { atMs: atMs + (day - 1) * DAY_MS, everyMs: MONTH_MS };
-  if (weekday !== undefined)
-    return { atMs: atMs + (weekday + 7 - FIRST_WEEKDAY) * DAY_MS, everyMs: 7 * DAY_MS };
-  return { atMs, everyMs: fields[1] === '*' ? HOUR_MS : DAY_MS };
+/**
+ * Some queues run a job only within a minute of its time. They store that time as a cron expression.
+ * @param values of one statement
+ */
+export function slotsOfCron(values: readonly string[], nowMs: number): Slots | null {
+  const cron = cronAmong(values);
+  if (cron === null) return null;
+  const atMs = nextRunMs(cron, nowMs);
+  return { atMs, everyMs: Math.max(HOUR_MS, nextRunMs(cron, atMs + 1) - atMs), cron };
 }

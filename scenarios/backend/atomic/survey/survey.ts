@@ -3,25 +3,37 @@
  * from their states. So it learns what each operation reads and writes, which jobs it causes, and whether
  * restored data is enough to repeat it.
  */
-import { common, isAmong, isLog } from '../../../../properties/atomic/areas.ts';
+import { common, isAmong, shownArea } from '../../../../properties/atomic/areas.ts';
+import { isLog } from '../../../../properties/atomic/bookkeeping.ts';
 import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
-import { areasIn, lastingCommits, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import {
+  areasIn,
+  isInsert,
+  lastingCommits,
+  namesOfSteps,
+  withAll,
+  type Step,
+} from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { beginWork, REST } from '../../../engine/changed/work.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
+import type { LeftOutEntry } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import type { PlannedCall, Request } from '../plan/trial.ts';
 import type { Operation, StartUp, Survey, Timer } from '../requests/operations.ts';
 import { exampleOf, isSafe } from '../requests/operations.ts';
+import { bodyOf } from '../requests/users.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { timersOf } from '../world/programs.ts';
 import type { UniqueKeys } from '../world/server-data.ts';
 import { walk } from '../world/walk.ts';
 import { hazardsIn } from './hazards.ts';
+import { learnHeaders } from './headers.ts';
 import { isLongEnough } from './long-enough.ts';
 import { pollPeriodUs, quickUsOf, quietUsOf } from './pace.ts';
+import { placesOf } from './places.ts';
 import { ownStepsIn, Prober, type Probed, type Probes } from './prober.ts';
 import { findScheduledJobs, type Schedules } from './scheduled-jobs.ts';
 import { findTimers } from './timers.ts';
@@ -78,7 +90,7 @@ export function* survey(
   const prober = new Prober(lab, learnt, periodUs);
   const drafts: Draft[] = [];
   const untried: string[] = [];
-  const byOperation = [...log.byOperation()];
+  const byOperation = [...log.byOperation(yield* learnHeaders(lab, learnt, log.all))];
   for (const [i, [name, logged]] of byOperation.entries()) {
     showProgress(`operation ${i + 1} of ${byOperation.length}`);
     beginWork(name);
@@ -96,13 +108,7 @@ export function* survey(
       untried.push(`${name} sends no request of HTTP or gRPC, and none to a database`);
   }
   const jobs = drafts.map((draft) => draft.jobs);
-  const background = {
-    ...learnt,
-    jobs: withAll(
-      [],
-      jobs.flat().map(({ name }) => name),
-    ),
-  };
+  const background = { ...learnt, jobs: namesOfSteps(jobs.flat()) };
   const roles = learnRoles(
     drafts.flatMap(({ seen }) => seen),
     idle,
@@ -139,6 +145,7 @@ export function* survey(
     working,
     failing,
     untried,
+    leftOut: leftOutIn(lab, roles),
   };
   // A program may not stand the jumps of its clock. The rest of the survey holds even then.
   lab.result = surveyed;
@@ -147,7 +154,31 @@ export function* survey(
   beginWork(REST);
   const { jobs: scheduledJobs, queues } = yield* findPeriodicWork(lab, surveyed, idle);
   untried.splice(untried.indexOf(ENDED), 1);
-  return { ...surveyed, scheduledJobs, roles: { ...roles, queues: withAll(roles.queues, queues) } };
+  return {
+    ...surveyed,
+    scheduledJobs,
+    roles: { ...roles, queues: withAll(roles.queues, queues) },
+    leftOut: leftOutIn(lab, roles),
+  };
+}
+
+const AREAS_LEFT_OUT = {
+  logs: 'routes of several kinds only add to it, so it counts as a log',
+  unusedCounts: 'no request uses the result of its changes',
+  caches: 'requests fill it after a miss, so it may lack entries',
+  queues: 'it is the bookkeeping of a queue',
+  incidental: 'requests write it whatever becomes of them',
+} as const;
+
+function leftOutIn({ leftOut, steps, hosts }: Lab, roles: Roles): readonly LeftOutEntry[] {
+  for (const [role, reason] of Object.entries(AREAS_LEFT_OUT))
+    for (const area of roles[role as keyof typeof AREAS_LEFT_OUT] ?? [])
+      leftOut.add({ subject: shownArea(area), reason });
+  for (const { facts, server } of steps.answered.filter(({ isGuessedRead }) => isGuessedRead)) {
+    const reason = `only its path says that it reads. If so, write stub(…, { reads: ['${facts.shape.replaceAll('*', ':id')}'] }); if not, reads: []`;
+    leftOut.add({ subject: `${facts.shape} to ${hosts.roleOf(server).service}`, reason, isGuess: true });
+  }
+  return leftOut.entries;
 }
 
 /** @returns the calls that it has made */
@@ -193,10 +224,9 @@ function startUpsOf({ hosts, steps }: Lab, untilUs: number): readonly StartUp[] 
       takenUs < untilUs && (root.kind === 'timer' || (root.kind === 'boot' && root.host === sender)),
   );
   return hosts.services.flatMap(({ name, kind, hosts: own, isInSetUp = false }) => {
-    const writes = withAll(
-      [],
-      early.flatMap((step) => (own.includes(step.sender) ? lastingCommits(step) : [])),
-    );
+    const writes = [
+      ...new Set(early.flatMap((step) => (own.includes(step.sender) ? lastingCommits(step) : []))),
+    ];
     return kind === 'program' && (writes.length > 0 || isInSetUp)
       ? [{ service: name, hosts: own, writes, isInSetUp }]
       : [];
@@ -220,12 +250,14 @@ function seenOf(
       steps: ownSteps(one, background),
       status: one.walked.status,
       isSafe: isSafe(one.request),
+      body: bodyOf(one),
     })),
     ...probed.map(({ outcome, sample }) => ({
       kind,
       steps: ownStepsIn(outcome),
       status: 200,
       isSafe: isSafe(sample.request),
+      body: responseIn(outcome, 0).body,
     })),
   ];
 }
@@ -268,9 +300,19 @@ function operationOf(draft: Draft, system: System): Operation {
     Math.max(0, ...seen.map((one) => one.steps.filter(isWanted).length)) + jobs.filter(isWanted).length;
   const isUsable = ({ isAsInWalk, outcome, sample }: Probed): boolean =>
     !isAsInWalk || responseIn(outcome, 0).result === 'succeeded' || sample.expected.writes;
-  const hasJobs = jobs.some(({ to, commits }) =>
-    commits.some((area) => to === 'outside' || !isLog(area) || isAmong(area, roles.read)),
+  // A trial need not wait for a job that only adds rows which no request reads.
+  const hasJobs = jobs.some((step) =>
+    step.commits.some(
+      (area) =>
+        step.to === 'outside' ||
+        isAmong(area, roles.read) ||
+        !(isLog(area, roles) || (isInsert(step) && step.keys.length === 0)),
+    ),
   );
+  const changes = steps.filter(
+    (step) => step.hasResult && step.writes.some((area) => isOwn(area) && !isLog(area, roles)),
+  );
+  const removals = changes.filter((step) => step.removes === true).length;
   const quietUs = quietUsOf(outcomes, jobs, system.periodUs);
   const unique = uniqueFields(logged);
   return {
@@ -284,6 +326,12 @@ function operationOf(draft: Draft, system: System): Operation {
       asker,
     })),
     unique,
+    places: placesOf(
+      logged
+        .map(({ fields }, i) => ({ fields, steps: seen[i]?.steps ?? [] }))
+        .filter((_, i) => logged[i]?.hasSucceeded),
+    ),
+    removes: removals === 0 ? undefined : removals === changes.length ? 'only' : 'some',
     samples: (counts ? probed.filter(isUsable) : []).map(({ sample }) => ({
       ...sample,
       request: { ...sample.request, route: name },
@@ -331,10 +379,7 @@ function hazardsOf(
     .filter(({ area }) => !ignored.includes(area));
   const checked = new Set(hazards.flatMap((one) => one.checked));
   return {
-    hazards: withAll(
-      [],
-      hazards.map(({ area }) => area),
-    ),
+    hazards: [...new Set(hazards.map(({ area }) => area))],
     checksUnique: logged.some(({ fields }) => unique.some((name) => checked.has(String(fields.get(name))))),
   };
 }

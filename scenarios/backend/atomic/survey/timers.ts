@@ -1,5 +1,5 @@
 /** Finds the timers and cron jobs that send steps, and learns when they tick. It moves the clocks far. */
-import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import { areasIn, namesOfSteps, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
@@ -12,7 +12,6 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, PERIODS_MS } from '../world/ticks.ts';
 
 type IsPoll = (step: Step) => boolean;
 
-const TIMERS_MAX = 200;
 /** A cron job drops a tick that is so late. */
 const LATE_MS = 2_500;
 /**
@@ -44,10 +43,10 @@ export function* findTimers(
   const keys = waiting.map(({ key }) => key);
   timers.close(keys);
   // Short loops come first, while they have missed few rounds.
-  const loops = firstOfEach(waiting, ({ host, key }) => `${hosts.roleOf(host).service} ${key}`)
-    .sort((a, b) => Number(b.hasOwnLine) - Number(a.hasOwnLine))
-    .slice(0, TIMERS_MAX)
-    .sort((a, b) => a.ms - b.ms);
+  const distinct = firstOfEach(waiting, ({ host, key }) => `${hosts.roleOf(host).service} ${key}`).sort(
+    (a, b) => Number(b.hasOwnLine) - Number(a.hasOwnLine),
+  );
+  const loops = lab.leftOut.take('timers', 'the programs', distinct).toSorted((a, b) => a.ms - b.ms);
   function* tried(loop: OwnTimer, waits: Iterable<number>): Script<boolean> {
     const timer = yield* learn(lab, loop, waits, isPoll);
     if (typeof timer === 'object') found.push(timer);
@@ -92,10 +91,7 @@ function* learn(
       hasOwnLine,
       host,
       periodMs: slots?.everyMs ?? roundMs,
-      names: withAll(
-        [],
-        steps.map(({ name }) => name),
-      ),
+      names: namesOfSteps(steps),
       lookups: areasIn(
         steps.filter(({ isLookup, facts }) => isLookup && facts.action !== 'script'),
         'reads',

@@ -2,7 +2,7 @@
 import { pairs } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
+import { isInsert, isWrite, type Step } from '../../../../properties/atomic/steps.ts';
 import type { Traits } from '../requests/operations.ts';
 
 /** A request that sends nothing for so long waits for a timer, or for a callback. */
@@ -38,10 +38,6 @@ function lockedBy({ writes, reads }: Step): readonly string[] {
   return writes.length > 0 ? writes : reads;
 }
 
-function isInsert({ writes, reads }: Step): boolean {
-  return writes.length > 0 && common(writes, reads).length === 0;
-}
-
 /** Whether one statement locks two rows of a table, each in a step of its own. */
 function locksTwice(locking: readonly Step[]): boolean {
   const own = locking.filter((step) => !isInsert(step));
@@ -62,7 +58,7 @@ function hasBranches(steps: readonly Step[]): boolean {
   );
 }
 
-function secondConnectionIn(steps: readonly Step[]): Traits['secondConnection'] {
+export function secondConnectionIn(steps: readonly Step[]): Traits['secondConnection'] {
   const holders = steps.filter(
     (step) => step.inTransaction === true || /advisory_lock\b/.test(step.facts.shape),
   );

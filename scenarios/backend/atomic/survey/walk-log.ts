@@ -7,26 +7,23 @@ import { beginWork } from '../../../engine/changed/work.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
 import { isJourney } from '../../services/journeys/journey.ts';
 import { isAside } from '../../services/linked-calls.ts';
-import { fieldsOf, routeOf, USER } from '../requests/fields.ts';
 import { wordsOf } from '../../services/needed-calls.ts';
+import { keyOfPosition, type HeaderRoles, type Position, type Request } from '../plan/trial.ts';
+import { customHeadersOf, fieldsOf, routeOf, USER } from '../requests/fields.ts';
 import type { Instance } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { SavedData } from '../world/server-data.ts';
-import { keyOfPosition, type Position, type Request } from '../plan/trial.ts';
 import type { Visitor, Walked } from '../world/walk.ts';
 
 export interface Logged extends Instance {
   readonly walked: Walked;
   readonly hasWritten: boolean;
-  /** Its fields with a word that no response and no earlier request had. */
-  readonly novel: readonly string[];
+  /** Its words that no response and no earlier request had. */
+  readonly novel: ReadonlySet<string>;
   /** The state before it. Null: it is no sample. */
   saved: SavedData | null;
 }
 
-/** A saved state of a database takes megabytes. Each route may still keep its first one. */
-const STATES_MAX = 64;
-const PATHS_MAX = 2;
 /** A session, and its user. */
 const ASKING_STEPS = 2;
 
@@ -64,18 +61,20 @@ export class WalkLog implements Visitor {
     }
     const request = requestOf(walked, this.#lab.gate.names);
     const fields = fieldsOf(request);
+    const { gate, leftOut } = this.#lab;
+    const sent = [...fields.values(), ...customHeadersOf(request).flat()].join(' ');
+    const got = walked.http === null ? '' : gate.response.slice(0, leftOut.most('responseCharacters'));
+    if (got !== '' && got !== gate.response) leftOut.reached('responseCharacters', request.route);
     const logged: Logged = {
       request,
       position: walked.position,
       fields,
       hasSucceeded: walked.status > 0 && walked.status < 400,
-      got: walked.http === null ? '' : this.#lab.gate.response,
+      got,
       asker: askerOf(walked),
       walked,
       hasWritten: walked.steps.some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer'),
-      novel: [...fields].flatMap(([name, value]) =>
-        wordsOf(String(value)).some((word) => !this.#known.has(word)) ? [name] : [],
-      ),
+      novel: new Set(wordsOf(sent).filter((word) => !this.#known.has(word))),
       saved: this.#saved,
     };
     this.#choose(logged);
@@ -86,7 +85,7 @@ export class WalkLog implements Visitor {
    * The requests by operation. Functions with one request each are operations of their own, even if they
    * share a route.
    */
-  byOperation(): ReadonlyMap<string, readonly Logged[]> {
+  byOperation(headerRoles: HeaderRoles | undefined): ReadonlyMap<string, readonly Logged[]> {
     const longer = new Set(
       this.all.filter(({ position }) => position.request > 0).map(({ request }) => request.call),
     );
@@ -95,7 +94,11 @@ export class WalkLog implements Visitor {
       new Set(
         (routes.get(route) ?? []).map(({ request }) => request.call).filter((call) => !longer.has(call)),
       ).size > 1;
-    return groupBy(this.all, ({ request: { route, call } }) =>
+    const marked = this.all.map((logged) => {
+      const request = { ...logged.request, ...(headerRoles && { headerRoles }) };
+      return { ...logged, request, fields: fieldsOf(request) };
+    });
+    return groupBy(marked, ({ request: { route, call } }) =>
       isShared(route) && !longer.has(call) ? `${route} (${call})` : route,
     );
   }
@@ -105,9 +108,23 @@ export class WalkLog implements Visitor {
     const saved = this.all.filter((one) => one.saved !== null);
     const kept = saved.filter((one) => keyOf(one) === key);
     const latest = this.#latest.get(key);
+    const { leftOut } = this.#lab;
+    // One state is that of the latest success.
+    const pathsMax = leftOut.most('states') - 1;
     // The last success before a refusal stays.
-    if (logged.walked.status >= 400 && kept.length <= PATHS_MAX) this.#latest.delete(key);
-    const choice = choiceOf(logged, kept, latest, saved.length >= STATES_MAX);
+    if (logged.walked.status >= 400 && kept.length <= pathsMax) this.#latest.delete(key);
+    // A saved state of a database takes megabytes. Each route may still keep its first one.
+    const isFull = saved.length >= leftOut.most('savedStates');
+    const choice = choiceOf(logged, kept, latest, isFull ? 0 : pathsMax);
+    const lost = choice === 'drop' ? logged : choice === 'replace' ? latest : undefined;
+    const left = [...kept, logged].filter((other) => other !== lost);
+    if (
+      lost?.saved != null &&
+      lost.hasSucceeded &&
+      lost.hasWritten &&
+      left.every((other) => pathOf(other) !== pathOf(lost))
+    )
+      leftOut.reached(isFull ? 'savedStates' : 'states', logged.request.route);
     if (choice === 'drop') drop(logged);
     if (choice !== 'replace') return;
     if (latest !== undefined) drop(latest);
@@ -123,14 +140,14 @@ function choiceOf(
   logged: Logged,
   kept: readonly Logged[],
   latest: Logged | undefined,
-  isFull: boolean,
+  pathsMax: number,
 ): 'keep' | 'drop' | 'replace' {
   if (!logged.hasSucceeded || logged.saved === null) return 'drop';
   if (!logged.hasWritten) return kept.length === 0 ? 'keep' : 'drop';
   const writers = kept.filter(({ hasWritten }) => hasWritten).length;
   const isNewPath = !kept.some((one) => one !== latest && pathOf(one) === pathOf(logged));
-  if (writers === 0 || (isNewPath && writers < PATHS_MAX && !isFull)) return 'keep';
-  return latest === undefined && isFull ? 'drop' : 'replace';
+  if (writers === 0 || (isNewPath && writers < pathsMax)) return 'keep';
+  return latest === undefined && pathsMax === 0 ? 'drop' : 'replace';
 }
 
 function drop(logged: Logged): void {
@@ -169,7 +186,7 @@ function requestOf({ planned: { client, op }, http }: Walked, names: ReadonlySet
 
 /** The text fields in which each request has a value that the client has made up. */
 export function uniqueFields(requests: readonly Logged[]): readonly string[] {
-  const names = new Set(requests.flatMap(({ novel }) => novel));
+  const names = new Set(requests.flatMap(({ fields }) => [...fields.keys()]));
   return [...names].filter((name) => {
     const having = requests.filter(({ fields }) => fields.has(name));
     const isText = having.every(
@@ -177,7 +194,9 @@ export function uniqueFields(requests: readonly Logged[]): readonly string[] {
         typeof fields.get(name) === 'string' &&
         !/^(-?[\d.]+|\d{4}-\d\d-\d\d.*)$/.test(String(fields.get(name))),
     );
-    const isNovel = having.every(({ novel }) => novel.includes(name));
+    const isNovel = having.every(({ novel, fields }) =>
+      wordsOf(String(fields.get(name))).some((word) => novel.has(word)),
+    );
     return (
       name !== USER &&
       isText &&

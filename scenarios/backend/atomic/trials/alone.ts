@@ -1,9 +1,9 @@
 /** The script of a world that sends each request of a trial alone. */
 import { causedSteps, hasSucceeded } from '../../../../properties/atomic/outcome.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';
-import { isSafe } from '../requests/operations.ts';
 import type { TaskOf, WorkingRoute } from '../plan/task.ts';
-import type { Request } from '../plan/trial.ts';
+import { requestsIn } from '../plan/trial.ts';
+import { isSafe } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { prepare, restore, withOwnIds } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
@@ -30,12 +30,4 @@ export function* routesThatWork(
     yield* restore(lab, saved);
   }
   return working;
-}
-
-/** Some kinds of trials wrap their requests. */
-function requestsIn(party: unknown): readonly Request[] {
-  if (typeof party !== 'object' || party === null) return [];
-  return 'route' in party && 'client' in party
-    ? [party as Request]
-    : Object.values(party).flatMap(requestsIn);
 }

@@ -3,14 +3,13 @@ import { keyOfMistake, type Described } from '../../../../properties/atomic/find
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
-import { kindOf } from '../kinds/index.ts';
 import type { Settings } from '../plan/options.ts';
 import { ID } from '../plan/task.ts';
-import type { PlannedCall, Trial } from '../plan/trial.ts';
+import { requestsIn, type PlannedCall, type Trial } from '../plan/trial.ts';
 import type { Verdict } from '../search/kind.ts';
 import { editsNeeded } from './needed-edits.ts';
 
-/** Adds a finding to the result of its run: as a violation, or as a warning. */
+/** Adds a finding to the result of its run: as a violation, or as a warning, unless it is accepted. */
 export function withFound(
   result: SeedResult,
   { described, isHarmful }: Extract<Verdict, { state: 'found' }>,
@@ -18,19 +17,24 @@ export function withFound(
   settings: Settings,
   walk: readonly PlannedCall[],
 ): SeedResult {
-  const line = (option: string): string =>
-    `atomicCalls({ ${option}: ['${described.name.replaceAll(/['\\]/g, '\\$&')}'] })`;
+  const { name, violation } = described;
+  const { data } = violation.mistake;
+  if (settings.exceptsFinding(name, data)) return result;
+  const line = (option: string, text: string): string =>
+    `atomicCalls({ ${option}: ['${text.replaceAll(/['\\]/g, '\\$&')}'] })`;
+  const toAccept = line('except', data.length === 0 ? name : `${name}: ${data.join(', ')}`);
+  const callers = requestsIn(trial.case.parties).flatMap(({ route, call }) => [route, call]);
   const finding = withEditLine(findingOf(described, result), editsNeeded(walk, trial.case));
-  if (isHarmful || settings.isRule([described.name, ...kindOf(trial).namesOf(trial)]))
+  if (isHarmful || settings.isRule([name, ...callers]))
     return {
       ...result,
-      findings: [{ ...finding, details: [...(finding.details ?? []), `To accept it: ${line('except')}`] }],
+      findings: [{ ...finding, details: [...(finding.details ?? []), `To accept it: ${toAccept}`] }],
     };
   const warning: Suspicion = {
     finding,
-    subject: keyOfMistake(described.violation.mistake),
-    toRule: line('rule'),
-    toSilence: line('except'),
+    subject: keyOfMistake(violation.mistake),
+    toRule: line('rule', name),
+    toSilence: toAccept,
   };
   return { ...result, suspicions: [warning] };
 }

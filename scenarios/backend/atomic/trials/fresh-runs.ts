@@ -27,15 +27,10 @@ export class FreshRuns {
   readonly #run: RunSteered;
   readonly #known = new Map<string, Outcome | null>();
 
-  constructor(
-    plan: ScenarioPlan,
-    walk: readonly PlannedCall[],
-    judge: Omit<Judge, 'isRestoring'>,
-    run: RunSteered,
-  ) {
+  constructor(plan: ScenarioPlan, walk: readonly PlannedCall[], judge: Judge, run: RunSteered) {
     this.#plan = plan;
     this.#walk = walk;
-    this.judge = { ...judge, isRestoring: false };
+    this.judge = judge;
     this.#run = run;
   }
 

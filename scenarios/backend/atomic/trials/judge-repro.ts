@@ -6,6 +6,7 @@ import { kindOf } from '../kinds/index.ts';
 import { ID, withTask, type TaskOf, type WorkingRoute } from '../plan/task.ts';
 import type { Subject, Trial } from '../plan/trial.ts';
 import { progressOf, type Judge, type Verdict } from '../search/kind.ts';
+import { isAccepted, searchSubject } from '../search/search.ts';
 import type { Lab } from '../world/lab.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, resultOf } from './fresh-runs.ts';
@@ -15,7 +16,7 @@ export function judgeRepro(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
   first: SteeredRun,
-  judge: Omit<Judge, 'isRestoring'>,
+  judge: Judge,
   run: RunSteered,
 ): SeedResult {
   const { trial } = task;
@@ -28,12 +29,13 @@ export function judgeRepro(
     const alone = { ...task, hasReferences: false };
     return judgeRepro(plan, alone, run(withTask(plan, alone)), judge, run);
   }
-  if (task.mustWork === undefined && kind.isAccepted(trial, judge.settings)) return result;
+  if (task.mustWork === undefined && isAccepted(kind, trial.case, judge.settings)) return result;
   const fresh = new FreshRuns(plan, task.walk, judge, run);
   let verdict = fresh.verdictOf(trial, first);
-  const isStepGone = kind.aimOf(trial) !== null && resultOf(first)?.outcome.hit === null;
+  const hasAim = kind.aimOf?.(trial.schedule) != null;
+  const isStepGone = hasAim && resultOf(first)?.outcome.hit === null;
   if (verdict.state === 'passed' && isStepGone) verdict = judgeOtherSteps(trial, fresh);
-  else if (verdict.state === 'passed' && task.mustWork !== undefined && kind.aimOf(trial) !== null) {
+  else if (verdict.state === 'passed' && task.mustWork !== undefined && hasAim) {
     // A second check before the write only moves the race.
     const elsewhere = judgeOtherSteps(trial, fresh);
     if (elsewhere.state === 'found') verdict = elsewhere;
@@ -41,7 +43,9 @@ export function judgeRepro(
   if (verdict.state !== 'found' || !verdict.isHarmful) verdict = brokenRequest(plan, task, run) ?? verdict;
   if (verdict.state === 'undecided')
     return { ...result, undecided: [{ property: ID, message: verdict.why }] };
-  return verdict.state === 'passed' ? result : withFound(result, verdict, trial, judge.settings, task.walk);
+  const settings =
+    task.mustWork === undefined ? judge.settings : { ...judge.settings, exceptsFinding: () => false };
+  return verdict.state === 'passed' ? result : withFound(result, verdict, trial, settings, task.walk);
 }
 
 /** A trial also passes if its requests no longer do anything. A test must notice that. */
@@ -72,7 +76,7 @@ function judgeOtherSteps(trial: Trial, fresh: FreshRuns): Verdict {
     usesMemory: false,
   };
   const progress = progressOf(subject);
-  fresh.answer(kindOf(subject).search(subject, fresh.judge, progress));
+  fresh.answer(searchSubject(kindOf(subject), subject, fresh.judge, progress));
   for (const suspect of progress.suspects) {
     const { verdict } = fresh.confirm(suspect.trial, true);
     if (verdict.state !== 'found') continue;

@@ -1,28 +1,31 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
+import assert from 'node:assert';
 import { keyOfMistake } from '../../../../properties/atomic/findings.ts';
-import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
-import { addCounters, type Counters, type Counts } from '../../../../reports/result/counters.ts';
+import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Judging, SteeredRun } from '../../../engine/run/steerer.ts';
 import { inPhase } from '../../../engine/schedule/phases.ts';
-import { kindOf, trialKinds } from '../kinds/index.ts';
+import { counterOf, COUNTERS, kindOf } from '../kinds/index.ts';
 import { ID, taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial, type PlannedCall, type Subject } from '../plan/trial.ts';
 import { progressOf, type Judge, type Progress, type Suspect } from '../search/kind.ts';
+import { outweighs, searchSubject } from '../search/search.ts';
 import type { Lab } from '../world/lab.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, type Confirmation } from './fresh-runs.ts';
 import type { Searched } from './search-world.ts';
 
-/** A subject with unfinished cases gets at most this many worlds with restored data. */
-const WORLDS_MAX = 3;
-/**
- * The most fresh runs for a subject that depends on memory, and for one that restored data has not finished.
- */
-const FRESH_RUNS_MAX = { memory: 150, rescue: 12 };
+/** A subject that restored data has not finished gets this share of the fresh runs of one in memory. */
+const COST_OF_RESCUE = 12.5;
+
+const UNFINISHED = 'its request was always refused, or its runs could not be compared';
+
+/** Why a world of restored data has ended. Only one that has done all that it could counts against the cap. */
+type End = 'done' | 'at its first suspect' | 'out of patience' | 'in a subject';
 
 export class SeedJudge {
   readonly #plan: ScenarioPlan;
@@ -37,25 +40,33 @@ export class SeedJudge {
   readonly #unread = new Set<string>();
   /** The names of the subjects with a verdict for some trial. */
   readonly #judged = new Set<string>();
-  /** The names of those that need no further trial: they have a violation, or no case is left. */
+  /** By their names: the worst suspect that a fresh run has confirmed, and the subject of its finding. */
+  readonly #worst = new Map<string, { readonly suspect: Suspect; readonly finding: string | undefined }>();
+  /** The keys of the trials that fresh runs have judged. */
+  readonly #confirmed = new Set<string>();
+  /** The names of those that need no further trial. */
   readonly #finished = new Set<string>();
   /** The names of those with a suspect that a fresh run has neither confirmed nor cleared. */
   readonly #undecided = new Set<string>();
   /** The functions whose requests have succeeded in a trial. */
   readonly #succeeded = new Set<string>();
-  /** By their texts. */
-  readonly #leftOut = new Map<string, LeftOut>();
+  /** Those of the task, and those that its trials have brought to light. */
+  readonly #subjects: Set<Subject>;
+  /** Warnings wait until all violations are confirmed. */
+  readonly #mayWarn: (() => unknown)[] = [];
   #trials = 0;
 
   constructor(
     plan: ScenarioPlan,
     task: TaskOf<'subjects'>,
     first: SteeredRun,
-    judge: Omit<Judge, 'isRestoring'>,
+    judge: Judge,
     judging: Judging,
   ) {
     this.#plan = plan;
     this.#task = task;
+    this.#subjects = new Set(task.subjects);
+    judge.leftOut.add(...(task.leftOut ?? []));
     this.#first = first;
     this.#judging = judging;
     this.#fresh = new FreshRuns(plan, task.walk, judge, judging.run);
@@ -65,71 +76,116 @@ export class SeedJudge {
     const { subjects } = this.#task;
     // A failure counts only in a world in which no data was put back.
     if (subjects.length === 0) this.#keep({ plan: this.#plan, result: this.#first.result });
-    for (const subject of this.#searchRestoredData()) this.#searchFreshWorlds(subject, FRESH_RUNS_MAX.rescue);
+    for (const subject of this.#searchRestoredData()) this.#searchFreshWorlds(subject, COST_OF_RESCUE);
     for (const subject of subjects.filter(({ usesMemory }) => usesMemory))
-      this.#searchFreshWorlds(subject, FRESH_RUNS_MAX.memory);
+      this.#searchFreshWorlds(subject, 1);
+    for (const confirm of this.#mayWarn) confirm();
     return this.#result(true);
   }
 
   /** @returns the subjects that only fresh worlds can finish */
   #searchRestoredData(): readonly Subject[] {
-    const unfinished: Subject[] = [];
-    let left = this.#task.subjects.filter(({ usesMemory }) => !usesMemory);
-    let run = this.#first;
+    const { leftOut } = this.#fresh.judge;
+    const stuck: Subject[] = [];
+    let left: readonly Subject[] = this.#task.subjects.filter(({ usesMemory }) => !usesMemory);
+    let lab = this.#first.steered as Lab<Searched>;
     let { stopsAtSuspect = false } = this.#task;
-    for (let worlds = 0; ;) {
-      const { result: searched, succeeded } = run.steered as Lab<Searched>;
-      for (const name of succeeded) this.#succeeded.add(name);
-      this.#trials += searched?.trials ?? 0;
-      const rest = left.flatMap((subject) => {
-        const own = this.#restOf(
-          subject,
-          searched?.progress.get(subject) ?? progressOf(subject),
-          searched?.walks,
-        );
-        // A subject that has ended its world would end the next one, too.
-        if (subject !== searched?.current) return own;
-        unfinished.push(...own);
-        return [];
-      });
-      left = rest.filter(({ name }) => !this.#finished.has(name));
-      // A world that was meant to end early does not count.
-      if (searched?.current === undefined && !stopsAtSuspect && searched?.hasStopped !== true) worlds += 1;
-      stopsAtSuspect &&= run === this.#first && this.#violations.size === 0;
-      if (left.length === 0 || worlds === WORLDS_MAX) return [...unfinished, ...left];
-      run = this.#judging.run(
-        withTask(this.#plan, { ...this.#task, subjects: left, stopsAtSuspect, head: undefined }),
-      );
+    let worlds = 0;
+    for (let isFirst = true; ; isFirst = false) {
+      const rest = this.#restOfWorld(lab, left);
+      // A subject that has ended its world would end the next one, too.
+      stuck.push(...rest.filter(({ name }) => name === lab.result?.current?.name));
+      left = rest.filter((subject) => !stuck.includes(subject));
+      worlds += Number(endOf(lab.result, stopsAtSuspect) === 'done');
+      if (left.length === 0 || worlds === leftOut.most('worlds')) break;
+      // The first finding comes early. Without one, a second world may stop early, too.
+      stopsAtSuspect &&= isFirst && this.#violations.size === 0;
+      const task = { ...this.#task, subjects: left, stopsAtSuspect, head: undefined };
+      lab = this.#judging.run(withTask(this.#plan, task)).steered as Lab<Searched>;
     }
+    for (const { name } of left) leftOut.reached('worlds', name);
+    return [...stuck, ...left];
   }
 
-  #searchFreshWorlds(given: Subject, runsMax: number): void {
-    if (this.#finished.has(given.name)) return;
+  /** Confirms the suspects of a world. @returns its subjects that have cases left */
+  #restOfWorld(
+    { result: searched, succeeded, leftOut }: Lab<Searched>,
+    given: readonly Subject[],
+  ): readonly Subject[] {
+    for (const name of succeeded) this.#succeeded.add(name);
+    this.#fresh.judge.leftOut.add(...leftOut.entries);
+    this.#trials += searched?.trials ?? 0;
+    const subjects = [...new Set([...given, ...(searched?.progress.keys() ?? [])])];
+    const progress = new Map(
+      subjects.map((subject) => [subject, searched?.progress.get(subject) ?? progressOf(subject)]),
+    );
+    // The two passes of a pair may share a world.
+    for (const own of groupBy([...progress], ([{ name }]) => name).values())
+      for (const [subject] of own.slice(0, 1))
+        this.#confirmAll(
+          subject,
+          own.flatMap(([, { suspects }]) => suspects),
+          searched?.walks,
+        );
+    return [...progress].flatMap(([subject, own]) => this.#restOf(subject, own));
+  }
+
+  #searchFreshWorlds(given: Subject, cost: number): void {
+    // Such worlds are dear, so a subject with a violation gets no more.
+    if (this.#finished.has(given.name) || this.#worst.has(given.name)) return;
     const subject = { ...given, usesMemory: true };
     const progress = progressOf(subject);
-    const { failed, judge } = this.#fresh;
+    const { failed, judge, trials } = this.#fresh;
     const failures = failed.length;
-    this.#fresh.answer(kindOf(subject).search(subject, judge, progress), runsMax);
+    const most = judge.leftOut.most('freshRuns', cost);
+    this.#fresh.answer(searchSubject(kindOf(subject), subject, judge, progress), most);
+    if (this.#fresh.trials - trials >= most) judge.leftOut.reached('freshRuns', subject.name, most);
     const hasFailed = failed.length > failures;
-    this.#restOf(subject, hasFailed ? { ...progress, left: new Set(), hasVerdict: true } : progress);
+    this.#confirmAll(subject, progress.suspects);
+    const isOver = hasFailed || this.#worst.has(subject.name);
+    this.#restOf(subject, isOver ? { ...progress, left: new Set(), hasVerdict: true } : progress);
     for (const run of failed.slice(failures)) this.#keep(run);
   }
 
-  /** Confirms the suspects. @returns nothing if the subject has a violation, or no case is left */
-  #restOf(subject: Subject, progress: Progress, walks?: Searched['walks']): Subject[] {
-    const { suspects, left, hasVerdict, leftOut } = progress;
-    for (const [text, one] of leftOut) this.#leftOut.set(text, one);
-    if (this.#finished.has(subject.name)) return [];
-    const ordered = [
-      ...suspects.filter(({ isHarmful }) => isHarmful),
-      ...suspects.filter((one) => !one.isHarmful && !this.#hasWarnedOf(one)).slice(0, 1),
-    ];
-    if (hasVerdict) this.#judged.add(subject.name);
-    const isViolated = ordered.some((suspect) => this.#isViolation(suspect, subject, walks?.get(suspect)));
-    if (isViolated || (left.size === 0 && subject.depth === 'all')) this.#finished.add(subject.name);
-    if (isViolated || left.size === 0) return [];
-    const cleared = [...(subject.cleared ?? []), ...ordered.map(({ trial }) => keyOfTrial(trial))];
-    return [{ ...subject, cases: [...left], cleared }];
+  /** @returns nothing if no case is left */
+  #restOf(subject: Subject, { left, hasVerdict }: Progress): Subject[] {
+    const { name, depth } = subject;
+    this.#subjects.add(subject);
+    if (hasVerdict) this.#judged.add(name);
+    const isOver =
+      left.size === 0 || (hasVerdict && this.#worst.has(name) && left.size < subject.cases.length);
+    if (isOver && depth === 'all') this.#finished.add(name);
+    if (isOver && left.size > 0)
+      this.#fresh.judge.leftOut.add({
+        subject: name,
+        reason: 'it has a violation, so its unfinished cases got no further world',
+      });
+    return isOver || this.#finished.has(name) ? [] : [{ ...subject, cases: [...left] }];
+  }
+
+  /** A subject reports its worst violation. Without one, it reports one warning. */
+  #confirmAll(subject: Subject, suspects: readonly Suspect[], walks?: Searched['walks']): void {
+    const { name } = subject;
+    const { leftOut } = this.#fresh.judge;
+    const isWanted = (suspect: Suspect): boolean => {
+      const worst = this.#worst.get(name)?.suspect;
+      return (
+        !this.#confirmed.has(keyOfTrial(suspect.trial)) && (worst === undefined || outweighs(suspect, worst))
+      );
+    };
+    let harmful = suspects.filter((suspect) => suspect.isHarmful && isWanted(suspect));
+    for (let runs = 0; harmful.length > 0 && runs < leftOut.most('suspects'); runs += 1) {
+      const next = harmful.reduce((worst, suspect) => (outweighs(suspect, worst) ? suspect : worst));
+      this.#judgeSuspect(next, subject, walks?.get(next));
+      harmful = harmful.filter(isWanted);
+    }
+    if (harmful.length > 0) leftOut.reached('suspects', name);
+    if (harmful.length > 0 && !this.#worst.has(name)) this.#undecided.add(name);
+    this.#mayWarn.push(() => {
+      const warning = suspects.find((suspect) => !suspect.isHarmful && !this.#hasWarnedOf(suspect));
+      if (warning !== undefined && !this.#worst.has(name) && isWanted(warning))
+        this.#judgeSuspect(warning, subject, walks?.get(warning));
+    });
   }
 
   /** Most pairs may differ in the audit log. One warning says so, unless a rule asks for more. */
@@ -137,27 +193,36 @@ export class SeedJudge {
     return unread !== undefined && this.#unread.has(unread) && !this.#fresh.judge.settings.hasRules;
   }
 
-  #isViolation(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): boolean {
+  #judgeSuspect(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): void {
     const { name } = subject;
     const { failed, judge } = this.#fresh;
     const failures = failed.length;
+    this.#confirmed.add(keyOfTrial(suspect.trial));
     const {
       plan,
       result: plain,
       verdict,
     } = inPhase('confirm', name, () => this.#confirm(suspect, subject, shortWalk));
     for (const run of failed.slice(failures)) this.#keep(run);
-    if (plain.findings.length > 0) return true;
+    if (plain.findings.length > 0) {
+      this.#worst.set(name, { suspect, finding: undefined });
+      return;
+    }
     if (verdict.state === 'undecided' || plain.undecided.length > 0) this.#undecided.add(name);
-    if (verdict.state !== 'found' || plain.undecided.length > 0) return false;
-    if (verdict.isHarmful) this.#undecided.delete(name);
+    if (verdict.state !== 'found' || plain.undecided.length > 0) return;
     const result = withFound(plain, verdict, suspect.trial, judge.settings, taskOf(plan).walk);
     const [warning] = result.suspicions ?? [];
     const lines = keyOfMistake(verdict.described.violation.mistake);
     if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
     if (warning !== undefined && suspect.unread !== undefined) this.#unread.add(suspect.unread);
+    const finding = result.findings[0]?.subject;
+    if (verdict.isHarmful && finding !== undefined) {
+      this.#undecided.delete(name);
+      const lesser = this.#worst.get(name)?.finding;
+      if (lesser !== undefined) this.#violations.delete(lesser);
+      this.#worst.set(name, { suspect, finding });
+    }
     this.#keep({ plan, result });
-    return verdict.isHarmful;
   }
 
   /**
@@ -191,7 +256,8 @@ export class SeedJudge {
 
   /** @param isWhole false: the seed goes on, so no subject is unfinished yet */
   #result(isWhole: boolean): SeedResult {
-    const { subjects, whyNone } = this.#task;
+    const { whyNone } = this.#task;
+    const subjects = [...this.#subjects];
     const { result } = this.#first;
     const runs = [...this.#violations.values()];
     const isTried = ({ name }: Subject): boolean =>
@@ -199,23 +265,32 @@ export class SeedJudge {
     const once = (texts: readonly string[]): Counts => Object.fromEntries(texts.map((text) => [text, 1]));
     const ones = (isWanted: (subject: Subject) => boolean): Counts =>
       once(subjects.filter(isWanted).map(({ name }) => name));
-    const leftOutIn = (section: string, areGuesses: boolean): Counters => {
-      const texts = [...this.#leftOut.values()].flatMap(({ text, isGuess }) =>
-        isGuess === areGuesses ? [text] : [],
+    const { leftOut } = this.#fresh.judge;
+    const due = isWhole ? subjects.filter(({ depth }) => depth === 'all') : [];
+    leftOut.add(
+      ...due.flatMap((subject) => (isTried(subject) ? [] : { subject: subject.name, reason: UNFINISHED })),
+    );
+    const entered = new Set(leftOut.entries.map(({ subject }) => subject));
+    assert(
+      due.every((subject) => isTried(subject) || entered.has(subject.name)),
+      'listed = tried + left out',
+    );
+    // The list has not had the subjects after a lost race, so each gets its count here.
+    const countsOf = (counter: string): Counts =>
+      Object.fromEntries(
+        subjects
+          .filter(
+            (subject) =>
+              counterOf(subject) === counter &&
+              (isTried(subject) || !this.#task.subjects.some(({ name }) => name === subject.name)),
+          )
+          .map((subject) => [subject.name, Number(isTried(subject))]),
       );
-      return texts.length === 0 ? {} : { [section]: once(texts) };
-    };
     const counters = {
-      ...Object.fromEntries(
-        trialKinds.map(({ counter }) => [
-          counter,
-          ones((one) => kindOf(one).counter === counter && isTried(one)),
-        ]),
-      ),
+      ...Object.fromEntries(COUNTERS.map((counter) => [counter, countsOf(counter)])),
       'atomic-begun': ones(({ name }) => this.#judged.has(name)),
       'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
-      ...leftOutIn('atomic-left-out', false),
-      ...leftOutIn('atomic-guessed', true),
+      ...leftOut.counters(1),
       // The walk may end before the first call of a function does.
       calls: Object.fromEntries(
         functionsAmong(this.#succeeded, this.#task.walk).flatMap((name) =>
@@ -240,6 +315,12 @@ export class SeedJudge {
       counters: addCounters(result.counters, counters),
     };
   }
+}
+
+function endOf(searched: Searched | undefined, stopsAtSuspect: boolean): End {
+  if (searched?.current !== undefined) return 'in a subject';
+  if (stopsAtSuspect) return 'at its first suspect';
+  return searched?.hasStopped === true ? 'out of patience' : 'done';
 }
 
 /** A trial names a step of a journey. The summary counts the journey, which is named after its last write. */

@@ -3,7 +3,7 @@ import { least } from 'd3-array';
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import { editsIn } from '../../services/linked-calls.ts';
-import type { Case, PlannedCall } from '../plan/trial.ts';
+import { requestsIn, type Case, type PlannedCall } from '../plan/trial.ts';
 import { neededBy, opsOf } from '../requests/walk-ops.ts';
 
 /** The walk may have further edits, for other routes. @returns their titles */
@@ -14,7 +14,7 @@ export function editsNeeded(
   const ops = opsOf(walk);
   const editsOf = (place: number): readonly string[] =>
     editsIn(neededBy([place], ops).map((one) => ops.get(one)));
-  const ofRoutes = callsIn([parties, start.then]).flatMap((name) => {
+  const ofRoutes = requestsIn([parties, start.then]).flatMap(({ call: name }) => {
     if (ops.get(start.call)?.f === name) return editsOf(start.call);
     const alike = [...ops].flatMap(([place, { f }]) => (f === name ? [editsOf(place)] : []));
     return least(alike, ({ length }) => length) ?? [];
@@ -27,11 +27,4 @@ export function editsNeeded(
 export function withEditLines(result: SeedResult, walk: readonly PlannedCall[], given: Case): SeedResult {
   const titles = editsNeeded(walk, given);
   return { ...result, findings: result.findings.map((one) => withEditLine(one, titles)) };
-}
-
-/** Only the kind of a trial knows where its parties have their requests. */
-function callsIn(part: unknown): readonly string[] {
-  if (typeof part !== 'object' || part === null) return [];
-  const isRequest = 'route' in part && 'call' in part;
-  return isRequest ? [String(part.call)] : Object.values(part).flatMap(callsIn);
 }

@@ -1,13 +1,16 @@
 /** The script of a seed: it makes the walk once, and then puts only the data back for each trial. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
+import { namesOfSteps } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
 import type { TracedCall } from '../../services/needed-calls.ts';
-import { kindOf } from '../kinds/index.ts';
-import { progressOf, type Judge, type Progress, type Suspect } from '../search/kind.ts';
+import { kindOf, trialKinds } from '../kinds/index.ts';
 import type { TaskOf } from '../plan/task.ts';
 import type { Case, PlannedCall, Subject, Trial } from '../plan/trial.ts';
 import { keyOfPosition, keyOfTrial } from '../plan/trial.ts';
+import { isNew } from '../search/cases.ts';
+import { progressOf, type Judge, type Loss, type Progress, type Suspect } from '../search/kind.ts';
+import { isAccepted, searchSubject } from '../search/search.ts';
 import type { Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
@@ -18,7 +21,8 @@ import { shortWalk, tracedCalls } from './short-walk.ts';
 
 /** The progress of a world. It is the result of its lab from the start, because it may end at any time. */
 export interface Searched {
-  readonly progress: ReadonlyMap<Subject, Progress>;
+  /** It also has the subjects that trials have brought to light. */
+  readonly progress: Map<Subject, Progress>;
   /** For each suspect, the calls of the walk that it seems to need. */
   readonly walks: Map<Suspect, readonly PlannedCall[]>;
   trials: number;
@@ -50,13 +54,12 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
   // A suspect is confirmed only when this world has ended, and the next one must make the walk again.
   const patience = task.stopsAtSuspect === true ? 0 : Math.max(PATIENCE_EVENTS, 2 * lab.events);
   let lastEvent = Infinity;
-  const turns = turnsOf(searched.progress);
+  const turns = [...turnsOf(searched.progress)];
+  const followed = new Set<string>();
   for (const [i, { subject, progress, cases }] of turns.entries()) {
-    const isHarmful = (): boolean => progress.suspects.some((one) => one.isHarmful);
-    if (isHarmful()) continue;
     showProgress(`${i + 1} of ${turns.length}`);
     searched.current = subject;
-    const asking = kindOf(subject).search({ ...subject, cases }, judge, progress);
+    const asking = searchSubject(kindOf(subject), { ...subject, cases }, judge, progress);
     for (let next = asking.next(); next.done !== true;)
       next = asking.next(yield* trials.outcomeOf(next.value));
     searched.current = undefined;
@@ -67,11 +70,28 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
         shortWalk(task.walk, calls, suspect.trial.case, trials.outcomesFrom(suspect.trial.case)),
       );
     }
-    if (isHarmful()) lastEvent = Math.min(lastEvent, lab.events + patience);
+    const further = progress.losses.splice(0).flatMap((loss) => subjectsAfter(loss, judge, followed));
+    const added = new Map(further.map((next) => [next, progressOf(next)]));
+    for (const [next, own] of added) searched.progress.set(next, own);
+    turns.splice(i + 1, 0, ...turnsOf(added));
+    if (progress.suspects.some(({ isHarmful }) => isHarmful))
+      lastEvent = Math.min(lastEvent, lab.events + patience);
     searched.hasStopped = lab.events >= lastEvent && i < turns.length - 1;
     if (searched.hasStopped) return;
     if (!turns.slice(i + 1).some((turn) => turn.subject.name === subject.name)) trials.forget(subject);
   }
+}
+
+/** Each kind may try the steps of a loser. @param followed the paths that losers have taken so far */
+function subjectsAfter(loss: Loss, judge: Judge, followed: Set<string>): readonly Subject[] {
+  const { settings } = judge;
+  return trialKinds.flatMap((kind) => {
+    const given = settings.skips(kind.id) ? null : (kind.caseAfter?.(loss, judge) ?? null);
+    if (given === null || isAccepted(kind, given, settings)) return [];
+    const name = `${kind.nameOf(given)}, after a lost race`;
+    const isFirst = isNew([name, ...namesOfSteps(loss.later)].join(), followed);
+    return isFirst ? [{ kind: kind.id, name, cases: [given], depth: 'all', usesMemory: false }] : [];
+  });
 }
 
 interface Turn {

@@ -3,6 +3,7 @@
  * has a state of the system before each of them.
  */
 import { looksGenerated } from '../../../../properties/atomic/tokens.ts';
+import { namedIdsIn } from '../../../../properties/data/name-hints.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
@@ -18,8 +19,6 @@ export interface Waiting {
   readonly requests: HttpRequest[];
 }
 
-const RESPONSE_MAX = 6_000;
-const NAME = /"(?:\w*(?:_id|Id|ID)|id|slug|code|token|key|name)"\s*:\s*"([\w-]+)"/g;
 /** Both cases, but not as in `camelCase`: a short link such as `aMFqxq`. */
 const RANDOM_LETTERS = /:\s*"((?=\w*[a-z])(?=\w*[A-Z](?![a-z]{2}))\w+)"/g;
 
@@ -32,7 +31,7 @@ export class Gate {
   readonly names = new Set<string>();
   /** Where a balancer has last sent a request. */
   forwarded: Pick<HttpRequest, 'host' | 'port' | 'isTls'> | null = null;
-  /** The beginning of the response to the request that has passed last. */
+  /** The response to the request that has passed last. */
   response = '';
   readonly #hosts: Hosts;
   readonly #delay: (connection: string, on: boolean) => void;
@@ -101,7 +100,7 @@ export class Gate {
   }
 
   #learnResponse(text: string): void {
-    this.response = (this.response + text).slice(0, RESPONSE_MAX);
+    this.response = this.response + text;
     const names = namesIn(text);
     for (const name of names) if (!this.words.has(name)) this.names.add(name);
     this.#learn(text, names, true);
@@ -126,7 +125,5 @@ export class Gate {
 }
 
 export function namesIn(json: string): readonly string[] {
-  return [NAME, RANDOM_LETTERS].flatMap((pattern) =>
-    [...json.matchAll(pattern)].flatMap(([, name]) => name ?? []),
-  );
+  return [...namedIdsIn(json), ...[...json.matchAll(RANDOM_LETTERS)].flatMap(([, name]) => name ?? [])];
 }

@@ -5,7 +5,7 @@
 import assert from 'node:assert';
 import type { Envelope, KnownObservation, Observation } from '../../../../core/observe.ts';
 import type { Process } from '../../../../core/ports.ts';
-import { type Step, StepLog } from '../../../../properties/atomic/steps.ts';
+import { StepLog, type Step } from '../../../../properties/atomic/steps.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { Probe, Steering, Traffic } from '../../../../sim/steering.ts';
@@ -13,6 +13,7 @@ import type { World } from '../../../../sim/world.ts';
 import type { Caller } from '../../../engine/run/afterwards.ts';
 import type { SteeredWorld } from '../../../engine/run/steerer.ts';
 import { AFTERWARDS_TIMER } from '../../../engine/runtimes/load-timer.ts';
+import { LeftOutLog } from '../plan/caps.ts';
 import { Gate } from './gate.ts';
 import type { Hosts } from './hosts.ts';
 import { Sends } from './sends.ts';
@@ -46,6 +47,7 @@ export interface Needs {
   readonly isTold: boolean;
   readonly watchesTimers: boolean;
   readonly keptDown: readonly number[];
+  readonly effort?: number;
 }
 
 export interface Settling {
@@ -73,6 +75,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   readonly timers: Timers | undefined;
   readonly keptDown: readonly number[];
   readonly isTold: boolean;
+  readonly leftOut: LeftOutLog;
   /** The value that the script has returned. A script may also set it earlier. */
   result: Result | undefined;
   listener: StepListener = {};
@@ -96,6 +99,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     this.hosts = hosts;
     this.isTold = needs.isTold;
     this.keptDown = needs.keptDown;
+    this.leftOut = new LeftOutLog(needs.effort);
     this.timers = needs.watchesTimers ? new Timers() : undefined;
     this.#world = world;
     this.steps = new StepLog((host) => hosts.roleOf(host));

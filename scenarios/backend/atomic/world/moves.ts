@@ -6,7 +6,7 @@ import { lateAnswer, lostAnswer } from '../../../../sim/nemesis/answers.ts';
 import { crash } from '../../../../sim/nemesis/crashes.ts';
 import { slowStatement } from '../../../../sim/nemesis/statements.ts';
 import { RESTART_MS } from '../plan/task.ts';
-import type { Case, Hold, Request } from '../plan/trial.ts';
+import { WINNER, type Case, type Hold, type Request } from '../plan/trial.ts';
 import type { Lab, Script } from './lab.ts';
 import type { SavedData } from './server-data.ts';
 import { TrialRun } from './trial-run.ts';
@@ -55,6 +55,35 @@ const STALLS_MAX = 3;
 const JOB_US_MAX = 4_000_000;
 /** Work that follows a response at once needs a few round trips. */
 const AT_ONCE_US = 20_000;
+
+/**
+ * The same moves for a case with a loss. Its first party loses the race, and only then do the moves aim at
+ * its steps. @param loses false: the winner runs before all other parties, as in a reference
+ */
+export function afterLoss(
+  moves: readonly Move[],
+  { loss, parties }: Case<Request>,
+  loses = true,
+): readonly Move[] {
+  const winner = parties[WINNER];
+  if (loss === undefined || winner === undefined) return moves;
+  const wins: Move = { type: 'send', side: WINNER, request: winner };
+  if (!loses) return [wins, { type: 'settle' }, ...moves];
+  const at = moves.findIndex(({ type }) => type === 'send');
+  const race: readonly Move[] = [
+    { type: 'await-hold' },
+    wins,
+    { type: 'await-overtaking' },
+    { type: 'release' },
+  ];
+  const forget: Move = {
+    type: 'script',
+    *script(run) {
+      run.hit = null;
+    },
+  };
+  return [{ type: 'hold', at: loss }, ...moves.slice(at, at + 1), ...race, forget, ...moves.toSpliced(at, 1)];
+}
 
 export function* perform(
   bench: Bench,
@@ -110,7 +139,7 @@ export function* perform(
 
 function* awaitHold(lab: Lab, run: TrialRun, quietUs: number): Script {
   const isOver = (): boolean => run.hit !== null;
-  yield* lab.until(() => isOver() || run.hasLatestEnded, 10 * JOB_US_MAX);
+  yield* lab.until(() => isOver() || run.latestOwn !== null || !run.hasOpenRequest, 10 * JOB_US_MAX);
   yield* run.settle(quietUs, { isOver });
   lab.listener = {};
 }

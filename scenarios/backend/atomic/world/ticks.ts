@@ -1,4 +1,5 @@
 /** Makes a timer or a cron job tick when a trial wants it to. Its key must be closed. */
+import { nextRunMs } from '../../../../sim/wire/cron.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Slots, Ticking } from '../plan/trial.ts';
 import type { Lab, Script } from './lab.ts';
@@ -23,7 +24,8 @@ const FIRST_STEP_US = 500_000;
 /** A scheduled job may pass through two queues, each with a poll. */
 export const JOB_START_US = 12_000_000;
 
-export function nextSlotMs({ atMs, everyMs }: Slots, fromMs: number): number {
+export function nextSlotMs({ atMs, everyMs, cron }: Slots, fromMs: number): number {
+  if (cron !== undefined) return nextRunMs(cron, fromMs);
   if (everyMs !== MONTH_MS) return atMs + Math.ceil((fromMs - atMs) / everyMs) * everyMs;
   const date = new Date(atMs);
   while (date.getTime() < fromMs) date.setUTCMonth(date.getUTCMonth() + 1);

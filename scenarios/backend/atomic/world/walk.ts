@@ -45,7 +45,6 @@ const CALLS_LEAST = 40;
 const JOURNEYS = { requests: 80, roundsLeast: 2 };
 /** A later pass skips up to so many calls of each function, so that even `unique()` gives other values. */
 const SKIPPED_MAX = 7;
-const REQUESTS_PER_CALL_MAX = 200;
 const START_US_MAX = 180_000_000;
 const START_QUIET_US = 2_000_000;
 const RESTART_US_MAX = 60_000_000;
@@ -173,7 +172,7 @@ function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visit
   yield* isAtGate();
   if (gate.waiting.length === 0)
     yield* finish(0, { http: null, status: call.end?.isOk === true ? 200 : 0, fromUs: call.fromUs });
-  for (let request = 0; request < REQUESTS_PER_CALL_MAX; request += 1) {
+  for (let request = 0; request < lab.leftOut.most('callRequests'); request += 1) {
     const [waiting] = gate.waiting;
     const http = waiting?.requests[0];
     if (waiting === undefined || http === undefined) break;
@@ -191,6 +190,7 @@ function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visit
     yield* finish(request, { http: { ...http, ...gate.forwarded }, status, fromUs });
     yield* isAtGate();
   }
+  if (gate.waiting.length > 0) lab.leftOut.reached('callRequests', functionOf(planned.op));
   gate.open();
   for (const waiting of gate.waiting.splice(0)) gate.pass(waiting);
   return true;

@@ -1,15 +1,14 @@
 /** Two users ask one replica at once. Neither may get the data or the rights of the other. */
-import { describeTwoSteps, responseText, type Described } from '../../../../../properties/atomic/findings.ts';
+import { describeTwoSteps, type Described } from '../../../../../properties/atomic/findings.ts';
 import type { Leak, UserFacts } from '../../../../../properties/atomic/other-users.ts';
 import { foreignWriteIn, isDenied, leakIn } from '../../../../../properties/atomic/other-users.ts';
 import { nameIn, type Outcome, type Side } from '../../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../../properties/atomic/table.ts';
-import { keyOfTrial, type Request, type Subject } from '../../plan/trial.ts';
-import { textOf, textsOf } from '../../requests/fields.ts';
-import { exampleOf } from '../../requests/operations.ts';
+import type { Request } from '../../plan/trial.ts';
+import { textsOf } from '../../requests/fields.ts';
 import * as cases from '../../search/cases.ts';
-import type { Asking, Judge, Progress, TrialKind } from '../../search/kind.ts';
+import type { Asking, Judge, TrialKind } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import type { Lab, Script } from '../../world/lab.ts';
 import type { TrialRun } from '../../world/trial-run.ts';
@@ -23,7 +22,7 @@ interface Found extends Leak {
   readonly rows: readonly Row[];
 }
 
-const HOLDS_MAX = 5;
+const PROMISING_HOLDS = 3;
 /** A route may show one of few public things at random. */
 const REPEATS_OF_FOREIGN = 3;
 /** A request of B may wait for a lock of A. */
@@ -32,22 +31,45 @@ const LETTERS = ['A', 'B'];
 
 export const otherUsers: TrialKind<UsersTrial> = {
   id: 'other-users',
-  counter: 'atomic-pairs',
+  nameOf: (given) => nameOf(cases.requestOf(given, 0).route),
+  cost: 2,
 
-  list: (survey, settings) =>
-    survey.operations.flatMap((one) =>
-      pairs.isExcepted(nameOf(one.name), [exampleOf(one)], settings) ? [] : subjectsOfUsers(one, survey),
-    ),
+  list(survey, leftOut) {
+    const subjects = survey.operations.flatMap((operation) => subjectsOfUsers(operation, survey, leftOut));
+    if (subjects.length === 0 && survey.operations.length > 0)
+      leftOut.add({ subject: 'the trials of other users', reason: 'no header tells two users apart' });
+    return subjects;
+  },
 
-  *search(subject, judge, progress) {
-    for (const given of subject.cases) {
-      const trial = yield* searchCase(given, subject, judge, progress);
-      if (trial !== null) {
-        progress.suspects.push({ trial, isHarmful: true });
-        return;
-      }
-      progress.left.delete(given);
+  *trialsOf(given, { subject, progress }) {
+    const plain = { kind: otherUsers.id, case: given, isOnOne: true, repeat: 0 };
+    const forwards = yield { ...plain, isQuick: true, schedule: pairs.ordered(0, 1) };
+    const hasWorked = forwards.responses.some((response) => response?.result === 'succeeded');
+    progress.hasVerdict ||= hasWorked;
+    const hasOneRoute = given.hasOtherRoutes !== true;
+    const schedules = hasWorked ? schedulesOf(forwards, hasOneRoute && subject.depth === 'all') : [];
+    return schedules
+      .filter(({ first }) => hasOneRoute || first === 0)
+      .map((schedule) => ({ ...plain, schedule }));
+  },
+
+  /** Its suspect has two parties. */
+  *check(trial, { judge }) {
+    const quick = { ...trial, isQuick: true };
+    const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
+    const outcome = yield quick;
+    const [a, ...others] = trial.case.parties as readonly [Request, ...Request[]];
+    for (const [i, other] of others.entries()) {
+      const pair = others.length === 1 ? trial.case : { ...trial.case, parties: [a, other] };
+      const seen = withSideAsB(outcome, 1 + i);
+      const usual = [withSideAsB(forwards, 1 + i)];
+      // A second order can only explain more, so it is seldom needed.
+      if (leakIn(seen, usual, factsOf(pair)) === null && foreignWriteIn(seen, usual) === null) continue;
+      const ofPair = { ...quick, case: pair };
+      if ((yield* compare(ofPair, yield ofPair, judge)) !== null)
+        return { trial: { ...trial, case: pair }, isHarmful: true, data: [] };
     }
+    return 'passed';
   },
 
   moves(trial, hosts) {
@@ -69,44 +91,9 @@ export const otherUsers: TrialKind<UsersTrial> = {
 
   variantOf: pairs.variantOfPair,
   aimOf: pairs.aimOfPair,
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
-  isAccepted: ({ case: given }, settings) =>
-    pairs.isExcepted(nameOf(cases.requestOf(given, 0).route), given.parties, settings),
 };
 
 /* The schedules. */
-
-/** @returns a suspect, which has two parties */
-function* searchCase(
-  given: UsersCase,
-  subject: Subject,
-  judge: Judge,
-  progress: Progress<UsersTrial>,
-): Asking<UsersTrial, UsersTrial | null> {
-  const plain = { kind: otherUsers.id, case: given, isOnOne: true, repeat: 0 };
-  const quick = { ...plain, isQuick: true };
-  const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
-  progress.hasVerdict ||= forwards.responses.some((one) => one?.result === 'succeeded');
-  const hasOneRoute = given.hasOtherRoutes !== true;
-  const schedules = schedulesOf(forwards, hasOneRoute && subject.depth === 'all');
-  for (const schedule of schedules.filter((one) => hasOneRoute || one.first === 0)) {
-    const trial: UsersTrial = { ...plain, schedule };
-    if (subject.cleared?.includes(keyOfTrial(trial)) === true) continue;
-    const own = { ...quick, schedule };
-    const outcome = yield own;
-    const [a, ...others] = given.parties as readonly [Request, ...Request[]];
-    for (const [i, other] of others.entries()) {
-      const pair = others.length === 1 ? given : { ...given, parties: [a, other] };
-      const [seen, usual] = [outcome, forwards].map((one) => withSideAsB(one, 1 + i)) as [Outcome, Outcome];
-      // A second order can only explain more, so it is seldom needed.
-      if (leakIn(seen, [usual], factsOf(pair)) === null && foreignWriteIn(seen, [usual]) === null) continue;
-      if (subject.cleared?.includes(keyOfTrial({ ...trial, case: pair })) === true) continue;
-      const ofPair = { ...own, case: pair };
-      if ((yield* compare(ofPair, yield ofPair, judge)) !== null) return { ...trial, case: pair };
-    }
-  }
-  return null;
-}
 
 /** The outcome as if only A and this party had been sent. */
 function withSideAsB(outcome: Outcome, side: Side): Outcome {
@@ -138,11 +125,12 @@ function schedulesOf(
     const lastWrite = own.findLastIndex(({ writes }) => writes.length > 0);
     const late = lastWrite < 0 ? own.slice(-2) : own.slice(Math.max(0, lastWrite - 1), lastWrite);
     const steps = [...new Set([...own.slice(0, 1), ...late, ...(isWhole ? own : [])])];
-    return steps
-      .slice(0, HOLDS_MAX)
-      .map((step) => ({ type: 'overlap', first, hold: nameIn(own, step) }) as const);
+    return steps.map((step, rank) => ({ rank, schedule: pairs.overlap(nameIn(own, step), first) }));
   });
-  return isWhole || held.length === 0 ? [...held, { type: 'overlap', first: 0, hold: null }] : held;
+  const schedules = held.sort((a, b) => a.rank - b.rank).map(({ schedule }) => schedule);
+  return isWhole || held.length === 0
+    ? schedules.toSpliced(2 * PROMISING_HOLDS, 0, pairs.overlap(null))
+    : schedules;
 }
 
 /* The references. */
@@ -224,12 +212,7 @@ function describe(
     message: `Two users send ${[...new Set(given.parties.map((one) => one.route))].join(' and ')} at once, and ${own} ${what}.`,
     cause: (first) =>
       `Fails when both run on one replica${first === '' ? '' : `, while ${held} waits${first}`}. Passes when one runs after the other.`,
-    requests: given.parties.map((request, i) => ({
-      name: LETTERS[i] ?? '',
-      remark: i === 0 ? '' : 'by another user, on the same replica',
-      text: textOf(request),
-      response: responseText(outcome, i),
-    })),
+    requests: cases.toldAsPair(given.parties, outcome, 'by another user, on the same replica'),
     steps:
       hit === null
         ? []

@@ -1,15 +1,17 @@
 /** Chooses the requests of other users that each route meets. */
+import { sort } from 'd3-array';
 import { common } from '../../../../../properties/atomic/areas.ts';
 import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import { valuesOfBody, type UserFacts } from '../../../../../properties/atomic/other-users.ts';
 import { firstOfEach, madeAt } from '../../../../../properties/map-entries.ts';
-import type { Listed } from '../../search/kind.ts';
-import * as cases from '../../search/cases.ts';
+import { LeftOutLog } from '../../plan/caps.ts';
+import { isBefore, type Case, type Request } from '../../plan/trial.ts';
 import { fieldsOf, textOf, USER, withFields } from '../../requests/fields.ts';
-import type { Instance, Operation, Survey } from '../../requests/operations.ts';
+import { byPosition, isSafe, type Instance, type Operation, type Survey } from '../../requests/operations.ts';
 import { PARTNER_NUMBER, removes, renewed } from '../../requests/partners.ts';
 import { accountOf, bodyOf, isLoginOf, userOf } from '../../requests/users.ts';
-import { isBefore, type Case, type Request } from '../../plan/trial.ts';
+import * as cases from '../../search/cases.ts';
+import type { Listed } from '../../search/kind.ts';
 
 /** `known` has only the values that the other user has, too. */
 export interface UsersCase extends Case<Request>, Pick<UserFacts, 'known' | 'foreign'> {
@@ -19,22 +21,26 @@ export interface UsersCase extends Case<Request>, Pick<UserFacts, 'known' | 'for
 
 /** After the likely pairs of requests. */
 const RANK = 4.2;
-const OTHER_ROUTES_MAX = 8;
-const FOREIGN_VALUES_MAX = 200;
-const LOGS_OUT = /log-?out|sign-?out|^DELETE .*session/i;
 
 export const nameOf = (route: string): string => nameOfPair(route, 'another user');
 
 /** Each user asks for their own thing. Or a stranger asks for the thing of its owner. */
-export function subjectsOfUsers(operation: Operation, survey: Survey): readonly Listed<UsersCase>[] {
+export function subjectsOfUsers(
+  operation: Operation,
+  survey: Survey,
+  leftOut: LeftOutLog,
+): readonly Listed<UsersCase>[] {
   const all = survey.operations
     .flatMap(({ instances }) => instances)
     .filter((one) => one.hasSucceeded && userOf(one) !== undefined);
   const own = operation.instances.filter((one) => all.includes(one));
+  // If all logins seem to be of one account, that guess is no use.
+  const idOf = new Set(all.map(accountOf)).size > 1 ? accountOf : userOf;
+  const areTwo = (a: Instance, b: Instance): boolean => idOf(a) !== idOf(b);
   const otherBefore = (instance: Instance, some: readonly Instance[]): Instance | undefined =>
     some
-      .filter((one) => accountOf(one) !== accountOf(instance) && isBefore(one.position, instance.position))
-      .sort((a, b) => (isBefore(a.position, b.position) ? -1 : 1))
+      .filter((one) => areTwo(one, instance) && isBefore(one.position, instance.position))
+      .sort(byPosition)
       .at(-1);
   const isUnlike = (one: Instance): boolean => bodyOf(otherBefore(one, own) ?? one) !== bodyOf(one);
   const owner = own.find(isUnlike) ?? own.find((one) => otherBefore(one, all) !== undefined);
@@ -52,58 +58,60 @@ export function subjectsOfUsers(operation: Operation, survey: Survey): readonly 
     };
     return { ...cases.caseOf(sample, [owner.request], [operation], survey), known };
   });
-  const events = 2 * operation.events + cases.TRIAL_EVENTS;
+  const others = withOtherRoutes(
+    operation,
+    all.filter((instance) => own.at(-1) === instance || areTwo(instance, own.at(-1) ?? owner)),
+    survey,
+    leftOut,
+  );
+  const work = { rank: RANK, events: 2 * operation.events, trialsPerCase: 4, depth: 'case' } as const;
   return [
-    {
-      name: nameOf(operation.name),
-      cases: [...both, ...withOtherRoutes(operation, all, survey)],
-      firstCases: both.slice(0, 1),
-      usesMemory: false,
-      rank: RANK,
-      isUrgent: true,
-      depth: 'case',
-      events,
-      trialsPerCase: 4,
-    },
+    cases.listed(nameOf(operation.name), [...both, ...others], { ...work, firstCases: both.slice(0, 1) }),
   ];
 }
 
-/** Its last request meets the latest one of each other route, by other users. @param all that have a user */
+/** Its last request meets the latest one of each other route, by other users. @param all that one, and theirs */
 function withOtherRoutes(
   operation: Operation,
   all: readonly Instance[],
   survey: Survey,
+  leftOut: LeftOutLog,
 ): readonly UsersCase[] {
   const owner = operation.instances.findLast((one) => all.includes(one));
   const host = owner?.request.http?.host;
   if (owner === undefined || host === undefined) return [];
   const replicas = survey.replicas?.find((hosts) => hosts.includes(host)) ?? [];
-  const logouts = all.filter(
-    (one) => LOGS_OUT.test(one.request.route) && isBefore(one.position, owner.position),
+  const name = nameOf(operation.name);
+  const isOfStranger = (instance: Instance): boolean =>
+    all.includes(instance) &&
+    isBefore(instance.position, owner.position) &&
+    replicas.includes(instance.request.http?.host ?? -1);
+  // A request without arguments that changes data may have ended its login, if that user sends no more.
+  const latest = new Map(all.toSorted(byPosition).map((instance) => [userOf(instance), instance]));
+  const mayBeOut = (instance: Instance): boolean => {
+    const { fields, request, position } = latest.get(userOf(instance)) ?? instance;
+    return fields.size === 1 && !isSafe(request) && isBefore(position, owner.position);
+  };
+  const candidates = survey.operations.flatMap((other) => {
+    const sent = other === operation ? [] : other.instances.filter(isOfStranger);
+    const instance = sent.findLast((own) => !mayBeOut(own)) ?? sent.at(-1);
+    return instance === undefined ? [] : [{ other, instance }];
+  });
+  // The requests after a removal may need what it takes away, so removals come last.
+  const ranked = sort(
+    candidates,
+    ({ other, instance }) => removes(other) || mayBeOut(instance),
+    ({ other }) => -common(other.reads, operation.reads).length,
   );
-  const isOfStranger = (one: Instance): boolean =>
-    all.includes(one) &&
-    accountOf(one) !== accountOf(owner) &&
-    isBefore(one.position, owner.position) &&
-    !logouts.some((logout) => userOf(logout) === userOf(one)) &&
-    replicas.includes(one.request.http?.host ?? -1);
-  // The requests after it may need what a removal takes away.
-  const rivals = survey.operations
-    .filter((other) => other !== operation && !removes(other) && !LOGS_OUT.test(other.name))
-    .flatMap((other) =>
-      other.instances
-        .filter(isOfStranger)
-        .slice(-1)
-        .map((instance) => ({ other, instance })),
-    )
-    .sort(
-      (a, b) => common(b.other.reads, operation.reads).length - common(a.other.reads, operation.reads).length,
-    )
-    .slice(0, OTHER_ROUTES_MAX);
+  const rivals = leftOut.take('otherRoutes', name, ranked);
   if (rivals.length === 0) return [];
   const got = givenTo(owner, survey);
   const theirs = [...operation.instances.filter(isOfStranger), ...all.filter(isOfStranger)].flatMap(valuesOf);
-  const foreign = [...new Set(theirs)].filter((value) => !got.has(value)).slice(0, FOREIGN_VALUES_MAX);
+  const foreign = leftOut.take(
+    'foreignValues',
+    name,
+    [...new Set(theirs)].filter((value) => !got.has(value)),
+  );
   const sample = {
     start: { ...owner.position, then: [] },
     request: owner.request,

@@ -5,7 +5,7 @@
  */
 import { common, isAmong } from '../../../../../properties/atomic/areas.ts';
 import type { Operation, Survey } from '../../requests/operations.ts';
-import { mayShare, removes } from '../../requests/partners.ts';
+import { fieldNamesOf, mayShare, removes } from '../../requests/partners.ts';
 
 export interface Conflict {
   /** Lower ranks come first. */
@@ -84,10 +84,8 @@ export function conflictOf(one: Operation, other: Operation, survey: Survey): Co
 }
 
 function removesTargetOf(remover: Operation, other: Operation, all: readonly Operation[]): boolean {
-  const fieldsIn = ({ instances }: Operation, place: string): readonly string[] =>
-    [...new Set(instances.flatMap(({ fields }) => [...fields.keys()]))].filter((name) =>
-      name.startsWith(place),
-    );
+  const fieldsIn = (operation: Operation, place: string): readonly string[] =>
+    fieldNamesOf(operation).filter((name) => name.startsWith(place));
   const target = fieldsIn(remover, 'path').at(-1);
   return (
     removes(remover) &&

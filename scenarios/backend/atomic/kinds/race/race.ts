@@ -1,30 +1,57 @@
 /** Two requests at once must do what they do one after the other, in some order. */
 import { common } from '../../../../../properties/atomic/areas.ts';
 import { isOfTicks } from '../../../../../properties/atomic/doubled-ticks.ts';
-import { describeRace, nameOfPair } from '../../../../../properties/atomic/findings.ts';
+import { dataOfRace, describeRace, nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import type { LeftOut } from '../../../../../properties/atomic/left-out.ts';
 import { Runs } from '../../../../../properties/atomic/noise.ts';
-import type { Outcome, Side } from '../../../../../properties/atomic/outcome.ts';
-import { causedSteps, responseIn, stepsOfFirst } from '../../../../../properties/atomic/outcome.ts';
+import {
+  causedSteps,
+  hasSucceeded,
+  nameIn,
+  responseIn,
+  stepsOfFirst,
+  type Outcome,
+  type Side,
+} from '../../../../../properties/atomic/outcome.ts';
 import { stepAt } from '../../../../../properties/atomic/own-work.ts';
 import type { Order, Race, RaceFacts } from '../../../../../properties/atomic/race.ts';
-import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful } from '../../../../../properties/atomic/race.ts';
+import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, weightOf } from '../../../../../properties/atomic/race.ts';
+import { racingSteps } from '../../../../../properties/atomic/racing-steps.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
+import { isWrite, namesOfSteps, type Step } from '../../../../../properties/atomic/steps.ts';
 import { heartbeat } from '../../../../../sim/heartbeat.ts';
+import { LeftOutLog } from '../../plan/caps.ts';
 import type { Settings } from '../../plan/options.ts';
-import type { Case, Hold, Request, Subject, Trial } from '../../plan/trial.ts';
-import { keyOfTrial } from '../../plan/trial.ts';
-import { asksAgain, fieldsOf, putsSameTarget, textOf, textsOf, usersOf } from '../../requests/fields.ts';
-import { callOf, mayWrite, type Operation, type Survey } from '../../requests/operations.ts';
-import { distanceOf, partnersOfOtherOperation, partnersOfSameOperation } from '../../requests/partners.ts';
+import type { Case, Hold, Request, Trial } from '../../plan/trial.ts';
+import {
+  asksAgain,
+  fieldsOf,
+  putsSameTarget,
+  textOf,
+  textsOf,
+  unknownHeadersOf,
+  usersOf,
+} from '../../requests/fields.ts';
+import { mayWrite, type Operation, type Survey } from '../../requests/operations.ts';
+import {
+  distanceOf,
+  PARTNER_NUMBER,
+  partnersOfOtherOperation,
+  partnersOfSameOperation,
+  renewed,
+} from '../../requests/partners.ts';
+import { hasTokenOfLogin } from '../../requests/users.ts';
 import * as cases from '../../search/cases.ts';
 import { holdsOf } from '../../search/holds.ts';
-import type { Asking, Judge, Listed, Progress, TrialKind } from '../../search/kind.ts';
+import type { Asking, Checked, Judge, Listed, Loss, Search, TrialKind } from '../../search/kind.ts';
 import {
   aimOfPair,
   compareWithOrders,
   hasTwoReplicas,
   movesOfRequests,
+  ordered,
+  overlap,
+  placed,
   plainFacts,
   UNSURE,
   variantOfPair,
@@ -39,6 +66,10 @@ import { withFixes } from './fix-candidates.ts';
 interface PairCase extends Case<Request> {
   /** Logs that both requests check before they add to them. For this pair they are data. */
   readonly checkedLogs?: readonly string[];
+  /** As in `Operation`, of both requests. */
+  readonly unique?: readonly string[];
+  /** As in `RaceFacts`. */
+  readonly isEnding?: true;
 }
 
 interface Candidate {
@@ -55,58 +86,56 @@ interface Overlap {
   readonly isOnOne: boolean;
 }
 
-/** The state of the search of one pair. */
-interface Search {
-  readonly subject: Subject<PairCase>;
-  readonly judge: Judge;
-  readonly progress: Progress<PairTrial>;
-  /** The patterns of the earlier cases, and the holds that they have tried on one replica. */
-  readonly seen: Set<string>;
-}
-
 /** The first pass looks at so many cases, and holds a request of a likely pair at so many steps. */
 const FIRST_CASES_MAX = 4;
 const FIRST_HOLDS_MAX = 2;
 /** A case has two orders, and a few holds on one replica and on two. */
 const TRIALS_PER_CASE = 5;
+const LOSES = { type: 'order', order: { sides: [0] }, loses: true } as const;
 
-export const race: TrialKind<PairTrial> = {
+type RaceTrial = PairTrial<PairCase>;
+
+/** By the case of a trial that holds B: the case from which it was swapped. The two share their orders. */
+const unswappedCases = new WeakMap<PairCase, PairCase>();
+
+export const race: TrialKind<RaceTrial> = {
   id: 'race',
-  counter: 'atomic-pairs',
+  nameOf: (given) => nameOfPair(cases.requestOf(given, 0).route, cases.requestOf(given, 1).route),
 
-  list(survey, settings) {
+  list(survey, leftOut) {
     const operations = survey.operations.filter(
-      (one) => !settings.exceptsRoute(one.name, callOf(one)) && (one.samples.length > 0 || mayWrite(one)),
+      (operation) => operation.samples.length > 0 || mayWrite(operation),
     );
-    return operations.flatMap((one, i) =>
+    return operations.flatMap((operation, i) =>
       operations.slice(i).flatMap((other) => {
-        const hasSample = one.samples.length + other.samples.length > 0;
-        const conflict = hasSample ? conflictOf(one, other, survey) : null;
-        if (conflict === null || settings.exceptsPair(one.name, other.name)) return [];
-        return listed(one, other, conflict, survey);
+        const hasSample = operation.samples.length + other.samples.length > 0;
+        const conflict = hasSample ? conflictOf(operation, other, survey) : null;
+        return conflict === null ? [] : listed(operation, other, conflict, survey, leftOut);
       }),
     );
   },
 
-  /** A pair ends at its first harmful suspect. That case is left, in case a fresh run clears the suspect. */
-  *search(subject, judge, progress) {
-    const search: Search = { subject, judge, progress, seen: new Set() };
-    const isWhole = subject.depth === 'all';
-    for (const given of subject.cases) {
-      const isAsExpected = yield* searchCase(given, search);
-      if (progress.suspects.some((one) => one.isHarmful) || (!isWhole && progress.hasVerdict)) break;
-      if (isAsExpected) progress.left.delete(given);
-    }
-    if (!isWhole) progress.left.clear();
+  caseAfter: ({ given, later }) => (later.some(isWrite) ? given : null),
+  trialsOf: (given, search) =>
+    given.loss === undefined ? trialsOfPair(given, search) : trialsAfterLoss(given, search),
+
+  check(trial, search) {
+    const given = unswappedCases.get(trial.case);
+    return given === undefined
+      ? check(trial, search, search.subject.depth === 'best')
+      : asUnswapped(check(trial, search, false), given);
   },
 
   moves: movesOfRequests,
 
   *verdict(trial, outcome, judge) {
     const given = trial.case;
-    const found = yield* compare(trial, outcome, factsOf(trial, judge), judge);
+    const found = yield* compare(trial, outcome, yield* factsOf(trial, judge), judge);
     if (found === 'unsure') return UNSURE;
-    if (found === null) return cases.passedIfWorking(given, yield inOrder(trial, A_THEN_B, judge));
+    if (found === null)
+      return given.loss === undefined
+        ? cases.passedIfWorking(given, yield inOrder(trial, A_THEN_B, judge))
+        : { state: 'passed' };
     const requests = [
       cases.shown(cases.requestOf(given, 0)),
       cases.shown(cases.requestOf(given, 1)),
@@ -118,26 +147,32 @@ export const race: TrialKind<PairTrial> = {
       queues: judge.roles.queues,
       isDriver: cases.isDriver,
     };
+    const plain = describeRace(requests, found, outcome, { ...facts, hasLost: given.loss !== undefined });
+    // The database has stopped the loser already, and a fix is tried with two requests.
+    const hasFixes = found.failed === undefined && given.loss === undefined;
     return {
       state: 'found',
-      described: withFixes(describeRace(requests, found, outcome, facts), found, outcome, judge),
+      described: hasFixes ? withFixes(plain, found, outcome, judge) : plain,
       isHarmful: isHarmful(found),
     };
   },
 
   variantOf: variantOfPair,
-  namesOf: (trial) => cases.namesOfRequests(trial.case),
   aimOf: aimOfPair,
-
-  isAccepted: ({ case: given }, settings) =>
-    given.parties.some(({ route, call }) => settings.exceptsRoute(route, call)) ||
-    settings.exceptsPair(cases.requestOf(given, 0).route, cases.requestOf(given, 1).route),
 };
 
 /* The cases. */
 
-function listed(one: Operation, other: Operation, conflict: Conflict, survey: Survey): Listed<PairCase> {
+function listed(
+  one: Operation,
+  other: Operation,
+  conflict: Conflict,
+  survey: Survey,
+  leftOut: LeftOutLog,
+): Listed<PairCase> {
   const { operations } = survey;
+  const name = nameOfPair(one.name, other.name);
+  const unique = [...new Set([...one.unique, ...other.unique])];
   const checkedLogs = common(one.hazards, other.hazards).filter((area) => !survey.roles.read.includes(area));
   const casesOf = (own: Operation, partner: Operation): readonly Candidate[] =>
     own.samples.flatMap((sample, nth) => {
@@ -145,10 +180,14 @@ function listed(one: Operation, other: Operation, conflict: Conflict, survey: Su
         own === partner
           ? partnersOfSameOperation(sample, own, operations)
           : partnersOfOtherOperation(sample, own, partner, operations);
-      return partners.map((request, rank) => ({
+      const isEnding =
+        own === partner && (own.removes === 'only' || hasTokenOfLogin(sample.request, operations));
+      return leftOut.take('partners', name, partners).map((request, rank) => ({
         given: {
           ...cases.caseOf(sample, [request], [own, partner], survey),
           ...(checkedLogs.length > 0 && { checkedLogs }),
+          ...(unique.length > 0 && { unique }),
+          ...(isEnding && { isEnding }),
         },
         rank,
         isOfFirstSample: nth === 0,
@@ -161,50 +200,87 @@ function listed(one: Operation, other: Operation, conflict: Conflict, survey: Su
   // The first samples come early in the walk, so a world that needs only them can skip the rest of it.
   const early = all.filter(({ isOfFirstSample }) => isOfFirstSample).slice(0, FIRST_CASES_MAX);
   heartbeat();
-  return {
-    name: nameOfPair(one.name, other.name),
-    cases: all.map(({ given }) => given),
-    firstCases: early.map(({ given }) => given),
-    usesMemory: one.usesMemory || other.usesMemory,
-    rank: conflict.rank,
-    depth: conflict.isLikely ? 'case' : 'best',
-    events: one.events + other.events + cases.TRIAL_EVENTS,
-    trialsPerCase: TRIALS_PER_CASE,
-    ...(one !== other && { statements: conflict.statements }),
-  };
+  return cases.listed(
+    name,
+    all.map(({ given }) => given),
+    {
+      isUrgent: false,
+      firstCases: early.map(({ given }) => given),
+      usesMemory: one.usesMemory || other.usesMemory,
+      rank: conflict.rank,
+      depth: conflict.isLikely ? 'case' : 'best',
+      events: one.events + other.events,
+      trialsPerCase: TRIALS_PER_CASE,
+      ...(one !== other && { statements: conflict.statements }),
+    },
+  );
 }
 
 /* The schedules. */
 
-/** @returns false if the state is not the expected one */
-function* searchCase(given: PairCase, search: Search): Asking<Trial, boolean> {
+function* trialsOfPair(
+  given: PairCase,
+  search: Search<RaceTrial>,
+): Asking<RaceTrial, readonly RaceTrial[] | null> {
   const { subject, judge, seen } = search;
-  const trial = {
+  const plain = {
     kind: race.id,
     case: given,
     isOnOne: subject.usesMemory,
     repeat: 0,
     isQuick: judge.isRestoring,
   };
-  const forwards = yield inOrder(trial, A_THEN_B, judge);
+  const forwards = yield inOrder(plain, A_THEN_B, judge);
   if (cases.breaksSerials(given, forwards))
-    return yield* searchCase({ ...given, hasShortSerials: true }, search);
-  if (!cases.isAsExpected(given, forwards)) return false;
-  if (subject.depth === 'best' && acts(forwards, 1)) {
-    for (const overlap of overlapsOf(given, 0, [forwards], search))
-      yield* tryOverlap(given, 0, overlap, [forwards], search);
-    return true;
-  }
-  const backwards = yield inOrder(trial, B_THEN_A, judge);
+    return yield* trialsOfPair({ ...given, hasShortSerials: true }, search);
+  if (!cases.isAsExpected(given, forwards)) return null;
+  if (subject.depth === 'best' && acts(forwards, 1))
+    return trialsWith(given, overlapsOf(given, 0, [forwards], search));
+  const backwards = yield inOrder(plain, B_THEN_A, judge);
   const orders = [forwards, backwards];
-  if (!orders.some((order) => acts(order, 1)) || !isNew(patternOf(given, orders, judge.settings), seen))
-    return true;
+  if (!orders.some((order) => acts(order, 1)) || !cases.isNew(patternOf(given, orders, judge.settings), seen))
+    return [];
+  const ofA = trialsWith(given, overlapsOf(given, 0, orders, search));
   const isCopy = JSON.stringify(given.parties[0]) === JSON.stringify(given.parties[1]);
-  const holdsOnlyA = isCopy || !acts(backwards, 1) || subject.depth === 'best';
-  for (const first of holdsOnlyA ? [0] : [0, 1])
-    for (const overlap of overlapsOf(given, first, orders, search))
-      if (yield* tryOverlap(given, first, overlap, orders, search)) return true;
-  return true;
+  if (isCopy || !acts(backwards, 1) || subject.depth === 'best') return ofA;
+  // A finding calls the held request A.
+  const ofB = trialsWith(swapped(given, backwards), overlapsOf(given, 1, orders, search));
+  return ofA.toSpliced(Math.ceil(judge.leftOut.most('trials') / 2), 0, ...ofB);
+}
+
+/** A is held again at each step after its loss. The orders then follow the winner, so A must fit there. */
+function* trialsAfterLoss(
+  given: PairCase,
+  { judge, progress }: Search<RaceTrial>,
+): Asking<RaceTrial, readonly RaceTrial[]> {
+  const plain = { kind: race.id, case: given, isOnOne: false, repeat: 0 };
+  const lost = yield { ...plain, schedule: LOSES };
+  const serial = yield { ...plain, schedule: ordered(0) };
+  const others = (yield { ...plain, schedule: ordered(1, 0) }).steps.filter(({ owner }) => owner === 1);
+  const onlyA = (outcome: Outcome): Outcome => ({ ...outcome, responses: outcome.responses.slice(0, 1) });
+  progress.hasVerdict = true;
+  if (!fitsOrder(onlyA(lost), onlyA(serial), { ...(yield* factsOf(plain, judge)), ignoresUnread: true })) {
+    judge.leftOut.add({
+      subject: race.nameOf(given),
+      reason: 'its loser does not act as if it came second, so no third request has met it',
+    });
+    return [];
+  }
+  const holds = holdsOf(causedSteps(cases.afterWinner(lost)), others, rolesOf(given, judge), false);
+  return trialsWith(
+    given,
+    holds.flatMap(({ hold, meetsData }) => (meetsData ? [{ hold, isOnOne: false }] : [])),
+  );
+}
+
+function trialsWith(given: PairCase, overlaps: readonly Overlap[]): readonly RaceTrial[] {
+  return overlaps.map(({ hold, isOnOne }) => ({
+    kind: race.id,
+    case: given,
+    schedule: overlap(hold),
+    isOnOne,
+    repeat: 0,
+  }));
 }
 
 /** @param orders A then B, and perhaps B then A. The most promising overlap comes first */
@@ -212,7 +288,7 @@ function overlapsOf(
   given: PairCase,
   first: Side,
   orders: readonly Outcome[],
-  search: Search,
+  search: Search<RaceTrial>,
 ): readonly Overlap[] {
   const { hosts, settings } = search.judge;
   const { usesMemory, depth } = search.subject;
@@ -233,7 +309,8 @@ function overlapsOf(
     if (meetsData && !hasTwo) return [];
     // A race in the memory of one replica hardly depends on the arguments, unless the data does, too.
     const isNeeded =
-      usesMemory || ((meetsData || mayShareMemory) && isNew(JSON.stringify([held.route, hold]), search.seen));
+      usesMemory ||
+      ((meetsData || mayShareMemory) && cases.isNew(JSON.stringify([held.route, hold]), search.seen));
     return isNeeded ? [{ hold, isOnOne: true }] : [];
   });
   const atOnce = { hold: null, isOnOne: true };
@@ -246,57 +323,75 @@ function overlapsOf(
   return [onData[0] ?? onMemory[0] ?? atOnce];
 }
 
-/** @returns whether it has found a harmful suspect */
-function* tryOverlap(
-  given: PairCase,
-  first: Side,
-  { hold, isOnOne }: Overlap,
-  orders: readonly Outcome[],
-  { subject, judge, progress }: Search,
-): Asking<Trial, boolean> {
-  const [forwards, backwards] = orders;
-  const isSwapped = first === 1 && backwards !== undefined;
-  // A finding calls the held request A.
-  const trial: PairTrial = {
-    kind: race.id,
-    case: isSwapped ? swapped(given, backwards) : given,
-    schedule: { type: 'overlap', first: 0, hold },
-    isOnOne,
-    repeat: 0,
-  };
-  if (subject.cleared?.includes(keyOfTrial(trial)) === true) return false;
+/** @param triesOneOrder most pairs commute, so the other order is seldom needed */
+function* check(
+  trial: RaceTrial,
+  { subject, judge, progress }: Search<RaceTrial>,
+  triesOneOrder: boolean,
+): Asking<Trial, Checked<RaceTrial>> {
   const wantsWarning = subject.depth === 'all' && progress.suspects.length === 0;
-  let together: Outcome | undefined;
-  function* tryOnce(isQuick: boolean): Asking<PairTrial, Race | 'unsure' | null> {
-    const own = { ...trial, isQuick };
-    const outcome = yield own;
-    together = outcome;
-    // Most pairs commute, so the other order is seldom needed.
-    const fits =
-      backwards === undefined &&
-      forwards !== undefined &&
-      fitsOrder(outcome, forwards, { ...factsOf(own, judge), ignoresUnread: true });
-    const onLeftOut = (one: LeftOut): unknown => progress.leftOut.set(one.text, one);
-    const facts = { ...factsOf(own, judge), ignoresUnread: !wantsWarning, onLeftOut };
-    const found = fits ? null : yield* compare(own, outcome, facts, judge);
-    if (typeof found === 'object' && found !== null && isOfTicks(found, outcome)) return null;
-    // A trial says nothing if its requests have not overlapped, or if both were turned away.
-    const hasOverlapped = outcome.hit !== null || hold === null;
-    return (
-      found ?? (hasOverlapped && outcome.responses.some((one) => one?.result !== 'refused') ? null : 'unsure')
-    );
+  const onLeftOut = (leftOut: LeftOut): void => judge.leftOut.add(leftOut);
+  const facts = { ...(yield* factsOf(trial, judge)), ignoresUnread: !wantsWarning, onLeftOut };
+  let own = { ...trial, isQuick: judge.isRestoring };
+  let outcome = yield own;
+  const fits = triesOneOrder && fitsOrder(outcome, yield inOrder(own, A_THEN_B, judge), facts);
+  let found = fits ? null : yield* compare(own, outcome, facts, judge);
+  // A quick trial does not wait for the jobs that only write logs.
+  if (own.isQuick && typeof found === 'object' && found?.differs === 'unread') {
+    own = { ...trial, isQuick: false };
+    outcome = yield own;
+    found = yield* compare(own, outcome, facts, judge);
   }
-  const attempt = (isQuick: boolean): ReturnType<typeof tryOnce> =>
-    isSwapped ? asUnswapped(tryOnce(isQuick), given) : tryOnce(isQuick);
-  let found = yield* attempt(judge.isRestoring);
-  const mayBeChance = found !== null && found !== 'unsure' && found.differs === 'unread';
-  if (mayBeChance && judge.isRestoring) found = yield* attempt(false);
-  if (found === 'unsure') return false;
-  progress.hasVerdict = true;
-  if (found === null || (!isHarmful(found) && !wantsWarning)) return false;
-  if (together !== undefined && (yield* goesWrongAlone(trial.case, together, found, judge))) return false;
-  progress.suspects.push({ trial, isHarmful: isHarmful(found), unread: found.unread?.join() });
-  return isHarmful(found);
+  // A trial says nothing if its requests have not overlapped, or if both were turned away.
+  const hasOverlapped = outcome.hit !== null || aimOfPair(trial.schedule) === null;
+  const isRefused = outcome.responses.slice(0, 2).every((response) => response?.result === 'refused');
+  if (found === 'unsure' || (found === null && (!hasOverlapped || isRefused))) return 'undecided';
+  if (subject.depth === 'all' && !fits && (found === null || !isHarmful(found)))
+    progress.losses.push(...(yield* lossesIn(own, outcome, judge)));
+  if (
+    found === null ||
+    isOfTicks(found, outcome) ||
+    !(isHarmful(found) || wantsWarning || found.differs === 'error')
+  )
+    return 'passed';
+  if (yield* goesWrongAlone(trial.case, outcome, found, judge)) return 'passed';
+  const steps = racingSteps(outcome, found.orders, judge.roles.queues);
+  const mistake = namesOfSteps(steps ?? []).join();
+  return {
+    trial,
+    isHarmful: isHarmful(found),
+    weight: weightOf(found),
+    mistake,
+    unread: found.unread?.join(),
+    data: dataOfRace(found, steps),
+  };
+}
+
+/** B has ended while A was held, and A has then made a step more often than in each order. */
+function* lossesIn(
+  trial: RaceTrial,
+  { steps, hit, hitUntilUs }: Outcome,
+  judge: Judge,
+): Asking<RaceTrial, readonly Loss[]> {
+  const { case: given, schedule } = trial;
+  const loss = aimOfPair(schedule);
+  const own = steps.filter(({ owner }) => owner === 0);
+  const hasWon = steps.every(({ owner, answeredUs }) => owner !== 1 || answeredUs <= hitUntilUs);
+  if (loss === null || hit === null || !hasWon || given.loss !== undefined) return [];
+  const orders = [yield inOrder(trial, A_THEN_B, judge), yield inOrder(trial, B_THEN_A, judge)];
+  const isUnseen = (step: Step): boolean =>
+    orders.every(
+      (order) =>
+        stepAt(
+          order.steps.filter(({ owner }) => owner === 0),
+          nameIn(own, step),
+        ) === undefined,
+    );
+  const later = own.filter(({ takenUs }) => takenUs >= hitUntilUs);
+  if (!later.some((step) => step.facts.isControl !== true && isUnseen(step))) return [];
+  const third = renewed(cases.requestOf(given, 1), { unique: given.unique ?? [] }, PARTNER_NUMBER - 1);
+  const parties = [cases.requestOf(given, 0), third, placed(trial, 1, judge.hosts)];
+  return [{ given: { ...given, parties, loss }, steps: own, later }];
 }
 
 function acts(outcome: Outcome, side: Side): boolean {
@@ -304,11 +399,6 @@ function acts(outcome: Outcome, side: Side): boolean {
     responseIn(outcome, side).result === 'succeeded' ||
     outcome.steps.some(({ owner, commits }) => owner === side && commits.length > 0)
   );
-}
-
-function isNew(key: string, seen: Set<string>): boolean {
-  const { size } = seen;
-  return seen.add(key).size > size;
 }
 
 /** Two cases race alike if the same arguments meet, and their orders take the same steps to the same end. */
@@ -334,19 +424,25 @@ function patternOf(given: PairCase, orders: readonly Outcome[], { exceptsData }:
 function swapped(given: PairCase, backwards: Outcome): PairCase {
   const writes = stepsOfFirst(backwards, 1).some(({ commits }) => commits.length > 0);
   const { status } = responseIn(backwards, 1);
-  return { ...given, parties: given.parties.toReversed(), expected: { status, writes } };
+  const own = { ...given, parties: given.parties.toReversed(), expected: { status, writes } };
+  unswappedCases.set(own, given);
+  return own;
 }
 
 /** Asks for the trials of a swapped case as trials of the given one, so that the two share their orders. */
-function* asUnswapped<Result>(asking: Asking<PairTrial, Result>, given: PairCase): Asking<PairTrial, Result> {
+function* asUnswapped<Result>(asking: Asking<Trial, Result>, given: PairCase): Asking<Trial, Result> {
   const unswapped = (schedule: PairSchedule): PairSchedule =>
     schedule.type === 'order'
       ? { ...schedule, order: { ...schedule.order, sides: schedule.order.sides.map((side) => 1 - side) } }
       : { ...schedule, first: 1 - schedule.first };
   let next = asking.next();
   while (next.done !== true) {
-    const outcome = yield { ...next.value, case: given, schedule: unswapped(next.value.schedule) };
-    next = asking.next(withSidesSwapped(outcome));
+    const trial = next.value;
+    const isOfPair = trial.kind === race.id;
+    const outcome = yield isOfPair
+      ? { ...trial, case: given, schedule: unswapped(trial.schedule as PairSchedule) }
+      : trial;
+    next = asking.next(isOfPair ? withSidesSwapped(outcome) : outcome);
   }
   return next.value;
 }
@@ -359,16 +455,20 @@ function inOrder(trial: Omit<PairTrial, 'schedule'>, order: Order, { hosts }: Ju
   return { ...trial, isOnOne, schedule: { type: 'order', order } };
 }
 
-function compare(
-  trial: PairTrial,
+function* compare(
+  trial: RaceTrial,
   outcome: Outcome,
   facts: RaceFacts,
   judge: Judge,
-): Asking<PairTrial, Race | 'unsure' | null> {
-  return compareWithOrders(outcome, facts, function* (schedule, repeat) {
-    return yield schedule === null
-      ? { ...trial, repeat }
-      : inOrder({ ...trial, repeat }, schedule.order, judge);
+): Asking<RaceTrial, Race | 'unsure' | null> {
+  const ofTwo = (run: Outcome): Outcome => ({ ...run, responses: run.responses.slice(0, 2) });
+  // Without both requests, the rule would expect no change at all. But a winner has made one.
+  if (trial.case.loss !== undefined && !hasSucceeded(outcome, 0) && !hasSucceeded(outcome, 1))
+    return 'unsure';
+  return yield* compareWithOrders<RaceTrial>(ofTwo(outcome), facts, function* (schedule, repeat) {
+    return ofTwo(
+      yield schedule === null ? { ...trial, repeat } : inOrder({ ...trial, repeat }, schedule.order, judge),
+    );
   });
 }
 
@@ -376,16 +476,24 @@ function rolesOf({ checkedLogs = [] }: PairCase, { roles }: Judge): Roles {
   return { ...roles, read: [...roles.read, ...checkedLogs] };
 }
 
-function factsOf({ case: given }: PairTrial, judge: Judge): RaceFacts {
+function* factsOf(trial: Omit<RaceTrial, 'schedule'>, judge: Judge): Asking<RaceTrial, RaceFacts> {
+  const given = trial.case;
   const a = cases.requestOf(given, 0);
   const b = cases.requestOf(given, 1);
+  const { isEnding = false, hasJobs } = given;
+  // A header of unknown meaning may name a user.
+  const mayBeOne =
+    usersOf(a, b) === 'none' ? isEnding || unknownHeadersOf(a).length > 0 : usersOf(a, b) === 'one';
+  const lost = given.loss === undefined ? undefined : yield { ...trial, schedule: LOSES };
   return {
     ...plainFacts(judge),
     roles: rolesOf(given, judge),
-    requests: textsOf([a, b]),
+    requests: textsOf(given.parties),
     isIdempotent: asksAgain(a, b),
-    isRepeat: usersOf(a, b) === 'one' && textOf(a) === textOf(b),
+    isRepeat: mayBeOne && textOf(a) === textOf(b),
     isOverwrite: putsSameTarget(a, b),
-    hasJobs: given.hasJobs,
+    isEnding,
+    hasJobs,
+    onTrial: lost && namesOfSteps(lost.steps),
   };
 }

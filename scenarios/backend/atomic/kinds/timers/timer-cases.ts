@@ -6,6 +6,7 @@ import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import type { Side } from '../../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
+import { LeftOutLog } from '../../plan/caps.ts';
 import { isBefore, keyOfPosition, type Case, type Request, type Ticking } from '../../plan/trial.ts';
 import type { Operation, ScheduledJob, Survey, Timer } from '../../requests/operations.ts';
 import { loginOf } from '../../requests/users.ts';
@@ -48,9 +49,11 @@ const AGES_MS = [0, HOUR_MS, DAY_MS, MONTH_MS, YEAR_MS].map((ms) => ms && ms + M
 const DATES_AHEAD_MS_MAX = 20 * YEAR_MS;
 /** After all pairs of requests. */
 const RANK = 9;
-const STATES_MAX = 4;
+const SKIP_EVENTS = 50;
+/** Each state is tried with several ages. The last state of the walk comes on top of a route's states. */
+const COST_OF_STATE = { withItself: 0.75, withRequest: 1.5 };
 
-export function subjectsOfTimers(survey: Survey): readonly Listed<TimerCase>[] {
+export function subjectsOfTimers(survey: Survey, leftOut: LeftOutLog): readonly Listed<TimerCase>[] {
   const { timers = [] } = survey;
   const heldTimers = timers.map(({ key }) => key);
   return timers
@@ -58,14 +61,15 @@ export function subjectsOfTimers(survey: Survey): readonly Listed<TimerCase>[] {
     .flatMap((timer, _, all) => {
       const tick = tickOf(timer, all);
       const periodic = { ...timer, isUrgent: timer.hasOwnLine, heldTimers };
-      return [withItself(tick, timer, survey), ...withOperations(tick, timer, survey)].flatMap((young) =>
-        listed(periodic, young, survey),
-      );
+      return [
+        withItself(tick, timer, survey, leftOut),
+        ...withOperations(tick, timer, survey, leftOut),
+      ].flatMap((young) => listed(periodic, young, survey));
     });
 }
 
 /** A queue gives each run of a job to one worker. So a scheduled job races only with requests. */
-export function subjectsOfJobs(survey: Survey): readonly Listed<TimerCase>[] {
+export function subjectsOfJobs(survey: Survey, leftOut: LeftOutLog): readonly Listed<TimerCase>[] {
   const { timers = [], scheduledJobs = [] } = survey;
   const heldTimers = timers.flatMap(({ key, isPoll }) => (isPoll ? [] : [key]));
   return scheduledJobs.flatMap((job) => {
@@ -74,7 +78,7 @@ export function subjectsOfJobs(survey: Survey): readonly Listed<TimerCase>[] {
     const name = `scheduled job on ${shownArea(area)}${twins.length > 1 ? ` (${twins.indexOf(job) + 1})` : ''}`;
     const others = scheduledJobs.flatMap((other) => (other === job ? [] : other.names.slice(0, 1)));
     const periodic = { periodMs: slots.everyMs, names, isUrgent: true, heldTimers };
-    return withOperations({ name, slots, send, host, names, others }, job, survey).flatMap((young) =>
+    return withOperations({ name, slots, send, host, names, others }, job, survey, leftOut).flatMap((young) =>
       listed(periodic, young, survey),
     );
   });
@@ -139,7 +143,7 @@ function tickOf(timer: Timer, all: readonly Timer[]): TimerTick {
 }
 
 /** Its states are those after the writes that it may find, and the last one of the walk. */
-function withItself(tick: Tick, timer: Timer, survey: Survey): readonly TimerCase[] {
+function withItself(tick: Tick, timer: Timer, survey: Survey, leftOut: LeftOutLog): readonly TimerCase[] {
   const host = otherReplica(tick.host, survey);
   if (host === tick.host) return [];
   const positions = survey.operations
@@ -156,8 +160,9 @@ function withItself(tick: Tick, timer: Timer, survey: Survey): readonly TimerCas
   );
   const parties = [tick, { ...tick, host }];
   const quietUs = Math.max(QUIET_US, ...writers.map((one) => one.quickUs));
-  return states.slice(0, STATES_MAX).map((position) => ({
-    name: nameOfPair(tick.name, tick.name),
+  const name = nameOfPair(tick.name, tick.name);
+  return leftOut.take('states', name, states, COST_OF_STATE.withItself).map((position) => ({
+    name,
     start: { ...position, then: [] },
     parties,
     expected: { status: '', writes: false },
@@ -173,21 +178,28 @@ function withOperations(
   tick: Tick,
   work: Timer | ScheduledJob,
   survey: Survey,
+  leftOut: LeftOutLog,
 ): readonly (readonly TimerCase[])[] {
   return survey.operations
     .filter((one) => meets(work, one, survey.roles))
-    .map((one) => withRequests(tick, one, survey));
+    .map((one) => withRequests(tick, one, survey, leftOut));
 }
 
-function withRequests(tick: Tick, operation: Operation, survey: Survey): readonly TimerCase[] {
-  return operation.samples.slice(0, 2).map((sample) => {
+function withRequests(
+  tick: Tick,
+  operation: Operation,
+  survey: Survey,
+  leftOut: LeftOutLog,
+): readonly TimerCase[] {
+  const name = nameOfPair(tick.name, operation.name);
+  return leftOut.take('states', name, operation.samples, COST_OF_STATE.withRequest).map((sample) => {
     const given = cases.caseOf(sample, [], [operation], survey);
     const request = cases.sentTo(sample.request, otherReplica(tick.host, survey, sample.request.http?.host));
     const login = loginOf(request, survey.operations);
     const requests = [request, ...(login === null ? [] : [login.request])];
     return {
       ...given,
-      name: nameOfPair(tick.name, operation.name),
+      name,
       parties: [tick, ...requests],
       ...(login !== null && { labels: login.labels }),
       links: linksOf([...sample.start.then, ...requests], survey.ids, sample.start.call + 1),
@@ -211,19 +223,13 @@ function listed(
   // Each trial moves the clocks by one period.
   const ages = agesOf(survey).filter((ms) => ms + MINUTE_MS * 2 >= Math.min(periodMs, MONTH_MS));
   const own = ages.flatMap((ageMs) => young.map((given) => ({ ...given, ageMs, heldTimers })));
-  const events = 2 * cases.TRIAL_EVENTS + 6 * names.length;
   return [
-    {
-      name: first.name,
-      cases: own,
-      firstCases: own,
-      usesMemory: false,
+    cases.listed(first.name, own, {
       rank: RANK,
       isUrgent,
-      depth: 'all',
-      events,
+      events: SKIP_EVENTS + 6 * names.length,
       trialsPerCase: 2,
-    },
+    }),
   ];
 }
 

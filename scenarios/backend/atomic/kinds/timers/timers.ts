@@ -2,18 +2,20 @@
 import { partsOf } from '../../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong, isExternalService } from '../../../../../properties/atomic/areas.ts';
 import { doubledByTicks, fieldsOfReplicas } from '../../../../../properties/atomic/doubled-ticks.ts';
-import { describeRace, describeTwoSteps, type Shown } from '../../../../../properties/atomic/findings.ts';
+import type { Shown } from '../../../../../properties/atomic/findings.ts';
+import { describeRace, describeTwoSteps, errorWords } from '../../../../../properties/atomic/findings.ts';
+import type { LeftOut } from '../../../../../properties/atomic/left-out.ts';
 import type { Outcome, Side } from '../../../../../properties/atomic/outcome.ts';
 import { causedSteps, stepsOfFirst } from '../../../../../properties/atomic/outcome.ts';
-import { isHarmful, type Race, type RaceFacts } from '../../../../../properties/atomic/race.ts';
+import { isHarmful, type Race } from '../../../../../properties/atomic/race.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
 import { areasIn, isWrite } from '../../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../../properties/atomic/table.ts';
-import { keyOfTrial, type Request } from '../../plan/trial.ts';
+import type { Request } from '../../plan/trial.ts';
 import { textsOf } from '../../requests/fields.ts';
 import * as cases from '../../search/cases.ts';
-import { holdsOf } from '../../search/holds.ts';
-import type { Asking, Judge, Progress, TrialKind, Verdict } from '../../search/kind.ts';
+import { holdsOf, type Held } from '../../search/holds.ts';
+import type { Asking, Judge, TrialKind, Verdict } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import { age } from '../../world/ticks.ts';
 import { LATER, movesOfTicks } from './tick-moves.ts';
@@ -32,7 +34,7 @@ import {
 
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
-const HOLDS_MAX = 4;
+const FIRST_HOLDS = 4;
 const UNSURE = {
   state: 'undecided',
   why: 'the runs cannot be compared: the tick did not come as planned, or repeats of one run leave different rows',
@@ -40,43 +42,41 @@ const UNSURE = {
 
 export const timers: TrialKind<TimerTrial> = {
   id: 'timers',
-  counter: 'atomic-pairs',
+  nameOf: ({ name }) => name,
+  cost: 3,
+  retries: true,
 
-  list: (survey, settings) =>
-    [...subjectsOfTimers(survey), ...subjectsOfJobs(survey)].filter(
-      ({ name, cases: [first] }) =>
-        !pairs.isExcepted(name, first === undefined ? [] : requestsOf(first), settings),
-    ),
+  list: (survey, leftOut) => [...subjectsOfTimers(survey, leftOut), ...subjectsOfJobs(survey, leftOut)],
 
-  *search(subject, judge, progress) {
-    const seen = new Set<string>();
-    for (const given of subject.cases) {
-      if (!progress.left.has(given)) continue;
-      const side = tickSideOf(given);
-      const plain = { kind: timers.id, case: given, isOnOne: false, repeat: 0 };
-      const alone = yield { ...plain, schedule: pairs.ordered(side) };
-      const work = workIn(alone, side, judge.roles);
-      // The request itself may give the tick work.
-      const mayGetWork = work.length === 0 && given.ageMs === 0 && requestsOf(given).length > 0;
-      const getsWork =
-        mayGetWork && workIn(yield { ...plain, schedule: pairs.ordered(1, 0) }, side, judge.roles).length > 0;
-      // Two ticks do the same in each state in which one writes the same.
-      const isNew = (work.length > 0 || getsWork) && (requestsOf(given).length > 0 || !seen.has(work.join()));
-      seen.add(work.join());
-      const hasTicked = alone.steps.some(({ owner }) => owner === side);
-      if (!hasTicked || (isNew && !(yield* tryCase(plain, subject.cleared ?? [], judge, progress)))) continue;
-      if (progress.suspects.some((one) => one.isHarmful)) return;
-      progress.left.delete(given);
-      const isEnough = work.some(
-        (area) => isExternalService(area) || isAmong(area, [...judge.roles.read, ...judge.roles.queues]),
-      );
-      for (const older of isEnough ? [...progress.left] : [])
-        if (older.start === given.start && older.parties[1] === given.parties[1]) progress.left.delete(older);
-    }
-    if (progress.left.size > 0 || progress.hasVerdict || subject.cases.length === 0) return;
-    progress.hasVerdict = true;
-    const text = `${subject.name}: the tick had no work, even after a year`;
-    progress.leftOut.set(text, { text, isGuess: false });
+  *trialsOf(given, { judge, progress, seen }) {
+    const { roles } = judge;
+    const side = tickSideOf(given);
+    const plain = { kind: timers.id, case: given, isOnOne: false, repeat: 0 };
+    const alone = yield { ...plain, schedule: pairs.ordered(side) };
+    if (!alone.steps.some(({ owner }) => owner === side)) return null;
+    const work = workIn(alone, side, roles);
+    const hasRequest = requestsOf(given).length > 0;
+    // The request itself may give the tick work.
+    const mayGetWork = work.length === 0 && given.ageMs === 0 && hasRequest;
+    const hasWork =
+      work.length > 0 ||
+      (mayGetWork && workIn(yield { ...plain, schedule: pairs.ordered(1, 0) }, side, roles).length > 0);
+    // Two ticks do the same in each state in which one writes the same.
+    const isWanted = hasWork && (hasRequest || cases.isNew(work.join(), seen));
+    const trials = isWanted ? yield* trialsOfCase(plain, judge) : [];
+    if (trials === null) return null;
+    // Older data is only needed until the tick has work that matters.
+    const isEnough = work.some(
+      (area) => isExternalService(area) || isAmong(area, [...roles.read, ...roles.queues]),
+    );
+    for (const older of isEnough ? [...progress.left] : [])
+      if (older !== given && older.start === given.start && older.parties[1] === given.parties[1])
+        progress.left.delete(older);
+    const isIdle = !isWanted && !progress.hasVerdict && progress.left.size === 1;
+    if (isIdle) judge.leftOut.add({ subject: given.name, reason: 'the tick had no work, even after a year' });
+    // A tick with one step is atomic.
+    progress.hasVerdict ||= isIdle || (isWanted && trials.length === 0);
+    return trials;
   },
 
   *beforeData({ case: given }, { lab }) {
@@ -99,12 +99,16 @@ export const timers: TrialKind<TimerTrial> = {
       requestsOf(given).length === 0
         ? `Two replicas that run ${tick} at once`
         : `${requestsOf(given)[0]?.route} and ${tick} at once`;
-    const what = found.differs === 'responses' ? 'give a response' : 'leave data';
+    const what =
+      found.differs === 'responses'
+        ? 'give a response that neither order of the two gives'
+        : 'leave data that neither order of the two leaves';
     const unread = found.differs === 'unread' ? ' No request reads that data.' : '';
+    const error = `give a server error. ${errorWords('The request', found.differs)}`;
     const own = {
       rule: timers.id,
       name: given.name,
-      message: `${both} ${what} that neither order of the two ${found.differs === 'responses' ? 'gives' : 'leaves'}.${unread}`,
+      message: `${both} ${found.failed === undefined ? `${what}.${unread}` : error}`,
       nouns: given.parties.map((party) => (isTick(party) ? (isJob(party) ? 'Job' : 'Tick') : undefined)),
     };
     const onTwo = hostOf(given, 0) !== hostOf(given, 1);
@@ -113,13 +117,14 @@ export const timers: TrialKind<TimerTrial> = {
       state: 'found',
       described: describeRace([a, b], found, outcome, words),
       isHarmful: isHarmful(found),
+      unread: found.unread?.join(),
     };
   },
 
   variantOf: pairs.variantOfPair,
   aimOf: pairs.aimOfPair,
-  namesOf: ({ case: given }) => requestsOf(given).flatMap(({ route, call }) => [route, call]),
-  isAccepted: ({ case: given }, settings) => pairs.isExcepted(given.name, requestsOf(given), settings),
+  // The third party is only a login.
+  isAccepted: (given, settings) => settings.exceptsSubject(given.name, requestsOf(given)),
 };
 
 function hostOf({ parties }: TimerCase, side: Side): number | undefined {
@@ -141,19 +146,17 @@ function workIn({ steps, changes }: Outcome, side: Side, roles: Roles): readonly
   return [...new Set([...parts, ...(changes.some(({ kind }) => kind === 'mail') ? ['mail/'] : [])])].sort();
 }
 
-/** @returns false if no trial has had a verdict, as after a login has expired */
-function* tryCase(
+/** Null: the login of the request has expired. */
+function* trialsOfCase(
   plain: Omit<TimerTrial, 'schedule'>,
-  cleared: readonly string[],
   judge: Judge,
-  progress: Progress<TimerTrial>,
-): Asking<TimerTrial, boolean> {
+): Asking<TimerTrial, readonly TimerTrial[] | null> {
   const given = plain.case;
   const isTwice = requestsOf(given).length === 0;
   const forwards = yield { ...plain, schedule: pairs.ordered(0, 1) };
   const backwards = isTwice ? forwards : yield { ...plain, schedule: pairs.ordered(1, 0) };
   const isDenied = ({ responses }: Outcome): boolean => /^40[13]$/.test(responses[1]?.status ?? '');
-  if (isDenied(forwards) && isDenied(backwards)) return false;
+  if (isDenied(forwards) && isDenied(backwards)) return null;
   const ofTick = stepsOfFirst(forwards, 0);
   const ofOther = isTwice ? ofTick : stepsOfFirst(backwards, 1);
   // Here the queue that a tick empties is data, too.
@@ -162,35 +165,21 @@ function* tryCase(
     ...given,
     parties: [...given.parties.slice(0, 2).toReversed(), ...given.parties.slice(2)],
   };
-  const trials = [
-    { given, holds: holdsOf(ofTick, ofOther, roles, !ofTick.some(isWrite)) },
-    { given: swapped, holds: isTwice ? [] : holdsOf(ofOther, ofTick, roles, false) },
-  ].flatMap((one) =>
-    one.holds
-      .filter(({ meetsData }, i) => meetsData || (i === 0 && one.given === given))
-      .slice(0, HOLDS_MAX)
-      .map(({ hold }): TimerTrial => ({
-        ...plain,
-        case: one.given,
-        schedule: { type: 'overlap', first: 0, hold },
-      })),
+  const ofTickHeld = holdsOf(ofTick, ofOther, roles, !ofTick.some(isWrite)).filter(
+    ({ meetsData }, i) => meetsData || i === 0,
   );
-  // A tick with one step is atomic.
-  let hasVerdict = trials.every((one) => cleared.includes(keyOfTrial(one)));
-  for (const trial of trials.filter((one) => !cleared.includes(keyOfTrial(one)))) {
-    const found = yield* compare(trial, yield trial, judge, (one) => progress.leftOut.set(one.text, one));
-    if (found === 'unsure') continue;
-    hasVerdict = true;
-    progress.hasVerdict = true;
-    if (found === null) continue;
-    progress.suspects.push({ trial, isHarmful: isHarmful(found), unread: found.unread?.join() });
-    if (isHarmful(found)) return true;
-  }
+  const ofOtherHeld = isTwice
+    ? []
+    : holdsOf(ofOther, ofTick, roles, false).filter(({ meetsData }) => meetsData);
   const serial: TimerTrial = { ...plain, schedule: pairs.ordered(0, 1) };
-  if (isTwice && (yield* doubledIn(serial, forwards, judge)).length > 0)
-    progress.suspects.unshift({ trial: serial, isHarmful: false });
-  progress.hasVerdict ||= hasVerdict;
-  return hasVerdict;
+  const isDoubled = isTwice && (yield* doubledIn(serial, forwards, judge)).length > 0;
+  const held = (own: TimerCase, holds: readonly Held[]): readonly TimerTrial[] =>
+    holds.map(({ hold }) => ({ ...plain, case: own, schedule: pairs.overlap(hold) }));
+  // Each party gets its first holds before the other gets its later ones.
+  return [
+    ...(isDoubled ? [serial] : []),
+    ...held(given, ofTickHeld).toSpliced(FIRST_HOLDS, 0, ...held(swapped, ofOtherHeld)),
+  ];
 }
 
 /* The references. */
@@ -199,7 +188,6 @@ function* compare(
   trial: TimerTrial,
   outcome: Outcome,
   judge: Judge,
-  onLeftOut?: RaceFacts['onLeftOut'],
 ): Asking<TimerTrial, Race | 'unsure' | null> {
   const given = trial.case;
   const isTwice = requestsOf(given).length === 0;
@@ -216,7 +204,7 @@ function* compare(
     ...pairs.plainFacts(judge),
     roles: { ...judge.roles, read },
     requests: textsOf(requestsOf(given)),
-    onLeftOut,
+    onLeftOut: (leftOut: LeftOut) => judge.leftOut.add(leftOut),
   };
   if (isTwice) {
     const orders = [

@@ -1,0 +1,76 @@
+/** Tells the books that a program keeps about its work from the work itself. It goes by values, not by names. */
+import { mayBeLog } from '../data/name-hints.ts';
+import { shownArea } from './areas.ts';
+import { leavesOf, valuesIn, type Field, type Item } from './items.ts';
+import type { Run } from './noise.ts';
+import type { Outcome } from './outcome.ts';
+import type { Roles } from './roles.ts';
+import { isTime, tokensOf } from './tokens.ts';
+
+export function isLog(area: string, { logs }: Roles): boolean {
+  return logs?.includes(area) ?? mayBeLog(shownArea(area));
+}
+
+/** Whether a number has risen by one with each write to its area, as a version or a count of requests does. */
+export function countsWrites({ area }: Item, { before, after }: Field, { steps }: Outcome): boolean {
+  const writes = steps.filter((step) => step.hasResult && step.writes.includes(area)).length;
+  return writes > 0 && after != null && Number(after) - Number(before ?? 0) === writes;
+}
+
+/** A version rises beside the fields that a write is about. A count may rise alone. */
+export function mayBeVersion(item: Item, field: Field, outcome: Outcome): boolean {
+  const isOther = (other: Field): boolean =>
+    !isTime(String(other.after)) && !countsWrites(item, other, outcome);
+  return item.action === 'changed' && countsWrites(item, field, outcome) && item.fields.some(isOther);
+}
+
+export function isUnusedCount(item: Item, outcome: Outcome, { unusedCounts = [] }: Roles): boolean {
+  const counts = item.fields.filter(({ after }) => !isTime(String(after)));
+  return (
+    unusedCounts.includes(item.area) &&
+    counts.length > 0 &&
+    counts.every((field) => countsWrites(item, field, outcome))
+  );
+}
+
+/**
+ * Whether an item that no request reads only tells of the other stored data of its run. It does not if it
+ * has an amount of its own, or is the only place that keeps a value of the request.
+ * @param requests the texts and values of the requests
+ */
+export function onlyTells(
+  item: Item,
+  { items, outcome }: Run,
+  requests: readonly string[],
+  roles: Roles,
+): boolean {
+  if (isLog(item.area, roles) || isUnusedCount(item, outcome, roles)) return true;
+  const others = items.filter(
+    ({ area, kind }) => area !== item.area && (kind === 'record' || kind === 'key'),
+  );
+  if (roles.logs === undefined || others.length === 0 || item.action === 'removed') return false;
+  const wordsIn = (texts: readonly string[]): readonly string[] =>
+    texts.flatMap((text) => text.split(/[\s:]+/));
+  const ids = [
+    ...items.flatMap(({ key }) => valuesIn(key ?? null)),
+    ...outcome.steps.flatMap(
+      ({ facts }) => facts.touches?.flatMap(({ where }) => Object.values(where)) ?? [],
+    ),
+  ];
+  const kept = wordsIn(others.flatMap(({ name, change }) => [name, ...valuesIn(change.after ?? null)]));
+  const isCopy = ({ path, after }: Field): boolean =>
+    others.some(({ change }) => leavesOf(change.after).get(path) === after);
+  const isAmount = (value: string): boolean =>
+    /^-?[\d.]+$/.test(value) &&
+    Number(value) !== 0 &&
+    tokensOf(value)[0]?.type === 'word' &&
+    !ids.includes(value);
+  const isOnlyHere = (word: string): boolean =>
+    requests.includes(word) && !kept.includes(word) && !ids.includes(word);
+  return item.fields.every((field) => {
+    const values = valuesIn(field.after ?? null).filter(
+      (value) => !valuesIn(field.before ?? null).includes(value),
+    );
+    return (isCopy(field) || !values.some(isAmount)) && !wordsIn([item.name, ...values]).some(isOnlyHere);
+  });
+}

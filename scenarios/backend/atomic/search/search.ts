@@ -1,0 +1,85 @@
+/** The one search of all kinds: each case of a subject gets its trials, under one budget. */
+import { requestsIn, type Subject, type Trial } from '../plan/trial.ts';
+import type { Settings } from '../plan/options.ts';
+import type { Asking, Checked, Judge, Progress, Search, Suspect, TrialKind } from './kind.ts';
+
+/** A heavier suspect takes the place of an earlier one of the same mistake only if that weighs no more. */
+const SMALL_WEIGHT_MAX = 2;
+
+/** It goes on after a suspect, because a small difference may hide a large one. */
+export function* searchSubject<T extends Trial>(
+  kind: TrialKind<T>,
+  subject: Subject<T['case']>,
+  judge: Judge,
+  progress: Progress<T>,
+): Asking<Trial, void> {
+  const { name, depth } = subject;
+  const search: Search<T> = { subject, judge, progress, seen: new Set() };
+  for (const given of subject.cases) {
+    const listed = progress.left.has(given) ? yield* kind.trialsOf(given, search) : null;
+    if (listed === null) continue;
+    const trials = judge.leftOut.take('trials', name, listed, kind.cost);
+    let undecided = 0;
+    for (const trial of trials) {
+      const checked = yield* kind.check?.(trial, search) ?? checkByVerdict(kind, trial, judge);
+      undecided += Number(checked === 'undecided');
+      progress.hasVerdict ||= checked !== 'undecided';
+      if (
+        typeof checked === 'string' ||
+        judge.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)
+      )
+        continue;
+      progress.suspects.push(checked);
+      // Each trial takes a world of its own here.
+      if (judge.isRestoring || !checked.isHarmful || isSmall(checked)) continue;
+      return judge.leftOut.add({
+        subject: name,
+        reason: 'it depends on memory, so it ended at its first suspect',
+      });
+    }
+    if (undecided > 0 && depth === 'all')
+      judge.leftOut.add({ subject: name, reason: 'some of its trials had no verdict' });
+    if (kind.retries !== true || undecided === 0 || undecided < trials.length) progress.left.delete(given);
+    if (depth !== 'all' && progress.hasVerdict) break;
+  }
+  if (depth !== 'all') progress.left.clear();
+}
+
+export function* checkByVerdict<T extends Trial>(
+  kind: TrialKind<T>,
+  trial: T,
+  judge: Judge,
+): Asking<T, Checked<T>> {
+  const verdict = yield* kind.verdict(trial, yield trial, judge);
+  if (verdict.state !== 'found') return verdict.state;
+  const { state: _, described, ...harm } = verdict;
+  return { ...harm, trial, data: described.violation.mistake.data };
+}
+
+/** Whether a suspect shows more than an earlier one. A mistake keeps its first finding, unless that is small. */
+export function outweighs(suspect: Suspect, earlier: Suspect): boolean {
+  return (
+    (suspect.weight ?? 0) > (earlier.weight ?? 0) && (isSmall(earlier) || suspect.mistake !== earlier.mistake)
+  );
+}
+
+function isSmall({ weight = Infinity }: Suspect): boolean {
+  return weight <= SMALL_WEIGHT_MAX;
+}
+
+export function isAccepted<T extends Trial>(
+  kind: TrialKind<T>,
+  given: T['case'],
+  settings: Settings,
+): boolean {
+  return (
+    kind.isAccepted?.(given, settings) ??
+    settings.exceptsSubject(kind.nameOf(given), requestsIn(given.parties))
+  );
+}
+
+/** The fresh runs of one verdict have different numbers, and so other clocks and ids. Repros depend on them. */
+export function runNumberOf<T extends Trial>(kind: TrialKind<T>, { schedule, repeat }: T): number {
+  const VARIANTS = 3;
+  return kind.variantOf(schedule) + VARIANTS * repeat;
+}
