@@ -1,0 +1,4 @@
+export default {
+  'POST /graphql': () => ({ data: { charge: { done: true } } }),
+  'POST /charges': () => ({ done: true }),
+};

@@ -1,0 +1,3 @@
+CREATE TABLE fees (id text PRIMARY KEY, cents int);
+CREATE TABLE tariffs (cents int);
+INSERT INTO tariffs VALUES (500);
