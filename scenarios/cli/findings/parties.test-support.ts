@@ -1,8 +1,3 @@
-import { join } from 'node:path';
-import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { programOfCheckout, runNode, withCache } from '../installed-package.test-support.ts';
-
 /** By program: its one finding, with the file that it names. */
 export const expected = {
   callback: /^new callback.mjs:\d+ POST \/add\/\* races with its own callback/,
@@ -32,33 +27,3 @@ export const expected = {
   budget: /^new values.mjs:\d+ Two requests POST \/add\/ at once leave data/,
   padded: /^new values.mjs:\d+ Two requests POST \/add\/\* at once both get 200/,
 };
-
-/**
- * Runs a program and its mended twin until all is tried. @returns the findings of each, and the pairs left
- */
-export function tried(program: keyof typeof expected): {
-  mistaken: string[];
-  mended: string[];
-  left: string[];
-} {
-  const scenario = join(import.meta.dirname, '../../dev/programs/parties/scenarios.mjs');
-  const words = ['run', '--scenario', scenario, '--until-covered', '--no-shrink', '--workers', '1', '--json'];
-  const { out } = runNode(withCache(folderWith({})), [programOfCheckout, ...words], {
-    ...process.env,
-    PROGRAM: program,
-  });
-  const { findings = [], scenarios } = JSON.parse(out) as RunDocument;
-  const of = (name: string): string[] =>
-    findings
-      .filter((one) => one.scenario === name)
-      .map(
-        ({ status, places: [place], message }) =>
-          `${status} ${place?.file.split('/').at(-1)}:${place?.line} ${message}`,
-      );
-  const pairs = scenarios.flatMap(({ counters }) => Object.entries(counters?.['atomic-pairs'] ?? {}));
-  return {
-    mistaken: of('mistaken'),
-    mended: of('mended'),
-    left: pairs.flatMap(([name, times]) => (times === 0 ? [name] : [])),
-  };
-}

@@ -1,0 +1,12 @@
+/** With the original names, the mistake of each program is its only finding, and its twin has none. */
+import { expect } from 'vitest';
+import { expected } from '../../../cli/findings/parties.test-support.ts';
+import { testRenamings } from './cases.test-support.ts';
+
+for (const [program, finding] of Object.entries(expected))
+  testRenamings({ folder: 'parties', program }, (original) =>
+    expect({
+      ...original,
+      mistaken: original.mistaken.map(({ status, place, message }) => `${status} ${place} ${message}`),
+    }).toEqual({ mistaken: [expect.stringMatching(finding)], mended: [], left: [] }),
+  );
