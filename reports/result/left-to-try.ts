@@ -1,6 +1,7 @@
 /** Decides whether a campaign has tried all that its scenarios offer, and what is left. */
 import { sum } from 'd3-array';
 import { callsByFunction, wasCalled } from './call-counts.ts';
+import type { Counters } from './counters.ts';
 import { isPartial, skippedSeedsOf } from './selection.ts';
 import type { CampaignTally, ScenarioTally } from './tally.ts';
 
@@ -11,7 +12,7 @@ export interface LeftToTry {
   readonly pairsLeft: readonly string[];
   /** Their seeds have run, and could not try them. */
   readonly pairsNotTried: readonly string[];
-  /** The kinds of experiments that have had no seed. */
+  /** The kinds of experiments that have had no seed. `storms`: random faults have had some, but too few. */
   readonly kindsLeft: readonly string[];
   readonly functions: number;
   /** They were called, and no call has succeeded. */
@@ -63,9 +64,7 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
   const pairs = PAIR_SECTIONS.flatMap((section) => Object.entries(counters[section] ?? {}));
   const untried = pairs.filter(([, times]) => times === 0).map(([name]) => name);
   const functions = callsByFunction(counters);
-  const kindsLeft = Object.entries(counters['experiments'] ?? {}).flatMap(([kind, seeds]) =>
-    seeds === 0 ? kind : [],
-  );
+  const kindsLeft = kindsLeftIn(counters);
   const runsLeft = untried.length + kindsLeft.length === 0 ? 0 : seedsLeftIn(tally, campaign);
   // A seed that was cut off counts as a run. Seed 1 does not know how many there are.
   const hasSeedsLeft =
@@ -81,6 +80,12 @@ function leftIn(tally: ScenarioTally, campaign: CampaignTally): Omit<LeftToTry, 
     dropped: Object.keys(counters['recorded-dropped'] ?? {}),
     runsLeft,
   };
+}
+
+function kindsLeftIn({ experiments = {}, storms = {} }: Counters): readonly string[] {
+  const kinds = Object.keys(experiments).filter((kind) => experiments[kind] === 0);
+  const lacksStorm = !kinds.includes('faults') && Object.values(storms).includes(0);
+  return lacksStorm ? [...kinds, 'storms'] : kinds;
 }
 
 function seedsLeftIn(tally: ScenarioTally, { shard }: CampaignTally): number {

@@ -29,6 +29,11 @@ test('a kind of experiment without a seed is left, also if all known pairs were 
     /^No failure so far: .* Not tried yet: the fault sweep\. To try the rest: .*--until-covered/,
   ));
 
+test('a random fault without a seed is left, also if other random faults had theirs', () =>
+  expect(verdictWith({ experiments: { faults: 1 }, storms: { crashes: 1, outages: 0 } }, 3)).toMatch(
+    /^No failure so far: .* Not tried yet: some kinds of random faults\. That takes 1 more run/,
+  ));
+
 test('a function that has only failed is told from one that no run has called', () =>
   expect(verdictWith({ calls: { 'ok pay': 3, 'ok ship': 0, 'fail ship': 2, 'ok refund': 0 } })).toMatch(
     /^No failure so far: .* ship\(\) never succeeded\. refund\(\) was not called in these runs\./,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { addCounters } from '../../../reports/result/counters.ts';
 import { pairLines } from '../../../reports/terminal/sweep-lines.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { ProductionOptions } from '../../index.ts';
@@ -65,6 +66,17 @@ test('the pairs name each step with its line, the start included, and ids that a
 test('a plan is plain data, and does not depend on the seeds that its thread has drawn before', async () => {
   const early = await inMacrotask(() => [1, 2, 3, 7].map((seed) => mended.plan(seed)).at(-1));
   expect(JSON.parse(JSON.stringify(await inMacrotask(() => shop('1').plan(7))))).toEqual(early);
+});
+
+test('the seeds up to the last one try each random fault, and end with a long outage', async () => {
+  const plans = await inMacrotask(() =>
+    Array.from({ length: mended.lastSeed!() }, (_, i) => mended.plan(i + 1)),
+  );
+  const stormsOf = (some: typeof plans) =>
+    some.map(({ counters }) => counters).reduce(addCounters)!['storms']!;
+  expect(Object.values(stormsOf(plans))).not.toContain(0);
+  expect(stormsOf(plans.slice(0, -1))).toMatchObject({ outages: 0 });
+  expect(plans.at(-1)!.world.episodes).toMatchObject([{ fault: 'crash', target: { hosts: [0] } }]);
 });
 
 test('only and without limit the faults', async () => {

@@ -16,7 +16,7 @@ import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statemen
 import { BadFaultError, withDefaults } from '../../../sim/nemesis/storm.ts';
 import { streamOf } from '../../../sim/random.ts';
 import { earliestUs } from '../../../sim/targets.ts';
-import { zeroCounts } from '../../../reports/result/counters.ts';
+import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
 import type { Experiment, PlanContext } from '../../engine/author/experiments.ts';
 import type { Mix, Mixed } from '../../engine/author/fault-mix.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
@@ -24,9 +24,9 @@ import { BASELINE_SEED, baselineOf } from './baseline-run.ts';
 import { markedIfIdle, planOfCrashLoop } from './idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
 import { namesOfPairs, pairCounter } from './pair-counter.ts';
-import { delayRun, faultRun, type Choices, type Drawn } from './random-runs.ts';
+import { delayRun, faultRun, firstThemesFor, type Choices, type Drawn } from './random-runs.ts';
 import { stagedPlan } from './staged/staged-plan.ts';
-import { storms, type StormName } from './storms.ts';
+import { storms, type StormName, type Theme } from './storms.ts';
 import { sweepOf, type Sweep } from './sweep.ts';
 import { selectableSweep } from './usage.ts';
 
@@ -92,10 +92,27 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     kind: 'delays',
     plan: (plan, { index }, planning) => withDrawn(plan, delayRun(index, choicesFor(plan, planning))),
   };
+  // Each plan asks for them, and they are the same for all.
+  const themes = new WeakMap<PlanContext, readonly Theme[]>();
+  const themesFor = (planning: PlanContext): readonly Theme[] => {
+    const usable =
+      themes.get(planning) ??
+      (onlyPlan(planning) === null
+        ? firstThemesFor(choicesFor(planning.drawn(BASELINE_SEED), planning))
+        : []);
+    themes.set(planning, usable);
+    return usable;
+  };
   const faults: Experiment = {
     kind: 'faults',
-    plan: (plan, { index }, planning) =>
-      withDrawn(plan, { drafts: faultRun(index, choicesFor(plan, planning)) }),
+    themes: (planning) => themesFor(planning).length,
+    plan(plan, { index }, planning) {
+      const run = faultRun(index, choicesFor(plan, planning));
+      // Later seeds mix the storms into other themes, so the storms are counted.
+      const tried = { storms: Object.fromEntries(run.theme.map((name) => [name, 1])) };
+      return { ...withDrawn(plan, run), counters: addCounters(plan.counters, tried) ?? tried };
+    },
+    listed: (planning) => zeroCounts({ storms: themesFor(planning).flat() }),
   };
   const sweep: Experiment = {
     kind: 'sweep',

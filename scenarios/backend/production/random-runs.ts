@@ -52,25 +52,32 @@ export function delayRun(turn: number, choices: Choices): Drawn {
   return { drafts: [delayed, ...harmless.flatMap((name) => draw(name, false, choices))], bursts };
 }
 
+/** The themes of the first runs. Between them, they have each storm that the system can get. */
+export function firstThemesFor(choices: Choices): readonly Theme[] {
+  return usable(firstThemes, choices);
+}
+
 /**
  * After the first themes comes each theme with short faults, then each with long ones, then two at a time.
  */
-export function faultRun(turn: number, choices: Choices): readonly Draft[] {
+export function faultRun(turn: number, choices: Choices): Drawn & { readonly theme: Theme } {
   const { random } = choices.context;
-  const first = usable(firstThemes, choices);
+  const first = firstThemesFor(choices);
   const later = usable(themes, choices);
-  if (later.length === 0) return [];
+  if (later.length === 0) return { drafts: [], theme: [] };
   const firstTheme = first[turn];
-  if (firstTheme !== undefined) return firstTheme.flatMap((name) => draw(name, false, choices));
+  if (firstTheme !== undefined)
+    return { drafts: firstTheme.flatMap((name) => draw(name, false, choices)), theme: firstTheme };
   const round = Math.floor((turn - first.length) / later.length);
   const isAlone = round < ROUNDS_ALONE;
   const second = isAlone ? [] : oneOf(later, random);
   const theme = later[(turn - first.length) % later.length];
   assert(theme !== undefined);
-  const names = new Set([...theme, ...second]);
-  return [...names].flatMap((name) =>
+  const names = [...new Set([...theme, ...second])];
+  const drafts = names.flatMap((name) =>
     draw(name, isAlone ? round === 1 : random.below(LONG_EVERY) === 0, choices),
   );
+  return { drafts, theme: names };
 }
 
 /** The distinct themes that are left for this system. */

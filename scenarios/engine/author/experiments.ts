@@ -20,6 +20,8 @@ export interface Experiment {
   batches?(context: PlanContext): number;
   /** As in `Offer`. */
   wideBatches?(context: PlanContext): number;
+  /** As in `Offer`. */
+  themes?(context: PlanContext): number;
   /** The result may depend only on the arguments, and must be plain data. */
   plan(plan: ScenarioPlan, turn: Turn, context: PlanContext): ScenarioPlan;
   /** All that there is to try, each with the count 0. So the summary knows what is left. */
@@ -92,7 +94,7 @@ export class Experiments implements Selecting {
     return this.#planFor(1, { kind: 'delays', index: 0, pass: 0, isRepeat: false, leakRounds: 'if cheap' });
   }
 
-  /** Seeds 1 to this one try each kind of experiment, and each batch. 0: the scenario has no list. */
+  /** Seeds 1 to this one try each kind of experiment, each batch and each theme. 0: there is no list. */
   lastSeed(): number {
     return this.#offered.some((one) => one.batches !== undefined) ? lastSeedOf(this.#offer()) : 0;
   }
@@ -149,8 +151,11 @@ export class Experiments implements Selecting {
       one.id === 'process-alive' || one.experiments?.some(({ kind }) => kind === 'trials') === true;
     const hasOnlyTrials = kinds.has('trials') && faults.length === 0 && properties.every(needsNoLoad);
     if (!hasOnlyTrials) kinds.add('faults');
+    const themed = this.#offered.filter(({ themes }) => themes !== undefined);
+    const themes = (): number => Math.max(...themed.map((mix) => mix.themes?.(this.#context) ?? 0));
     return {
       kinds: [...kinds],
+      ...(themed.length > 0 && { themes }),
       hasLeakRounds: this.#offered.some(({ kind }) => kind === 'leaks'),
       wideBatches: () =>
         Math.max(...this.#ofKind('trials').map((one) => one.wideBatches?.(this.#context) ?? 0)),

@@ -44,6 +44,23 @@ test.each([
   expect(dealt(offer, 1, expected.length).map(({ kind }) => kind)).toEqual(expected);
 });
 
+test.each([offerOf(1, 1), offerOf(0, 2), offerOf(6, 3), offerOf(2, 0, ['trials', 'delays', 'faults'])])(
+  'each theme gets a seed, and delays no batch (%#)',
+  (without) => {
+    const offer = { ...without, themes: () => 6 };
+    const turnsOf = (from: Offer) => dealt(from, 1, lastSeedOf(from)).map(({ kind, index }) => [kind, index]);
+    const [before, after] = [turnsOf(without), turnsOf(offer)];
+    expect(after.slice(0, before.length)).toEqual(before);
+    expect(after.filter(([kind]) => kind === 'faults').map(([, index]) => index)).toEqual(range(6));
+    expect(after.at(-1)).toEqual(['faults', 5]);
+  },
+);
+
+test('seed 1 does not wait for the themes', () => {
+  const themes = () => expect.fail('it has asked for the themes');
+  expect(deal(1, { ...offerOf(2, 0, ['trials', 'delays', 'faults']), themes }).kind).toBe('trials');
+});
+
 test('no list starts again before the last of the first seeds', () => {
   const offer = offerOf(3, 6);
   expect(dealt(offer, 1, lastSeedOf(offer)).filter(({ pass }) => pass > 0)).toEqual([]);

@@ -31,6 +31,8 @@ export interface Offer {
   batches(kind: ListedKind): number;
   /** How many of the batches of trials give pairs their first trial. */
   wideBatches(): number;
+  /** How many seeds of random faults try each theme once. Runs may have to learn it. Absent: none. */
+  readonly themes?: (() => number) | undefined;
 }
 
 /** Which experiments of its kind a seed makes. */
@@ -47,7 +49,7 @@ export interface Turn {
 
 export interface Dealt extends Turn {
   readonly kind: SeedKind;
-  /** Seeds 1 to this one try each kind and each batch. Undefined: this seed has not waited to learn that. */
+  /** Seeds 1 to this one try each kind, batch and theme. Undefined: this seed did not wait to learn it. */
   readonly lastSeed?: number;
 }
 
@@ -77,7 +79,7 @@ const ROUNDS = {
 const BLOCK = 100;
 const PROMISING = 4;
 
-/** Beside a sweep, the opening has so many runs with random faults. Each has other kinds of them. */
+/** Beside a sweep, so many runs with random faults compete with the other kinds for the first seeds. */
 const FAULT_SEEDS = 3;
 
 /** The first of these that still needs seeds gets those of a list that has ended. */
@@ -89,7 +91,7 @@ const COSTLY_ROUNDS = { every: 5, first: 1 };
 /** @param seed from 1 */
 export function deal(seed: number, offer: Offer): Dealt {
   const opensWithTrials = seed === 1 && offer.kinds.includes('trials') && offer.batches('trials') > 0;
-  if (opensWithTrials && offer.kinds.includes('sweep'))
+  if (opensWithTrials && (offer.kinds.includes('sweep') || offer.themes !== undefined))
     return { kind: 'trials', index: 0, pass: 0, isRepeat: false };
   const order = new SeedOrder(offer);
   const slot = order.slotOf(seed);
@@ -98,17 +100,19 @@ export function deal(seed: number, offer: Offer): Dealt {
     kind,
     ...order.turnOf(kind, seed),
     ...(has(slot, 'leaks') && { leakRounds: order.leakRoundsOf(seed) }),
-    lastSeed: order.opening.length,
+    lastSeed: order.lastSeed,
   };
 }
 
 export function lastSeedOf(offer: Offer): number {
-  return new SeedOrder(offer).opening.length;
+  return new SeedOrder(offer).lastSeed;
 }
 
 class SeedOrder {
   /** The slots up to the end of both lists. `#round` repeats after them. */
   readonly opening: Slot[] = [];
+  /** Seeds 1 to this one try each kind, batch and theme. */
+  readonly lastSeed: number;
   /** For each kind: how many seeds of the opening have it, up to each place. */
   readonly #counts = new Map<Counted, number[]>();
   readonly #round: readonly Slot[];
@@ -129,6 +133,19 @@ class SeedOrder {
     const round = first.map((slot) => slotAmong(kinds, slot));
     this.#round = later.map((slot) => slotAmong(kinds, slot));
     this.#open(goingWide(round, kinds.includes('trials') ? offer.wideBatches() : 0), round, needs);
+    this.lastSeed = this.#finishThemes(offer.themes?.() ?? 0);
+  }
+
+  /**
+   * The themes that are left come after all else, so that they delay no batch of a list. Without a list, the
+   * later rounds reach them soon enough.
+   * @returns the last seed that is needed
+   */
+  #finishThemes(themes: number): number {
+    let last = this.opening.length;
+    for (; this.countBefore(last + 1, 'faults') < themes; last += 1)
+      if (this.#batches.size > 0) this.#add('faults');
+    return last;
   }
 
   /**
