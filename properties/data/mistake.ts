@@ -16,3 +16,6 @@ export interface Former {
   readonly subject: string;
   readonly place: string;
 }
+
+/** The `variant` of a hang that may wait for a full pool. Where it waits then says nothing of the mistake. */
+export const IN_QUEUE = 'in a queue';

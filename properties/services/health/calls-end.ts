@@ -43,7 +43,11 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
         const silent = hangs.silenceOf(call, silenced);
         const hang =
           silent === undefined
-            ? { rule: 'never-ends', message: `A call of ${shownCall(name)} never ends. ${waited}` }
+            ? {
+                rule: 'never-ends',
+                variant: hangs.variantOf(call),
+                message: `A call of ${shownCall(name)} never ends. ${waited}`,
+              }
             : {
                 rule: 'no-time-limit',
                 message: `A call of ${shownCall(name)} has no timeout. ${waited} A connection from ${hostName(silent.client)} to ${hostName(silent.server)} had gone silent.`,

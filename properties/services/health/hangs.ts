@@ -1,4 +1,5 @@
 /** Tells hanging calls apart by what they wait for. One mistake can make all functions of a service hang. */
+import { IN_QUEUE } from '../../data/mistake.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
 import { madeAt } from '../../map-entries.ts';
 import { RequestIndex, type IndexedRequest } from '../request-index.ts';
@@ -10,14 +11,28 @@ import type { Silence } from './silences.ts';
 /** These kinds of services take HTTP. There each request has its own timeout, and not the whole client. */
 const TAKES_HTTP = ['program', 'stub', 'balancer'];
 
+/** After its last request, a handler may work for so long before it joins the queue of a pool. */
+const UNTIL_QUEUE_US = 1_000_000;
+
+/** A request that a function usually leads to. */
+interface UsualStep {
+  /** `shop to db` */
+  readonly link: string;
+  readonly shape: string;
+}
+
 export class Hangs {
   readonly #context: WatchContext;
   readonly #index: RequestIndex;
   readonly #calls: Calls;
   /** The requests that each open call has led to. */
   readonly #requests = new Map<number, IndexedRequest[]>();
-  /** By function: the links of its last call that ended, in the order of its requests. */
-  readonly #usualLinks = new Map<string, readonly string[]>();
+  /** By function: the requests of its last call that worked, in their order. */
+  readonly #usualSteps = new Map<string, readonly UsualStep[]>();
+  /** By connection: the shapes of its requests. Shapes that share a connection share a pool. */
+  readonly #shapesOn = new Map<string, Set<string>>();
+  /** By sending host, and then by shape: when the youngest call began whose request has come through. */
+  readonly #passedUs = new Map<number, Map<string, number>>();
 
   constructor(context: WatchContext) {
     this.#context = context;
@@ -29,13 +44,16 @@ export class Hangs {
     requestTaken: ({ request: id }) => {
       const request = this.#index.get(id)!;
       const { root, facts } = request;
-      if (root.kind === 'call' && facts.routine === undefined)
-        madeAt(this.#requests, root.id, () => []).push(request);
+      if (root.kind !== 'call' || facts.routine !== undefined) return;
+      madeAt(this.#requests, root.id, () => []).push(request);
+      this.#notePassing(request, this.#calls.open.get(root.id)?.fromUs ?? 0);
     },
     completed: ({ id }) => {
       const call = this.#calls.ended;
-      const links = this.#requests.get(id)?.map(({ taken, server }) => this.#linkOf(taken.from, server));
-      if (call?.result === 'worked' && links !== undefined) this.#usualLinks.set(call.name, links);
+      const steps = this.#requests
+        .get(id)
+        ?.map(({ taken, server, facts }) => ({ link: this.#linkOf(taken.from, server), shape: facts.shape }));
+      if (call?.result === 'worked' && steps !== undefined) this.#usualSteps.set(call.name, steps);
       this.#requests.delete(id);
     },
   };
@@ -46,7 +64,7 @@ export class Hangs {
    */
   silenceOf({ id, name }: StartedCall, silences: readonly Silence[]): Silence | undefined {
     const requests = this.#requests.get(id) ?? [];
-    const usual = this.#usualLinks.get(name) ?? [];
+    const usual = this.#usualSteps.get(name)?.map(({ link }) => link) ?? [];
     const last = requests.at(-1);
     const hints: readonly ((silence: Silence) => boolean)[] = [
       ({ connection }) => connection === last?.taken.via,
@@ -60,19 +78,45 @@ export class Hangs {
   /** @param open all calls that hang */
   topicOf(call: StartedCall, silence: Silence | undefined, open: readonly StartedCall[]): string {
     if (silence !== undefined) return topicOfSilence(this.#context, silence, call.name);
-    const link = this.#nextLinkOf(call);
+    const link = this.#nextStepOf(call)?.link;
     // Calls of several functions that stop before the same server wait for something shared, such as a pool.
-    const isShared = open.some((other) => other.name !== call.name && this.#nextLinkOf(other) === link);
+    const isShared = open.some((other) => other.name !== call.name && this.#nextStepOf(other)?.link === link);
     return link !== undefined && isShared ? link : call.name;
+  }
+
+  /** Tells hangs apart by their function and their last step, unless they may wait in a queue. */
+  variantOf(call: StartedCall): string {
+    if (this.#mayBeQueued(call)) return IN_QUEUE;
+    return `${call.name} after ${this.#requests.get(call.id)?.at(-1)?.facts.shape ?? 'its start'}`;
+  }
+
+  /** A pool serves its queue in order. So a call that a later one has overtaken waits for something else. */
+  #mayBeQueued(call: StartedCall): boolean {
+    const next = this.#nextStepOf(call);
+    if (next === undefined) return false;
+    const requests = this.#requests.get(call.id) ?? [];
+    const sinceUs = (requests.at(-1)?.at ?? call.fromUs) + UNTIL_QUEUE_US;
+    const ofPool = [...this.#shapesOn.values()].flatMap((shapes) =>
+      shapes.has(next.shape) ? [...shapes] : [],
+    );
+    return !requests.some(({ server }) =>
+      [next.shape, ...ofPool].some((shape) => (this.#passedUs.get(server)?.get(shape) ?? 0) > sinceUs),
+    );
+  }
+
+  #notePassing({ taken: { from, via }, facts: { shape } }: IndexedRequest, calledUs: number): void {
+    if (via !== undefined) madeAt(this.#shapesOn, via, () => new Set()).add(shape);
+    const passedUs = madeAt(this.#passedUs, from, () => new Map<string, number>());
+    passedUs.set(shape, Math.max(calledUs, passedUs.get(shape) ?? 0));
   }
 
   #linkOf(client: number, server: number): string {
     return linkOf(this.#context, client, server);
   }
 
-  /** The link of the request that the function usually leads to next. */
-  #nextLinkOf({ id, name }: StartedCall): string | undefined {
-    return this.#usualLinks.get(name)?.[this.#requests.get(id)?.length ?? 0];
+  /** The request that the function usually leads to next. */
+  #nextStepOf({ id, name }: StartedCall): UsualStep | undefined {
+    return this.#usualSteps.get(name)?.[this.#requests.get(id)?.length ?? 0];
   }
 }
 

@@ -117,7 +117,12 @@ function ofHang(record: RunRecord, ofCall: readonly Request[]): Lines | undefine
     record,
     ofCall.findLast(({ cause }) => cause === waiting?.id),
   );
-  return { ...handler, places: [...handler.places, ...(last?.places ?? [])] };
+  // The handler comes first. Its last step tells where it waits.
+  return {
+    ...handler,
+    places: [...handler.places, ...(last?.places ?? [])],
+    lines: [...handler.lines, ...(last?.lines ?? [])],
+  };
 }
 
 function ofStep(record: RunRecord, request: Request | undefined): Lines | undefined {

@@ -15,6 +15,12 @@ const placeMax = 44;
 /** All findings of `no-errors` begin like this, which would leave no room for their routes. */
 const PREFACE = /^Although [^,]* in force, /;
 
+/** By rule: what the second place of a finding is. */
+const secondPlaceWords = new Map([
+  ['server-error', 'called at'],
+  ['never-ends', 'its last step is at'],
+]);
+
 const unseenWords: { readonly [S in UnseenFinding['state']]: string } = {
   gone: 'Gone: the repro passes now. `npx stormglass accept` removes these from the known findings.',
   'still-fails': 'Not seen in this run, but the repro still fails:',
@@ -67,9 +73,10 @@ export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): stri
 function remarksOn(listed: ListedFinding, sharesPlace: boolean): readonly string[] {
   if (listed.status === 'warning') return [];
   const callers = callersOf(listed);
-  const caller = listed.finding.rule === 'server-error' && sharesPlace ? listed.places[1] : undefined;
+  const words = secondPlaceWords.get(listed.finding.rule ?? '');
+  const second = sharesPlace ? listed.places[1] : undefined;
   return [
-    ...(caller === undefined ? [] : [`called at ${formatPlace(caller)}`]),
+    ...(words === undefined || second === undefined ? [] : [`${words} ${formatPlace(second)}`]),
     ...(callers.length < 2 ? [] : [`reached by ${callers.join(', ')}`]),
   ];
 }

@@ -6,7 +6,7 @@ import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { formerIdOf } from '../sources/former-identity.ts';
-import { idOf } from '../sources/identity.ts';
+import { idOf, idWithoutPlaceOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { OwnRun, SeedResult } from './run-contract.ts';
 import { likenessOf } from './same-violation.ts';
@@ -53,7 +53,8 @@ export function seeking(
     const isPast = (named: typeof idOf): boolean => past.includes(named(name, finding, sourcesOf(system)));
     // The ids of an earlier release may come from wrong lines (`former-plan.ts`).
     const isOther = like !== undefined && namesTypeScript(finding) && likenessOf(finding) !== like;
-    const goesPast = finding.property !== property || isPast(idOf) || isPast(formerIdOf) || isOther;
+    const goesPast =
+      finding.property !== property || [idOf, idWithoutPlaceOf, formerIdOf].some(isPast) || isOther;
     if (goesPast) onPast(finding);
     return goesPast;
   };

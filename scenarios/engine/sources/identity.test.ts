@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { IN_QUEUE } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { lostEntry } from '../../../reports/result/campaign.test-support.ts';
 import type { Identity } from '../../../reports/result/tally.ts';
@@ -98,4 +99,30 @@ test('a route whose path stands on the next line keeps its fingerprints, too', (
     true,
     false,
   ]);
+});
+
+const handlers = 'pay();\nread();\nwrite();\nship();';
+const hang = (topic: string, variant: string | undefined, ...lines: number[]) =>
+  identityIn(handlers, {
+    ...mistake(lines, [], 'calls-end'),
+    rule: 'never-ends',
+    topic,
+    ...(variant !== undefined && { variant }),
+  });
+
+test('hangs after different steps are two findings, unless they wait in the queue of a pool', () => {
+  const pairs = [
+    [hang('pay', 'pay after GET', 1, 2), hang('pay', 'pay after SET', 1, 3)],
+    [hang('shop to db', 'pay after GET', 1, 2), hang('shop to db', IN_QUEUE, 4)],
+    [hang('pay', 'pay after GET', 1, 2), hang('shop to db', IN_QUEUE, 1, 2)],
+    [hang('pay', IN_QUEUE, 1), hang('shop to db', IN_QUEUE, 1, 2)],
+    [hang('shop to db', IN_QUEUE, 1, 2), hang('shop to db', IN_QUEUE, 4)],
+  ] as const;
+  expect(pairs.map(([a, b]) => isSame(a, b) || isSame(b, a))).toEqual([false, false, true, true, true]);
+});
+
+test('a known hang of 0.6.0 stays known by its handler, or by its server', () => {
+  expect(isSame(hang('pay', 'pay after GET', 1, 2), hang('pay', undefined, 1))).toBe(true);
+  for (const variant of [IN_QUEUE, 'ship after its start'])
+    expect(isSame(hang('shop to db', variant, 4), hang('shop to db', undefined, 1))).toBe(true);
 });

@@ -1,5 +1,5 @@
 /** Names findings. The names stay the same in other seeds, when lines move, and when routes are added. */
-import type { Mistake } from '../../../properties/data/mistake.ts';
+import { IN_QUEUE, type Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { mistakeOf, placesOf, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
@@ -28,6 +28,15 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
   ]);
 }
 
+/** Up to 0.6.0, a hang had no variant. Repros and known findings of that time name it by this id. */
+export function idWithoutPlaceOf(scenario: string, finding: Finding, sources: SourceFiles): string {
+  return idOf(scenario, isHang(finding) ? { ...finding, variant: '' } : finding, sources);
+}
+
+function isHang({ rule, variant }: Finding): boolean {
+  return rule === 'never-ends' && variant !== undefined;
+}
+
 /** Adds the lines, which for many findings only their timeline knows. */
 export function identityOf(run: Run, sources: SourceFiles): Identity {
   const { fingerprints, matches } = namesOf(run, sources);
@@ -44,20 +53,41 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const mistake = mistakeOf(run);
   // Without an id, one kind has all violations of a property. The line of one must not excuse the others.
   if (finding.id === undefined && finding.mistake === undefined) return { fingerprints: [id], matches: [id] };
+  const formerIds = isHang(finding) ? [idWithoutPlaceOf(run.scenario, finding, sources)] : [];
   if (mistake !== undefined) {
     const lines = mistake.lines.map((line) => withStableNames(line, sources));
+    if (isHang(finding)) return namesOfHang(finding, lines, id, formerIds);
     const { fingerprints, matches } =
       mistake.data.length > 0 ? namesOfRace(finding, lines, mistake) : namesAt(property, lines, data);
-    // Two mistakes may have one id. It counts only for a finding whose timeline a time limit has cut off, and
-    // for hangs of several functions before one server, of which any may come first.
-    const isOfPool = finding.rule === 'never-ends' && finding.topic?.includes(' to ') === true;
-    return { fingerprints: [...fingerprints, id], matches: isOfPool ? [...matches, id] : matches };
+    // Two mistakes may have one id. It counts only for a finding whose timeline a time limit has cut off.
+    return { fingerprints: [...fingerprints, id], matches };
   }
   const thrown = thrownLinesOf(finding, sources);
   const own = placesOf(run).filter((place) => sources.find(place) !== null);
   const lines = thrown.length > 1 ? thrown : own.slice(0, 1).map((place) => stableName(place, sources));
   const { fingerprints = [], matches = [] } = lines.length === 0 ? {} : namesAt(property, lines, data);
-  return { fingerprints: [id, ...fingerprints], matches: [id, ...matches] };
+  return { fingerprints: [id, ...fingerprints], matches: [id, ...matches, ...formerIds] };
+}
+
+/**
+ * Hangs are the same if their handler and their last step are. Those in the queue of a pool are the same at
+ * any step, and by their id also in any function. An entry of 0.6.0 knows only the handler or the server.
+ * @param lines the handler, then those of the last step
+ */
+function namesOfHang(
+  { property, topic = '', variant }: Finding,
+  lines: readonly string[],
+  id: string,
+  formerIds: readonly string[],
+): Names {
+  const handler = lines.slice(0, 1);
+  const isBeforeServer = topic.includes(' to ');
+  const inQueue = [digestOf([property, IN_QUEUE, ...handler]), ...(isBeforeServer ? [id] : [])];
+  const own = [digestOf([property, 'waits', ...lines]), ...(variant === IN_QUEUE ? inQueue : [])];
+  return {
+    fingerprints: [...own, digestOf([property, ...handler]), id],
+    matches: [...own, ...namesAt(property, handler, '').matches, ...(isBeforeServer ? formerIds : [])],
+  };
 }
 
 /**
