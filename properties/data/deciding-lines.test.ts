@@ -79,6 +79,36 @@ test.each([
     'orm/run.js:4@1 orm/model.js:33@28 api.ts:5@4',
     ['api.ts:5', 'api.ts:5'],
   ],
+  [
+    'a callback that goes on from the middle of a driver',
+    'db/wire.js:4@1 db/run.js:7@6 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 db/run.js:7@6 orm/save.js:3@2 api.ts:6@5 orm/save.js:4@3 db/run.js:9@9 db/run.js:9@6 orm/save.js:3@2 api.ts:5@4',
+    ['api.ts:5', 'api.ts:6'],
+  ],
+  [
+    'two hooks of an ORM',
+    'db/wire.js:4@1 orm/find.js:3@2 hooks/run.js:7@6 orm/check.js:3@2 hooks/run.js:7@6 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 orm/write.js:3@2 hooks/run.js:7@6 orm/save.js:3@2 api.ts:5@4',
+    ['api.ts:5', 'api.ts:5'],
+  ],
+  [
+    'a plugin that an ORM calls, and that goes on in callbacks',
+    'db/wire.js:4@1 orm/query.js:7@6@1 count/next.js:5@4 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 orm/save.js:3@2 count/next.js:12@9 count/next.js:9@5 orm/query.js:7@6@20 count/next.js:5@4 orm/save.js:3@2 api.ts:5@4',
+    ['count/next.js:5', 'count/next.js:12'],
+  ],
+  [
+    'a plugin that awaits',
+    'db/wire.js:4@1 orm/query.js:7@6 count/next.js:5@4 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 orm/save.js:3@2 count/next.js:8@4 orm/save.js:3@2 api.ts:5@4',
+    ['count/next.js:5', 'count/next.js:8'],
+  ],
+  [
+    'a package that the program calls itself, above an ORM',
+    'db/wire.js:4@1 orm/query.js:7@6 count/next.js:5@4 api.ts:5@4',
+    'db/wire.js:4@1 orm/save.js:3@2 count/next.js:8@4 api.ts:5@4',
+    ['api.ts:5', 'api.ts:5'],
+  ],
 ])('%s', (_, read, write, lines) => {
   const { first, second } = decide(read, write);
   expect([first, second]).toEqual(lines);

@@ -53,10 +53,62 @@ export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, han
   // A user can change the call of `findOrCreate()`, but not the package.
   const caller = isInOneFunction && !frames.some(isOwn) ? callers.find(isOwn) : undefined;
   const lines = [...new Set([...frames, ...(caller === undefined ? [] : [caller])].map(({ line }) => line))];
+  const hook = isOwn(early) || isOwn(late) ? undefined : linesOfHook(one, sides[1]);
+  if (hook !== undefined) {
+    const [read, write] = hook;
+    const way = [one.find(isOwn), write].flatMap((frame) => frame?.line ?? []);
+    return { first: read.line, second: write.line, lines, way };
+  }
   if (caller !== undefined && !plumbing.isEntry(caller))
     return { first: caller.line, second: caller.line, lines, way: wayTo(caller, one, plumbing) };
-  const check = checkBelow(early, one, plumbing)?.line;
-  return { first: early.line, second: late.line, check, lines, way: wayTo(late, other, plumbing) };
+  const asksFirst = aboveDriver(early, one, late, plumbing);
+  const asksSecond = aboveDriver(late, other, late, plumbing);
+  const check = checkBelow(asksFirst, one, plumbing)?.line;
+  const way = wayTo(asksSecond, other, plumbing);
+  return { first: asksFirst.line, second: asksSecond.line, check, lines, way };
+}
+
+/** The frames of packages between a request and the innermost line of the program. */
+function packageFramesOf(stack: CallStack): CallStack {
+  const own = stack.findIndex(isOwn);
+  return own < 0 ? stack : stack.slice(0, own);
+}
+
+/** A driver writes the request. An ORM and its helpers call each other, so a stack enters them many times. */
+function onlySends({ owner }: Frame, stack: CallStack): boolean {
+  const entries = packageFramesOf(stack).filter(
+    (frame, i) => frame.owner === owner && stack[i + 1]?.owner !== owner,
+  );
+  return owner === stack[0]?.owner || entries.length > 1;
+}
+
+/**
+ * A callback goes on from the stack of the earlier step, so the stacks part deep in the packages that have
+ * sent that step. The line that has called those packages counts then, unless all requests pass it.
+ */
+function aboveDriver(frame: Frame, stack: CallStack, late: Frame, plumbing: Plumbing): Frame {
+  const caller = stack.find(isOwn);
+  if (caller === undefined || isOwn(frame) || !onlySends(frame, stack)) return frame;
+  return isCallbackOf(caller, late) || !plumbing.isEntry(caller) ? caller : frame;
+}
+
+/**
+ * The two lines of a plugin that the program's ORM calls, and that asks that ORM for both steps. The
+ * program's line does not name the plugin, so it would hide the mistake. Undefined: there is no such plugin.
+ * @param lateSide the frames of the second step that the first lacks
+ */
+function linesOfHook(stack: CallStack, lateSide: CallStack): readonly [Frame, Frame] | undefined {
+  if (!stack.some(isOwn)) return undefined;
+  const packages = packageFramesOf(stack);
+  const called = packages.at(-1)?.owner;
+  const below = packages.findIndex(({ owner }) => owner === called);
+  for (const read of packages.slice(below).filter((frame) => frame.owner !== called)) {
+    const [start, ...inward] = lateSide.filter(({ owner }) => owner === read.owner).reverse();
+    if (start === undefined || onlySends(read, stack) || isSameCall(read, start)) continue;
+    if (isSameFunction(read, start) || isCallbackOf(read, start))
+      return [read, inward.reduce((call, frame) => (isCallbackOf(call, frame) ? frame : call), start)];
+  }
+  return undefined;
 }
 
 /** The innermost frame that a line reaches without leaving its file, and without passing plumbing. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { CallStack } from '../../../core/observe-requests.ts';
 import { withCallers } from './call-stacks.ts';
 
 const frames = (owner: string, count: number) =>
@@ -12,4 +13,13 @@ const frames = (owner: string, count: number) =>
 test('a long chain of middleware does not push out the frames of the handler', () => {
   const [driver, handler, middleware] = [frames('pg', 2), frames('shop', 3), frames('router', 500)];
   expect(withCallers(driver, withCallers(handler, middleware)).slice(0, 5)).toEqual([...driver, ...handler]);
+});
+
+test('a long chain of callbacks in packages does not push out the line of the program', () => {
+  const handler = frames('', 1);
+  const stack = ['orm', 'hooks', 'driver'].reduce<CallStack>(
+    (callers, owner) => withCallers(frames(owner, 100), callers),
+    handler,
+  );
+  expect([stack.length, stack[0]?.owner, stack.at(-1)]).toEqual([150, 'driver', handler[0]]);
 });

@@ -17,6 +17,8 @@ type Above = (...args: never[]) => unknown;
 const [FEW, MANY] = [16, 200];
 /** A loop of `then` inherits without end. */
 const FRAMES_MAX = 150;
+/** So many of them are kept for the program's line and its callers. */
+const CALLERS_KEPT = 20;
 
 /** By file, and then by position. V8 takes long to find a line. */
 const framesOf = perBoot(() => new Map<string, Map<number, Frame | null>>());
@@ -44,7 +46,16 @@ export function withCallers(current: CallStack, inherited: CallStack): CallStack
   const outermost = current.at(-1);
   if (outermost === undefined) return inherited;
   const callers = isSameFunction(outermost, inherited[0]) ? inherited.slice(1) : inherited;
-  return [...current, ...callers].slice(0, FRAMES_MAX);
+  return shortened([...current, ...callers]);
+}
+
+/** Each callback of a package adds the frames of one more step. They must not push out the program's line. */
+function shortened(stack: CallStack): CallStack {
+  if (stack.length <= FRAMES_MAX) return stack;
+  const own = stack.findIndex(({ owner }) => owner === '');
+  if (own < FRAMES_MAX) return stack.slice(0, FRAMES_MAX);
+  const callers = stack.slice(own, own + CALLERS_KEPT);
+  return [...stack.slice(0, FRAMES_MAX - callers.length), ...callers];
 }
 
 /** By the start of an asynchronous function: its latest `return`. No hook of V8 sees that line. */
