@@ -43,6 +43,10 @@ function readLines(file: string): readonly (SourceLine | undefined)[] {
 const AWAIT_HELPER =
   /^(?:var|function) (?:__awaiter|__generator|__async|_async_?[tT]o_?[gG]enerator|asyncGeneratorStep)\b.*(?:\n(?:(?:[ \t}]|import |\/\/).*|$))*/gm;
 
+/** With `importHelpers`, TypeScript takes them from a library. Each ends at a brace with its own indent. */
+const SHARED_HELPER =
+  /^( *)(?:export function )?(?:__awaiter|__generator)(?: = function |(?<=function \w+))\(.*\{\r?$[^]*?^\1\}/gm;
+
 /** By file: the first and the last line of each. */
 const helpers = new Map<string, readonly (readonly [number, number])[]>();
 
@@ -54,7 +58,7 @@ export function isAwaitHelper({ file, line }: SourceLine): boolean {
 
 function helpersIn(text: string): readonly (readonly [number, number])[] {
   const lineAt = (offset: number): number => text.slice(0, offset).split('\n').length;
-  return [...text.matchAll(AWAIT_HELPER)].map(({ 0: found, index }) => [
+  return [...text.matchAll(AWAIT_HELPER), ...text.matchAll(SHARED_HELPER)].map(({ 0: found, index }) => [
     lineAt(index),
     lineAt(index + found.length),
   ]);
