@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
+import { campaignWith } from '../result/findings.test-support.ts';
 import { style, wantsColour } from '../words/style.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { SeedOutcome } from '../result/tally.ts';
-import { formatBadInput, formatCampaign, formatHeader, formatScenario } from './terminal.ts';
+import { formatBadInput, formatCampaign, formatHeader, formatScenario, verdictSentence } from './terminal.ts';
 
 const plain = style(false);
 const held = campaign([outcome(1), outcome(2)], 2);
@@ -154,4 +155,10 @@ test('colour needs a terminal, and respects NO_COLOR and --no-color', () => {
   expect(wantsColour(false, {}, undefined)).toBe(false);
   expect(wantsColour(true, { NO_COLOR: '1' }, undefined)).toBe(false);
   expect(wantsColour(true, {}, false)).toBe(false);
+});
+
+test('the verdict counts the entries of the list, so two kinds at one line count once', () => {
+  const tally = campaignWith(...['7', '9', '7'].map((topic) => ({ property: 'lost-updates', topic })));
+  expect(verdictSentence(tally)).toMatch(/^Violated: 2 kinds of violation in 3 of 3 runs/);
+  expect(verdictSentence({ ...tally, interrupted: true })).toContain(': 2 kinds of violation');
 });

@@ -3,6 +3,7 @@
  * functions from plain data to lines. Times are virtual unless they say "wall".
  */
 import { groups, rollup, sum as sumOf } from 'd3-array';
+import { newFindingsOf } from '../result/findings.ts';
 import { hasNoWorkingCall } from '../result/idle-baseline.ts';
 import { counted, duration, exact, hanging, label, short, columns, wrap } from '../words/figures.ts';
 import { rerunCommand, seedCommand } from '../words/commands.ts';
@@ -275,7 +276,7 @@ export function verdictSentence(campaign: CampaignTally): string {
   const cut = campaign.complete
     ? ''
     : ` Cut short: ${exact(runs)} of ${exact(sum(campaign, (s) => s.planned))} runs done.`;
-  const violations = sum(campaign, (s) => s.kinds.length);
+  const violations = newFindingsOf(campaign).length;
   const open = sum(campaign, (s) => s.undecided.length);
   const idle = sum(campaign, (s) => (lacksRuns(s, campaign) ? 1 : 0));
   switch (verdictOf(campaign)) {
@@ -312,7 +313,7 @@ export function verdictSentence(campaign: CampaignTally): string {
 
 function resultSoFar(campaign: CampaignTally): string {
   if (campaign.nondeterminism.length > 0) return 'not deterministic';
-  const violations = sum(campaign, (s) => s.kinds.length);
+  const violations = newFindingsOf(campaign).length;
   if (violations > 0) return `${counted(violations, 'kind')} of violation`;
   const scenarios = campaign.scenarios.filter((s) => s.seeds > 0);
   if (scenarios.length === 0) return 'no run finished';
