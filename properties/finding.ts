@@ -104,6 +104,8 @@ export interface Violation {
   readonly place?: string;
   /** The line that came before `place`, such as a read or a caller. @internal */
   readonly earlierPlace?: string;
+  /** Of a warning: the lines of the program that led to the last request of its evidence. @internal */
+  readonly passedLines?: readonly string[];
   /** When it fails, in a sentence. Only for a check that has measured that by runs of its own. @internal */
   readonly cause?: string;
   /**
@@ -208,6 +210,9 @@ export interface SuspicionAdvice {
 export interface Suspicion extends SuspicionAdvice {
   readonly finding: Finding;
 }
+
+/** What only stack traces tell of a warning. Empty: its lines are unknown. */
+export type WarningLines = Pick<Finding, 'place' | 'earlierPlace' | 'passedLines'>;
 
 /** Suspicions with the same text are of one kind. */
 export function kindOfSuspicion({ finding, subject = '' }: Suspicion): string {

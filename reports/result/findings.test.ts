@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { findingsOf } from './findings.ts';
+import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
+import { dropRepeatedWarnings, findingsOf } from './findings.ts';
 import { campaignWith } from './findings.test-support.ts';
 import { fromRunDocument, toRunDocument } from './json.ts';
 import { readResult } from './result.ts';
@@ -42,4 +43,22 @@ test('a known finding comes last, fails nothing, and survives in the document', 
   ]);
   const read = fromRunDocument(reading.document);
   expect([verdictOf(read), findingsOf(read)[0]!.status]).toEqual(['held', 'known']);
+});
+
+test('a half-done request that a trial has found is no warning, whichever function reaches its line', () => {
+  const halfDone = { ...lostEntry, rule: 'half-done' };
+  const warning = (subject: string, line: string) => {
+    const finding = { ...halfDone, property: 'half-done', passedLines: ['repo.ts:3', line] };
+    return { finding, subject, toRule: '', toSilence: '' };
+  };
+  const ofTrial = {
+    ...halfDone,
+    subject: 'POST /orders alone',
+    place: 'shop.ts:7',
+    about: { function: 'buy' },
+  };
+  const suspicions = [warning('buyAgain', 'shop.ts:7'), warning('refund', 'shop.ts:20')];
+  const tally = campaign([outcome(1, [ofTrial]), { ...outcome(2), suspicions }]);
+  dropRepeatedWarnings(tally.scenarios[0]!);
+  expect(findingsOf(tally)).toMatchObject([{ status: 'new' }, { suspicion: { subject: 'refund' } }]);
 });

@@ -47,6 +47,23 @@ export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): rea
   );
 }
 
+/**
+ * Drops a warning of a half-done request whose last write has passed the line at which a trial has placed
+ * one. Several functions may reach that line, and a trial names only a step of a journey. Call it when the
+ * warnings have their lines.
+ */
+export function dropRepeatedWarnings(scenario: ScenarioTally): void {
+  const { kinds, known = [], suspicions = [] } = scenario;
+  const places = [...[...kinds, ...known].map(({ told }) => told), ...suspicions].flatMap(({ finding }) =>
+    finding.rule === 'half-done' && finding.subject !== undefined ? (finding.place ?? []) : [],
+  );
+  const left = suspicions.filter(
+    ({ finding: { rule, passedLines = [] } }) =>
+      rule !== 'half-done' || !passedLines.some((line) => places.includes(line)),
+  );
+  scenario.suspicions = left.length === 0 ? undefined : left;
+}
+
 export function newFindingsOf(campaign: Pick<CampaignTally, 'scenarios'>): readonly ListedFailure[] {
   return findingsOf(campaign).filter((one): one is ListedFailure => one.status === 'new');
 }

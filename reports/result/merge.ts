@@ -5,6 +5,7 @@
  */
 import { exact } from '../words/figures.ts';
 import { ignoredIn } from './counters.ts';
+import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';
 import type { RunDocument } from './result.ts';
 import { skippedSeedsOf } from './selection.ts';
@@ -219,6 +220,7 @@ function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): Sc
     addTally(into, tally);
     addSkippedSeeds(into, skippedSeedsOf(tally));
   }
+  dropRepeatedWarnings(into);
   for (const seen of [into.violations, into.undecided]) seen.sort((a, b) => a.seed - b.seed);
   for (const { seeds } of into.kinds) seeds.sort((a, b) => a - b);
   return into;

@@ -1,5 +1,5 @@
 /** Gives each new kind of warning its line, by one more run of its seed. */
-import { kindOfSuspicion, requestsIn } from '../../../properties/finding.ts';
+import { kindOfSuspicion, requestsIn, type WarningLines } from '../../../properties/finding.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { SuspicionKind } from '../../../reports/result/suspicions.ts';
 import type { ScenarioTally } from '../../../reports/result/tally.ts';
@@ -15,19 +15,15 @@ export function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: numbe
   );
 }
 
-/** @param places for each warning its line, and perhaps the caller */
+/** @param places for each warning */
 export function addPlaces(
   tally: ScenarioTally,
   warnings: readonly SuspicionKind[],
-  places: readonly (readonly string[])[],
+  places: readonly WarningLines[],
 ): void {
   const kinds = warnings.map(kindOfSuspicion);
-  tally.suspicions = tally.suspicions?.map((one) => {
-    const [place, earlierPlace] = places[kinds.indexOf(kindOfSuspicion(one))] ?? [];
-    const lines = {
-      ...(place !== undefined && { place }),
-      ...(earlierPlace !== undefined && { earlierPlace }),
-    };
-    return { ...one, finding: { ...one.finding, ...lines } };
-  });
+  tally.suspicions = tally.suspicions?.map((warning) => ({
+    ...warning,
+    finding: { ...warning.finding, ...places[kinds.indexOf(kindOfSuspicion(warning))] },
+  }));
 }

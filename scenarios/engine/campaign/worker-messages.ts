@@ -3,7 +3,7 @@
  * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
 import type { Fixes } from '../../../properties/data/fixes.ts';
-import type { Finding } from '../../../properties/finding.ts';
+import type { Finding, WarningLines } from '../../../properties/finding.ts';
 import type { RecordedOperation } from '../../../properties/history/history.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { BusiestFunction } from '../../../reports/result/tally.ts';
@@ -200,7 +200,7 @@ export type Reply =
   | ({ readonly type: 'selected' } & Pick<Selected, 'selection'> & Pick<ScenarioRef, 'only'>)
   /** The seed has no selected experiment. */
   | { readonly type: 'skipped' }
-  | { readonly type: 'warnings-placed'; readonly places: readonly (readonly string[])[] }
+  | { readonly type: 'warnings-placed'; readonly places: readonly WarningLines[] }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
   | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }

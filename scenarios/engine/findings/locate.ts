@@ -1,4 +1,5 @@
 /** Gives the violations and warnings of a campaign their places in the user's code. */
+import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
@@ -10,6 +11,7 @@ import { SourceFiles } from '../sources/source-files.ts';
 /** @param scenarios in the order of the campaign */
 export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDescription[]): void {
   for (const [i, tally] of campaign.scenarios.entries()) {
+    dropRepeatedWarnings(tally);
     const sources = new SourceFiles(scenarios[i]!.folders);
     if (tally.kinds.length + (tally.suspicions?.length ?? 0) > 0)
       tally.folders = scenarios[i]!.folders?.map((folder) => shownPath(folder) || '.');

@@ -1,8 +1,8 @@
 /** Finds the lines of warnings. Their checks see no stack traces, so the run is made again with them. */
 import type { KnownObservation } from '../../../core/observe.ts';
 import { factsOfRequest } from '../../../properties/data/facts.ts';
-import { Plumbing, type Sent } from '../../../properties/data/plumbing.ts';
-import { requestsIn, type Finding } from '../../../properties/finding.ts';
+import { isOwn, Plumbing, type Sent } from '../../../properties/data/plumbing.ts';
+import { requestsIn, type Finding, type WarningLines } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -15,12 +15,12 @@ import { recorderOf } from './what-led-to.ts';
 const BEFORE_US = 3_000_000;
 const ignore = (): void => {};
 
-/** @returns for each, the lines of the last request that proves it; none: unknown */
+/** @returns for each, the lines of the last request that proves it */
 export function placeWarnings(
   scenario: Scenario,
   seed: number,
   warnings: readonly Finding[],
-): readonly (readonly string[])[] {
+): readonly WarningLines[] {
   const plan = scenario.plan(seed);
   const times = warnings.flatMap(requestsIn).map(({ at }) => at);
   const recorder = recorderOf(scenario, plan);
@@ -39,7 +39,11 @@ export function placeWarnings(
       ({ observation }) => sent.get(String(observation?.['request'])) ?? [],
     );
     const last = own.findLast(({ facts }) => facts.isControl !== true) ?? own.at(-1);
-    return plumbing.askingLinesOf(last?.stack ?? []);
+    const { stack = [] } = last ?? {};
+    const [place, earlierPlace] = plumbing.askingLinesOf(stack);
+    if (place === undefined) return {};
+    const passedLines = [...new Set([place, ...stack.filter(isOwn).map(({ line }) => line)])];
+    return { place, ...(earlierPlace !== undefined && { earlierPlace }), passedLines };
   });
 }
 
