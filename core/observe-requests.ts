@@ -180,6 +180,8 @@ export type CallStack = readonly {
   readonly owner: string;
   /** Where its function begins: `src/shop.ts:12:7`. */
   readonly start: string;
+  /** The stack was too long, and frames before this one may be missing. @internal */
+  readonly isAfterGap?: true;
 }[];
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };

@@ -136,6 +136,16 @@ test('a line that only hands all requests to a package is no place, and more rou
   expect(withMore.lines).toEqual(decide(...stacks).lines);
 });
 
+test('a call of an ORM stays the place, although all statements pass it', () => {
+  const [read, write, other] = [3, 4, 5].map(
+    (line) => `db/wire.js:${line}@1 orm/run.js:${line}@2 hooks/run.js:7@6 orm/save.js:3@2 api.ts:5@4`,
+  ) as [string, string, string];
+  expect(decide(read, write, '', [sent('other', other)])).toMatchObject({
+    first: 'api.ts:5',
+    second: 'api.ts:5',
+  });
+});
+
 test('a store of sessions has one mistake, which is shown at each handler', () => {
   const read = 'redis/send.js:4@1 store/index.js:10@9 session/index.js:50@40 router/layer.js:7@1';
   const [cart, language] = [21, 31].map((line) =>

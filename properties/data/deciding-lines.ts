@@ -6,9 +6,11 @@ import type { CallStack } from '../../core/observe-requests.ts';
 import {
   fileOf,
   isCallbackOf,
+  isEnteredAgain,
   isOwn,
   isSameCall,
   isSameFunction,
+  packageFramesOf,
   wayTo,
   type Frame,
   type Plumbing,
@@ -41,7 +43,7 @@ interface Parting {
 export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, handler = ''): Deciding {
   const one = withoutEarlierStep(first.stack);
   const other = withoutEarlierStep(second.stack);
-  const { sides, callers, isInOneFunction } = partingOf(one, other);
+  const { sides, callers, isInOneFunction } = partingOf(beforeGap(one), beforeGap(other));
   const early = lineOfSide(sides[0], sides[1], callers);
   const late = lineOfSide(sides[1], sides[0], callers);
   if (early === undefined || late === undefined) return withoutParting(first, second, plumbing);
@@ -68,18 +70,9 @@ export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, han
   return { first: asksFirst.line, second: asksSecond.line, check, lines, way };
 }
 
-/** The frames of packages between a request and the innermost line of the program. */
-function packageFramesOf(stack: CallStack): CallStack {
-  const own = stack.findIndex(isOwn);
-  return own < 0 ? stack : stack.slice(0, own);
-}
-
 /** A driver writes the request. An ORM and its helpers call each other, so a stack enters them many times. */
 function onlySends({ owner }: Frame, stack: CallStack): boolean {
-  const entries = packageFramesOf(stack).filter(
-    (frame, i) => frame.owner === owner && stack[i + 1]?.owner !== owner,
-  );
-  return owner === stack[0]?.owner || entries.length > 1;
+  return owner === stack[0]?.owner || isEnteredAgain(owner, stack);
 }
 
 /**
@@ -124,6 +117,11 @@ function withoutEarlierStep(stack: CallStack): CallStack {
   return again < 0 || stack.slice(0, again).every(({ owner }) => owner === stack[0]?.owner)
     ? stack
     : stack.slice(0, again);
+}
+
+/** Only frames without a gap between them show which callers two stacks share. */
+function beforeGap(stack: CallStack): CallStack {
+  return stack.filter(({ isAfterGap }) => isAfterGap !== true);
 }
 
 function partingOf(one: CallStack, other: CallStack): Parting {

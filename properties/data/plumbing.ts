@@ -26,12 +26,17 @@ export class Plumbing {
   /** For each call, the functions that it has led to. */
   readonly #calleesAt = new Map<string, Set<string>>();
 
+  /** The lines of the program that call an ORM. */
+  readonly #ormCalls = new Set<string>();
+
   /** @param all the evidence */
   constructor(all: Iterable<Sent>) {
     for (const { facts, stack } of all) {
       if (stack.length === 0 || facts.routine !== undefined) continue;
       const shape = coarseShapeOf(facts);
       this.#shapes.add(shape);
+      const ormCall = ormCallIn(stack);
+      if (ormCall !== undefined) this.#ormCalls.add(ormCall.line);
       for (const [i, frame] of stack.entries()) {
         madeAt(this.#shapesAt, frame.line, () => new Set()).add(shape);
         if (i > 0) madeAt(this.#calleesAt, callOf(frame), () => new Set()).add(stack[i - 1]!.start);
@@ -66,7 +71,9 @@ export class Plumbing {
     return (this.#calleesAt.get(callOf(frame))?.size ?? 0) > 1;
   }
 
+  /** One call of an ORM may send all statements of a small run, by its hooks. It is no entry for that. */
   isEntry(frame: Frame): boolean {
+    if (this.#ormCalls.has(frame.line)) return false;
     return this.#countAt(frame) >= Math.max(ENTRY.shapesLeast, ENTRY.share * this.#shapes.size);
   }
 
@@ -88,6 +95,27 @@ export class Plumbing {
   #countAt({ line }: Frame): number {
     return this.#shapesAt.get(line)?.size ?? 0;
   }
+}
+
+/** The program's innermost line, if the package that it calls asks the driver itself, and runs hooks. */
+function ormCallIn(stack: CallStack): Frame | undefined {
+  const packages = packageFramesOf(stack);
+  const aboveDriver = packages.find(({ owner }) => owner !== packages[0]?.owner)?.owner;
+  const isCalled = aboveDriver !== undefined && aboveDriver === packages.at(-1)?.owner;
+  return isCalled && isEnteredAgain(aboveDriver, stack) ? stack[packages.length] : undefined;
+}
+
+/** The frames of packages between a request and the innermost line of the program. */
+export function packageFramesOf(stack: CallStack): CallStack {
+  const own = stack.findIndex(isOwn);
+  return own < 0 ? stack : stack.slice(0, own);
+}
+
+/** Whether those frames leave this package, and come back to it. */
+export function isEnteredAgain(owner: string, stack: CallStack): boolean {
+  const isEntered = (frame: Frame, i: number): boolean =>
+    frame.owner === owner && stack[i + 1]?.owner !== owner;
+  return packageFramesOf(stack).filter(isEntered).length > 1;
 }
 
 function callOf({ line, column }: Frame): string {

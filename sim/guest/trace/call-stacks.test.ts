@@ -21,5 +21,5 @@ test('a long chain of callbacks in packages does not push out the line of the pr
     (callers, owner) => withCallers(frames(owner, 100), callers),
     handler,
   );
-  expect([stack.length, stack[0]?.owner, stack.at(-1)]).toEqual([150, 'driver', handler[0]]);
+  expect(stack.slice(150)).toMatchObject([{ owner: 'orm' }, { ...handler[0], isAfterGap: true }]);
 });

@@ -17,8 +17,6 @@ type Above = (...args: never[]) => unknown;
 const [FEW, MANY] = [16, 200];
 /** A loop of `then` inherits without end. */
 const FRAMES_MAX = 150;
-/** So many of them are kept for the program's line and its callers. */
-const CALLERS_KEPT = 20;
 
 /** By file, and then by position. V8 takes long to find a line. */
 const framesOf = perBoot(() => new Map<string, Map<number, Frame | null>>());
@@ -54,8 +52,9 @@ function shortened(stack: CallStack): CallStack {
   if (stack.length <= FRAMES_MAX) return stack;
   const own = stack.findIndex(({ owner }) => owner === '');
   if (own < FRAMES_MAX) return stack.slice(0, FRAMES_MAX);
-  const callers = stack.slice(own, own + CALLERS_KEPT);
-  return [...stack.slice(0, FRAMES_MAX - callers.length), ...callers];
+  // The frame before that line tells which package it has called.
+  const kept = stack.slice(own - 1, own + 1).map((frame): Frame => ({ ...frame, isAfterGap: true }));
+  return [...stack.slice(0, FRAMES_MAX), ...kept];
 }
 
 /** By the start of an asynchronous function: its latest `return`. No hook of V8 sees that line. */
