@@ -79,6 +79,36 @@ test.each([
     'orm/run.js:4@1 orm/model.js:33@28 api.ts:5@4',
     ['api.ts:5', 'api.ts:5'],
   ],
+  [
+    'a callback that goes on from the middle of a driver',
+    'db/wire.js:4@1 db/run.js:7@6 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 db/run.js:7@6 orm/save.js:3@2 api.ts:6@5 orm/save.js:4@3 db/run.js:9@9 db/run.js:9@6 orm/save.js:3@2 api.ts:5@4',
+    ['api.ts:5', 'api.ts:6'],
+  ],
+  [
+    'two hooks of an ORM',
+    'db/wire.js:4@1 orm/find.js:3@2 hooks/run.js:7@6 orm/check.js:3@2 hooks/run.js:7@6 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 orm/write.js:3@2 hooks/run.js:7@6 orm/save.js:3@2 api.ts:5@4',
+    ['api.ts:5', 'api.ts:5'],
+  ],
+  [
+    'a plugin that an ORM calls, and that goes on in callbacks',
+    'db/wire.js:4@1 orm/query.js:7@6@1 count/next.js:5@4 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 orm/save.js:3@2 count/next.js:12@9 count/next.js:9@5 orm/query.js:7@6@20 count/next.js:5@4 orm/save.js:3@2 api.ts:5@4',
+    ['count/next.js:5', 'count/next.js:12'],
+  ],
+  [
+    'a plugin that awaits',
+    'db/wire.js:4@1 orm/query.js:7@6 count/next.js:5@4 orm/save.js:3@2 api.ts:5@4',
+    'db/wire.js:4@1 orm/save.js:3@2 count/next.js:8@4 orm/save.js:3@2 api.ts:5@4',
+    ['count/next.js:5', 'count/next.js:8'],
+  ],
+  [
+    'a package that the program calls itself, above an ORM',
+    'db/wire.js:4@1 orm/query.js:7@6 count/next.js:5@4 api.ts:5@4',
+    'db/wire.js:4@1 orm/save.js:3@2 count/next.js:8@4 api.ts:5@4',
+    ['api.ts:5', 'api.ts:5'],
+  ],
 ])('%s', (_, read, write, lines) => {
   const { first, second } = decide(read, write);
   expect([first, second]).toEqual(lines);
@@ -104,6 +134,16 @@ test('a line that only hands all requests to a package is no place, and more rou
   const withMore = decide(...stacks, '', [sent('other', 'shop/list.js:2@1 main.ts:3@1')]);
   expect(withMore.second).toBe('shop/buy.js:8');
   expect(withMore.lines).toEqual(decide(...stacks).lines);
+});
+
+test('a call of an ORM stays the place, although all statements pass it', () => {
+  const [read, write, other] = [3, 4, 5].map(
+    (line) => `db/wire.js:${line}@1 orm/run.js:${line}@2 hooks/run.js:7@6 orm/save.js:3@2 api.ts:5@4`,
+  ) as [string, string, string];
+  expect(decide(read, write, '', [sent('other', other)])).toMatchObject({
+    first: 'api.ts:5',
+    second: 'api.ts:5',
+  });
 });
 
 test('a store of sessions has one mistake, which is shown at each handler', () => {

@@ -6,9 +6,11 @@ import type { CallStack } from '../../core/observe-requests.ts';
 import {
   fileOf,
   isCallbackOf,
+  isEnteredAgain,
   isOwn,
   isSameCall,
   isSameFunction,
+  packageFramesOf,
   wayTo,
   type Frame,
   type Plumbing,
@@ -41,7 +43,7 @@ interface Parting {
 export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, handler = ''): Deciding {
   const one = withoutEarlierStep(first.stack);
   const other = withoutEarlierStep(second.stack);
-  const { sides, callers, isInOneFunction } = partingOf(one, other);
+  const { sides, callers, isInOneFunction } = partingOf(beforeGap(one), beforeGap(other));
   const early = lineOfSide(sides[0], sides[1], callers);
   const late = lineOfSide(sides[1], sides[0], callers);
   if (early === undefined || late === undefined) return withoutParting(first, second, plumbing);
@@ -53,10 +55,53 @@ export function decidingLines(first: Sent, second: Sent, plumbing: Plumbing, han
   // A user can change the call of `findOrCreate()`, but not the package.
   const caller = isInOneFunction && !frames.some(isOwn) ? callers.find(isOwn) : undefined;
   const lines = [...new Set([...frames, ...(caller === undefined ? [] : [caller])].map(({ line }) => line))];
+  const hook = isOwn(early) || isOwn(late) ? undefined : linesOfHook(one, sides[1]);
+  if (hook !== undefined) {
+    const [read, write] = hook;
+    const way = [one.find(isOwn), write].flatMap((frame) => frame?.line ?? []);
+    return { first: read.line, second: write.line, lines, way };
+  }
   if (caller !== undefined && !plumbing.isEntry(caller))
     return { first: caller.line, second: caller.line, lines, way: wayTo(caller, one, plumbing) };
-  const check = checkBelow(early, one, plumbing)?.line;
-  return { first: early.line, second: late.line, check, lines, way: wayTo(late, other, plumbing) };
+  const asksFirst = aboveDriver(early, one, late, plumbing);
+  const asksSecond = aboveDriver(late, other, late, plumbing);
+  const check = checkBelow(asksFirst, one, plumbing)?.line;
+  const way = wayTo(asksSecond, other, plumbing);
+  return { first: asksFirst.line, second: asksSecond.line, check, lines, way };
+}
+
+/** A driver writes the request. An ORM and its helpers call each other, so a stack enters them many times. */
+function onlySends({ owner }: Frame, stack: CallStack): boolean {
+  return owner === stack[0]?.owner || isEnteredAgain(owner, stack);
+}
+
+/**
+ * A callback goes on from the stack of the earlier step, so the stacks part deep in the packages that have
+ * sent that step. The line that has called those packages counts then, unless all requests pass it.
+ */
+function aboveDriver(frame: Frame, stack: CallStack, late: Frame, plumbing: Plumbing): Frame {
+  const caller = stack.find(isOwn);
+  if (caller === undefined || isOwn(frame) || !onlySends(frame, stack)) return frame;
+  return isCallbackOf(caller, late) || !plumbing.isEntry(caller) ? caller : frame;
+}
+
+/**
+ * The two lines of a plugin that the program's ORM calls, and that asks that ORM for both steps. The
+ * program's line does not name the plugin, so it would hide the mistake. Undefined: there is no such plugin.
+ * @param lateSide the frames of the second step that the first lacks
+ */
+function linesOfHook(stack: CallStack, lateSide: CallStack): readonly [Frame, Frame] | undefined {
+  if (!stack.some(isOwn)) return undefined;
+  const packages = packageFramesOf(stack);
+  const called = packages.at(-1)?.owner;
+  const below = packages.findIndex(({ owner }) => owner === called);
+  for (const read of packages.slice(below).filter((frame) => frame.owner !== called)) {
+    const [start, ...inward] = lateSide.filter(({ owner }) => owner === read.owner).reverse();
+    if (start === undefined || onlySends(read, stack) || isSameCall(read, start)) continue;
+    if (isSameFunction(read, start) || isCallbackOf(read, start))
+      return [read, inward.reduce((call, frame) => (isCallbackOf(call, frame) ? frame : call), start)];
+  }
+  return undefined;
 }
 
 /** The innermost frame that a line reaches without leaving its file, and without passing plumbing. */
@@ -72,6 +117,11 @@ function withoutEarlierStep(stack: CallStack): CallStack {
   return again < 0 || stack.slice(0, again).every(({ owner }) => owner === stack[0]?.owner)
     ? stack
     : stack.slice(0, again);
+}
+
+/** Only frames without a gap between them show which callers two stacks share. */
+function beforeGap(stack: CallStack): CallStack {
+  return stack.filter(({ isAfterGap }) => isAfterGap !== true);
 }
 
 function partingOf(one: CallStack, other: CallStack): Parting {

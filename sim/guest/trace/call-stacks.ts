@@ -44,7 +44,17 @@ export function withCallers(current: CallStack, inherited: CallStack): CallStack
   const outermost = current.at(-1);
   if (outermost === undefined) return inherited;
   const callers = isSameFunction(outermost, inherited[0]) ? inherited.slice(1) : inherited;
-  return [...current, ...callers].slice(0, FRAMES_MAX);
+  return shortened([...current, ...callers]);
+}
+
+/** Each callback of a package adds the frames of one more step. They must not push out the program's line. */
+function shortened(stack: CallStack): CallStack {
+  if (stack.length <= FRAMES_MAX) return stack;
+  const own = stack.findIndex(({ owner }) => owner === '');
+  if (own < FRAMES_MAX) return stack.slice(0, FRAMES_MAX);
+  // The frame before that line tells which package it has called.
+  const kept = stack.slice(own - 1, own + 1).map((frame): Frame => ({ ...frame, isAfterGap: true }));
+  return [...stack.slice(0, FRAMES_MAX), ...kept];
 }
 
 /** By the start of an asynchronous function: its latest `return`. No hook of V8 sees that line. */
