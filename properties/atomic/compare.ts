@@ -9,7 +9,7 @@ import { causedSteps, hasSucceeded, nameIn, type Outcome, type Side } from './ou
 import type { Roles } from './roles.ts';
 import { areasIn, isInsert, namesOfSteps, withAll, type Step } from './steps.ts';
 import { isTime } from './tokens.ts';
-import type { View } from './view.ts';
+import { fieldName, type View } from './view.ts';
 
 /** `unread`: only data differs that no request reads. `bookkeeping`: or what may be a version or a duration. */
 export type Difference = 'none' | 'unread' | 'bookkeeping' | 'read';
@@ -52,11 +52,11 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
     );
   };
   if (readIn(together, own) === readIn(reference, theirs)) return 'unread';
-  const durations = longerDurationsOf(together, reference, roles);
-  const levelled = own.map((item) => withVersionOf({ ...reference, items: theirs }, item, together.outcome));
-  return readIn(together, levelled, durations) === readIn(reference, theirs, durations)
-    ? 'bookkeeping'
-    : 'read';
+  const guessed = [
+    ...longerDurationsOf(together, reference, roles),
+    ...raisedVersionsOf(together, reference),
+  ];
+  return readIn(together, own, guessed) === readIn(reference, theirs, guessed) ? 'bookkeeping' : 'read';
 }
 
 /** The writes that middleware has made for requests that count as not made. */
@@ -249,16 +249,18 @@ function countersOf(
   return { identities: counters.map(({ identity }) => identity), issued: counters.flatMap(numbersOf) };
 }
 
-/** A version that a further write has raised hides no write. So it takes the value of the reference. */
-function withVersionOf(reference: Run, item: Item, outcome: Outcome): Item {
-  const fields = item.fields.map((field) => {
-    const theirs = sameFieldIn(reference, item, field);
-    const isRaised = theirs !== undefined && Number(field.after) > Number(theirs.after);
-    return isRaised && mayBeVersion(item, field, outcome) && countsWrites(item, theirs, reference.outcome)
-      ? theirs
-      : field;
-  });
-  return { ...item, fields };
+/** A version that a further write has raised hides no write. @returns fields by `fieldName` */
+function raisedVersionsOf({ items, outcome }: Run, reference: Run): readonly string[] {
+  return items.flatMap((item) =>
+    item.fields.flatMap((field) => {
+      const theirs = sameFieldIn(reference, item, field);
+      const isRaised =
+        theirs !== undefined &&
+        Number(field.after) > Number(theirs.after) &&
+        countsWrites(item, theirs, reference.outcome);
+      return isRaised && mayBeVersion(item, field, outcome) ? fieldName(item, field) : [];
+    }),
+  );
 }
 
 /** The items that requests read, and the new ones that those refer to. */

@@ -3,7 +3,7 @@
  * next invoice number. As with a sequence, neither a gap nor the order of its numbers counts.
  */
 import { groupBy } from '../map-entries.ts';
-import { isObject, textsIn, type Field, type Item } from './items.ts';
+import { isObject, textsIn, valuesIn, type Field, type Item } from './items.ts';
 import { isTime } from './tokens.ts';
 
 export interface Counter {
@@ -42,26 +42,31 @@ export function numbersOf({ from, to }: Pick<Counter, 'from' | 'to'>): readonly 
 }
 
 /**
- * Whether new items have its numbers: as their keys, or all in one field.
+ * Whether other items have got its numbers: as new keys, or all in one field that was empty.
  * @param requests their texts and values. A number among those has not come from the counter
  */
 export function numbersItems(counter: Counter, items: readonly Item[], requests: readonly string[]): boolean {
   const numbers = numbersOf(counter);
   const numberIn = (text: string): number => Number(/(?<![a-z\d.])\d+$/i.exec(text)?.[0]);
-  const added = items.filter((item) => item.action === 'added' && identityOf(item) !== counter.identity);
-  const keys = added.flatMap(({ kind, name, key }) => [
-    ...(kind === 'key' ? [name] : []),
-    ...(!isObject(key) || Object.keys(key).length === 1 ? textsIn(key) : []),
+  const others = items.filter((item) => identityOf(item) !== counter.identity);
+  const keys = others.flatMap(({ kind, name, key, action, fields }) => [
+    ...(action === 'added' && kind === 'key' ? [name] : []),
+    ...(action === 'added' && (!isObject(key) || Object.keys(key).length === 1) ? textsIn(key) : []),
+    ...(kind === 'key' ? fields.flatMap(({ path, before }) => (before === undefined ? path : [])) : []),
   ]);
-  const fields = groupBy(
-    added.flatMap(({ area, fields: own }) =>
-      own.map(({ path, after }) => ({ place: `${area} ${path}`, text: String(after) })),
-    ),
-    ({ place }) => place,
+  const cells = others.flatMap(({ area, fields }) =>
+    fields
+      .filter(({ before }) => before == null || Array.isArray(before))
+      .flatMap(({ path, before, after }) =>
+        valuesIn(after ?? null)
+          .filter((text) => !valuesIn(before ?? null).includes(text))
+          .map((text) => ({ place: `${area} ${path}`, text })),
+      ),
   );
-  const hasAll = (cells: readonly { text: string }[]): boolean =>
+  const fields = groupBy(cells, ({ place }) => place);
+  const hasAll = (own: readonly { text: string }[]): boolean =>
     numbers.every((number) =>
-      cells.some(({ text }) => numberIn(text) === number && !requests.includes(text) && !isTime(text)),
+      own.some(({ text }) => numberIn(text) === number && !requests.includes(text) && !isTime(text)),
     );
   return keys.some((key) => numbers.includes(numberIn(key))) || [...fields.values()].some(hasAll);
 }

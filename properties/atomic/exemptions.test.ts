@@ -146,7 +146,7 @@ test.each([
   ['POST /charges', undefined, true],
 ] as const)('a further %s whose stub says "%s" is a race: %s', (name, effect, isRace) => {
   const post = charge({ to: 'ann' }, { name, effect });
-  expect(judge(both([post, post]), both([post])).isRace).toBe(isRace);
+  expect(judge(both([post, { ...post }]), both([post])).isRace).toBe(isRace);
 });
 
 test('a 500 that no order gives is a warning if it leaves nothing behind, and a violation otherwise', () => {

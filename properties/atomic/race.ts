@@ -6,9 +6,9 @@
  * code.
  */
 import { common, isAmong } from './areas.ts';
-import { onlyTells } from './bookkeeping.ts';
+import { isLog, onlyTells } from './bookkeeping.ts';
 import { countsIn, differenceOf, readAmong, type Comparison, type Difference } from './compare.ts';
-import type { IsExcepted } from './items.ts';
+import type { IsExcepted, Item } from './items.ts';
 import { leftOutOf, type LeftOut } from './left-out.ts';
 import { Runs, shapeOf, type Run } from './noise.ts';
 import { causedSteps, hasSucceeded, responseIn, type Outcome, type Response, type Side } from './outcome.ts';
@@ -249,30 +249,30 @@ function kindOfDifference(
   const differencesTo = (references: readonly Reference[]): readonly Difference[] =>
     references.map(({ run, notMade }) => differenceOf(comparison, run, notMade));
   // A second payment does harm, even if no request of the workload reads payments.
-  const isHarmless = (areas: readonly string[]): boolean =>
-    together.items.every(
-      (item) =>
-        !areas.includes(item.area) ||
-        isAmong(item.area, roles.read) ||
-        onlyTells(item, together, facts.requests, roles),
-    );
-  const areas = differing.map(({ area }) => area);
+  const isHarmless = (item: Item): boolean =>
+    differing.every(({ area }) => area !== item.area) ||
+    isAmong(item.area, roles.read) ||
+    onlyTells(item, together, facts.requests, roles);
   if (fitting.length === 0) {
     const differences = mayOnlyRepeat(race) ? differencesTo(orders) : [];
     const isExcused =
-      differences.some((difference) => difference !== 'read') && (asksAgain(race) || isHarmless(areas));
+      differences.some((difference) => difference !== 'read') &&
+      (asksAgain(race) || together.items.every(isHarmless));
     return differences.includes('none') || isExcused ? 'repeat' : 'responses';
   }
   const least = differencesTo(fitting).find(
     (difference) => difference === 'unread' || difference === 'bookkeeping',
   );
   if (least === undefined || failed === undefined) return least ?? 'read';
-  return isHarmless(
-    areasIn(
-      together.outcome.steps.filter(({ owner }) => owner === failed),
-      'commits',
-    ),
-  )
+  const left = areasIn(
+    together.outcome.steps.filter(({ owner }) => owner === failed),
+    'commits',
+  );
+  const isBook = (area: string): boolean =>
+    isLog(area, roles) ||
+    isAmong(area, [...roles.read, ...roles.incidental, ...roles.queues, ...roles.caches]);
+  // Data that requests read does not differ here.
+  return together.items.every(({ area, isTemporary }) => !left.includes(area) || isTemporary || isBook(area))
     ? 'error'
     : 'read';
 }

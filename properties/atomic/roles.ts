@@ -1,4 +1,5 @@
 /** Learns from the baseline run what each area of data and each background step is for. */
+import { groupBy } from '../map-entries.ts';
 import { common, isAmong } from './areas.ts';
 import type { Owner, Side } from './outcome.ts';
 import { areasIn, isInsert, lastingCommits, namesOfSteps, withAll, type Step } from './steps.ts';
@@ -143,30 +144,33 @@ function logsIn(requests: readonly Seen[], plumbing: readonly string[]): readonl
 /** An increment is no read if its result reaches no response and no later step, and changes no path. */
 function unusedCountsIn(requests: readonly Seen[], jobs: readonly Step[]): readonly string[] {
   const numbersIn = (texts: readonly unknown[]): readonly number[] =>
-    (JSON.stringify(texts).match(/(?<![a-z\d.:-])\d+(?![\w.:-])/gi) ?? []).map(Number);
+    (JSON.stringify(texts).match(/\b\d+\b/g) ?? []).map(Number);
   const pathOf = ({ status, steps }: Seen): string => [status >= 400, ...namesOfSteps(steps)].join();
-  const used = requests.flatMap((seen) =>
-    seen.steps.filter((step, i) => {
-      const results = [
-        ...numbersIn(step.rows),
-        ...step.keys.flatMap(({ before }) => numbersIn([before ?? 0]).map((old) => old + 1)),
-      ];
-      const later = numbersIn([
-        seen.body,
-        ...seen.steps.slice(i + 1).map(({ text, values }) => [text, values]),
-      ]);
-      const mayDecide = requests.some((other) => other.kind === seen.kind && pathOf(other) !== pathOf(seen));
-      const isIncrement = step.writes.length > 0 && step.hasResult && step.facts.action !== 'script';
-      return (
-        !isIncrement || (results.length > 0 && (mayDecide || results.some((value) => later.includes(value))))
+  const uses = requests.flatMap((seen) => {
+    const mayDecide = requests.some((other) => other.kind === seen.kind && pathOf(other) !== pathOf(seen));
+    return seen.steps.map((step, i) => {
+      const results = [...numbersIn(step.rows), ...step.keys.map(({ before }) => Number(before) + 1 || NaN)];
+      const later = numbersIn([seen.body, seen.steps.slice(i + 1).map(({ text, values }) => [text, values])]);
+      // A result that is no plain number cannot be followed.
+      const goesOn = results.some((result) =>
+        Number.isNaN(result) ? later.length > 0 : later.includes(result),
       );
-    }),
-  );
-  const read = areasIn([...used, ...jobs], 'reads');
+      const isIncrement = step.writes.length > 0 && step.hasResult && step.facts.action !== 'script';
+      return { step, isRead: !isIncrement || (mayDecide && results.length > 0), goesOn };
+    });
+  });
+  // A small number may come again by chance, but not in most requests.
+  const read = [...groupBy(uses, ({ step }) => step.name).values()]
+    .filter(
+      (alike) =>
+        alike.some(({ isRead }) => isRead) || 2 * alike.filter(({ goesOn }) => goesOn).length >= alike.length,
+    )
+    .flatMap((alike) => alike.map(({ step }) => step));
+  const used = areasIn([...read, ...jobs], 'reads');
   return areasIn(
-    requests.flatMap(({ steps }) => steps),
+    uses.map(({ step }) => step),
     'reads',
-  ).filter((area) => !isAmong(area, read));
+  ).filter((area) => !isAmong(area, used));
 }
 
 /** Middleware writes for requests of several kinds, whatever becomes of them. */

@@ -92,7 +92,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   const leftOut = leftOutSentence(campaign.scenarios);
   const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
   // A kind of experiment lists its pairs only in its first seed.
-  const soFar = kindsLeft.length > 0 ? ' listed so far' : '';
+  const soFar = kindsLeft.some((kind) => kind !== 'storms') ? ' listed so far' : '';
   const tried = [
     ...(pairs === 0
       ? []

@@ -5,7 +5,7 @@ import { isCallbackOf, isOwn, isSameFunction, type Frame } from '../../../../pro
 import { WINNER, type Case, type Request, type Trial } from '../plan/trial.ts';
 import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
-import type { TrialKind } from '../search/kind.ts';
+import type { Asking, Checked, TrialKind } from '../search/kind.ts';
 import { secondConnectionIn } from '../survey/traits.ts';
 import type { Call, Lab, Script } from '../world/lab.ts';
 import { afterLoss, type Bench, type Move } from '../world/moves.ts';

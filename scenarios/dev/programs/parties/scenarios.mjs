@@ -5,7 +5,7 @@ const user = ({ client }) => ({ user: `user${client}` });
 const toOther = ({ client }) => ({ user: `user${client}`, to: `user${1 - client}` });
 const db = { db: postgres({ schema: './schema.sql' }) };
 const keys = { redis: redis() };
-const peer = { ...keys, peer: stub('./peer.mjs') };
+const peer = { ...keys, peer: stub('./peer.mjs', { reads: ['POST /prices'] }) };
 
 /** By name: the servers, the calls, and further settings of the program. */
 const programs = {

@@ -147,7 +147,10 @@ export const race: TrialKind<RaceTrial> = {
       queues: judge.roles.queues,
       isDriver: cases.isDriver,
     };
-    const plain = describeRace(requests, found, outcome, { ...facts, hasLost: given.loss !== undefined });
+    const plain = describeRace(requests, found, cases.afterWinner(outcome), {
+      ...facts,
+      hasLost: given.loss !== undefined,
+    });
     // The database has stopped the loser already, and a fix is tried with two requests.
     const hasFixes = found.failed === undefined && given.loss === undefined;
     return {
@@ -355,7 +358,7 @@ function* check(
   )
     return 'passed';
   if (yield* goesWrongAlone(trial.case, outcome, found, judge)) return 'passed';
-  const steps = racingSteps(outcome, found.orders, judge.roles.queues);
+  const steps = racingSteps(cases.afterWinner(outcome), found.orders, judge.roles.queues);
   const mistake = namesOfSteps(steps ?? []).join();
   return {
     trial,
