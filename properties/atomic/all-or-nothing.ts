@@ -107,11 +107,15 @@ function lastingAreas(
   wanted: readonly Item[],
   { roles, usual, requests = [] }: PartFacts,
 ): readonly string[] {
-  const counters = risingIn(wanted)
-    .filter((counter) => numbersItems(counter, wanted, requests))
-    .map(({ identity }) => identity);
+  const numbering = risingIn(wanted).filter((counter) => numbersItems(counter, wanted, requests));
+  const counters = wanted.filter((item) => numbering.some(({ identity }) => identity === identityOf(item)));
+  // The first request makes the counter, with another id in each run.
+  const isCounter = (item: Item): boolean =>
+    counters.some((counter) =>
+      counter.action === 'added' ? counter.area === item.area : identityOf(counter) === identityOf(item),
+    );
   return left
-    .filter((item) => item.kind !== 'mail' && !counters.includes(identityOf(item)))
+    .filter((item) => item.kind !== 'mail' && !isCounter(item))
     .map(({ area }) => area)
     .filter((area) => isAmong(area, usual) && !(isLog(area, roles) && !isAmong(area, roles.read)));
 }

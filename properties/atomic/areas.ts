@@ -38,7 +38,7 @@ export function shownArea(area: string): string {
 
 export function isAmong(area: string, areas: readonly string[]): boolean {
   const any = areaOfAnyTable(area.slice(0, area.indexOf('/')));
-  if (area === any) return areas.some((one) => one.startsWith(area.slice(0, -ANY_TABLE.length)));
+  if (area === any) return areas.some((listed) => listed.startsWith(area.slice(0, -ANY_TABLE.length)));
   return areas.includes(area) || areas.includes(any);
 }
 

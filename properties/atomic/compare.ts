@@ -192,7 +192,7 @@ function strayAreas(outcomes: readonly [Outcome, Outcome]): readonly string[] {
     steps.flatMap(({ owner, commits }) => (owner === 'stray' ? commits : [])),
   ) as [string[], string[]];
   const countIn = (areas: readonly string[], area: string): number =>
-    areas.filter((one) => one === area).length;
+    areas.filter((listed) => listed === area).length;
   return withAll(some, others).filter(
     (area) => !caused.includes(area) || countIn(some, area) !== countIn(others, area),
   );
@@ -287,7 +287,9 @@ function hasStaleEntry(
   );
   return entries.some(({ name, change }) => {
     const valueIn = (run: Run): string | undefined => {
-      const own = run.outcome.changes.find((one) => one.kind === 'key' && one.name === name);
+      const own = run.outcome.changes.find(
+        (candidate) => candidate.kind === 'key' && candidate.name === name,
+      );
       const value = own === undefined ? change.before : own.after;
       return value === undefined ? undefined : runs.viewOf(run).render(value, null);
     };

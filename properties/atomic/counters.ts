@@ -2,7 +2,7 @@
  * Finds the counters that a program keeps in place of a sequence: a key for `INCR`, or a document with the
  * next invoice number. As with a sequence, neither a gap nor the order of its numbers counts.
  */
-import { groupBy } from '../map-entries.ts';
+import { common } from './areas.ts';
 import { isObject, textsIn, valuesIn, type Field, type Item } from './items.ts';
 import { isTime } from './tokens.ts';
 
@@ -43,7 +43,7 @@ export function numbersOf({ from, to }: Pick<Counter, 'from' | 'to'>): readonly 
 
 /**
  * Whether other items have got its numbers: as new keys, or all in one field that was empty.
- * @param requests their texts and values. A number among those has not come from the counter
+ * @param requests their texts and values. Each of those may explain a number in one field
  */
 export function numbersItems(counter: Counter, items: readonly Item[], requests: readonly string[]): boolean {
   const numbers = numbersOf(counter);
@@ -63,10 +63,13 @@ export function numbersItems(counter: Counter, items: readonly Item[], requests:
           .map((text) => ({ place: `${area} ${path}`, text })),
       ),
   );
-  const fields = groupBy(cells, ({ place }) => place);
-  const hasAll = (own: readonly { text: string }[]): boolean =>
-    numbers.every((number) =>
-      own.some(({ text }) => numberIn(text) === number && !requests.includes(text) && !isTime(text)),
-    );
-  return keys.some((key) => numbers.includes(numberIn(key))) || [...fields.values()].some(hasAll);
+  const placesOf = (number: number): readonly string[] => {
+    const places = cells
+      .filter(({ text }) => numberIn(text) === number && !isTime(text))
+      .map(({ place }) => place);
+    return places.length > requests.filter((value) => value === String(number)).length ? places : [];
+  };
+  return (
+    keys.some((key) => numbers.includes(numberIn(key))) || numbers.map(placesOf).reduce(common).length > 0
+  );
 }

@@ -16,7 +16,7 @@ import { dataRows, type Row } from './table.ts';
  */
 export function doubledByTicks(
   both: Outcome,
-  one: Outcome,
+  single: Outcome,
   { read, queues }: Roles,
   isExcepted: IsExcepted,
 ): readonly Row[] {
@@ -30,7 +30,7 @@ export function doubledByTicks(
     );
     return groupBy(items, (item) => view.lineOf(item));
   };
-  const [twice = new Map(), once] = [both, one].map((outcome) => runs.add(outcome)).map(linesOf);
+  const [twice = new Map(), once] = [both, single].map((outcome) => runs.add(outcome)).map(linesOf);
   const rows = [...twice].flatMap(([line, items]): Row[] => {
     const [{ kind, name, area }] = items as [Run['items'][number]];
     const usual = once?.get(line)?.length ?? 0;

@@ -269,14 +269,14 @@ export function describeTwoSteps(facts: TwoSteps): Described {
   const { rule, name, route, message, requests, runs, rows, outcome, between = [] } = facts;
   const [first, second] = facts.steps;
   const lineOf = (step: Step): Deciding => decidingOf(step, step, outcome.steps);
-  const decide = ([, one]: Told, [, other]: Told): Deciding => {
+  const decide = ([, step]: Told, [, other]: Told): Deciding => {
     if (facts.areApart !== true && facts.isKnownBy === undefined)
-      return decidingOf(one, other, outcome.steps);
-    const { first: line, way, lines } = lineOf(one);
+      return decidingOf(step, other, outcome.steps);
+    const { first: line, way, lines } = lineOf(step);
     const more = lineOf(other);
     return {
       first:
-        facts.neighbour === undefined ? line : (ownLineBeside(one, facts.neighbour, outcome.steps) ?? line),
+        facts.neighbour === undefined ? line : (ownLineBeside(step, facts.neighbour, outcome.steps) ?? line),
       second: facts.secondLine ?? more.first,
       way,
       lines: { first: lines, second: more.lines, both: [...new Set([...lines, ...more.lines])].sort() }[

@@ -60,10 +60,10 @@ function racingSteps(together: Outcome, queues: readonly string[]): readonly [St
 }
 
 function linesOf(first: Step, second: Step, isDriver: IsDriver): readonly [string, string] {
-  const [one, other] = framesOf(first, second, isDriver);
+  const [own, other] = framesOf(first, second, isDriver);
   const isIn = (stack: CallStack, line: string): boolean => stack.some((frame) => frame.line === line);
-  const partings = one.flatMap((frame) => {
-    const sibling = other.find((next) => next.start === frame.start && !isIn(one, next.line));
+  const partings = own.flatMap((frame) => {
+    const sibling = other.find((next) => next.start === frame.start && !isIn(own, next.line));
     return sibling === undefined || isIn(other, frame.line) ? [] : [{ frame, sibling }];
   });
   // The stacks may also part inside a library that the application calls.
@@ -75,16 +75,16 @@ function linesOf(first: Step, second: Step, isDriver: IsDriver): readonly [strin
     const frame = differing.find(({ owner }) => owner === '') ?? differing.at(-1);
     return frame?.line ?? (step.place || (stack[0] ?? step.stack.at(-1))?.line) ?? '';
   };
-  return [lineOf(first, one, other), lineOf(second, other, one)];
+  return [lineOf(first, own, other), lineOf(second, other, own)];
 }
 
 /** If the program's own frames differ, a library that both steps use does not count. */
 function framesOf(first: Step, second: Step, isDriver: IsDriver): readonly [CallStack, CallStack] {
   const ownFrames = ({ stack }: Step): CallStack => stack.filter(({ owner }) => owner === '');
-  const one = ownFrames(first);
+  const own = ownFrames(first);
   const other = ownFrames(second);
-  const differ = one.length > 0 && other.length > 0 && one[0]?.line !== other[0]?.line;
-  return differ ? [one, other] : [applicationFrames(first, isDriver), applicationFrames(second, isDriver)];
+  const differ = own.length > 0 && other.length > 0 && own[0]?.line !== other[0]?.line;
+  return differ ? [own, other] : [applicationFrames(first, isDriver), applicationFrames(second, isDriver)];
 }
 
 /** The frames of the program's own files. An application that is a package has those of that package, too. */

@@ -62,7 +62,7 @@ function withoutRepeats(changes: readonly DataChange[]): readonly DataChange[] {
     const { kind, area, name, after, headers = {} } = change;
     if (kind !== 'request') return change;
     const text = JSON.stringify(after);
-    const header = Object.entries(headers).find(([one]) => isIdempotencyHeader(one))?.[1];
+    const header = Object.entries(headers).find(([candidate]) => isIdempotencyHeader(candidate))?.[1];
     const key = header ?? idempotencyKeyOf({ text }) ?? (/^(PUT|DELETE) /.test(name) ? text : null);
     return key === null ? change : JSON.stringify([area, name, key]);
   });

@@ -17,7 +17,7 @@ interface Count {
 
 export interface BurstRuns {
   /** Each run begins with one request, which makes the counter. This run has no further one. */
-  readonly one: Outcome;
+  readonly single: Outcome;
   readonly serial: Outcome;
   readonly burst: Outcome;
 }
@@ -42,12 +42,12 @@ export function countsOf(changes: readonly DataChange[]): ReadonlyMap<string, Co
 }
 
 /** @returns rows whose columns are the burst, the requests one by one, and the first request alone */
-export function lostCounts({ one, serial, burst }: BurstRuns, isExcepted: IsExcepted): readonly Row[] {
+export function lostCounts({ single, serial, burst }: BurstRuns, isExcepted: IsExcepted): readonly Row[] {
   const hasSucceeded = ({ responses }: Outcome): boolean =>
     responses.every((response) => response?.result === 'succeeded');
   if (!hasSucceeded(serial) || !hasSucceeded(burst)) return [];
   const further = burst.responses.length - 1;
-  const atStart = countsOf(one.changes);
+  const atStart = countsOf(single.changes);
   const inOrder = countsOf(serial.changes);
   return [...countsOf(burst.changes)].flatMap(([label, { area, name, to }]) => {
     const from = atStart.get(label)?.to ?? NaN;

@@ -47,7 +47,8 @@ export class Runs {
   /** @returns false if the two differ in more than values, and so tell nothing about noise */
   addRepeat(run: Run, outcome: Outcome, counts: (item: Item) => boolean): boolean {
     const repeat = this.#runOf(outcome);
-    const statusesOf = ({ responses }: Outcome): string => responses.map((one) => one?.status).join();
+    const statusesOf = ({ responses }: Outcome): string =>
+      responses.map((response) => response?.status).join();
     if (statusesOf(outcome) !== statusesOf(run.outcome)) return false;
     if (shapeOf(run.items.filter(counts)) !== shapeOf(repeat.items.filter(counts))) return false;
     this.#repeats.set(run, repeat);
@@ -71,7 +72,7 @@ export class Runs {
       if (this.#old.has(text)) return false;
       if (repeat !== undefined) return !repeat.vocabulary.texts.has(text);
       return (
-        (type === 'time' || looksGenerated(text)) && !others.some((one) => one.vocabulary.texts.has(text))
+        (type === 'time' || looksGenerated(text)) && !others.some((other) => other.vocabulary.texts.has(text))
       );
     };
     const numbers = new Set([...issued, ...handedOut.map(Number).filter(Number.isInteger)]);

@@ -74,7 +74,7 @@ export function leakIn(
         ),
       );
     const isShown = (value: string): boolean =>
-      shown.some(({ text, values }) => [text, ...values].some((one) => one.includes(value)));
+      shown.some(({ text, values }) => [text, ...values].some((candidate) => candidate.includes(value)));
     const hasWrites = together.steps.some(({ owner, commits }) => owner !== 'stray' && commits.length > 0);
     const values = gotIn(together, side).filter(
       (value) =>
@@ -98,10 +98,10 @@ export function foreignWriteIn(
   orders: readonly Outcome[],
 ): (Leak & { readonly write: Step }) | null {
   const valuesOf = ({ text, values }: Step): readonly string[] =>
-    [text, ...values].flatMap((one) => one.match(/[\w@.-]+/g) ?? []);
+    [text, ...values].flatMap((sent) => sent.match(/[\w@.-]+/g) ?? []);
   const readBy = ({ rows, keys }: Step): readonly string[] =>
     [...rows.flatMap(valuesIn), ...keys.map(({ before }) => before ?? '')].flatMap(
-      (one) => one.match(/[\w@.-]+/g) ?? [],
+      (sent) => sent.match(/[\w@.-]+/g) ?? [],
     );
   const stepsOf = ({ steps }: Outcome, side: Side): readonly Step[] =>
     steps.filter(({ owner }) => owner === side);

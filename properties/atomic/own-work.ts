@@ -71,14 +71,14 @@ export function laterRivalsOf(
 }
 
 /** Steps on one connection get their responses in a fixed order, so those do not count. */
-export function areInFlightAtOnce(one: OwnedStep, other: OwnedStep): boolean {
+export function areInFlightAtOnce(step: OwnedStep, other: OwnedStep): boolean {
   const beginOf = ({ sentUs, takenUs }: OwnedStep): number => sentUs ?? takenUs;
-  const areOwn = one.owner === 0 && other.owner === 0 && one.sender === other.sender;
+  const areOwn = step.owner === 0 && other.owner === 0 && step.sender === other.sender;
   return (
     areOwn &&
-    one.connection !== other.connection &&
-    beginOf(one) <= other.answeredUs &&
-    beginOf(other) <= one.answeredUs
+    step.connection !== other.connection &&
+    beginOf(step) <= other.answeredUs &&
+    beginOf(other) <= step.answeredUs
   );
 }
 
@@ -92,10 +92,12 @@ export function isBeforeIn(
   first: StepName | undefined,
   second: StepName | undefined,
 ): boolean {
-  const one = stepAt(steps, first);
+  const earlier = stepAt(steps, first);
   const other = stepAt(steps, second);
   return (
-    one !== undefined && other !== undefined && (one.name === other.name || one.answeredUs < other.answeredUs)
+    earlier !== undefined &&
+    other !== undefined &&
+    (earlier.name === other.name || earlier.answeredUs < other.answeredUs)
   );
 }
 

@@ -376,9 +376,9 @@ function responsesFit(together: Outcome, reference: Outcome, failed?: Side): boo
 function mayDifferInNoise(comparison: Comparison, { run, notMade }: Reference): boolean {
   const { runs, roles, together } = comparison;
   const counts = countsIn(comparison, run, notMade);
-  const [own, other] = [together, run].map((one) =>
+  const [own, other] = [together, run].map((compared) =>
     shapeOf(
-      readAmong(one.items, runs.viewOf(one), roles).filter(
+      readAmong(compared.items, runs.viewOf(compared), roles).filter(
         (item) => counts(item) && !roles.caches.includes(item.area),
       ),
     ),

@@ -55,7 +55,7 @@ function movedTwice(single: readonly Item[], double: readonly Item[]): readonly 
     items.flatMap(({ area, name, key, kind, action, fields }) =>
       action === 'changed' || (kind === 'key' && action === 'added')
         ? fields.flatMap(({ path, before = 0, after }) => {
-            const isNumber = [before, after].every((one) => /^-?\d+(\.\d+)?$/.test(String(one)));
+            const isNumber = [before, after].every((value) => /^-?\d+(\.\d+)?$/.test(String(value)));
             if (!isNumber || isTime(String(after)) || refersTo(items, String(after))) return [];
             const label = labelOf(name, path);
             const data = kind === 'key' ? dataOfKey(name) : `${shownArea(area)}.${path}`;
@@ -65,11 +65,13 @@ function movedTwice(single: readonly Item[], double: readonly Item[]): readonly 
     );
   const first = numbersIn(single);
   return numbersIn(double).flatMap(({ place, label, area, data, before, after }) => {
-    const one = first.find((other) => other.place === place)?.after;
-    const step = Number(one) - Number(before);
+    const afterOnce = first.find((other) => other.place === place)?.after;
+    const step = Number(afterOnce) - Number(before);
     // Decimal fractions do not add up exactly.
-    const isDoubled = step !== 0 && Math.abs((Number(after) - Number(one)) / step - 1) < 1e-9;
-    return isDoubled ? { label, cells: [after, one, before].map(String), area, data, counts: false } : [];
+    const isDoubled = step !== 0 && Math.abs((Number(after) - Number(afterOnce)) / step - 1) < 1e-9;
+    return isDoubled
+      ? { label, cells: [after, afterOnce, before].map(String), area, data, counts: false }
+      : [];
   });
 }
 
@@ -80,12 +82,12 @@ function refersTo(items: readonly Item[], value: string): boolean {
 
 function addedTwice(single: readonly Item[], double: readonly Item[]): readonly Row[] {
   const addedIn = (items: readonly Item[], area: string): number =>
-    items.filter((one) => one.area === area && one.action === 'added' && one.kind !== 'key').length;
+    items.filter((item) => item.area === area && item.action === 'added' && item.kind !== 'key').length;
   return [...new Set(single.map(({ area }) => area))].flatMap((area) => {
-    const one = addedIn(single, area);
+    const addedOnce = addedIn(single, area);
     const data = shownArea(area);
-    const cells = [2 * one, one, 0].map(String);
-    return one > 0 && addedIn(double, area) === 2 * one
+    const cells = [2 * addedOnce, addedOnce, 0].map(String);
+    return addedOnce > 0 && addedIn(double, area) === 2 * addedOnce
       ? { label: `new in ${data}`, cells, area, data, counts: true }
       : [];
   });

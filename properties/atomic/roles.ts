@@ -250,7 +250,7 @@ function cachesIn(requests: readonly Seen[]): readonly string[] {
       for (const { key, area, wasThere } of lookup.isLookup ? lookup.keys : []) {
         const later = steps.slice(i + 1);
         const fill = later.findIndex(({ keys }) =>
-          keys.some((one) => one.key === key && one.isChanged && one.isThere),
+          keys.some((use) => use.key === key && use.isChanged && use.isThere),
         );
         if (fill < 0) continue;
         const between = later.slice(0, fill).filter(({ server }) => server !== lookup.server);

@@ -5,15 +5,7 @@ import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { assert } from '../assert.ts';
 import { asksForWork, WriteLog, type LoggedRequest } from '../services/write-log.ts';
-import {
-  areaOfAnyTable,
-  areaOfKey,
-  areaOfOutside,
-  areaOfTable,
-  changesOutside,
-  common,
-  shownArea,
-} from './areas.ts';
+import { areaOfAnyTable, areaOfKey, areaOfOutside, areaOfTable, changesOutside, common, shownArea } from './areas.ts';
 
 /** The fields that are not read-only are complete when it has its response. */
 export interface Step {
@@ -217,7 +209,7 @@ export class StepLog {
     step.inTransaction = request.inTransaction && facts.hasConnectionTransactions === true;
     step.hasResult = !result.isEmpty && facts.isControl !== true;
     request.changedAreas = [...changed, ...hidden];
-    step.commits = [...new Set(request.committed.flatMap((one) => one.changedAreas))];
+    step.commits = [...new Set(request.committed.flatMap((command) => command.changedAreas))];
     // All commits look alike, so their tables tell them apart.
     if (step.writes.length === 0 && step.commits.length > 0)
       step.name += ` of ${step.commits.map(shownArea).join(', ')}`;
@@ -231,7 +223,7 @@ export class StepLog {
   ): Step | undefined {
     this.open.delete(step.request);
     if (facts?.isQueued === true) return undefined;
-    const firstQueued = request.queued.find((one) => one.step !== undefined);
+    const firstQueued = request.queued.find((command) => command.step !== undefined);
     if (firstQueued !== undefined) step.text += ` of ${firstQueued.taken.text}`;
     // The driver sends the request again after such an error.
     if (facts?.isExpected === true) return undefined;

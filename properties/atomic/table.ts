@@ -34,7 +34,7 @@ export function rowsOf(comparison: Comparison): readonly Row[] {
   const counts = orders.map((order) => countsIn(comparison, order, []));
   const columnOf = (run: Run): Column => ({
     view: runs.viewOf(run),
-    items: run.items.filter((item) => counts.some((one) => one(item))),
+    items: run.items.filter((item) => counts.some((isCounted) => isCounted(item))),
   });
   const columns = all.map(columnOf);
   const read = new Set(
@@ -123,18 +123,18 @@ export function dataRows(columns: readonly Column[]): readonly Row[] {
  * For two runs whose columns have the same values, but in other rows: the fields in which a row of the first
  * differs from the most alike row of the second.
  */
-export function swappedRows(one: Column, other: Column): readonly Row[] {
+export function swappedRows(column: Column, other: Column): readonly Row[] {
   const cellsOf = ({ view }: Column, item: Item): ReadonlyMap<string, string> =>
     new Map(view.fieldsOf(item).map((field) => [field.path, view.valueOf(item, field)]));
   const usual = new Set(other.items.map((item) => other.view.lineOf(item)));
-  const item = one.items.find((own) => !usual.has(one.view.lineOf(own)));
+  const item = column.items.find((own) => !usual.has(column.view.lineOf(own)));
   if (item === undefined) return [];
   const { area, name } = item;
   const candidates = other.items
     .filter((theirs) => theirs.area === area)
     .map((theirs) => {
       const cells = cellsOf(other, theirs);
-      return [...cellsOf(one, item)]
+      return [...cellsOf(column, item)]
         .map(([path, cell]) => ({
           label: `${name}: ${path}`,
           cells: [cell, cells.get(path) ?? NOT_THERE],
@@ -213,7 +213,7 @@ function valuesAt({ view, items }: Column, path: string, sample: Item): string {
     return value === undefined ? NOT_THERE : view.render(value, null);
   };
   const values = items.map((item) => {
-    const field = item.fields.find((one) => one.path === path);
+    const field = item.fields.find((candidate) => candidate.path === path);
     return field === undefined ? old(item) : view.valueOf(item, field);
   });
   return values.length === 0 ? old(sample) : values.sort().join(', ');

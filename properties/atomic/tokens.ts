@@ -47,7 +47,9 @@ function wordsOf(text: string, ids: readonly string[]): Token[] {
     if (piece === '') return [];
     if (i % 2 === 0) return [{ text: piece, type: 'gap' }];
     const id =
-      piece.length > ID_LENGTH_LEAST ? ids.find((one) => one !== piece && piece.includes(one)) : undefined;
+      piece.length > ID_LENGTH_LEAST
+        ? ids.find((candidate) => candidate !== piece && piece.includes(candidate))
+        : undefined;
     if (id === undefined) return [{ text: piece, type: 'word' }];
     const at = piece.indexOf(id);
     return [

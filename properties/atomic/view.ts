@@ -84,7 +84,7 @@ export class View {
     const title = kind === 'record' ? name : this.render(name, area, showId);
     if (key === undefined) return title;
     const values = isObject(key) ? Object.values(key) : [key];
-    return `${title} ${values.map((one) => this.render(one, area, showId)).join('/')}`;
+    return `${title} ${values.map((part) => this.render(part, area, showId)).join('/')}`;
   }
 
   lineOf(item: Item, showId = anyId): string {
@@ -137,11 +137,11 @@ export class View {
    */
   render(given: Json, field: string | null, showId = anyId): string {
     const value = opened(given);
-    const inner = (one: Json): string => this.render(one, field, showId);
+    const inner = (part: Json): string => this.render(part, field, showId);
     if (Array.isArray(value)) return `[${value.map(inner).sort().join(', ')}]`;
     if (isObject(value))
       return `{${Object.entries(value)
-        .map(([name, one]) => `${inner(name)}: ${inner(one)}`)
+        .map(([name, part]) => `${inner(name)}: ${inner(part)}`)
         .sort()
         .join(', ')}}`;
     const { isGenerated, issued } = this.#noise;

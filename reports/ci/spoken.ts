@@ -1,6 +1,6 @@
 /**
  * Who sent what to whom in a step of a story. A diagram shows that as an arrow, so its text does not name the
- * hosts again.
+ * hosts again. Stored result documents have only the text of a step, so this reads the text.
  */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { DiagramStep } from './sequence-diagram.ts';

@@ -49,7 +49,7 @@ function whyNoScript({ trial }: TaskOf<'trial'>, { scenario }: PlanContext): str
   if (schedule.hold === null) return 'no statement lies inside this race, so a proxy cannot force it';
   if (schedule.hold.isInside === true)
     return 'this race lies inside one statement, where a proxy cannot hold it';
-  if (scenario.workload?.forClients?.some((one) => 'headers' in one) === true)
+  if (scenario.workload?.forClients?.some((candidate) => 'headers' in candidate) === true)
     return 'the workload computes headers with a function, which a script does not have';
   return null;
 }

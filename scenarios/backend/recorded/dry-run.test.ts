@@ -313,7 +313,7 @@ test('a redirect to the login is a failure', () => {
     exchangesOf([entry('POST /a', {}, {}, { status: 302, given: { location: '/done' } })]),
   );
   const to = (location: string) =>
-    mismatchOf(step!, { status: 302, target: '', headers: [['location', location]], body: '' });
+    mismatchOf(step!, { status: 302, target: '', headers: [['location', location]], body: '' })?.why;
   expect([to('/login?next=a'), to('/other')]).toEqual(['POST /a got a redirect to the login', undefined]);
 });
 

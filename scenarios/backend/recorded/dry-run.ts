@@ -7,7 +7,13 @@ import type { Words } from '../../../sim/distributions.ts';
 import type { Field } from '../services/journeys/fields.ts';
 import { givenFieldsOf } from '../services/journeys/in-texts.ts';
 import type { Fresh } from '../services/journeys/journey.ts';
-import { lackOf, liveRequest, mismatchOf, type LiveResponse } from '../services/journeys/replay-step.ts';
+import {
+  lackOf,
+  liveRequest,
+  mismatchOf,
+  type LiveResponse,
+  type Mismatch,
+} from '../services/journeys/replay-step.ts';
 import { NOT_SENT, type DryRunRequest } from '../services/journeys/send-journey.ts';
 import { freshValue, type Chosen } from './fresh.ts';
 import { journeysOf, mayLack, nameOfJourney, type Journey } from './journeys.ts';
@@ -36,9 +42,8 @@ export interface Verdict {
   readonly dropped: readonly number[];
 }
 
-export interface Failure {
+export interface Failure extends Mismatch {
   readonly at: number;
-  readonly why: string;
   /** It has worked before, so it has used something up. */
   readonly worksOnce: boolean;
 }
@@ -149,12 +154,12 @@ export class DryRun {
     for (const [at, given] of this.#madeOnce) pass.given.set(at, given);
     for (const at of all) {
       if (pass.given.has(at) || !this.#isPossible(at)) continue;
-      const why = yield* this.#send(this.#script, at, pass);
-      if (why === undefined) continue;
+      const mismatch = yield* this.#send(this.#script, at, pass);
+      if (mismatch === undefined) continue;
       // The session may have ended.
       this.#sessions.clear();
       if (kept.length > 0) madeAt(this.#failedInSession, journey, () => []).push(at);
-      if (kept.length > 0 || !(yield* this.#correct(journey, at, why, pass))) return false;
+      if (kept.length > 0 || !(yield* this.#correct(journey, at, mismatch, pass))) return false;
     }
     if (session.every((at) => pass.given.has(at)))
       for (const at of session) this.#sessions.set(at, pass.given.get(at)!);
@@ -162,8 +167,8 @@ export class DryRun {
   }
 
   /** Finds a way in which the step works, or gives it up. @returns false if the journey must begin again */
-  *#correct(journey: Journey, at: number, why: string, pass: Pass): Asking<boolean> {
-    if (yield* this.#adoptOneOf(withOtherValues(this.#script, at, why), at, pass)) return true;
+  *#correct(journey: Journey, at: number, mismatch: Mismatch, pass: Pass): Asking<boolean> {
+    if (yield* this.#adoptOneOf(withOtherValues(this.#script, at, mismatch.why), at, pass)) return true;
     const lacking = mayLack(this.#script, journey, at).find((some) =>
       some.some((one) => !pass.all.includes(one) && this.#isPossible(one)),
     );
@@ -181,7 +186,7 @@ export class DryRun {
       ...withRecordedValue(this.#script, at),
     ];
     if (yield* this.#adoptOneOf(others, at, pass)) return true;
-    this.#failures.set(at, { at, why, worksOnce: this.#worked.has(at) });
+    this.#failures.set(at, { at, ...mismatch, worksOnce: this.#worked.has(at) });
     return true;
   }
 
@@ -198,10 +203,10 @@ export class DryRun {
   }
 
   /** @returns why the step has failed; undefined: it has worked */
-  *#send(script: Script, at: number, pass: Pass): Asking<string | undefined> {
+  *#send(script: Script, at: number, pass: Pass): Asking<Mismatch | undefined> {
     const step = script.steps[at]!;
     const lack = lackOf(step, script.steps, pass.given);
-    if (lack !== undefined) return lack;
+    if (lack !== undefined) return { why: lack };
     const sent = {
       method: step.method,
       request: liveRequest(step, at, pass.given, this.#valuesOf(script, pass)),
@@ -212,10 +217,10 @@ export class DryRun {
     else if (response.status === 429 && step.status !== 429)
       response = yield { ...sent, afterUs: RATE_LIMIT_US };
     if (typeof response === 'string')
-      return `${step.name} ${response.startsWith(NOT_SENT) ? '' : 'got no response: '}${response}`;
+      return { why: `${step.name} ${response.startsWith(NOT_SENT) ? '' : 'got no response: '}${response}` };
     const mismatch = mismatchOf(step, response);
     const logged = response.status >= 500 && response.logged !== undefined ? `. ${response.logged}` : '';
-    if (mismatch !== undefined) return mismatch + logged;
+    if (mismatch !== undefined) return { ...mismatch, why: mismatch.why + logged };
     const given = givenFieldsOf(response);
     pass.given.set(at, given);
     if (script.once.has(at)) this.#madeOnce.set(at, given);

@@ -39,8 +39,8 @@ function toMakeOnce(script: Script, failures: readonly Failure[]): readonly numb
     .filter(({ at, worksOnce }) => worksOnce && steps[at]!.effect === 'write' && !once.has(at))
     .flatMap(({ at }) => (needed.has(at) || steps[at]!.makesAccount ? at : []));
   const first = steps.findIndex(({ makesAccount }) => makesAccount);
-  const lacksRights = ({ at, why }: Failure): boolean =>
-    / got (status 40[13]|errors|a re(fusal|direct))/.test(why) && withNeeds(script, [at]).includes(first);
+  const lacksRights = ({ at, mayLackRights = false }: Failure): boolean =>
+    mayLackRights && withNeeds(script, [at]).includes(first);
   return [...single, ...(!once.has(first) && failures.some(lacksRights) ? [first] : [])];
 }
 

@@ -40,10 +40,10 @@ export function firstDifference(before: readonly Effects[], after: readonly Effe
 function differenceOf(before: Effects, after: Effects | undefined): string | null {
   if (after?.what !== before.what) return 'is no longer sent';
   if (after.status !== before.status) return `gets ${after.status} in place of ${before.status}`;
-  const refused = after.errors.find(({ name }) => !before.errors.some((one) => one.name === name));
+  const refused = after.errors.find(({ name }) => !before.errors.some((earlier) => earlier.name === name));
   if (refused !== undefined) return `meets an error: ${refused.error}`;
   const countIn = ({ writes }: Effects, shape: string): number =>
-    writes.filter((one) => one === shape).length;
+    writes.filter((written) => written === shape).length;
   const lost = before.writes.find((shape) => countIn(after, shape) < countIn(before, shape));
   return lost === undefined ? null : `loses a write: ${lost}`;
 }

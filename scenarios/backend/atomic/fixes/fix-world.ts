@@ -108,7 +108,7 @@ function* effectsOfWalk(lab: Lab, calls: readonly PlannedCall[]): Script<readonl
 }
 
 function isLimited({ responses }: Outcome): boolean {
-  return responses.some((one) => one?.status === '429');
+  return responses.some((response) => response?.status === '429');
 }
 
 function* answerOnRestoredData<T>(bench: Bench, first: PairTrial, asking: Asking<PairTrial, T>): Script<T> {

@@ -1,12 +1,5 @@
 /** Asks for the trials of a race, with a fix and without it, and judges whether the fix helps. */
-import {
-  causedSteps,
-  hasSucceeded,
-  responseIn,
-  stepsOfFirst,
-  type Outcome,
-  type Side,
-} from '../../../../properties/atomic/outcome.ts';
+import { causedSteps, hasSucceeded, responseIn, stepsOfFirst, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
 import { A_THEN_B, B_THEN_A } from '../../../../properties/atomic/race.ts';
 import type { Loser } from '../../../../properties/data/fixes.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
@@ -99,7 +92,11 @@ function overlapsOf(trial: PairTrial, orders: readonly Outcome[], judge: Judge):
   // On one replica, a lock in its memory may hide what the fix leaves open.
   const placements = hasTwoReplicas(trial.case, judge.hosts) ? [trial.isOnOne, false] : [trial.isOnOne];
   return [...new Set(placements)].flatMap((isOnOne) =>
-    firstOfEach(schedules, (one) => JSON.stringify(one)).map((schedule) => ({ ...trial, schedule, isOnOne })),
+    firstOfEach(schedules, (schedule) => JSON.stringify(schedule)).map((schedule) => ({
+      ...trial,
+      schedule,
+      isOnOne,
+    })),
   );
 }
 

@@ -121,14 +121,14 @@ function* compare(
   burst: Outcome,
   { settings }: Judge,
 ): Asking<BurstTrial, readonly Row[]> {
-  const one = yield { ...trial, schedule: 'one' };
+  const single = yield { ...trial, schedule: 'one' };
   const rows = lostCounts(
-    { one, serial: yield { ...trial, schedule: 'serial' }, burst },
+    { single, serial: yield { ...trial, schedule: 'serial' }, burst },
     settings.exceptsData,
   );
   if (rows.length === 0) return rows;
   const again = lostCounts(
-    { one, serial: yield { ...trial, schedule: 'serial', repeat: 1 }, burst },
+    { single, serial: yield { ...trial, schedule: 'serial', repeat: 1 }, burst },
     settings.exceptsData,
   );
   return rows.filter(({ label, cells }) =>

@@ -4,14 +4,7 @@ import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/atomic/findings.ts';
 import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import { nameIn, responseIn } from '../../../../properties/atomic/outcome.ts';
-import {
-  areInFlightAtOnce,
-  isBeforeIn,
-  judgeOwnWork,
-  laterRivalsOf,
-  stepAt,
-  withAllJobs,
-} from '../../../../properties/atomic/own-work.ts';
+import { areInFlightAtOnce, isBeforeIn, judgeOwnWork, laterRivalsOf, stepAt, withAllJobs } from '../../../../properties/atomic/own-work.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
@@ -214,8 +207,8 @@ function* tryDelay(
 ): Asking<OwnTrial, { readonly trial: OwnTrial; readonly rows: readonly Row[] } | null> {
   const { steps } = withAllJobs(yield { ...plain, schedule: { slow } }, judge.roles);
   const step = stepAt(whole.steps, slow.step);
-  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, judge.roles)).find((one) =>
-    isBeforeIn(steps, nameIn(whole.steps, one), slow.step),
+  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, judge.roles)).find(
+    (candidate) => isBeforeIn(steps, nameIn(whole.steps, candidate), slow.step),
   );
   const rival =
     'twins' in slow ? { ...slow, isReversed: false } : overtaker && delaysOf(overtaker, whole.steps).at(-1);
@@ -246,11 +239,12 @@ function* sendWithTwins(
   const held: Step[] = [];
   let seen = 0;
   lab.listener = {
-    answered(one) {
-      seen += Number(one.name === step.name && run.isWork(one));
-      if (one.name !== step.name || !run.isWork(one) || seen < step.nth || held.length === twins) return;
-      held.push(one);
-      lab.steering.delay(one.connection, true);
+    answered(candidate) {
+      seen += Number(candidate.name === step.name && run.isWork(candidate));
+      if (candidate.name !== step.name || !run.isWork(candidate) || seen < step.nth || held.length === twins)
+        return;
+      held.push(candidate);
+      lab.steering.delay(candidate.connection, true);
     },
   };
   run.send(0, cases.requestOf(given, 0));

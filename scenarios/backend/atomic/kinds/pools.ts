@@ -44,8 +44,8 @@ export const pools: TrialKind<PoolTrial> = {
   list(survey) {
     const others = survey.operations
       .map(({ traits }) => traits?.otherConnection)
-      .filter((one) => one !== undefined);
-    const changing = others.filter((one) => one !== null).length;
+      .filter((found) => found !== undefined);
+    const changing = others.filter((found) => found !== null).length;
     const takesTurns = changing > 1 && 2 * changing > others.length;
     return survey.operations.flatMap((operation) => {
       const { unique, traits } = operation;

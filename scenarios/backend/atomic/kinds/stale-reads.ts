@@ -96,8 +96,8 @@ export const staleReads: TrialKind<ReadTrial> = {
   },
 
   *verdict(trial, outcome, judge) {
-    const found = yield* compare(trial, outcome, judge, function* (one) {
-      return yield one;
+    const found = yield* compare(trial, outcome, judge, function* (wanted) {
+      return yield wanted;
     });
     if (found === 'unsure') return pairs.UNSURE;
     if (found === null) return cases.passedIfLoggedIn(outcome);
@@ -238,7 +238,7 @@ function* compare(
     allowsErrors: true,
   };
   const known = new Map<string, Outcome>();
-  const judged = (shown: (one: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
+  const judged = (shown: (candidate: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
     pairs.compareWithOrders<ReadTrial>(shown(outcome), facts, function* (order, repeat) {
       const wanted = { ...trial, repeat, schedule: { ...(order ?? schedule), waits: schedule.waits } };
       const reference = known.get(keyOfTrial(wanted)) ?? (yield* run(wanted));
@@ -248,8 +248,8 @@ function* compare(
   const ofData = yield* judged(withoutReads);
   if (ofData !== null) return ofData === 'unsure' ? ofData : null;
   for (const side of replicasOf(given, judge.hosts).keys()) {
-    const withRead = (one: Outcome): Outcome => {
-      const { status = '', body = '', result } = one.responses[READ + side] ?? {};
+    const withRead = (candidate: Outcome): Outcome => {
+      const { status = '', body = '', result } = candidate.responses[READ + side] ?? {};
       const name = cases.requestOf(given, READ).route;
       const read: DataChange = {
         kind: 'response',
@@ -257,7 +257,7 @@ function* compare(
         name,
         after: result === 'succeeded' ? body : status,
       };
-      return { ...withoutReads(one), changes: [read, ...one.changes] };
+      return { ...withoutReads(candidate), changes: [read, ...candidate.changes] };
     };
     const found = yield* judged(withRead);
     if (found !== null) return found;

@@ -49,13 +49,13 @@ export const startUps: TrialKind<StartTrial> = {
     const { startUps: all = [], roles } = survey;
     const dataOf = ({ writes }: StartUp): readonly string[] =>
       writes.filter((area) => !roles.queues.includes(area));
-    return all.flatMap((one, i) => [
-      ...(dataOf(one).length > 0 ? listed(one, one, survey, false) : []),
-      ...(one.isInSetUp ? listed(one, one, survey, true) : []),
+    return all.flatMap((startUp, i) => [
+      ...(dataOf(startUp).length > 0 ? listed(startUp, startUp, survey, false) : []),
+      ...(startUp.isInSetUp ? listed(startUp, startUp, survey, true) : []),
       ...all
         .slice(i + 1)
         .flatMap((other) =>
-          common(dataOf(one), dataOf(other)).length > 0 ? listed(one, other, survey, false) : [],
+          common(dataOf(startUp), dataOf(other)).length > 0 ? listed(startUp, other, survey, false) : [],
         ),
     ]);
   },
@@ -141,20 +141,20 @@ export const startUps: TrialKind<StartTrial> = {
 };
 
 function listed(
-  one: StartUp,
+  startUp: StartUp,
   other: StartUp,
   survey: Survey,
   isBeforeSetUp: boolean,
 ): readonly Listed<StartCase>[] {
-  const [first] = one.hosts;
+  const [first] = startUp.hosts;
   const second = other.hosts.find((host) => host !== first);
   if (first === undefined || second === undefined) return [];
-  const name = `${nameOfPair(`start of ${one.service}`, `start of ${other.service}`)}${isBeforeSetUp ? ', before the set-up' : ''}`;
+  const name = `${nameOfPair(`start of ${startUp.service}`, `start of ${other.service}`)}${isBeforeSetUp ? ', before the set-up' : ''}`;
   const given: StartCase = {
     name,
     start: { call: -1, request: 0, then: [] },
     parties: [
-      { service: one.service, host: first },
+      { service: startUp.service, host: first },
       { service: other.service, host: second },
     ],
     expected: { status: '', writes: false },

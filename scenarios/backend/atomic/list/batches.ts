@@ -43,12 +43,12 @@ export function rankedSubjects(survey: Survey, settings: Settings, leftOut: Left
   const seen = new Set<string>();
   return all
     .sort(byRank)
-    .map((one) => {
-      if (one.statements === undefined) return one;
+    .map((subject) => {
+      if (subject.statements === undefined) return subject;
       const delay =
-        Number(seen.has(one.statements)) * LATE.repeated + Number(one.usesMemory) * LATE.usesMemory;
-      seen.add(one.statements);
-      return { ...one, rank: one.rank + delay };
+        Number(seen.has(subject.statements)) * LATE.repeated + Number(subject.usesMemory) * LATE.usesMemory;
+      seen.add(subject.statements);
+      return { ...subject, rank: subject.rank + delay };
     })
     .sort(byRank);
 }
@@ -86,20 +86,24 @@ export function batchesOf(
       events: trials * (events + (usesMemory ? START_EVENTS + walkEvents : 0)),
     };
   };
-  const entries = new Map(subjects.map((one) => [one, entryOf(one, one.depth, false)]));
+  const entries = new Map(subjects.map((subject) => [subject, entryOf(subject, subject.depth, false)]));
   const wide = [...entries.values()];
-  const deep = subjects.filter(({ depth }) => depth !== 'all').map((one) => entryOf(one, 'all', true));
+  const deep = subjects
+    .filter(({ depth }) => depth !== 'all')
+    .map((subject) => entryOf(subject, 'all', true));
   const eventsMax = Math.max(SEED_EVENTS, WALKS_PER_SEED * walkEvents);
   const urgent = cheapest(
-    [...entries].flatMap(([one, entry]) => (one.isUrgent === true ? [entry] : [])),
+    [...entries].flatMap(([subject, entry]) => (subject.isUrgent === true ? [entry] : [])),
     URGENT_BATCHES * eventsMax,
   );
   const [opening = [], ...later] = cut(
-    wide.filter((one) => !urgent.includes(one)),
+    wide.filter((entry) => !urgent.includes(entry)),
     eventsMax,
   );
   const first =
-    wide.length === 0 ? [] : [wide.filter((one) => urgent.includes(one) || opening.includes(one)), ...later];
+    wide.length === 0
+      ? []
+      : [wide.filter((entry) => urgent.includes(entry) || opening.includes(entry)), ...later];
   const second = cut(deep, eventsMax);
   // The trials of the first pass are among those of the second. So a small system needs one seed for both.
   return first.length === 1 && second.length <= 1 ? [[...wide, ...deep]] : [...first, ...second];

@@ -84,7 +84,7 @@ export class TrialList {
   }
 
   pairs({ actors }: Only): ReadonlyMap<string, boolean> {
-    return new Map(this.#subjects.map((one) => [one.name, involves(one, actors, this.#survey)]));
+    return new Map(this.#subjects.map((subject) => [subject.name, involves(subject, actors, this.#survey)]));
   }
 
   narrow(plan: ScenarioPlan, { index, pass }: Turn, only: Only): ScenarioPlan | null {
@@ -95,9 +95,9 @@ export class TrialList {
     // The deep trials include the wide ones. If they are few, a seed for those would only repeat the walk.
     const skipsWide = only.isWhole && pass === 0 && eventsOf(entries) <= SEED_EVENTS;
     const subjects = task.subjects.filter(
-      (one) =>
-        (pairs.get(one.name) ?? involves(one, only.actors, this.#survey)) &&
-        (one.depth === 'all' || !skipsWide),
+      (subject) =>
+        (pairs.get(subject.name) ?? involves(subject, only.actors, this.#survey)) &&
+        (subject.depth === 'all' || !skipsWide),
     );
     // Without any pair, the walk still shows whether the changed operations work.
     const onlyWalks = entries.length === 0 && only.actors.length > 0 && index === 0;
@@ -109,9 +109,9 @@ export class TrialList {
     const zeros = (names: readonly string[]): Counters[string] =>
       Object.fromEntries(names.map((name) => [name, 0]));
     const namesOf = (counter: string): readonly string[] =>
-      this.#subjects.flatMap((one) => (counterOf(one) === counter ? [one.name] : []));
+      this.#subjects.flatMap((subject) => (counterOf(subject) === counter ? [subject.name] : []));
     const isOnlyRead = (name: string): boolean =>
-      operations.some((one) => one.name === name && !mayWrite(one));
+      operations.some((operation) => operation.name === name && !mayWrite(operation));
     const refused = [...failing].flatMap(([name, why]) =>
       isOnlyRead(name) ? [] : [`${name} never succeeded in the survey (${why})`],
     );
@@ -145,7 +145,7 @@ export class TrialList {
    * for that search share these further pairs.
    */
   #onlyWithLimits(batch: readonly Entry[]): readonly Entry[] {
-    const sharing = this.#batches.filter((one) => one.some(({ needsLimits }) => needsLimits));
+    const sharing = this.#batches.filter((candidate) => candidate.some(({ needsLimits }) => needsLimits));
     if (!sharing.includes(batch)) return [];
     const listed = new Set(this.#subjects.map(({ name }) => name));
     return this.#subjectsWithLimits()

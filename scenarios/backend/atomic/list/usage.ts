@@ -31,13 +31,17 @@ export function usageIn(survey: Survey, marks: readonly Mark[]): Usage {
     atRest.filter(({ loop }) => !timers.some(({ key, isPoll }) => key === loop && !isPoll)),
   );
   const actors: readonly Actor[] = [
-    ...operations.map((one) => ({ name: one.name, functions: ofOperation(one), tables: tablesOf(one) })),
-    ...timers.map((one) => ({
-      name: nameOfTimer(one),
-      functions: functionsOf(marks.filter(({ loop }) => loop === one.key)),
-      tables: tablesOf(one),
+    ...operations.map((operation) => ({
+      name: operation.name,
+      functions: ofOperation(operation),
+      tables: tablesOf(operation),
     })),
-    ...scheduledJobs.map((one) => ({ name: nameOfJob(one), functions: ofJobs, tables: tablesOf(one) })),
+    ...timers.map((timer) => ({
+      name: nameOfTimer(timer),
+      functions: functionsOf(marks.filter(({ loop }) => loop === timer.key)),
+      tables: tablesOf(timer),
+    })),
+    ...scheduledJobs.map((job) => ({ name: nameOfJob(job), functions: ofJobs, tables: tablesOf(job) })),
     // A start may migrate.
     ...startUps.map(({ service }) => ({
       name: nameOfStart(service),
@@ -73,10 +77,10 @@ export function involves(
 ): boolean {
   if (cases.length === 0) return actors.some((actor) => name.includes(actor));
   const actorOf = ({ route, key, send, service }: Party): string | undefined => {
-    if (route !== undefined) return operations.find((one) => one.name === route)?.name;
+    if (route !== undefined) return operations.find((operation) => operation.name === route)?.name;
     if (service !== undefined) return nameOfStart(service);
-    const timer = timers.find((one) => one.key === key);
-    const job = scheduledJobs.find((one) => one.send === send);
+    const timer = timers.find((known) => known.key === key);
+    const job = scheduledJobs.find((known) => known.send === send);
     return timer === undefined ? job && nameOfJob(job) : nameOfTimer(timer);
   };
   const own = new Set(cases.flatMap(({ parties }) => (parties as readonly Party[]).map(actorOf)));

@@ -9,7 +9,7 @@ export function countersOfWrites(
   brought: Counters = {},
 ): Counters {
   const isWrite = (name: string): boolean => {
-    const operation = operations.find((one) => one.name === name);
+    const operation = operations.find((known) => known.name === name);
     // A route that the search could not make work is not in the walk.
     return operation === undefined
       ? isRoute(name) && !/^(GET|HEAD|OPTIONS) /.test(name)

@@ -81,13 +81,13 @@ export function checkOptions(options: AtomicCallsOptions): void {
       `effort of atomicCalls() takes a whole number from 1 to ${EFFORT_MAX}; got ${inspect(effort)}.`,
       'Write effort: 2.',
     );
-  if (!Array.isArray(skip) || skip.some((one: KindName) => !KIND_NAMES.includes(one)))
+  if (!Array.isArray(skip) || skip.some((kind: KindName) => !KIND_NAMES.includes(kind)))
     throw new ScenarioError(
       `skip of atomicCalls() takes a list of these kinds: ${KIND_NAMES.join(', ')}; got ${inspect(skip)}.`,
       "Write skip: ['start-ups'].",
     );
   for (const [name, value] of Object.entries(texts) as [string, unknown][]) {
-    const isTexts = Array.isArray(value) && value.every((one) => typeof one === 'string');
+    const isTexts = Array.isArray(value) && value.every((text) => typeof text === 'string');
     const takesBoolean = name !== 'except';
     if (value === undefined || isTexts || (takesBoolean && typeof value === 'boolean')) continue;
     throw new ScenarioError(

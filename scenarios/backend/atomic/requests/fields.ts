@@ -124,9 +124,9 @@ export function asksAgain(a: Request, b: Request): boolean {
 }
 
 export function usersOf(a: Request, b: Request): Users {
-  const [one, other] = [a, b].map((request) => fieldsOf(request).get(USER));
-  if (one !== other) return 'two';
-  return one === undefined ? 'none' : 'one';
+  const [first, other] = [a, b].map((request) => fieldsOf(request).get(USER));
+  if (first !== other) return 'two';
+  return first === undefined ? 'none' : 'one';
 }
 
 /** Whether both are a PUT to one target, whatever their bodies. */
@@ -171,7 +171,7 @@ function rewritten(request: Request, rewrite: Rewrite): Request {
   const changed =
     value === null
       ? null
-      : rewrittenJson(value, 'body', (name, one) => (isFixed(name) ? one : rewrite(name, one)));
+      : rewrittenJson(value, 'body', (name, leaf) => (isFixed(name) ? leaf : rewrite(name, leaf)));
   const isSame = JSON.stringify(changed) === JSON.stringify(value);
   const body = isSame ? http.body : (format?.write(changed) ?? http.body);
   return { ...request, http: { ...http, target, headers, body } };
@@ -230,10 +230,10 @@ function rewrittenHeaders(
 
 function rewrittenJson(value: Json, name: string, rewrite: Rewrite): Json {
   if (value === null) return null;
-  if (Array.isArray(value)) return value.map((one: Json, i) => rewrittenJson(one, `${name} ${i}`, rewrite));
+  if (Array.isArray(value)) return value.map((item: Json, i) => rewrittenJson(item, `${name} ${i}`, rewrite));
   if (typeof value === 'object')
     return Object.fromEntries(
-      Object.entries(value).map(([key, one]) => [key, rewrittenJson(one, `${name} ${key}`, rewrite)]),
+      Object.entries(value).map(([key, member]) => [key, rewrittenJson(member, `${name} ${key}`, rewrite)]),
     );
   const changed = rewrite(name, value);
   // A path has a number as text, and a body may want it as a number.

@@ -51,7 +51,7 @@ export function partnersOfSameOperation(
   const others = [
     ...next,
     ...nearest(operation.instances, start).slice(0, fields.size === 0 ? undefined : 2),
-  ].map((one) => renewed(one.request, operation, PARTNER_NUMBER));
+  ].map((instance) => renewed(instance.request, operation, PARTNER_NUMBER));
   const partners = [
     ...(refused === undefined ? [] : [refused]),
     // Swapped roles meet the same rows as a repeat, and also show cycles and deadlocks.
@@ -80,28 +80,28 @@ export function mirrorsOf(
 ): readonly Request[] {
   const again = renewed(request, operation, PARTNER_NUMBER);
   const chosen = variableFieldsOf(request, operation);
-  const swaps = chosen.flatMap(([one, value], i) =>
+  const swaps = chosen.flatMap(([name, value], i) =>
     chosen
       .slice(i + 1)
       .filter(([, otherValue]) => value !== otherValue)
-      .map(([other, otherValue]) => ({ one, value, other, otherValue })),
+      .map(([other, otherValue]) => ({ name, value, other, otherValue })),
   );
   const swap =
-    swaps.find(({ one, other }) => mayShare(operation, one, operation, other, all)) ??
+    swaps.find(({ name, other }) => mayShare(operation, name, operation, other, all)) ??
     swaps.find(
-      ({ one, value, other, otherValue }) =>
-        ![one, other].includes(USER) && areOfOneKind(value, otherValue, all),
+      ({ name, value, other, otherValue }) =>
+        ![name, other].includes(USER) && areOfOneKind(value, otherValue, all),
     );
   const swapped =
     swap &&
     withFields(
       again,
       new Map([
-        [swap.one, swap.otherValue],
+        [swap.name, swap.otherValue],
         [swap.other, swap.value],
       ]),
     );
-  return [mirrorOfUsers(again, start, all), swapped].flatMap((one) => one ?? []);
+  return [mirrorOfUsers(again, start, all), swapped].flatMap((candidate) => candidate ?? []);
 }
 
 /** The request with other values for the same row: a second edit. */
@@ -144,7 +144,7 @@ export function partnersOfOtherOperation(
   const isFixed = (name: string): boolean =>
     name.startsWith('body') &&
     other.instances.length > 2 &&
-    other.instances.every((one) => one.fields.get(name) === nearestOne.fields.get(name));
+    other.instances.every((instance) => instance.fields.get(name) === nearestOne.fields.get(name));
   const choices = [...fieldsOf(base).keys()]
     .filter((name) => !isFixed(name))
     .flatMap((name) => {
@@ -190,7 +190,7 @@ export function partnersOfOtherOperation(
 export function distanceOf(request: Request, partner: Request, operation: Operation): number {
   const own = [...fieldsOf(request)];
   const has = (value: Value, place: string): boolean =>
-    own.some(([name, one]) => name.startsWith(place) && String(one) === String(value));
+    own.some(([name, given]) => name.startsWith(place) && String(given) === String(value));
   const targets = [...fieldsOf(partner)].flatMap(([name, value]) => (name.startsWith('path') ? [value] : []));
   const isFixed = (value: Value): boolean =>
     operation.instances.length > 1 &&
@@ -274,8 +274,8 @@ export function otherValues(
   const values = nearest(holders, at).flatMap(({ fields, wanted }) =>
     wanted.flatMap((field) => fields.get(field) ?? []),
   );
-  return [...new Map(values.map((one) => [String(one), one])).values()].filter(
-    (one) => String(one) !== String(value),
+  return [...new Map(values.map((candidate) => [String(candidate), candidate])).values()].filter(
+    (candidate) => String(candidate) !== String(value),
   );
 }
 

@@ -95,13 +95,13 @@ export function mirrorOfUsers(request: Request, at: Position, all: readonly Oper
 }
 
 /** Whether two values have come in the same field of one route's responses, as the ids of two accounts do. */
-export function areOfOneKind(one: Value, other: Value, all: readonly Operation[]): boolean {
+export function areOfOneKind(candidate: Value, other: Value, all: readonly Operation[]): boolean {
   return all.some(({ instances }) => {
     const placesOf = (wanted: Value): readonly string[] =>
       instances.flatMap((instance) =>
         givenBy(instance).flatMap(([path, value]) => (value === String(wanted) ? [path] : [])),
       );
-    const places = placesOf(one);
+    const places = placesOf(candidate);
     return places.length > 0 && placesOf(other).some((path) => places.includes(path));
   });
 }
@@ -121,8 +121,8 @@ function givenBy(instance: Instance): readonly (readonly [string, string])[] {
 }
 
 function ownedIn(all: readonly Operation[]): Owned {
-  const instances = all.flatMap((one) => one.instances).sort(byPosition);
-  const users = [...new Set(instances.flatMap((one) => userOf(one) ?? []))];
+  const instances = all.flatMap((operation) => operation.instances).sort(byPosition);
+  const users = [...new Set(instances.flatMap((instance) => userOf(instance) ?? []))];
   const byUser = new Map<string, Map<string, { value: string; position: Position }[]>>();
   const add = (user: string, position: Position, values: readonly (readonly [string, unknown])[]): void => {
     const places = madeAt(byUser, user, () => new Map());
@@ -130,7 +130,8 @@ function ownedIn(all: readonly Operation[]): Owned {
   };
   for (const instance of instances) {
     const { request, position, fields, asker = [], got = '' } = instance;
-    const user = userOf(instance) ?? users.find((one) => tokensOf(one).some((token) => got.includes(token)));
+    const user =
+      userOf(instance) ?? users.find((candidate) => tokensOf(candidate).some((token) => got.includes(token)));
     if (user === undefined) continue;
     if (!byUser.has(user)) add(user, position, claimsOf(user));
     // A login names its user, and so does the lookup of a session.
@@ -181,8 +182,8 @@ export function loginOf(request: Request, all: readonly Operation[]): Login | nu
   const user = userOf({ fields: fieldsOf(request) });
   const tokens = user === undefined ? [] : tokensOf(user);
   const instances = all
-    .flatMap((one) => one.instances)
-    .filter((one) => one.hasSucceeded && !one.fields.has(USER));
+    .flatMap((operation) => operation.instances)
+    .filter((instance) => instance.hasSucceeded && !instance.fields.has(USER));
   const giver = instances.find(({ got = '' }) => tokens.some((token) => got.includes(token)));
   if (giver === undefined) return null;
   const { got = '' } = giver;

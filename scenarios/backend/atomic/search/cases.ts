@@ -87,12 +87,12 @@ export function breaksSerials(given: Case<Request>, outcome: Outcome): boolean {
 
 /** An operation that only reads has no samples. Any of its successes will do. */
 export function anySampleOf({ samples: [sample], instances }: Operation): Sample | undefined {
-  const one = instances.find(({ hasSucceeded }) => hasSucceeded);
+  const instance = instances.find(({ hasSucceeded }) => hasSucceeded);
   return (
     sample ??
-    (one && {
-      start: { ...one.position, then: [] },
-      request: one.request,
+    (instance && {
+      start: { ...instance.position, then: [] },
+      request: instance.request,
       expected: { status: '', writes: false },
     })
   );
@@ -118,7 +118,7 @@ export function passedIfWorking(given: Case<Request>, reference: Outcome): Verdi
 
 /** Whether the login of some party has expired, so that the trial says nothing. */
 export function isLoggedOut({ responses }: Outcome): boolean {
-  return responses.some((one) => /^(401|gRPC 16)$/.test(one?.status ?? ''));
+  return responses.some((response) => /^(401|gRPC 16)$/.test(response?.status ?? ''));
 }
 
 export function passedIfLoggedIn(outcome: Outcome): Verdict {
@@ -136,7 +136,7 @@ export function shown(request: Request): Shown {
 /** The helpers of a client package begin with its name. */
 export function isDriver(name: string): boolean {
   const family = name.replace(/^@/, '').replace(/[-/].*/, '');
-  return definitions.some(({ detection }) => [name, family].some((one) => detection?.package.test(one)));
+  return definitions.some(({ detection }) => [name, family].some((text) => detection?.package.test(text)));
 }
 
 /** The requests of a finding, as A and B. @param remark on B */

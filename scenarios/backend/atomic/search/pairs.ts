@@ -90,7 +90,7 @@ export function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: H
     return b.client === a.client ? { ...b, client: (b.client + 1) % hosts.clients } : b;
   if (a.http === undefined || !hasTwoReplicas(given, hosts)) return b;
   const { host } = a.http;
-  const other = isOnOne ? undefined : hosts.replicasOf(host).find((one) => one !== host);
+  const other = isOnOne ? undefined : hosts.replicasOf(host).find((replica) => replica !== host);
   return sentTo(b, other ?? host);
 }
 

@@ -33,7 +33,7 @@ export function hazardsIn(steps: readonly Step[], uniqueKeys: UniqueKeys): reado
 }
 
 function maySelectSameRow(read: Step, write: Step, area: string): boolean {
-  if (write.keys.length > 0) return write.keys.some(({ key }) => read.keys.some((one) => one.key === key));
+  if (write.keys.length > 0) return write.keys.some(({ key }) => read.keys.some((use) => use.key === key));
   const written = conditionOf(write, area);
   return Object.entries(conditionOf(read, area)).every(
     ([column, value]) => (written[column] ?? value) === value,

@@ -95,10 +95,10 @@ export class Surveyor {
       () => [walk, roles, wanted, this.#options],
       () => this.#limits(survey, wanted),
     );
-    const operations = survey.operations.map((one) =>
+    const operations = survey.operations.map((operation) =>
       withLimit(
-        one,
-        limits.find(({ name }) => name === one.name),
+        operation,
+        limits.find(({ name }) => name === operation.name),
         leftOut,
       ),
     );
@@ -111,12 +111,17 @@ export class Surveyor {
     const restoring = wanted.filter(({ usesMemory }) => !usesMemory);
     const found =
       restoring.length === 0 ? [] : this.#run<Limit[]>({ type: 'limits', walk, roles, wanted: restoring });
-    return wanted.flatMap((one) => {
-      const limit = found?.find(({ name }) => name === one.name);
-      if (one.usesMemory || limit?.usesMemory === true) return this.#limitInMemory(survey, one);
+    return wanted.flatMap((candidate) => {
+      const limit = found?.find(({ name }) => name === candidate.name);
+      if (candidate.usesMemory || limit?.usesMemory === true) return this.#limitInMemory(survey, candidate);
       const reason = 'the world of the search for a limit ended before it';
       return (
-        limit ?? { name: one.name, sample: null, usesMemory: false, leftOut: [{ subject: one.name, reason }] }
+        limit ?? {
+          name: candidate.name,
+          sample: null,
+          usesMemory: false,
+          leftOut: [{ subject: candidate.name, reason }],
+        }
       );
     });
   }

@@ -74,10 +74,10 @@ export function* findLimits(
     walk,
     wanted.map(({ sample }) => sample.start),
   );
-  for (const [i, one] of wanted.entries()) {
+  for (const [i, limit] of wanted.entries()) {
     showProgress(`operation ${i + 1} of ${wanted.length}`);
-    const saved = states.get(keyOfPosition(one.sample.start));
-    if (saved !== undefined) found.push(yield* findLimit(lab, roles, one, saved));
+    const saved = states.get(keyOfPosition(limit.sample.start));
+    if (saved !== undefined) found.push(yield* findLimit(lab, roles, limit, saved));
   }
 }
 

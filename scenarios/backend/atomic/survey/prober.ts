@@ -50,39 +50,41 @@ export class Prober {
    * @param first the state before the walk. Null: the operation needs no sample unless it writes
    */
   *probe(logged: readonly Logged[], first: SavedData | null): Script<Probes> {
-    const kept = logged.flatMap(({ saved, ...one }) => (saved === null ? [] : [{ ...one, saved }]));
+    const kept = logged.flatMap(({ saved, ...rest }) => (saved === null ? [] : [{ ...rest, saved }]));
     const writing = kept.filter(({ hasWritten }) => hasWritten);
     const most = this.#lab.leftOut.most('states');
     const chosen = writing.length > most ? [...writing.slice(0, most - 1), ...writing.slice(-1)] : writing;
     if (chosen !== writing) this.#lab.leftOut.reached('states', exampleOf({ instances: logged }).route);
     const probed: Probed[] = [];
-    for (const one of chosen) probed.push(yield* this.#probe(one, one.saved, probed.length === 0));
+    for (const state of chosen) probed.push(yield* this.#probe(state, state.saved, probed.length === 0));
     if (probed.length === 0 && first !== null) probed.push(...(yield* this.#rescue(logged, first)));
     const [reading] = kept;
     if (probed.length === 0 && first !== null && reading !== undefined)
       probed.push(yield* this.#probe(reading, reading.saved, true));
-    const [one] = probed;
-    if (one === undefined) return { probed, outcomes: [], jobs: [] };
+    const [candidate] = probed;
+    if (candidate === undefined) return { probed, outcomes: [], jobs: [] };
     const { routine } = this.#background;
-    const mayHaveJobs = one.outcome.steps.some(({ owner, name }) => owner !== 0 && !routine.includes(name));
+    const mayHaveJobs = candidate.outcome.steps.some(
+      ({ owner, name }) => owner !== 0 && !routine.includes(name),
+    );
     const outcomes = [
-      one.outcome,
-      mayHaveJobs ? yield* this.#run(one.sample.request, one.saved, true) : one.outcome,
+      candidate.outcome,
+      mayHaveJobs ? yield* this.#run(candidate.sample.request, candidate.saved, true) : candidate.outcome,
     ];
     return { probed, outcomes, jobs: jobsOf(outcomes, this.#background) };
   }
 
   /** The areas that a request of this operation keeps in memory. @see Operation.remembered */
   *remembered(logged: readonly Logged[]): Script<NonNullable<Operation['remembered']>> {
-    const one = logged.find(({ saved, hasSucceeded }) => saved !== null && hasSucceeded);
-    if (one?.saved == null) return [];
+    const kept = logged.find(({ saved, hasSucceeded }) => saved !== null && hasSucceeded);
+    if (kept?.saved == null) return [];
     const lab = this.#lab;
-    yield* restore(lab, one.saved);
+    yield* restore(lab, kept.saved);
     const readsOf = (steps: readonly Step[]): readonly string[] => areasIn(steps, 'reads');
-    const asked = [readsOf(one.walked.steps.filter(({ root }) => root.kind === 'call'))];
+    const asked = [readsOf(kept.walked.steps.filter(({ root }) => root.kind === 'call'))];
     // The first repeat may fill a cache that a later write of the walk has emptied.
     for (let repeats = 0; repeats < 2; repeats += 1) {
-      const outcome = (yield* sendAlone(lab, this.#background, one.request, 0)).outcome([]);
+      const outcome = (yield* sendAlone(lab, this.#background, kept.request, 0)).outcome([]);
       if (responseIn(outcome, 0).result !== 'succeeded') return [];
       asked.push(readsOf(ownStepsIn(outcome)));
       if (asked.at(-1)?.length === 0) return 'all';
@@ -92,8 +94,8 @@ export class Prober {
 
   /** Earlier calls may have used up what a request needs. So it is sent before all of them. */
   *#rescue(logged: readonly Logged[], first: SavedData): Script<readonly Probed[]> {
-    for (const one of logged.slice(0, this.#lab.leftOut.most('states'))) {
-      const probed = yield* this.#probe({ ...one, position: { call: 0, request: 0 } }, first, false);
+    for (const state of logged.slice(0, this.#lab.leftOut.most('states'))) {
+      const probed = yield* this.#probe({ ...state, position: { call: 0, request: 0 } }, first, false);
       if (probed.sample.expected.writes && responseIn(probed.outcome, 0).result === 'succeeded')
         return [{ ...probed, isAsInWalk: true }];
     }

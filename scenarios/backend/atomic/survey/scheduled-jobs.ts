@@ -31,7 +31,7 @@ export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFact
   const polled = polls.flatMap(certainAreas);
   const prefixOf = (area: string): string => area.replace(/:.*/s, '');
   const isQueue = (area: string): boolean =>
-    !written.includes(area) && polled.some((one) => prefixOf(one) === prefixOf(area));
+    !written.includes(area) && polled.some((listed) => prefixOf(listed) === prefixOf(area));
   const stored = lab.steps.answered.flatMap(({ values }) => slotsOfCron(values, lab.wallMs) ?? []);
   const named = firstOfEach(stored, (slots) => JSON.stringify(slots.cron));
   const usual = PERIODS_MS.map((everyMs) => ({ atMs: 0, everyMs }));

@@ -8,14 +8,7 @@ import { isLog } from '../../../../properties/atomic/bookkeeping.ts';
 import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
-import {
-  areasIn,
-  isInsert,
-  lastingCommits,
-  namesOfSteps,
-  withAll,
-  type Step,
-} from '../../../../properties/atomic/steps.ts';
+import { areasIn, isInsert, lastingCommits, namesOfSteps, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { beginWork, REST } from '../../../engine/changed/work.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
@@ -83,7 +76,7 @@ export function* survey(
   const periodUs = pollPeriodUs(
     idle,
     areasIn(
-      log.all.flatMap((one) => ownSteps(one, learnt)),
+      log.all.flatMap((logged) => ownSteps(logged, learnt)),
       'commits',
     ),
   );
@@ -95,8 +88,8 @@ export function* survey(
     showProgress(`operation ${i + 1} of ${byOperation.length}`);
     beginWork(name);
     const request = exampleOf({ instances: logged });
-    const asksDatabase = logged.some((one) =>
-      ownSteps(one, learnt).some(({ sender }) => lab.hosts.isClient(sender)),
+    const asksDatabase = logged.some((sent) =>
+      ownSteps(sent, learnt).some(({ sender }) => lab.hosts.isClient(sender)),
     );
     if (request.http !== undefined || asksDatabase) {
       const probes = yield* prober.probe(
@@ -104,7 +97,7 @@ export function* survey(
         isSafe(request) && !comparesBody(request) ? null : log.first,
       );
       drafts.push({ name, logged, ...probes, seen: seenOf(name, logged, probes.probed, learnt) });
-    } else if (!log.all.some((one) => one.request.call === request.call && one.request.http !== undefined))
+    } else if (!log.all.some((sent) => sent.request.call === request.call && sent.request.http !== undefined))
       untried.push(`${name} sends no request of HTTP or gRPC, and none to a database`);
   }
   const jobs = drafts.map((draft) => draft.jobs);
@@ -130,9 +123,9 @@ export function* survey(
   const failing = new Map(byOperation.flatMap(([name, logged]) => failureOf(name, logged, operations)));
   const working = byOperation.length - failing.size;
   if (obstacle === null)
-    for (const one of operations)
-      if (one.samples.length === 0 && !isSafe(exampleOf(one)) && !failing.has(one.name))
-        untried.push(`${one.name} never succeeded when the survey sent it again`);
+    for (const operation of operations)
+      if (operation.samples.length === 0 && !isSafe(exampleOf(operation)) && !failing.has(operation.name))
+        untried.push(`${operation.name} never succeeded when the survey sent it again`);
   const timers: Timer[] = [];
   const replicas = lab.hosts.services.map(({ hosts }) => hosts);
   const parties = { operations, timers, startUps, replicas, wallMs };
@@ -206,14 +199,16 @@ function* findPeriodicWork(
   { operations, roles, timers, untried }: Survey & { readonly timers: Timer[]; readonly untried: string[] },
   idle: readonly Step[],
 ): Script<Schedules> {
-  const written = operations.flatMap((one) => one.writes).filter((area) => !roles.queues.includes(area));
+  const written = operations
+    .flatMap((operation) => operation.writes)
+    .filter((area) => !roles.queues.includes(area));
   const polls = idle.filter(({ reads, writes }) => common([...reads, ...writes], written).length === 0);
   const closed = yield* findTimers(lab, timers, untried, ({ name }) =>
     polls.some((poll) => poll.name === name),
   );
   // A worker waits for a job, or marks the one that it takes.
   if (!polls.some(({ blocks, writes }) => blocks || writes.length > 0)) return { jobs: [], queues: [] };
-  timersOf(lab).close(closed.filter((key) => !timers.some((one) => one.key === key && one.isPoll)));
+  timersOf(lab).close(closed.filter((key) => !timers.some((timer) => timer.key === key && timer.isPoll)));
   return yield* findScheduledJobs(lab, { polls, written, read: roles.read });
 }
 
@@ -245,12 +240,12 @@ function seenOf(
   background: Background,
 ): readonly Seen[] {
   return [
-    ...logged.map((one) => ({
+    ...logged.map((sent) => ({
       kind,
-      steps: ownSteps(one, background),
-      status: one.walked.status,
-      isSafe: isSafe(one.request),
-      body: bodyOf(one),
+      steps: ownSteps(sent, background),
+      status: sent.walked.status,
+      isSafe: isSafe(sent.request),
+      body: bodyOf(sent),
     })),
     ...probed.map(({ outcome, sample }) => ({
       kind,
@@ -268,7 +263,7 @@ function failureOf(
   logged: readonly Logged[],
   operations: readonly Operation[],
 ): [string, string][] {
-  const hasSample = operations.some((one) => one.name === name && one.samples.length > 0);
+  const hasSample = operations.some((operation) => operation.name === name && operation.samples.length > 0);
   if (hasSample || logged.some(({ hasSucceeded }) => hasSucceeded)) return [];
   const status = logged.at(-1)?.walked.status ?? 0;
   return [[name, status === 0 ? 'no response' : `status ${status}`]];
@@ -276,9 +271,9 @@ function failureOf(
 
 /** Otherwise each pair of routes would meet in the table that it writes. */
 function withoutMiddleware(draft: Draft, { middleware = [] }: Roles): Draft {
-  const seen = draft.seen.map((one) => ({
-    ...one,
-    steps: one.steps.filter(({ name }) => !middleware.includes(name)),
+  const seen = draft.seen.map((sent) => ({
+    ...sent,
+    steps: sent.steps.filter(({ name }) => !middleware.includes(name)),
   }));
   return { ...draft, seen };
 }
@@ -286,18 +281,18 @@ function withoutMiddleware(draft: Draft, { middleware = [] }: Roles): Draft {
 function operationOf(draft: Draft, system: System): Operation {
   const { name, logged, seen, probed, outcomes, jobs } = draft;
   const { roles } = system;
-  const steps = [...seen.flatMap((one) => one.steps), ...jobs];
+  const steps = [...seen.flatMap((sent) => sent.steps), ...jobs];
   const writes = areasIn(steps, 'commits');
   const isOwn = (area: string): boolean => !roles.incidental.includes(area);
-  const successes = seen.filter((one) => one.status < 400 && areasIn(one.steps, 'commits').some(isOwn));
+  const successes = seen.filter((sent) => sent.status < 400 && areasIn(sent.steps, 'commits').some(isOwn));
   const always = writes.filter((area) =>
-    successes.every((one) => areasIn(one.steps, 'commits').includes(area)),
+    successes.every((sent) => areasIn(sent.steps, 'commits').includes(area)),
   );
   const request = exampleOf({ instances: logged });
   const counts = !isSafe(request) || system.comparesBody(request) || writes.some(isOwn);
   const mails = Number(probed.some(({ outcome }) => outcome.changes.some(({ kind }) => kind === 'mail')));
   const most = (isWanted: (step: Step) => boolean): number =>
-    Math.max(0, ...seen.map((one) => one.steps.filter(isWanted).length)) + jobs.filter(isWanted).length;
+    Math.max(0, ...seen.map((sent) => sent.steps.filter(isWanted).length)) + jobs.filter(isWanted).length;
   const isUsable = ({ isAsInWalk, outcome, sample }: Probed): boolean =>
     !isAsInWalk || responseIn(outcome, 0).result === 'succeeded' || sample.expected.writes;
   // A trial need not wait for a job that only adds rows which no request reads.
@@ -361,7 +356,7 @@ function operationOf(draft: Draft, system: System): Operation {
     hasJobs,
     usesMemory: probed.some(({ isAsInWalk }) => !isAsInWalk),
     traits: traitsOf(
-      seen.map((one) => one.steps),
+      seen.map((sent) => sent.steps),
       hasJobs,
       roles,
     ),
@@ -377,7 +372,7 @@ function hazardsOf(
   const hazards = seen
     .flatMap(({ steps }) => hazardsIn(steps, uniqueKeys))
     .filter(({ area }) => !ignored.includes(area));
-  const checked = new Set(hazards.flatMap((one) => one.checked));
+  const checked = new Set(hazards.flatMap((hazard) => hazard.checked));
   return {
     hazards: [...new Set(hazards.map(({ area }) => area))],
     checksUnique: logged.some(({ fields }) => unique.some((name) => checked.has(String(fields.get(name))))),

@@ -21,9 +21,9 @@ export function traitsOf(runs: readonly (readonly Step[])[], hasJobs: boolean, r
     mayDeadlock:
       locksTwice(locking) ||
       locking.some((step, i) => step.facts.locks !== undefined && locking.slice(0, i).some(isInsert)),
-    secondConnection: runs.map(secondConnectionIn).find((one) => one !== undefined),
+    secondConnection: runs.map(secondConnectionIn).find((found) => found !== undefined),
     otherConnection: otherConnectionIn(runs),
-    counter: runs.map((steps) => counterIn(steps, roles)).find((one) => one !== undefined),
+    counter: runs.map((steps) => counterIn(steps, roles)).find((found) => found !== undefined),
   };
 }
 
@@ -54,7 +54,7 @@ function locksTwice(locking: readonly Step[]): boolean {
 function hasBranches(steps: readonly Step[]): boolean {
   const sent = steps.toSorted((a, b) => a.takenUs - b.takenUs);
   return pairs(sent).some(
-    ([one, next]) => next.takenUs < one.answeredUs || next.takenUs - one.answeredUs > PAUSE_US,
+    ([step, next]) => next.takenUs < step.answeredUs || next.takenUs - step.answeredUs > PAUSE_US,
   );
 }
 
@@ -81,12 +81,12 @@ function otherConnectionIn(runs: readonly (readonly Step[])[]): Traits['otherCon
   const inTurn = runs
     .map((steps) =>
       pairs(steps.filter(({ facts }) => facts.hasConnectionTransactions === true)).filter(
-        ([one, next]) =>
-          one.sender === next.sender && one.server === next.server && one.answeredUs < next.takenUs,
+        ([step, next]) =>
+          step.sender === next.sender && step.server === next.server && step.answeredUs < next.takenUs,
       ),
     )
     .filter(({ length }) => length > 0);
-  const changes = inTurn.map((all) => all.find(([one, next]) => one.connection !== next.connection));
+  const changes = inTurn.map((all) => all.find(([step, next]) => step.connection !== next.connection));
   const [[holder, asker] = []] = changes;
   if (inTurn.length === 0) return undefined;
   return holder === undefined || asker === undefined || changes.includes(undefined)
@@ -103,7 +103,7 @@ function counterIn(steps: readonly Step[], { caches, queues }: Roles): string | 
         .slice(i + 1)
         .find(({ keys }) =>
           keys.some(
-            (one) => one.key === key && one.isChanged && one.isThere && (one.isTemporary || hasWatch),
+            (use) => use.key === key && use.isChanged && use.isThere && (use.isTemporary || hasWatch),
           ),
         );
       if (write !== undefined && !caches.includes(area) && !queues.includes(area))

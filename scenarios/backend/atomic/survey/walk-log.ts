@@ -105,8 +105,8 @@ export class WalkLog implements Visitor {
 
   #choose(logged: Logged): void {
     const key = keyOf(logged);
-    const saved = this.all.filter((one) => one.saved !== null);
-    const kept = saved.filter((one) => keyOf(one) === key);
+    const saved = this.all.filter((earlier) => earlier.saved !== null);
+    const kept = saved.filter((earlier) => keyOf(earlier) === key);
     const latest = this.#latest.get(key);
     const { leftOut } = this.#lab;
     // One state is that of the latest success.
@@ -145,7 +145,7 @@ function choiceOf(
   if (!logged.hasSucceeded || logged.saved === null) return 'drop';
   if (!logged.hasWritten) return kept.length === 0 ? 'keep' : 'drop';
   const writers = kept.filter(({ hasWritten }) => hasWritten).length;
-  const isNewPath = !kept.some((one) => one !== latest && pathOf(one) === pathOf(logged));
+  const isNewPath = !kept.some((earlier) => earlier !== latest && pathOf(earlier) === pathOf(logged));
   if (writers === 0 || (isNewPath && writers < pathsMax)) return 'keep';
   return latest === undefined && pathsMax === 0 ? 'drop' : 'replace';
 }

@@ -21,7 +21,7 @@ export function* routesThatWork(
   const working: WorkingRoute[] = [];
   for (const request of requestsIn(given.parties)) {
     const { route } = request;
-    if (working.some((one) => one.route === route)) continue;
+    if (working.some((known) => known.route === route)) continue;
     const outcome = (yield* sendAlone(lab, roles, request, given.quietUs)).outcome([]);
     // A fix may do without a cache.
     const isData = (area: string): boolean => ![...roles.incidental, ...roles.caches].includes(area);

@@ -40,7 +40,9 @@ export function withFound(
 }
 
 function findingOf({ violation }: Described, { virtualUs, events }: SeedResult): Finding {
-  const evidence = [...new Map((violation.evidence ?? []).map((one) => [JSON.stringify(one), one])).values()];
+  const evidence = [
+    ...new Map((violation.evidence ?? []).map((piece) => [JSON.stringify(piece), piece])).values(),
+  ];
   const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
   return { ...violation, property: ID, at: evidence.at(-1)?.at ?? virtualUs, seq: events, nodes, evidence };
 }

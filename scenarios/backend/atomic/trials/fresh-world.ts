@@ -162,7 +162,7 @@ function haveSameEffects(first: Outcome, again: Outcome): boolean {
     ]);
   // A trial in which the client's own call makes the request has no response.
   const hasSameStatuses = first.responses.every(
-    (one, side) => one === null || one.status === again.responses[side]?.status,
+    (response, side) => response === null || response.status === again.responses[side]?.status,
   );
   return hasSameStatuses && effectsOf(first) === effectsOf(again);
 }

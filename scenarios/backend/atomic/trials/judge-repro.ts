@@ -56,7 +56,7 @@ function brokenRequest(plan: ScenarioPlan, task: TaskOf<'trial'>, run: RunSteere
     WorkingRoute[]
   >;
   for (const { route, writes } of mustWork) {
-    const now = working.find((one) => one.route === route);
+    const now = working.find((known) => known.route === route);
     if (now === undefined || (writes && !now.writes))
       return {
         state: 'undecided',

@@ -289,7 +289,7 @@ export class SeedJudge {
     const counters = {
       ...Object.fromEntries(COUNTERS.map((counter) => [counter, countsOf(counter)])),
       'atomic-begun': ones(({ name }) => this.#judged.has(name)),
-      'atomic-unfinished': ones((one) => isWhole && one.depth === 'all' && !isTried(one)),
+      'atomic-unfinished': ones((subject) => isWhole && subject.depth === 'all' && !isTried(subject)),
       ...leftOut.counters(1),
       // The walk may end before the first call of a function does.
       calls: Object.fromEntries(
@@ -299,7 +299,7 @@ export class SeedJudge {
       ),
       judged: { [`${ID} trials`]: this.#trials + this.#fresh.trials },
     };
-    const findings = runs.flatMap((one) => one.result.findings);
+    const findings = runs.flatMap((run) => run.result.findings);
     const violated = findings.flatMap(({ mistake }) =>
       mistake === undefined ? [] : [keyOfMistake(mistake)],
     );

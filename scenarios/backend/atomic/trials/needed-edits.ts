@@ -13,7 +13,7 @@ export function editsNeeded(
 ): readonly string[] {
   const ops = opsOf(walk);
   const editsOf = (place: number): readonly string[] =>
-    editsIn(neededBy([place], ops).map((one) => ops.get(one)));
+    editsIn(neededBy([place], ops).map((needed) => ops.get(needed)));
   const ofRoutes = requestsIn([parties, start.then]).flatMap(({ call: name }) => {
     if (ops.get(start.call)?.f === name) return editsOf(start.call);
     const alike = [...ops].flatMap(([place, { f }]) => (f === name ? [editsOf(place)] : []));
@@ -26,5 +26,5 @@ export function editsNeeded(
 /** For a run in which a program has crashed or hung. */
 export function withEditLines(result: SeedResult, walk: readonly PlannedCall[], given: Case): SeedResult {
   const titles = editsNeeded(walk, given);
-  return { ...result, findings: result.findings.map((one) => withEditLine(one, titles)) };
+  return { ...result, findings: result.findings.map((finding) => withEditLine(finding, titles)) };
 }

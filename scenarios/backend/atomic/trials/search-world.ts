@@ -41,7 +41,7 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
   const { lab } = bench;
   const subjects = task.subjects.filter(({ usesMemory }) => !usesMemory).slice(0, task.head);
   const searched: Searched = {
-    progress: new Map(subjects.map((one) => [one, progressOf(one)])),
+    progress: new Map(subjects.map((subject) => [subject, progressOf(subject)])),
     walks: new Map(),
     trials: 0,
   };
@@ -63,7 +63,7 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge)
     for (let next = asking.next(); next.done !== true;)
       next = asking.next(yield* trials.outcomeOf(next.value));
     searched.current = undefined;
-    for (const suspect of progress.suspects.filter((one) => !searched.walks.has(one))) {
+    for (const suspect of progress.suspects.filter((found) => !searched.walks.has(found))) {
       calls ??= tracedCalls(task.walk, walked, lab.gate);
       searched.walks.set(
         suspect,

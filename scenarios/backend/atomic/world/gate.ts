@@ -59,7 +59,7 @@ export class Gate {
   /** The id that this world has in place of a linked one. */
   idAt([id, call, place]: Link): string {
     if (typeof place === 'string') return this.#places.get(call)?.get(place) ?? id;
-    return this.ids.filter((one) => one.call === call && looksGenerated(one.word))[place]?.word ?? id;
+    return this.ids.filter((seen) => seen.call === call && looksGenerated(seen.word))[place]?.word ?? id;
   }
 
   open(): void {
@@ -87,7 +87,7 @@ export class Gate {
     const requests = madeAt(this.#readers, connection, () => new WholeRequests()).read(data);
     if (host !== this.#client) return;
     for (const request of requests) {
-      const waiting = this.waiting.find((one) => one.connection === connection) ?? this.#hold(connection);
+      const waiting = this.waiting.find((held) => held.connection === connection) ?? this.#hold(connection);
       waiting.requests.push({ ...request, host: peer, port, isTls });
     }
   }

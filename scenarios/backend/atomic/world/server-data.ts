@@ -138,8 +138,8 @@ function undo(state: SavedState): readonly Change[] {
 }
 
 function firstObstacle(all: readonly (readonly [ServiceFacts, Store | SavedState])[]): string | null {
-  for (const [{ name }, one] of all) {
-    const obstacle = one.obstacle();
+  for (const [{ name }, state] of all) {
+    const obstacle = state.obstacle();
     if (obstacle !== null) return `${name}: ${obstacle}`;
   }
   return null;

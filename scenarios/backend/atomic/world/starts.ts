@@ -73,9 +73,9 @@ export function* statesAt(
     *before(position) {
       const key = keyOfPosition(position);
       if (wanted.has(key) && lab.data.obstacle() === null) states.set(key, lab.data.save());
-      return positions.length === 0 || positions.some((one) => isBefore(position, one));
+      return positions.length === 0 || positions.some((other) => isBefore(position, other));
     },
-    after: (one) => walked.push(one),
+    after: (call) => walked.push(call),
   });
   return states;
 }

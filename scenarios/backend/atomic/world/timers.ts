@@ -50,9 +50,9 @@ export class Timers implements TimerWatch {
     const linesOf = (key: string): string => key.slice(0, key.lastIndexOf(' '));
     const present = new Set([...this.#latest.values()].map(({ timer }) => timer.key));
     const others = [...new Set(this.waiting.map(({ key }) => key))].filter((key) => !keys.includes(key));
-    for (const key of keys.filter((one) => !present.has(one) && !this.#renamed.has(one))) {
+    for (const key of keys.filter((known) => !present.has(known) && !this.#renamed.has(known))) {
       const nth = Number(key.slice(linesOf(key).length));
-      const found = others.filter((one) => mayHaveBeen(linesOf(one), linesOf(key)))[nth - 1];
+      const found = others.filter((other) => mayHaveBeen(linesOf(other), linesOf(key)))[nth - 1];
       if (found !== undefined) this.#renamed.set(key, found);
     }
   }

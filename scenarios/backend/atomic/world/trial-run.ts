@@ -1,13 +1,5 @@
 /** Follows one trial: sends its requests, finds the step that it aims at, and adds up its outcome. */
-import type {
-  DataChange,
-  Outcome,
-  OwnedStep,
-  Owner,
-  Response,
-  Side,
-  StepName,
-} from '../../../../properties/atomic/outcome.ts';
+import type { DataChange, Outcome, OwnedStep, Owner, Response, Side, StepName } from '../../../../properties/atomic/outcome.ts';
 import { type Background, type Sent, isEmptyPoll, ownerOf } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Fault } from '../../../../sim/faults.ts';
@@ -258,7 +250,7 @@ export function* sendAlone(
 /** The outcome of two parties, as if each had had the side of the other. */
 export function withSidesSwapped(outcome: Outcome): Outcome {
   const changes = outcome.changes.map((change) => {
-    const side = [0, 1].find((one) => change.area === bodyChange(one, '').area);
+    const side = [0, 1].find((party) => change.area === bodyChange(party, '').area);
     return side === undefined ? change : bodyChange(1 - side, change.after as string);
   });
   const steps = outcome.steps.map((step) =>

@@ -52,24 +52,33 @@ export function liveRequest(step: JourneyStep, at: number, given: Given, all: re
   return inTexts.size === 0 ? request : replacerOf(inTexts)(request);
 }
 
-/** How the response differs from the recorded one; undefined: it does not. */
-export function mismatchOf(step: JourneyStep, response: LiveResponse): string | undefined {
-  const what = differenceOf(step, response);
-  return what && `${step.name} got ${what.replace(/\s+/g, ' ').replace(/: $/, '').slice(0, SHOWN_MAX)}`;
+export interface Mismatch {
+  readonly why: string;
+  /** The user may lack a right for the request. */
+  readonly mayLackRights?: boolean;
 }
 
-function differenceOf(step: JourneyStep, response: LiveResponse): string | undefined {
+/** How the response differs from the recorded one; undefined: it does not. */
+export function mismatchOf(step: JourneyStep, response: LiveResponse): Mismatch | undefined {
+  const got = (what: string, mayLackRights = true): Mismatch => ({
+    why: `${step.name} got ${what.replace(/\s+/g, ' ').replace(/: $/, '').slice(0, SHOWN_MAX)}`,
+    mayLackRights,
+  });
   const { status } = response;
   // The start of a page says nothing.
   const body = /<title>([^<]+)<\/title>/i.exec(response.body)?.[1] ?? response.body;
-  if (step.leadsToLogin === false && leadsToLogin(status, response)) return 'a redirect to the login';
-  if (status !== step.status) return `status ${status}, and the recording has ${step.status}: ${body}`;
+  if (step.leadsToLogin === false && leadsToLogin(status, response)) return got('a redirect to the login');
+  if (status !== step.status)
+    return got(
+      `status ${status}, and the recording has ${step.status}: ${body}`,
+      [401, 403].includes(status),
+    );
   const error = step.hasErrors ? undefined : firstError(step.request, response);
-  if (error !== undefined) return `errors: ${error}`;
+  if (error !== undefined) return got(`errors: ${error}`);
   // A read may show a row that has a field `error`.
   const isRefused =
     step.refusesInBody === false && status < 300 && step.method !== 'GET' && refusesInBody(response);
-  return isRefused ? `a refusal with status ${status}: ${body}` : undefined;
+  return isRefused ? got(`a refusal with status ${status}: ${body}`) : undefined;
 }
 
 function liveValue({ from, value }: Link, given: Given): string | undefined {

@@ -101,7 +101,7 @@ function withSideAsB(outcome: Outcome, side: Side): Outcome {
     if (step.owner === side) return [{ ...step, owner: 1 }];
     return typeof step.owner === 'number' && step.owner > 0 ? [] : [step];
   });
-  return { ...outcome, responses: [0, side].map((one) => outcome.responses[one] ?? null), steps };
+  return { ...outcome, responses: [0, side].map((party) => outcome.responses[party] ?? null), steps };
 }
 
 function* sendInTurn(run: TrialRun, lab: Lab, requests: readonly Request[]): Script {
@@ -209,7 +209,7 @@ function describe(
     rule: otherUsers.id,
     name: nameOf(route),
     route,
-    message: `Two users send ${[...new Set(given.parties.map((one) => one.route))].join(' and ')} at once, and ${own} ${what}.`,
+    message: `Two users send ${[...new Set(given.parties.map((party) => party.route))].join(' and ')} at once, and ${own} ${what}.`,
     cause: (first) =>
       `Fails when both run on one replica${first === '' ? '' : `, while ${held} waits${first}`}. Passes when one runs after the other.`,
     requests: cases.toldAsPair(given.parties, outcome, 'by another user, on the same replica'),

@@ -32,18 +32,18 @@ export function subjectsOfUsers(
 ): readonly Listed<UsersCase>[] {
   const all = survey.operations
     .flatMap(({ instances }) => instances)
-    .filter((one) => one.hasSucceeded && userOf(one) !== undefined);
-  const own = operation.instances.filter((one) => all.includes(one));
+    .filter((sent) => sent.hasSucceeded && userOf(sent) !== undefined);
+  const own = operation.instances.filter((sent) => all.includes(sent));
   // If all logins seem to be of one account, that guess is no use.
   const idOf = new Set(all.map(accountOf)).size > 1 ? accountOf : userOf;
   const areTwo = (a: Instance, b: Instance): boolean => idOf(a) !== idOf(b);
   const otherBefore = (instance: Instance, some: readonly Instance[]): Instance | undefined =>
     some
-      .filter((one) => areTwo(one, instance) && isBefore(one.position, instance.position))
+      .filter((sent) => areTwo(sent, instance) && isBefore(sent.position, instance.position))
       .sort(byPosition)
       .at(-1);
-  const isUnlike = (one: Instance): boolean => bodyOf(otherBefore(one, own) ?? one) !== bodyOf(one);
-  const owner = own.find(isUnlike) ?? own.find((one) => otherBefore(one, all) !== undefined);
+  const isUnlike = (sent: Instance): boolean => bodyOf(otherBefore(sent, own) ?? sent) !== bodyOf(sent);
+  const owner = own.find(isUnlike) ?? own.find((sent) => otherBefore(sent, all) !== undefined);
   const stranger = owner && (otherBefore(owner, own) ?? otherBefore(owner, all));
   if (owner === undefined || stranger === undefined) return [];
   const again = (request: Request): Request => renewed(request, operation, PARTNER_NUMBER);
@@ -77,7 +77,7 @@ function withOtherRoutes(
   survey: Survey,
   leftOut: LeftOutLog,
 ): readonly UsersCase[] {
-  const owner = operation.instances.findLast((one) => all.includes(one));
+  const owner = operation.instances.findLast((sent) => all.includes(sent));
   const host = owner?.request.http?.host;
   if (owner === undefined || host === undefined) return [];
   const replicas = survey.replicas?.find((hosts) => hosts.includes(host)) ?? [];
@@ -134,8 +134,8 @@ function withOtherRoutes(
 
 const values = new WeakMap<Instance, readonly string[]>();
 
-function valuesOf(one: Instance): readonly string[] {
-  return madeAt(values, one, () => [...valuesOfBody(bodyOf(one)), ...sentBy(one.request)]);
+function valuesOf(instance: Instance): readonly string[] {
+  return madeAt(values, instance, () => [...valuesOfBody(bodyOf(instance)), ...sentBy(instance.request)]);
 }
 
 /** The values of these other requests that the walk has given to one of the users, too. */
@@ -149,7 +149,7 @@ function givenTo(user: Instance, { operations }: Survey): ReadonlySet<string> {
   return new Set(
     operations
       .flatMap(({ instances }) => instances)
-      .filter((one) => one.hasSucceeded && (accountOf(one) === accountOf(user) || isLoginOf(user, one)))
+      .filter((sent) => sent.hasSucceeded && (accountOf(sent) === accountOf(user) || isLoginOf(user, sent)))
       .flatMap(valuesOf),
   );
 }

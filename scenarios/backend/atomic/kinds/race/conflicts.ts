@@ -36,7 +36,7 @@ type Reason = (typeof RANKS)[number];
 const LAST_LIKELY: Reason = 'each writes into a hazard of the other';
 
 /** Null: the order of the two cannot matter. */
-export function conflictOf(one: Operation, other: Operation, survey: Survey): Conflict | null {
+export function conflictOf(operation: Operation, other: Operation, survey: Survey): Conflict | null {
   const { read, incidental, queues } = survey.roles;
   const met = (used: readonly string[], { writes }: Operation): readonly string[] =>
     common(writes, used).filter(
@@ -44,11 +44,11 @@ export function conflictOf(one: Operation, other: Operation, survey: Survey): Co
     );
   const threatens = (writer: Operation, { hazards }: Operation): boolean => met(hazards, writer).length > 0;
   const checks = (reader: Operation, writer: Operation): boolean => met(reader.lookups, writer).length > 0;
-  const both = [[one, other] as const, [other, one] as const];
+  const both = [[operation, other] as const, [other, operation] as const];
   const reasonOf = (): Reason | null => {
-    if (one === other) {
-      if (one.hazards.length > 0) return 'itself, with a hazard';
-      return /^(PUT|PATCH|DELETE) /.test(one.name) ? 'itself, idempotent' : 'itself';
+    if (operation === other) {
+      if (operation.hazards.length > 0) return 'itself, with a hazard';
+      return /^(PUT|PATCH|DELETE) /.test(operation.name) ? 'itself, idempotent' : 'itself';
     }
     const checkers = both.filter(([a, b]) => checks(a, b)).length;
     const threats = both.filter(([a, b]) => threatens(a, b)).length;
@@ -60,8 +60,8 @@ export function conflictOf(one: Operation, other: Operation, survey: Survey): Co
         : 'one writes into a hazard of the other';
     if (checkers > 0)
       return checkers === 2 ? 'each looks up what the other writes' : 'one looks up what the other writes';
-    const shared = [...met([...one.reads, ...one.writes], other), ...met(other.reads, one)];
-    return shared.length > 0 || (one.usesMemory && other.usesMemory)
+    const shared = [...met([...operation.reads, ...operation.writes], other), ...met(other.reads, operation)];
+    return shared.length > 0 || (operation.usesMemory && other.usesMemory)
       ? 'both only change the same area'
       : null;
   };
@@ -78,7 +78,7 @@ export function conflictOf(one: Operation, other: Operation, survey: Survey): Co
   return {
     rank: RANKS.indexOf(reason),
     isLikely: RANKS.indexOf(reason) <= RANKS.indexOf(LAST_LIKELY),
-    checker: exposure(other, one) > exposure(one, other) ? other : one,
+    checker: exposure(other, operation) > exposure(operation, other) ? other : operation,
     statements: meeting.sort().join(),
   };
 }

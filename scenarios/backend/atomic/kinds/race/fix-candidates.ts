@@ -141,9 +141,9 @@ function locksOf(pair: Pair, own: readonly Step[], others: readonly Step[], race
       ? (race.fixesOf(read.server)?.rowLock?.(read, later) ?? null)
       : null;
   const locked = (pairs: readonly Pair[], steps: readonly Step[]): { pair: Pair; lock: RowLock }[] =>
-    pairs.flatMap((one) => {
-      const lock = lockOf(one, steps);
-      return lock === null ? [] : [{ pair: one, lock }];
+    pairs.flatMap((candidate) => {
+      const lock = lockOf(candidate, steps);
+      return lock === null ? [] : [{ pair: candidate, lock }];
     });
   const reads = own
     .slice(0, own.indexOf(deciding) + 1)
@@ -156,10 +156,13 @@ function locksOf(pair: Pair, own: readonly Step[], others: readonly Step[], race
     .map((first) => {
       const second =
         theirs.find(({ lock }) => lock.shape === first.lock.shape) ??
-        theirs.find((one) => tableOf(one.pair) === tableOf(first.pair));
+        theirs.find((candidate) => tableOf(candidate.pair) === tableOf(first.pair));
       const both = second === undefined ? [first] : [first, second];
       const statements = firstOfEach(
-        both.map((one) => ({ text: one.lock.statement, place: placesOf(one.pair, race)[0] || undefined })),
+        both.map((candidate) => ({
+          text: candidate.lock.statement,
+          place: placesOf(candidate.pair, race)[0] || undefined,
+        })),
         ({ text, place }) => place ?? text,
       );
       const places = statements.flatMap(({ place }) => place ?? []).join(' and ');

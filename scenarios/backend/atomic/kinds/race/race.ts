@@ -4,15 +4,7 @@ import { isOfTicks } from '../../../../../properties/atomic/doubled-ticks.ts';
 import { dataOfRace, describeRace, nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import type { LeftOut } from '../../../../../properties/atomic/left-out.ts';
 import { Runs } from '../../../../../properties/atomic/noise.ts';
-import {
-  causedSteps,
-  hasSucceeded,
-  nameIn,
-  responseIn,
-  stepsOfFirst,
-  type Outcome,
-  type Side,
-} from '../../../../../properties/atomic/outcome.ts';
+import { causedSteps, hasSucceeded, nameIn, responseIn, stepsOfFirst, type Outcome, type Side } from '../../../../../properties/atomic/outcome.ts';
 import { stepAt } from '../../../../../properties/atomic/own-work.ts';
 import type { Order, Race, RaceFacts } from '../../../../../properties/atomic/race.ts';
 import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, weightOf } from '../../../../../properties/atomic/race.ts';
@@ -23,41 +15,14 @@ import { heartbeat } from '../../../../../sim/heartbeat.ts';
 import { LeftOutLog } from '../../plan/caps.ts';
 import type { Settings } from '../../plan/options.ts';
 import type { Case, Hold, Request, Trial } from '../../plan/trial.ts';
-import {
-  asksAgain,
-  fieldsOf,
-  putsSameTarget,
-  textOf,
-  textsOf,
-  unknownHeadersOf,
-  usersOf,
-} from '../../requests/fields.ts';
+import { asksAgain, fieldsOf, putsSameTarget, textOf, textsOf, unknownHeadersOf, usersOf } from '../../requests/fields.ts';
 import { mayWrite, type Operation, type Survey } from '../../requests/operations.ts';
-import {
-  distanceOf,
-  PARTNER_NUMBER,
-  partnersOfOtherOperation,
-  partnersOfSameOperation,
-  renewed,
-} from '../../requests/partners.ts';
+import { distanceOf, PARTNER_NUMBER, partnersOfOtherOperation, partnersOfSameOperation, renewed } from '../../requests/partners.ts';
 import { hasTokenOfLogin } from '../../requests/users.ts';
 import * as cases from '../../search/cases.ts';
 import { holdsOf } from '../../search/holds.ts';
 import type { Asking, Checked, Judge, Listed, Loss, Search, TrialKind } from '../../search/kind.ts';
-import {
-  aimOfPair,
-  compareWithOrders,
-  hasTwoReplicas,
-  movesOfRequests,
-  ordered,
-  overlap,
-  placed,
-  plainFacts,
-  UNSURE,
-  variantOfPair,
-  type PairSchedule,
-  type PairTrial,
-} from '../../search/pairs.ts';
+import { aimOfPair, compareWithOrders, hasTwoReplicas, movesOfRequests, ordered, overlap, placed, plainFacts, UNSURE, variantOfPair, type PairSchedule, type PairTrial } from '../../search/pairs.ts';
 import { withSidesSwapped } from '../../world/trial-run.ts';
 import { goesWrongAlone } from '../own-work.ts';
 import { conflictOf, type Conflict } from './conflicts.ts';
@@ -167,16 +132,18 @@ export const race: TrialKind<RaceTrial> = {
 /* The cases. */
 
 function listed(
-  one: Operation,
+  operation: Operation,
   other: Operation,
   conflict: Conflict,
   survey: Survey,
   leftOut: LeftOutLog,
 ): Listed<PairCase> {
   const { operations } = survey;
-  const name = nameOfPair(one.name, other.name);
-  const unique = [...new Set([...one.unique, ...other.unique])];
-  const checkedLogs = common(one.hazards, other.hazards).filter((area) => !survey.roles.read.includes(area));
+  const name = nameOfPair(operation.name, other.name);
+  const unique = [...new Set([...operation.unique, ...other.unique])];
+  const checkedLogs = common(operation.hazards, other.hazards).filter(
+    (area) => !survey.roles.read.includes(area),
+  );
   const casesOf = (own: Operation, partner: Operation): readonly Candidate[] =>
     own.samples.flatMap((sample, nth) => {
       const partners =
@@ -197,8 +164,11 @@ function listed(
         distance: own === partner ? 0 : distanceOf(sample.request, request, partner),
       }));
     });
-  const [first, second] = conflict.checker === other ? [other, one] : [one, other];
-  const all = one === other ? [...casesOf(one, one)] : [...casesOf(first, second), ...casesOf(second, first)];
+  const [first, second] = conflict.checker === other ? [other, operation] : [operation, other];
+  const all =
+    operation === other
+      ? [...casesOf(operation, operation)]
+      : [...casesOf(first, second), ...casesOf(second, first)];
   all.sort((a, b) => a.distance - b.distance || a.rank - b.rank);
   // The first samples come early in the walk, so a world that needs only them can skip the rest of it.
   const early = all.filter(({ isOfFirstSample }) => isOfFirstSample).slice(0, FIRST_CASES_MAX);
@@ -209,12 +179,12 @@ function listed(
     {
       isUrgent: false,
       firstCases: early.map(({ given }) => given),
-      usesMemory: one.usesMemory || other.usesMemory,
+      usesMemory: operation.usesMemory || other.usesMemory,
       rank: conflict.rank,
       depth: conflict.isLikely ? 'case' : 'best',
-      events: one.events + other.events,
+      events: operation.events + other.events,
       trialsPerCase: TRIALS_PER_CASE,
-      ...(one !== other && { statements: conflict.statements }),
+      ...(operation !== other && { statements: conflict.statements }),
     },
   );
 }

@@ -11,6 +11,8 @@ export function transactionOf(step: Step, own: readonly Step[]): Step | null {
 /** Whether it is in no transaction, while its request has one open on another connection. */
 export function isOutside(step: Step, own: readonly Step[]): boolean {
   const earlier = own.slice(0, own.indexOf(step)).filter(({ server }) => server === step.server);
-  const latest = new Map(earlier.map((one) => [one.connection, one]));
-  return transactionOf(step, own) === null && [...latest.values()].some((one) => one.inTransaction === true);
+  const latest = new Map(earlier.map((before) => [before.connection, before]));
+  return (
+    transactionOf(step, own) === null && [...latest.values()].some((last) => last.inTransaction === true)
+  );
 }

@@ -106,7 +106,7 @@ export function requestsOf({ parties }: TimerCase): readonly Request[] {
 
 /** A package may be the product itself. But the timers of a queue's package only keep its books. */
 function usesData({ reads, writes, lookups, hasOwnLine }: Timer, { roles, operations }: Survey): boolean {
-  const written = operations.flatMap((one) => one.writes);
+  const written = operations.flatMap((operation) => operation.writes);
   if (!hasOwnLine) return common(lookups, written).some((area) => !roles.queues.includes(area));
   const ofRequests = [...roles.read, ...written];
   return common([...reads, ...writes], ofRequests).length > 0 || writes.some(isExternalService);
@@ -119,8 +119,8 @@ function meets(
   { queues, incidental }: Roles,
 ): boolean {
   const shared = [...common(operation.writes, [...reads, ...writes]), ...common(operation.lookups, writes)];
-  const ownReads = operation.statements.flatMap((one) =>
-    common(one.reads, one.writes).length > 0 ? one.reads : [],
+  const ownReads = operation.statements.flatMap((statement) =>
+    common(statement.reads, statement.writes).length > 0 ? statement.reads : [],
   );
   return shared.some(
     (area) =>
@@ -133,9 +133,11 @@ function meets(
 function tickOf(timer: Timer, all: readonly Timer[]): TimerTick {
   const { key, slots, host, names, lines } = timer;
   // A helper may set all timers.
-  const lineOf = (one: Timer): string =>
-    one.lines.find((line) => all.every((other) => other === one || !other.lines.includes(line))) ??
-    one.lines[0] ??
+  const lineOf = (candidate: Timer): string =>
+    candidate.lines.find((line) =>
+      all.every((other) => other === candidate || !other.lines.includes(line)),
+    ) ??
+    candidate.lines[0] ??
     '';
   const twins = all.filter((other) => other.lines.join() === lines.join() || lineOf(other) === lineOf(timer));
   const nth = twins.length > 1 ? ` (${twins.indexOf(timer) + 1})` : '';
@@ -152,14 +154,14 @@ function withItself(tick: Tick, timer: Timer, survey: Survey, leftOut: LeftOutLo
   const writers = survey.operations.filter(({ writes }) => common(writes, timer.reads).length > 0);
   const afterWrites = writers.flatMap(
     ({ samples: [sample] }) =>
-      positions.find((one) => sample !== undefined && isBefore(sample.start, one)) ?? [],
+      positions.find((position) => sample !== undefined && isBefore(sample.start, position)) ?? [],
   );
   const states = firstOfEach(
     [...afterWrites.slice(0, 1), ...positions.slice(-1), ...afterWrites.slice(1)],
     keyOfPosition,
   );
   const parties = [tick, { ...tick, host }];
-  const quietUs = Math.max(QUIET_US, ...writers.map((one) => one.quickUs));
+  const quietUs = Math.max(QUIET_US, ...writers.map((writer) => writer.quickUs));
   const name = nameOfPair(tick.name, tick.name);
   return leftOut.take('states', name, states, COST_OF_STATE.withItself).map((position) => ({
     name,
@@ -181,8 +183,8 @@ function withOperations(
   leftOut: LeftOutLog,
 ): readonly (readonly TimerCase[])[] {
   return survey.operations
-    .filter((one) => meets(work, one, survey.roles))
-    .map((one) => withRequests(tick, one, survey, leftOut));
+    .filter((operation) => meets(work, operation, survey.roles))
+    .map((operation) => withRequests(tick, operation, survey, leftOut));
 }
 
 function withRequests(
@@ -210,7 +212,7 @@ function withRequests(
 /** @param usual the host to take if it is of another service */
 function otherReplica(host: number, { replicas = [] }: Survey, usual = host): number {
   const own = replicas.find((hosts) => hosts.includes(host) && hosts.includes(usual));
-  return own?.find((one) => one !== host) ?? usual;
+  return own?.find((replica) => replica !== host) ?? usual;
 }
 
 function listed(

@@ -19,18 +19,7 @@ import type { Asking, Judge, TrialKind, Verdict } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import { age } from '../../world/ticks.ts';
 import { LATER, movesOfTicks } from './tick-moves.ts';
-import {
-  isJob,
-  isTick,
-  requestsOf,
-  subjectsOfJobs,
-  subjectsOfTimers,
-  tickAt,
-  tickSideOf,
-  type JobTick,
-  type Tick,
-  type TimerCase,
-} from './timer-cases.ts';
+import { isJob, isTick, requestsOf, subjectsOfJobs, subjectsOfTimers, tickAt, tickSideOf, type JobTick, type Tick, type TimerCase } from './timer-cases.ts';
 
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
@@ -192,9 +181,9 @@ function* compare(
   const given = trial.case;
   const isTwice = requestsOf(given).length === 0;
   const isLate = ({ responses }: Outcome): boolean =>
-    responses.some((one) => one?.status === 'ticked' && one.body === LATER);
+    responses.some((response) => response?.status === 'ticked' && response.body === LATER);
   if (outcome.hit === null || isLate(outcome)) return 'unsure';
-  const ofTwo = (one: Outcome): Outcome => ({ ...one, responses: one.responses.slice(0, 2) });
+  const ofTwo = (run: Outcome): Outcome => ({ ...run, responses: run.responses.slice(0, 2) });
   // A tick reads data, too.
   const read = [
     ...judge.roles.read,
@@ -228,7 +217,7 @@ function* compare(
   // A timer that is late still ticks after the request. But a job then overlaps it.
   const hasLateOrder = !isTwice && runs.some(isLate) && (found !== null || isJob(tick));
   const hasOtherJob =
-    found !== null && isJob(tick) && runs.some((one) => hasJobBehind(one, tick, judge.roles));
+    found !== null && isJob(tick) && runs.some((run) => hasJobBehind(run, tick, judge.roles));
   return hasLateOrder || hasOtherJob ? 'unsure' : found;
 }
 
@@ -264,7 +253,7 @@ function* verdictOfOrder(trial: TimerTrial, outcome: Outcome, judge: Judge): Ask
   const rows = requestsOf(given).length === 0 ? yield* doubledIn(trial, outcome, judge) : [];
   if (rows.length === 0) return { state: 'passed' };
   const areas = rows.map(({ area }) => area);
-  const [one, other] = [0, 1].map((side) =>
+  const [first, other] = [0, 1].map((side) =>
     outcome.steps.find(({ owner, writes }) => owner === side && common(writes, areas).length > 0),
   );
   const { name } = tickAt(given);
@@ -280,10 +269,10 @@ function* verdictOfOrder(trial: TimerTrial, outcome: Outcome, judge: Judge): Ask
       { name: 'B', noun: 'Tick', remark: 'on another replica', text },
     ],
     steps:
-      one === undefined || other === undefined
+      first === undefined || other === undefined
         ? []
         : [
-            ['A writes', one],
+            ['A writes', first],
             ['Then B writes', other],
           ],
     place: name.split(' ')[1],
