@@ -10,7 +10,7 @@ import type { IsExcepted, Item } from './items.ts';
 import { Runs, type Run } from './noise.ts';
 import { causedSteps, nameIn, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { areasIn, lastingCommits, type Step } from './steps.ts';
+import { areasIn, isInsert, lastingCommits, type Step } from './steps.ts';
 import { dataRows, type Column, type Row } from './table.ts';
 
 export interface PartFacts {
@@ -66,7 +66,7 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
       wanted.map(({ area }) => area),
     );
   const missing = stepsLacking(broken, whole).filter((step) => areasOf(step).length > 0);
-  const remains = lastingAreas(left, wanted, facts);
+  const remains = lastingAreas(left, wanted, whole, facts);
   const done = causedSteps(broken).findLast((step) => common(partsOf(step, roles), remains).length > 0);
   if (broken.hit === null || done === undefined) return null;
   const missingAreas = missing.flatMap(areasOf);
@@ -105,10 +105,21 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
 function lastingAreas(
   left: readonly Item[],
   wanted: readonly Item[],
+  { steps }: Outcome,
   { roles, usual, requests = [] }: PartFacts,
 ): readonly string[] {
   const numbering = risingIn(wanted).filter((counter) => numbersItems(counter, wanted, requests));
-  const counters = wanted.filter((item) => numbering.some(({ identity }) => identity === identityOf(item)));
+  // A request looks for a counter before it makes one. A new row with the version 1 is no counter.
+  const isLookedFor = ({ area }: Item): boolean =>
+    steps
+      .filter(({ reads, writes }) => [...reads, ...writes].includes(area))
+      .slice(0, 1)
+      .every((step) => !isInsert(step));
+  const counters = wanted.filter(
+    (item) =>
+      numbering.some(({ identity }) => identity === identityOf(item)) &&
+      (item.action !== 'added' || item.kind === 'key' || isLookedFor(item)),
+  );
   // The first request makes the counter, with another id in each run.
   const isCounter = (item: Item): boolean =>
     counters.some((counter) =>

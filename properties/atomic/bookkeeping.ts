@@ -11,17 +11,29 @@ export function isLog(area: string, { logs }: Roles): boolean {
   return logs?.includes(area) ?? mayBeLog(shownArea(area));
 }
 
+function writesTo({ area }: Item, { steps }: Outcome): number {
+  return steps.filter((step) => step.hasResult && step.writes.includes(area)).length;
+}
+
+function riseOf({ before, after }: Field): number {
+  return Number(after ?? NaN) - Number(before ?? 0);
+}
+
 /** Whether a number has risen by one with each write to its area, as a version or a count of requests does. */
-export function countsWrites({ area }: Item, { before, after }: Field, { steps }: Outcome): boolean {
-  const writes = steps.filter((step) => step.hasResult && step.writes.includes(area)).length;
-  return writes > 0 && after != null && Number(after) - Number(before ?? 0) === writes;
+export function countsWrites(item: Item, field: Field, outcome: Outcome): boolean {
+  return riseOf(field) > 0 && riseOf(field) === writesTo(item, outcome);
+}
+
+/** The same, but some of the writes may have gone to other rows. */
+export function mayCountWrites(item: Item, field: Field, outcome: Outcome): boolean {
+  return Number.isInteger(riseOf(field)) && riseOf(field) > 0 && riseOf(field) <= writesTo(item, outcome);
 }
 
 /** A version rises beside the fields that a write is about. A count may rise alone. */
 export function mayBeVersion(item: Item, field: Field, outcome: Outcome): boolean {
   const isOther = (other: Field): boolean =>
-    !isTime(String(other.after)) && !countsWrites(item, other, outcome);
-  return item.action === 'changed' && countsWrites(item, field, outcome) && item.fields.some(isOther);
+    !isTime(String(other.after)) && !mayCountWrites(item, other, outcome);
+  return item.action === 'changed' && mayCountWrites(item, field, outcome) && item.fields.some(isOther);
 }
 
 export function isUnusedCount(item: Item, outcome: Outcome, { unusedCounts = [] }: Roles): boolean {

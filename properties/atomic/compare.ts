@@ -1,7 +1,7 @@
 /** Compares the data that two requests have left together with the data of one order. */
 import { firstOfEach } from '../map-entries.ts';
 import { common, isAmong } from './areas.ts';
-import { countsWrites, isUnusedCount, mayBeVersion } from './bookkeeping.ts';
+import { countsWrites, isUnusedCount, mayBeVersion, mayCountWrites } from './bookkeeping.ts';
 import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
 import { isShortLived, type Field, type Item } from './items.ts';
 import { longerDurationsOf, type Run, type Runs } from './noise.ts';
@@ -56,7 +56,8 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
     ...longerDurationsOf(together, reference, roles),
     ...raisedVersionsOf(together, reference),
   ];
-  return readIn(together, own, guessed) === readIn(reference, theirs, guessed) ? 'bookkeeping' : 'read';
+  if (readIn(together, own, guessed) !== readIn(reference, theirs, guessed)) return 'read';
+  return roles.logs === undefined ? 'none' : 'bookkeeping';
 }
 
 /** The writes that middleware has made for requests that count as not made. */
@@ -257,7 +258,7 @@ function raisedVersionsOf({ items, outcome }: Run, reference: Run): readonly str
       const isRaised =
         theirs !== undefined &&
         Number(field.after) > Number(theirs.after) &&
-        countsWrites(item, theirs, reference.outcome);
+        mayCountWrites(item, theirs, reference.outcome);
       return isRaised && mayBeVersion(item, field, outcome) ? fieldName(item, field) : [];
     }),
   );

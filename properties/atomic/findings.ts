@@ -136,9 +136,9 @@ function messageOfRace(a: Shown, b: Shown, { differs, failed }: Race, together: 
   const [statusA, statusB] = together.responses.map((response) => response?.status);
   assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
   const got = statusA === statusB ? `both get ${statusA}` : `get ${statusA} and ${statusB}`;
-  if (failed !== undefined) return `${both} ${got}. ${errorWords('AB'.charAt(failed), differs)}`;
+  if (failed !== undefined || differs === 'error')
+    return `${both} ${got}. ${errorWords(failed === 0 ? 'A' : 'B', differs)}`;
   return {
-    error: '',
     responses: `${both} ${got}. Neither order of the two gives these responses.`,
     repeat: `${both} ${got}. Neither order gives these responses, but the data is that of one order.`,
     read: `${both} leave data that neither order of the two leaves.`,

@@ -107,5 +107,7 @@ test.each([
   ['a bucket that has filled again between the requests', '96', '99', 0],
 ])('a burst: %s', (_, burst, serial, found) => {
   const run = (left: string) => outcome([200, 200, 200, 200], [key('left', undefined, left, 60_000)]);
-  expect(lostCounts({ single: run('99'), serial: run(serial), burst: run(burst) }, never)).toHaveLength(found);
+  expect(lostCounts({ single: run('99'), serial: run(serial), burst: run(burst) }, never)).toHaveLength(
+    found,
+  );
 });

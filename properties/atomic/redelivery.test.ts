@@ -31,9 +31,15 @@ test.each([
   ['an amount moves once', moved('invoices', 'paid', 15), moved('invoices', 'paid', 15), 'passed'],
   ['a count moves twice', moved('invoices', 'version', 11), moved('invoices', 'version', 12), 'violation'],
   [
-    'it does so beside work that is done once',
+    'it does so, although the second delivery skips no work',
     [...paid, ...moved('orders', 'sold', 11)],
     [...paid, ...moved('orders', 'sold', 12)],
+    'violation',
+  ],
+  [
+    'it does so beside data that changes once',
+    [...paid, ...moved('invoices', 'sold', 11)],
+    [...paid, ...moved('invoices', 'sold', 12)],
     'warning',
   ],
   [

@@ -3,7 +3,7 @@ import { dataOfKey } from '../../core/text/shapes.ts';
 import { isAmong, isExternalService, shownArea } from './areas.ts';
 import { isLog } from './bookkeeping.ts';
 import { itemsOf, valuesIn, type Field, type IsExcepted, type Item } from './items.ts';
-import type { Outcome } from './outcome.ts';
+import type { Outcome, OwnedStep } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Row } from './table.ts';
 import { isTime } from './tokens.ts';
@@ -16,8 +16,8 @@ export interface Doubled {
 }
 
 /**
- * Finds the numbers that move twice as far, and what is added twice. A program that does a part of its work
- * only once may count or log each delivery on purpose.
+ * Finds the numbers that move twice as far, and what is added twice. A program may count each delivery on
+ * purpose if it skips work for the second one, or keeps the count with the data that it changes only once.
  * @param read the areas that a step reads without changing them
  */
 export function doubledBy(
@@ -37,9 +37,21 @@ export function doubledBy(
   const isDoubled = ({ area, name }: Item, { path, after }: Field): boolean =>
     isTime(String(after)) ||
     rows.some((row) => row.area === area && (row.counts || row.label === labelOf(name, path)));
-  const doesSomeOnce = single.some((item) => item.fields.some((field) => !isDoubled(item, field)));
+  const doneOnce = single.filter((item) => item.fields.some((field) => !isDoubled(item, field)));
+  const writesIn = ({ steps }: Outcome): readonly OwnedStep[] =>
+    steps.filter(({ owner, writes }) => owner !== 'stray' && writes.length > 0);
+  const skipsWork = writesIn(twice).length < 2 * writesIn(once).length;
+  const isBesideWork = (area: string): boolean =>
+    doneOnce.some(
+      (item) =>
+        item.area === area ||
+        writesIn(once).some(({ writes }) => [area, item.area].every((own) => writes.includes(own))),
+    );
   const mayCount = ({ cells: [, after, before], area, counts }: Row): boolean =>
-    doesSomeOnce && !isExternalService(area) && (counts || Number(after) - Number(before) === 1);
+    doneOnce.length > 0 &&
+    !isExternalService(area) &&
+    (counts ||
+      (Number(after) - Number(before) === 1 && (skipsWork || isBesideWork(area) || !isAmong(area, read))));
   return {
     rows: rows.filter((row) => !mayCount(row) || isAmong(row.area, read)),
     harmful: rows.filter((row) => !row.counts && !mayCount(row) && isAmong(row.area, read)),

@@ -31,8 +31,8 @@ export function givesNewValue(together: Outcome, requests: readonly string[], al
   const seconds = texts.flatMap((text) =>
     isTime(text) && /^\d+$/.test(text) && !stored.includes(text) ? [Number(text.slice(0, 10))] : [],
   );
-  const isAlone = (index: number, i: number): boolean =>
-    !seconds.some((other, j) => i !== j && Math.abs(index - other) < 60);
+  const isAlone = (time: number, i: number): boolean =>
+    !seconds.some((other, j) => i !== j && Math.abs(time - other) < 60);
   return (
     responses.some(({ setsCookie }) => setsCookie === true) ||
     seconds.some(isAlone) ||

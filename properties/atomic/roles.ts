@@ -28,7 +28,7 @@ export interface Roles extends Background {
    * Only these writes are left out, and not their tables.
    */
   readonly middleware?: readonly string[];
-  /** Audit logs and the like. Repros of 0.6.0 and earlier lack them, and are judged by their old rules. */
+  /** Audit logs and the like. Repros of 0.6.0 and earlier lack them, and keep the exemptions that they had. */
   readonly logs?: readonly string[];
   /** Requests only raise the numbers in these areas, and use no result. */
   readonly unusedCounts?: readonly string[];
@@ -115,19 +115,23 @@ export function learnRoles(
 
 /**
  * An audit log may be shown, and still only tells of other data. So requests of several kinds add to it,
- * mostly beside other data and without reading it. A ledger always goes with the same table, and a log does
- * not. @param plumbing areas that tell nothing of a request
+ * mostly beside other data and without reading it. A ledger is summed up, or always goes with the same
+ * table. @param plumbing areas that tell nothing of a request
  */
 function logsIn(requests: readonly Seen[], plumbing: readonly string[]): readonly string[] {
   const all = requests.flatMap(({ steps }) => steps);
   const appends = (step: Step): boolean =>
     step.keys.length > 0 ? step.facts.action === 'appends' : step.to === 'database' && isInsert(step);
+  const sums = ({ reads, text }: Step, area: string): boolean =>
+    reads.includes(area) && /\bsum\s*\(|"\$sum":\s*"/i.test(text);
   const writersOf = (area: string): readonly Seen[] =>
     requests.filter(({ steps }) => areasIn(steps, 'commits').includes(area));
   const areMany = (writers: readonly Seen[]): boolean =>
     new Set(writers.map(({ kind }) => kind)).size >= LOG_KINDS_LEAST;
   const candidates = areasIn(all, 'commits').filter(
-    (area) => all.every((step) => !step.writes.includes(area) || appends(step)) && areMany(writersOf(area)),
+    (area) =>
+      all.every((step) => (step.writes.includes(area) ? appends(step) : !sums(step, area))) &&
+      areMany(writersOf(area)),
   );
   const dataOf = ({ steps }: Seen): readonly string[] =>
     areasIn(steps, 'commits').filter((area) => !candidates.includes(area) && !plumbing.includes(area));
@@ -155,7 +159,8 @@ function unusedCountsIn(requests: readonly Seen[], jobs: readonly Step[]): reado
       const goesOn = results.some((result) =>
         Number.isNaN(result) ? later.length > 0 : later.includes(result),
       );
-      const isIncrement = step.writes.length > 0 && step.hasResult && step.facts.action !== 'script';
+      const hasCondition = step.facts.action === 'script' || /\bwhere\b.*[<>]|"\$[lg]te?"/is.test(step.text);
+      const isIncrement = step.writes.length > 0 && step.hasResult && !hasCondition;
       return { step, isRead: !isIncrement || (mayDecide && results.length > 0), goesOn };
     });
   });

@@ -5,7 +5,15 @@ import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { assert } from '../assert.ts';
 import { asksForWork, WriteLog, type LoggedRequest } from '../services/write-log.ts';
-import { areaOfAnyTable, areaOfKey, areaOfOutside, areaOfTable, changesOutside, common, shownArea } from './areas.ts';
+import {
+  areaOfAnyTable,
+  areaOfKey,
+  areaOfOutside,
+  areaOfTable,
+  changesOutside,
+  common,
+  shownArea,
+} from './areas.ts';
 
 /** The fields that are not read-only are complete when it has its response. */
 export interface Step {

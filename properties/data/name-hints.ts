@@ -55,6 +55,11 @@ export function mayOnlyCompute(route: string): boolean {
   );
 }
 
+/** Whether a route without the method DELETE says that it only ends something, so that a repeat is harmless. */
+export function mayOnlyEnd(route: string): boolean {
+  return /log-?out|sign-?out|\bdelete| remove/i.test(route);
+}
+
 /** Whether a request follows the conventions of providers that deliver each event at least once. */
 export function isNamedAsWebhook(route: string, headers: readonly string[]): boolean {
   const ofProvider = /stripe|hub-signature|shopify|svix|webhook|paddle|slack/;

@@ -61,3 +61,8 @@ test.each([
 ])('an interrupted campaign says: %s', (result, tally) =>
   expect(verdictSentence({ ...tally, interrupted: true })).toContain(`Interrupted: ${result};`),
 );
+
+test('"Passed" states the bounds of its trials', () =>
+  expect(verdictWith({ 'atomic-pairs': { a: 1 }, 'atomic-caps': { '3 states of a route': 0 } })).toMatch(
+    /^Passed: .* Races were tried with two requests and one pause\./,
+  ));

@@ -9,7 +9,7 @@ type Line = readonly [label: string, text: string];
 
 const LISTED_MAX = 5;
 const TEXT_MAX = 300;
-/** What a trial never goes beyond, whatever its caps. */
+/** No option raises these. Only the loser of a race meets a third request. */
 export const BOUNDS = 'Races were tried with two requests and one pause.';
 
 export function hasTrials({ counters }: Pick<ScenarioTally, 'counters'>): boolean {
@@ -90,9 +90,21 @@ export function guessLines(counts: Counts): readonly Line[] {
   ];
 }
 
-/** @param caps how often each was reached */
-export function boundsLines(caps: Counts): readonly Line[] {
-  return [['bounds', `${BOUNDS} At most ${Object.keys(caps).join(', ')}.`]];
+/** It adds what the warnings have had no room for. @param caps how often each was reached */
+export function boundsLines(
+  caps: Counts,
+  { counters = {} }: Pick<ScenarioTally, 'counters'>,
+): readonly Line[] {
+  const further = [
+    ...Object.keys(counters['atomic-untried'] ?? {}).slice(LISTED_MAX),
+    ...Object.keys(counters['atomic-guessed'] ?? {})
+      .sort()
+      .slice(LISTED_MAX),
+  ];
+  return [
+    ...further.map((text): Line => ['left out', oneLine(text, TEXT_MAX)]),
+    ['bounds', `${BOUNDS} At most ${Object.keys(caps).join(', ')}.`],
+  ];
 }
 
 /** One line on all that the trials of a campaign have left out. Null: it has no trials, or nothing. */

@@ -2,7 +2,17 @@
 import { createHmac } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
-import { atomicCalls, combined, inMacrotask, openApi, recorded, redis, runSeed, scenario, services } from '../../index.ts';
+import {
+  atomicCalls,
+  combined,
+  inMacrotask,
+  openApi,
+  recorded,
+  redis,
+  runSeed,
+  scenario,
+  services,
+} from '../../index.ts';
 import { entry } from '../recorded/entry.test-support.ts';
 
 const hmac = (secret: string, text: string): string =>

@@ -98,6 +98,11 @@ test.each<[string, () => unknown, string]>([
   ],
   ['the same at the end', () => shop({ properties: [atEnd('everyOrder')] }), 'no function "everyOrder"'],
   ['answers of a stub that are in no file', () => stub({} as never), 'stub() takes the path of a module'],
+  [
+    'reads of a stub without a method',
+    () => stub('./authoring.test.ts', { reads: ['/search'] }),
+    'reads of stub() takes a list',
+  ],
   ['calls of nothing', () => calls({}), 'calls() needs at least one function'],
 ])('%s is refused before the run, with the next step', (_name, make, message) => {
   const thrown = (() => {

@@ -61,7 +61,7 @@ export function isAside(op: unknown): op is Aside {
 
 /** The titles of the edits in these calls, each once. */
 export function editsIn(ops: readonly unknown[]): readonly string[] {
-  const all = ops.flatMap((op) => (op as Partial<ChainCall>).$chain?.map((step) => step.op) ?? [op]);
+  const all = ops.flatMap((op) => (Object(op) as Partial<ChainCall>).$chain?.map((step) => step.op) ?? [op]);
   return [...new Set(all.flatMap((op) => ('$edit' in Object(op) ? [(op as EditCall).title] : [])))];
 }
 

@@ -3,7 +3,7 @@ import type { Random } from '../../../core/ports.ts';
 import type { Guest } from '../../guest/index.ts';
 import { currentRequest, probeOf } from '../../guest/index.ts';
 import { streamOf } from '../../random.ts';
-import { graphQlOperationsIn } from '../../wire/graphql.ts';
+import { graphQlOperationsIn, operationOf } from '../../wire/graphql.ts';
 import { overridesHere } from '../overrides.ts';
 
 export type StubFailure = 'error' | 'lost-answer' | 'late-answer';
@@ -59,9 +59,14 @@ export function makeStubHost(guest: Guest): StubHost {
       return true;
     },
     effectOf(body, declared) {
-      const operations = graphQlOperationsIn(body);
+      const operations = [
+        ...graphQlOperationsIn(body),
+        ...(/^\s*\w/.test(body) ? [operationOf(body) ?? []].flat() : []),
+      ];
       const ofGraphQl = operations.every(({ isQuery }) => isQuery) ? 'reads' : 'writes';
-      const effect = operations.length > 0 ? ofGraphQl : declared;
+      // The hash of a persisted query may stand for a mutation.
+      const ofHash = body.includes('"persistedQuery"') ? 'writes' : undefined;
+      const effect = operations.length > 0 ? ofGraphQl : (declared ?? ofHash);
       if (effect !== undefined) ports.note?.({ kind: 'stubAsked', request: currentRequest(guest), effect });
       return effect;
     },

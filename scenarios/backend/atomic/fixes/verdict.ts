@@ -1,5 +1,12 @@
 /** Asks for the trials of a race, with a fix and without it, and judges whether the fix helps. */
-import { causedSteps, hasSucceeded, responseIn, stepsOfFirst, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
+import {
+  causedSteps,
+  hasSucceeded,
+  responseIn,
+  stepsOfFirst,
+  type Outcome,
+  type Side,
+} from '../../../../properties/atomic/outcome.ts';
 import { A_THEN_B, B_THEN_A } from '../../../../properties/atomic/race.ts';
 import type { Loser } from '../../../../properties/data/fixes.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';

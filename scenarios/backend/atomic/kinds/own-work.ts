@@ -4,7 +4,14 @@ import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/atomic/findings.ts';
 import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import { nameIn, responseIn } from '../../../../properties/atomic/outcome.ts';
-import { areInFlightAtOnce, isBeforeIn, judgeOwnWork, laterRivalsOf, stepAt, withAllJobs } from '../../../../properties/atomic/own-work.ts';
+import {
+  areInFlightAtOnce,
+  isBeforeIn,
+  judgeOwnWork,
+  laterRivalsOf,
+  stepAt,
+  withAllJobs,
+} from '../../../../properties/atomic/own-work.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';

@@ -7,7 +7,7 @@ import { isNamedAsWebhook } from '../../../../properties/data/name-hints.ts';
 import { signaturesOf } from '../../services/signing.ts';
 import type { Case, Request } from '../plan/trial.ts';
 import { fieldsOf, unknownHeadersOf, USER } from '../requests/fields.ts';
-import { exampleOf, type Survey } from '../requests/operations.ts';
+import { exampleOf, type Operation, type Survey } from '../requests/operations.ts';
 import { isDigest } from '../requests/users.ts';
 import * as cases from '../search/cases.ts';
 import type { TrialKind } from '../search/kind.ts';
@@ -34,11 +34,11 @@ export const redeliveries: TrialKind<Redelivery> = {
   list: (survey) =>
     survey.operations.flatMap((operation) => {
       const own = operation.samples
-        .filter(({ request, expected }) => expected.writes && mayBeSigned(request, survey))
+        .filter(({ request, expected }) => expected.writes && mayBeSigned(request, operation, survey))
         .map((sample): RedeliveryCase => ({
           ...cases.caseOf(sample, [sample.request], [operation], survey),
           read: readIn(survey),
-          ...(!followsConvention(sample.request) && { mayBeOrdinary: true }),
+          ...(!followsConvention(sample.request, operation) && { mayBeOrdinary: true }),
         }));
       const { name, usesMemory, events } = operation;
       return own.length === 0
@@ -98,22 +98,28 @@ function readIn({ operations, roles }: Survey): readonly string[] {
   );
 }
 
-/** A signature is a digest, or it stands in place of a login in a header that not all routes have. */
-function mayBeSigned(request: Request, { operations }: Survey): boolean {
-  const headers = unknownHeadersOf(request);
+/** A signature is a digest that varies, or it stands in place of a login in a header that few routes have. */
+function mayBeSigned(request: Request, operation: Operation, { operations }: Survey): boolean {
   const isOfFew = (header: string): boolean =>
-    operations.length === 1 ||
-    operations.some((other) => unknownHeadersOf(exampleOf(other)).every(([name]) => name !== header));
+    operations.filter((other) => unknownHeadersOf(exampleOf(other)).some(([name]) => name === header))
+      .length <= Math.max(1, operations.length / 2);
   const hasUser = fieldsOf(request).has(USER);
   return (
     signaturesOf(request.http?.headers ?? []).length > 0 ||
-    headers.some(([name, value]) => isDigest(value) || (!hasUser && isOfFew(name)))
+    unknownHeadersOf(request).some(
+      ([name, value]) => (isDigest(value) && varies(name, operation)) || (!hasUser && isOfFew(name)),
+    )
   );
 }
 
 /** No run shows that a sender repeats its requests. Only the conventions of providers say so. */
-function followsConvention({ http, route }: Request): boolean {
+function followsConvention({ http, route }: Request, operation: Operation): boolean {
   const signed = signaturesOf(http?.headers ?? []).map(({ header }) => header);
   const names = http?.headers.map(([name]) => name) ?? [];
-  return isNamedAsWebhook(route, [...signed, ...names]) || names.some(isIdempotencyHeader);
+  const ofDelivery = [...signed, ...names.filter((name) => varies(name, operation))];
+  return isNamedAsWebhook(route, ofDelivery) || names.some(isIdempotencyHeader);
+}
+
+function varies(header: string, { instances }: Operation): boolean {
+  return new Set(instances.map(({ request }) => new Map(request.http?.headers).get(header))).size > 1;
 }

@@ -111,19 +111,15 @@ export function settingsOf(
   return {
     exceptsSubject: (name, requests) =>
       requests.some(({ route, call }) => excepts(route) || excepts(call)) ||
-      [name, name.replace(/^(.*) \+ (.*?)(, .*)?$/, '$2 + $1$3')].some(exceptsName),
+      inBothOrders(name).some(exceptsName),
     exceptsFinding: (name, data) =>
-      data.length > 0 &&
-      except.some(
-        (text) =>
-          text.startsWith(`${name}: `) &&
-          data.every((part) =>
-            text
-              .slice(name.length + 2)
-              .split(', ')
-              .includes(part),
+      inBothOrders(name)
+        .flatMap((own) =>
+          except.flatMap((text) =>
+            text.startsWith(`${own}: `) ? [text.slice(own.length + 2).split(', ')] : [],
           ),
-      ),
+        )
+        .some((accepted) => data.length > 0 && data.every((part) => accepted.includes(part))),
     mayBeHalfDone: (call, areas) => [call, ...areas.map(shownArea)].some(isExempt),
     exceptsData: excepts,
     comparesBody: ({ route, call }) => hasBody(route) || hasBody(call),
@@ -132,6 +128,10 @@ export function settingsOf(
     hasRules: rule !== false,
     isRule: (names) => names.some(isRule),
   };
+}
+
+function inBothOrders(name: string): readonly string[] {
+  return [name, name.replace(/^(.*) \+ (.*?)(, .*)?$/, '$2 + $1$3')];
 }
 
 /** In the name of a finding, `/*` is one part of a path. So the name accepts no finding of a longer route. */

@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import type { Users } from '../../../../properties/atomic/findings.ts';
-import { mayNameUser } from '../../../../properties/data/name-hints.ts';
+import { mayNameUser, mayOnlyEnd } from '../../../../properties/data/name-hints.ts';
 import { graphQlOperationsIn } from '../../../../sim/wire/graphql.ts';
 import { singular } from '../../services/response-values.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
@@ -116,11 +116,13 @@ export function routeOf(
   return `${method} ${path.join('/')}${operation === undefined ? '' : ` ${operation.alias}`}`;
 }
 
-/** Whether the second request only asks again for the state that the first asks for, as HTTP defines it. */
+/** Whether the second request only asks again for the state that the first asks for. */
 export function asksAgain(a: Request, b: Request): boolean {
   if (a.route !== b.route) return false;
   if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
-  return a.route.startsWith('PUT ') && textOf(a) === textOf(b) && usersOf(a, b) !== 'two';
+  return (
+    (a.route.startsWith('PUT ') || mayOnlyEnd(a.route)) && textOf(a) === textOf(b) && usersOf(a, b) !== 'two'
+  );
 }
 
 export function usersOf(a: Request, b: Request): Users {

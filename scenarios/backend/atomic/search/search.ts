@@ -24,11 +24,14 @@ export function* searchSubject<T extends Trial>(
       const checked = yield* kind.check?.(trial, search) ?? checkByVerdict(kind, trial, judge);
       undecided += Number(checked === 'undecided');
       progress.hasVerdict ||= checked !== 'undecided';
-      if (
-        typeof checked === 'string' ||
-        judge.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)
-      )
+      if (typeof checked === 'string') continue;
+      if (judge.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)) {
+        judge.leftOut.add({
+          subject: name,
+          reason: `except accepts its finding in ${checked.data.join(', ')}`,
+        });
         continue;
+      }
       progress.suspects.push(checked);
       // Each trial takes a world of its own here.
       if (judge.isRestoring || !checked.isHarmful || isSmall(checked)) continue;

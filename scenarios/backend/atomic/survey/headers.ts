@@ -9,7 +9,6 @@ import type { HeaderRoles } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
 import { isDigest, tokensIn } from '../requests/users.ts';
 import type { Lab, Script } from '../world/lab.ts';
-import type { SavedData } from '../world/server-data.ts';
 import { restore } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
 import { ownStepsIn } from './prober.ts';
@@ -56,41 +55,30 @@ function roleByValues(uses: readonly Use[], all: readonly Logged[]): keyof Heade
   const isSignature =
     uses.every(({ value }) => isDigest(value)) && (values === uses.length || values === contents);
   if (isSignature || values === 1) return 'other';
-  return values === uses.length ? 'ids' : 'varies';
+  // The id of a delivery changes what a request does, too. So no probe tells it from a new user in each call.
+  return values === uses.length && !uses.some(({ name }) => mayNameUser(name)) ? 'ids' : 'varies';
 }
 
 /** Whether a request does or sees something else with another value of the walk. */
 function* matters(lab: Lab, background: Background, uses: readonly Use[]): Script<boolean> {
-  const kept = uses.filter(({ logged }) => logged.saved !== null);
-  for (const {
-    name,
-    value,
-    logged: { request, saved },
-  } of firstOfEach(kept, ({ logged }) => logged.request.route)) {
+  const kept = uses.flatMap(({ name, value, logged: { request, saved } }) =>
+    saved === null ? [] : { name, value, request, saved },
+  );
+  for (const { name, value, request, saved } of firstOfEach(kept, (use) => use.request.route)) {
     const marked = { ...request, headerRoles: { users: [name], ids: [] } };
     const user = String(fieldsOf(marked).get(USER));
-    const effects = new Set<string>();
-    for (const sent of saved === null
-      ? []
-      : [value, uses.find((use) => use.value !== value)?.value ?? value]) {
+    function* effectOf(sent: string): Script<string> {
       const changed = user.replace(JSON.stringify([name, value]), () => JSON.stringify([name, sent]));
-      yield* restore(lab, saved as SavedData);
-      const outcome = (yield* sendAlone(
-        lab,
-        background,
-        withFields(marked, new Map([[USER, changed]])),
-        0,
-      )).outcome([]);
-      effects.add(
-        timeless(
-          JSON.stringify([
-            responseIn(outcome, 0),
-            ownStepsIn(outcome).map(({ text, values }) => [text, values]),
-          ]),
-        ),
-      );
+      yield* restore(lab, saved);
+      const run = yield* sendAlone(lab, background, withFields(marked, new Map([[USER, changed]])), 0);
+      const outcome = run.outcome([]);
+      const steps = ownStepsIn(outcome).map(({ text, values }) => [text, values]);
+      return timeless(JSON.stringify([responseIn(outcome, 0), steps]));
     }
-    if (effects.size > 1) return true;
+    const own = yield* effectOf(value);
+    const other = yield* effectOf(uses.find((use) => use.value !== value)?.value ?? value);
+    // A route may draw random values.
+    if (own !== other && own === (yield* effectOf(value))) return true;
   }
   return false;
 }

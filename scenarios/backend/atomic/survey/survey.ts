@@ -8,7 +8,14 @@ import { isLog } from '../../../../properties/atomic/bookkeeping.ts';
 import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background, Roles, Seen } from '../../../../properties/atomic/roles.ts';
 import { learnBackground, learnRoles, ownerOf } from '../../../../properties/atomic/roles.ts';
-import { areasIn, isInsert, lastingCommits, namesOfSteps, withAll, type Step } from '../../../../properties/atomic/steps.ts';
+import {
+  areasIn,
+  isInsert,
+  lastingCommits,
+  namesOfSteps,
+  withAll,
+  type Step,
+} from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { beginWork, REST } from '../../../engine/changed/work.ts';
 import { showProgress } from '../../../engine/schedule/phases.ts';
@@ -163,15 +170,19 @@ const AREAS_LEFT_OUT = {
   incidental: 'requests write it whatever becomes of them',
 } as const;
 
-function leftOutIn({ leftOut, steps, hosts }: Lab, roles: Roles): readonly LeftOutEntry[] {
+function leftOutIn(lab: Lab, roles: Roles): readonly LeftOutEntry[] {
   for (const [role, reason] of Object.entries(AREAS_LEFT_OUT))
     for (const area of roles[role as keyof typeof AREAS_LEFT_OUT] ?? [])
-      leftOut.add({ subject: shownArea(area), reason });
-  for (const { facts, server } of steps.answered.filter(({ isGuessedRead }) => isGuessedRead)) {
+      lab.leftOut.add({ subject: shownArea(area), reason });
+  return [...lab.leftOut.entries, ...guessedReadsIn(lab)];
+}
+
+export function guessedReadsIn({ steps, hosts }: Lab): readonly LeftOutEntry[] {
+  return steps.answered.flatMap(({ facts, server, isGuessedRead = false }) => {
+    if (!isGuessedRead) return [];
     const reason = `only its path says that it reads. If so, write stub(…, { reads: ['${facts.shape.replaceAll('*', ':id')}'] }); if not, reads: []`;
-    leftOut.add({ subject: `${facts.shape} to ${hosts.roleOf(server).service}`, reason, isGuess: true });
-  }
-  return leftOut.entries;
+    return { subject: `${facts.shape} to ${hosts.roleOf(server).service}`, reason, isGuess: true };
+  });
 }
 
 /** @returns the calls that it has made */
@@ -186,6 +197,10 @@ function* walkEnough(
       if (position.request > 0 || !isLongEnough(planned, position.call, log.all.length))
         return yield* log.before(position);
       calls = planned.slice(0, position.call);
+      lab.leftOut.add({
+        subject: 'the survey',
+        reason: `its calls make many requests, so it made only ${calls.length} of ${planned.length}`,
+      });
       return false;
     },
     after: (walked) => log.after(walked),

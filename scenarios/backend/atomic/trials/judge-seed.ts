@@ -14,6 +14,7 @@ import { ID, taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial, type PlannedCall, type Subject } from '../plan/trial.ts';
 import { progressOf, type Judge, type Progress, type Suspect } from '../search/kind.ts';
 import { outweighs, searchSubject } from '../search/search.ts';
+import { guessedReadsIn } from '../survey/survey.ts';
 import type { Lab } from '../world/lab.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, type Confirmation } from './fresh-runs.ts';
@@ -22,10 +23,8 @@ import type { Searched } from './search-world.ts';
 /** A subject that restored data has not finished gets this share of the fresh runs of one in memory. */
 const COST_OF_RESCUE = 12.5;
 
-const UNFINISHED = 'its request was always refused, or its runs could not be compared';
-
-/** Why a world of restored data has ended. Only one that has done all that it could counts against the cap. */
-type End = 'done' | 'at its first suspect' | 'out of patience' | 'in a subject';
+/** Further worlds are dear. */
+const HAS_VIOLATION = 'it has a violation, so its unfinished cases got no further world';
 
 export class SeedJudge {
   readonly #plan: ScenarioPlan;
@@ -80,7 +79,13 @@ export class SeedJudge {
     for (const subject of subjects.filter(({ usesMemory }) => usesMemory))
       this.#searchFreshWorlds(subject, 1);
     for (const confirm of this.#mayWarn) confirm();
+    for (const name of this.#undecided)
+      this.#leaveOut(name, 'a fresh run has neither confirmed nor cleared its suspect');
     return this.#result(true);
+  }
+
+  #leaveOut(subject: string, reason: string): void {
+    this.#fresh.judge.leftOut.add({ subject, reason });
   }
 
   /** @returns the subjects that only fresh worlds can finish */
@@ -96,7 +101,10 @@ export class SeedJudge {
       // A subject that has ended its world would end the next one, too.
       stuck.push(...rest.filter(({ name }) => name === lab.result?.current?.name));
       left = rest.filter((subject) => !stuck.includes(subject));
-      worlds += Number(endOf(lab.result, stopsAtSuspect) === 'done');
+      // Only a world that has done all that it could counts against the cap.
+      const wasCutShort =
+        stopsAtSuspect || lab.result?.current !== undefined || lab.result?.hasStopped === true;
+      if (!wasCutShort) worlds += 1;
       if (left.length === 0 || worlds === leftOut.most('worlds')) break;
       // The first finding comes early. Without one, a second world may stop early, too.
       stopsAtSuspect &&= isFirst && this.#violations.size === 0;
@@ -108,12 +116,10 @@ export class SeedJudge {
   }
 
   /** Confirms the suspects of a world. @returns its subjects that have cases left */
-  #restOfWorld(
-    { result: searched, succeeded, leftOut }: Lab<Searched>,
-    given: readonly Subject[],
-  ): readonly Subject[] {
+  #restOfWorld(lab: Lab<Searched>, given: readonly Subject[]): readonly Subject[] {
+    const { result: searched, succeeded, leftOut } = lab;
     for (const name of succeeded) this.#succeeded.add(name);
-    this.#fresh.judge.leftOut.add(...leftOut.entries);
+    this.#fresh.judge.leftOut.add(...leftOut.entries, ...guessedReadsIn(lab));
     this.#trials += searched?.trials ?? 0;
     const subjects = [...new Set([...given, ...(searched?.progress.keys() ?? [])])];
     const progress = new Map(
@@ -131,8 +137,8 @@ export class SeedJudge {
   }
 
   #searchFreshWorlds(given: Subject, cost: number): void {
-    // Such worlds are dear, so a subject with a violation gets no more.
-    if (this.#finished.has(given.name) || this.#worst.has(given.name)) return;
+    if (this.#finished.has(given.name)) return;
+    if (this.#worst.has(given.name)) return this.#leaveOut(given.name, HAS_VIOLATION);
     const subject = { ...given, usesMemory: true };
     const progress = progressOf(subject);
     const { failed, judge, trials } = this.#fresh;
@@ -143,7 +149,17 @@ export class SeedJudge {
     const hasFailed = failed.length > failures;
     this.#confirmAll(subject, progress.suspects);
     const isOver = hasFailed || this.#worst.has(subject.name);
-    this.#restOf(subject, isOver ? { ...progress, left: new Set(), hasVerdict: true } : progress);
+    const rest = this.#restOf(
+      subject,
+      isOver ? { ...progress, left: new Set(), hasVerdict: true } : progress,
+    );
+    if (rest.length > 0)
+      this.#leaveOut(subject.name, 'some of its cases got no verdict, even in fresh worlds');
+    if (progress.losses.length > 0)
+      this.#leaveOut(
+        subject.name,
+        'it ran in fresh worlds, so the further steps of its loser were not tried',
+      );
     for (const run of failed.slice(failures)) this.#keep(run);
   }
 
@@ -155,11 +171,9 @@ export class SeedJudge {
     const isOver =
       left.size === 0 || (hasVerdict && this.#worst.has(name) && left.size < subject.cases.length);
     if (isOver && depth === 'all') this.#finished.add(name);
-    if (isOver && left.size > 0)
-      this.#fresh.judge.leftOut.add({
-        subject: name,
-        reason: 'it has a violation, so its unfinished cases got no further world',
-      });
+    if (isOver && left.size > 0) this.#leaveOut(name, HAS_VIOLATION);
+    if (isOver && depth === 'all' && !this.#judged.has(name))
+      this.#leaveOut(name, 'its request was always refused, or its runs could not be compared');
     return isOver || this.#finished.has(name) ? [] : [{ ...subject, cases: [...left] }];
   }
 
@@ -179,6 +193,12 @@ export class SeedJudge {
       this.#judgeSuspect(next, subject, walks?.get(next));
       harmful = harmful.filter(isWanted);
     }
+    const reported = this.#worst.get(name)?.suspect;
+    if (
+      reported !== undefined &&
+      suspects.some(({ isHarmful, mistake }) => isHarmful && mistake !== reported.mistake)
+    )
+      this.#leaveOut(name, 'only its worst finding is reported');
     if (harmful.length > 0) leftOut.reached('suspects', name);
     if (harmful.length > 0 && !this.#worst.has(name)) this.#undecided.add(name);
     this.#mayWarn.push(() => {
@@ -267,9 +287,6 @@ export class SeedJudge {
       once(subjects.filter(isWanted).map(({ name }) => name));
     const { leftOut } = this.#fresh.judge;
     const due = isWhole ? subjects.filter(({ depth }) => depth === 'all') : [];
-    leftOut.add(
-      ...due.flatMap((subject) => (isTried(subject) ? [] : { subject: subject.name, reason: UNFINISHED })),
-    );
     const entered = new Set(leftOut.entries.map(({ subject }) => subject));
     assert(
       due.every((subject) => isTried(subject) || entered.has(subject.name)),
@@ -315,12 +332,6 @@ export class SeedJudge {
       counters: addCounters(result.counters, counters),
     };
   }
-}
-
-function endOf(searched: Searched | undefined, stopsAtSuspect: boolean): End {
-  if (searched?.current !== undefined) return 'in a subject';
-  if (stopsAtSuspect) return 'at its first suspect';
-  return searched?.hasStopped === true ? 'out of patience' : 'done';
 }
 
 /** A trial names a step of a journey. The summary counts the journey, which is named after its last write. */

@@ -1,5 +1,13 @@
 /** Follows one trial: sends its requests, finds the step that it aims at, and adds up its outcome. */
-import type { DataChange, Outcome, OwnedStep, Owner, Response, Side, StepName } from '../../../../properties/atomic/outcome.ts';
+import type {
+  DataChange,
+  Outcome,
+  OwnedStep,
+  Owner,
+  Response,
+  Side,
+  StepName,
+} from '../../../../properties/atomic/outcome.ts';
 import { type Background, type Sent, isEmptyPoll, ownerOf } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Fault } from '../../../../sim/faults.ts';

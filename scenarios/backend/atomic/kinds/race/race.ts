@@ -4,7 +4,15 @@ import { isOfTicks } from '../../../../../properties/atomic/doubled-ticks.ts';
 import { dataOfRace, describeRace, nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import type { LeftOut } from '../../../../../properties/atomic/left-out.ts';
 import { Runs } from '../../../../../properties/atomic/noise.ts';
-import { causedSteps, hasSucceeded, nameIn, responseIn, stepsOfFirst, type Outcome, type Side } from '../../../../../properties/atomic/outcome.ts';
+import {
+  causedSteps,
+  hasSucceeded,
+  nameIn,
+  responseIn,
+  stepsOfFirst,
+  type Outcome,
+  type Side,
+} from '../../../../../properties/atomic/outcome.ts';
 import { stepAt } from '../../../../../properties/atomic/own-work.ts';
 import type { Order, Race, RaceFacts } from '../../../../../properties/atomic/race.ts';
 import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, weightOf } from '../../../../../properties/atomic/race.ts';
@@ -15,14 +23,41 @@ import { heartbeat } from '../../../../../sim/heartbeat.ts';
 import { LeftOutLog } from '../../plan/caps.ts';
 import type { Settings } from '../../plan/options.ts';
 import type { Case, Hold, Request, Trial } from '../../plan/trial.ts';
-import { asksAgain, fieldsOf, putsSameTarget, textOf, textsOf, unknownHeadersOf, usersOf } from '../../requests/fields.ts';
+import {
+  asksAgain,
+  fieldsOf,
+  putsSameTarget,
+  textOf,
+  textsOf,
+  unknownHeadersOf,
+  usersOf,
+} from '../../requests/fields.ts';
 import { mayWrite, type Operation, type Survey } from '../../requests/operations.ts';
-import { distanceOf, PARTNER_NUMBER, partnersOfOtherOperation, partnersOfSameOperation, renewed } from '../../requests/partners.ts';
+import {
+  distanceOf,
+  PARTNER_NUMBER,
+  partnersOfOtherOperation,
+  partnersOfSameOperation,
+  renewed,
+} from '../../requests/partners.ts';
 import { hasTokenOfLogin } from '../../requests/users.ts';
 import * as cases from '../../search/cases.ts';
 import { holdsOf } from '../../search/holds.ts';
 import type { Asking, Checked, Judge, Listed, Loss, Search, TrialKind } from '../../search/kind.ts';
-import { aimOfPair, compareWithOrders, hasTwoReplicas, movesOfRequests, ordered, overlap, placed, plainFacts, UNSURE, variantOfPair, type PairSchedule, type PairTrial } from '../../search/pairs.ts';
+import {
+  aimOfPair,
+  compareWithOrders,
+  hasTwoReplicas,
+  movesOfRequests,
+  ordered,
+  overlap,
+  placed,
+  plainFacts,
+  UNSURE,
+  variantOfPair,
+  type PairSchedule,
+  type PairTrial,
+} from '../../search/pairs.ts';
 import { withSidesSwapped } from '../../world/trial-run.ts';
 import { goesWrongAlone } from '../own-work.ts';
 import { conflictOf, type Conflict } from './conflicts.ts';

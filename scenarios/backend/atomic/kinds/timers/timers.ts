@@ -19,7 +19,18 @@ import type { Asking, Judge, TrialKind, Verdict } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import { age } from '../../world/ticks.ts';
 import { LATER, movesOfTicks } from './tick-moves.ts';
-import { isJob, isTick, requestsOf, subjectsOfJobs, subjectsOfTimers, tickAt, tickSideOf, type JobTick, type Tick, type TimerCase } from './timer-cases.ts';
+import {
+  isJob,
+  isTick,
+  requestsOf,
+  subjectsOfJobs,
+  subjectsOfTimers,
+  tickAt,
+  tickSideOf,
+  type JobTick,
+  type Tick,
+  type TimerCase,
+} from './timer-cases.ts';
 
 type TimerTrial = pairs.PairTrial<TimerCase>;
 
