@@ -172,10 +172,8 @@ function unusedCountsIn(requests: readonly Seen[], jobs: readonly Step[]): reado
     )
     .flatMap((alike) => alike.map(({ step }) => step));
   const used = areasIn([...read, ...jobs], 'reads');
-  return areasIn(
-    uses.map(({ step }) => step),
-    'reads',
-  ).filter((area) => !isAmong(area, used));
+  const steps = uses.map(({ step }) => step);
+  return common(areasIn(steps, 'reads'), areasIn(steps, 'commits')).filter((area) => !isAmong(area, used));
 }
 
 /** Middleware writes for requests of several kinds, whatever becomes of them. */

@@ -85,7 +85,7 @@ test('a race at a limit is found, and its own plan shows it again', async () => 
     response to A  200                    200            409
     response to B  200                    409            200
     seats          …01, c1x9002, c1x900…  …01, c1x9002]  …01, c1x9003]
-    To accept it: atomicCalls({ except: ['POST /seat/* + POST /seat/*'] })"
+    To accept it: atomicCalls({ except: ['POST /seat/* + POST /seat/*: seats'] })"
   `);
   expect(counters!['atomic-pairs']).toEqual({ 'POST /seat/* + POST /seat/*': 1 });
   const { plan, result } = runs![0]!;
@@ -113,7 +113,7 @@ test('a charge without its mark is half done', async () => {
                    with the fault  nothing  all
     POST /charges  1 sent          (none)   1 sent
     paid:c1x1      (none)          (none)   yes
-    To accept it: atomicCalls({ except: ['POST /pay/* alone'] })",
+    To accept it: atomicCalls({ except: ['POST /pay/* alone: bank, paid:*'] })",
     ]
   `);
 });

@@ -20,6 +20,8 @@ const SHORT_WALK = 80;
 /** Beyond so many, the second user sends only the POSTs. Those make things, and most races are among them. */
 const LONG_WALK = 120;
 
+const JWT = /\beyJ[\w-]+\.eyJ/;
+
 export class Rehearsal {
   /** By route: the response that it has got in place of a success. */
   readonly refusals = new Map<string, Sent | null>();
@@ -40,6 +42,7 @@ export class Rehearsal {
     return (stage?.log.calls ?? []).slice(0, this.#walkLength).map((call) => ({
       client: call.client,
       op: call.op,
+      givesToken: call.changes.length > 0 && JWT.test(JSON.stringify(call.result)),
       isOfSession: sessions?.lasting.has(call) === true,
       repeats: this.#repeats.get(call.op.f),
     }));

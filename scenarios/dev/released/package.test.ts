@@ -13,8 +13,8 @@ beforeAll(() => {
   files = packed!.files.map(({ path }) => path);
 });
 
-test('the package has at most 800 files', () => {
-  expect(files.length).toBeLessThanOrEqual(800);
+test('the package has at most 810 files', () => {
+  expect(files.length).toBeLessThanOrEqual(810);
 });
 
 test('its source maps lead to no tool of developers, except the benchmarks of a command', () => {

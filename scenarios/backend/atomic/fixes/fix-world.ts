@@ -2,17 +2,17 @@
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { functionOf } from '../../../../properties/services/health/calls.ts';
-import type { Asking, Judge } from '../search/kind.ts';
+import type { Change } from '../kinds/race/fix-candidates.ts';
 import type { Settings } from '../plan/options.ts';
 import { keyOfTrial, type PlannedCall } from '../plan/trial.ts';
-import { tryFresh, type FreshResult } from '../trials/fresh-world.ts';
+import type { Asking, Judge } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
-import { awaitNextSecond, performTrial, undo } from '../trials/restored-trial.ts';
+import { tryFresh, type FreshResult } from '../trials/fresh-world.ts';
+import { performTrial, undo } from '../trials/restored-trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import { Obstacle, prepare, restore, waitOrThrow, withOwnIds } from '../world/starts.ts';
-import { waitForPrograms, waitForStart, walk, walkTo, type Walked } from '../world/walk.ts';
-import type { Change } from '../kinds/race/fix-candidates.ts';
+import { awaitNextSecond, waitForPrograms, waitForStart, walk, walkTo, type Walked } from '../world/walk.ts';
 import { effectsOf, type Effects } from './effects.ts';
 import { judgeFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
 

@@ -91,7 +91,7 @@ test.each([
   ['PUT', '/seats/1', 'ann', true],
   ['PUT', '/seats/1', 'bob', false],
   ['DELETE', '/seats/1', 'bob', true],
-  ['POST', '/logout', 'ann', false],
+  ['POST', '/logout', 'ann', true],
   ['POST', '/coupons/1/redeem', 'ann', false],
   ['PATCH', '/products/1/take', 'ann', false],
   ['POST', '/stock/remove', 'ann', false],

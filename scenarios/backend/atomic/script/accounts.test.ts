@@ -143,7 +143,7 @@ test('a login loses the cookies of its sign-up', () => {
 
 test('a trial needs only the edits of its own requests', () => {
   const editsOf = (calls: string[], links: Link[] = []) => {
-    const parties = calls.map((call) => ({ request: { route: call, call } }));
+    const parties = calls.map((call) => ({ request: { route: call, call, client: 0 } }));
     return editsNeeded(walk, {
       start: { call: 10, request: 0, then: [] },
       parties,

@@ -161,7 +161,7 @@ export class Surveyor {
 
   #learntWalk(): Explored | undefined {
     const { length } = this.#drawn.clients;
-    const walk = this.workload.walk?.map(({ client, op }) => ({ client: client % length, op }));
+    const walk = this.workload.walk?.map((call) => ({ ...call, client: call.client % length }));
     return walk && { walk, refused: new Map() };
   }
 

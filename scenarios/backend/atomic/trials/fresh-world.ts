@@ -15,8 +15,8 @@ import type { Script } from '../world/lab.ts';
 import type { Bench, Performed } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, restore, withOwnIds } from '../world/starts.ts';
-import { waitForPrograms, walkTo } from '../world/walk.ts';
-import { awaitNextSecond, beginTrial, performTrial, undo } from './restored-trial.ts';
+import { awaitNextSecond, waitForPrograms, walkTo } from '../world/walk.ts';
+import { beginTrial, performTrial, undo } from './restored-trial.ts';
 
 /** The result of the lab. It is set as soon as the trial has its outcome. */
 export interface FreshResult {

@@ -2,21 +2,15 @@
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Trial } from '../plan/trial.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { Script } from '../world/lab.ts';
 import { perform, type Bench, type Performed } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { waitOrThrow } from '../world/starts.ts';
 
-const SECOND_US = 1_000_000;
 /**
  * Each message of a repeat takes so much longer. A duration in milliseconds then differs, and shows as noise.
  */
 const SLOWER_US = 2_000;
-
-/** Times in whole seconds must differ between trials, or they would seem to mean something. */
-export function* awaitNextSecond(lab: Lab): Script {
-  yield* lab.sleep(SECOND_US - (Math.floor(lab.wallMs * 1_000) % SECOND_US));
-}
 
 /** @param saved the data that is in place */
 export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {

@@ -15,8 +15,8 @@ import type { Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { Obstacle, prepare, restore, statesAt } from '../world/starts.ts';
-import { waitForPrograms, type Walked } from '../world/walk.ts';
-import { awaitNextSecond, beginTrial, performTrial, undo } from './restored-trial.ts';
+import { awaitNextSecond, waitForPrograms, type Walked } from '../world/walk.ts';
+import { beginTrial, performTrial, undo } from './restored-trial.ts';
 import { shortWalk, tracedCalls } from './short-walk.ts';
 
 /** The progress of a world. It is the result of its lab from the start, because it may end at any time. */

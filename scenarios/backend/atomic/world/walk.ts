@@ -45,6 +45,7 @@ const CALLS_LEAST = 40;
 const JOURNEYS = { requests: 80, roundsLeast: 2 };
 /** A later pass skips up to so many calls of each function, so that even `unique()` gives other values. */
 const SKIPPED_MAX = 7;
+const SECOND_US = 1_000_000;
 const START_US_MAX = 180_000_000;
 const START_QUIET_US = 2_000_000;
 const RESTART_US_MAX = 60_000_000;
@@ -104,7 +105,8 @@ export function* walk(
   responses: Json[] = [],
 ): Script {
   yield* waitForStart(lab);
-  for (const [i, { client, op, index: call = i }] of calls.entries()) {
+  for (const [i, { client, op, index: call = i, givesToken }] of calls.entries()) {
+    if (givesToken === true) yield* awaitNextSecond(lab);
     if (!(yield* visitor.before({ call, request: 0 }, null))) return;
     showProgress(`call ${i + 1} of ${calls.length}`);
     if (!(yield* makeCall(lab, call, { client, op: withValues(op, responses) }, visitor))) return;
@@ -217,4 +219,9 @@ export function* waitUntilFree(
     if (obstacle === null || lab.nowUs >= endUs) return obstacle;
     yield* lab.sleep(pauseUs);
   }
+}
+
+/** Times in whole seconds must differ between trials, or they would seem to mean something. */
+export function* awaitNextSecond(lab: Lab): Script {
+  yield* lab.sleep(SECOND_US - (Math.floor(lab.wallMs * 1_000) % SECOND_US));
 }

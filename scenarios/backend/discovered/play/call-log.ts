@@ -6,6 +6,7 @@ import type { Json } from '../../../../core/observe-requests.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { onEachHost } from '../../../../sim/nemesis/storm.ts';
+import type { PlannedCall } from '../../atomic/plan/trial.ts';
 import type { Call as LabCall, Lab, Script } from '../../atomic/world/lab.ts';
 import { restart } from '../../atomic/world/programs.ts';
 import type { SavedData } from '../../atomic/world/server-data.ts';
@@ -31,6 +32,7 @@ export interface Planned {
   readonly client: number;
   /** It may have a `Reference` or a `MadeUp` for any value. */
   readonly op: { readonly f: string };
+  readonly givesToken?: boolean | undefined;
 }
 
 export interface Sent extends Planned {
@@ -68,10 +70,12 @@ export function withMadeUpValues(op: unknown): unknown {
 }
 
 /** These calls as the walk of `atomicCalls()`. */
-export function walkOf(
-  calls: readonly Planned[],
-): readonly { readonly client: number; readonly op: unknown }[] {
-  return calls.map(({ client, op }) => ({ client, op: withMadeUpValues(op) }));
+export function walkOf(calls: readonly Planned[]): readonly PlannedCall[] {
+  return calls.map(({ client, op, givesToken }) => ({
+    client,
+    op: withMadeUpValues(op),
+    ...(givesToken === true && { givesToken }),
+  }));
 }
 
 export class CallLog {

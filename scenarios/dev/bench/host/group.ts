@@ -78,6 +78,8 @@ export class HostGroup implements LoadedSystem {
     let beganMs = 0;
     let endedMs = 0;
     try {
+      // On a busy machine, the replicas may start later than a client gives up.
+      await this.counts();
       // A new group has no leader yet, and its clients have no sessions.
       await Promise.all(group.map((client, i) => client.put(`k${i}`, value)));
       const throughput = await drive(clients, forMs, (client) => group[client]!.put(`k${client}`, value), {
