@@ -1,4 +1,6 @@
-/** Tells the books that a program keeps about its work from the work itself. It goes by values, not by names. */
+/**
+ * Tells the books that a program keeps about its work from the work itself. It goes by values, not by names.
+ */
 import { mayBeLog } from '../data/name-hints.ts';
 import { shownArea } from './areas.ts';
 import { leavesOf, valuesIn, type Field, type Item } from './items.ts';
@@ -19,7 +21,9 @@ function riseOf({ before, after }: Field): number {
   return Number(after ?? NaN) - Number(before ?? 0);
 }
 
-/** Whether a number has risen by one with each write to its area, as a version or a count of requests does. */
+/**
+ * Whether a number has risen by one with each write to its area, as a version or a count of requests does.
+ */
 export function countsWrites(item: Item, field: Field, outcome: Outcome): boolean {
   return riseOf(field) > 0 && riseOf(field) === writesTo(item, outcome);
 }

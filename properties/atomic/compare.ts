@@ -11,7 +11,9 @@ import { areasIn, isInsert, namesOfSteps, withAll, type Step } from './steps.ts'
 import { isTime } from './tokens.ts';
 import { fieldName, type View } from './view.ts';
 
-/** `unread`: only data differs that no request reads. `bookkeeping`: or what may be a version or a duration. */
+/**
+ * `unread`: only data differs that no request reads. `bookkeeping`: or what may be a version or a duration.
+ */
 export type Difference = 'none' | 'unread' | 'bookkeeping' | 'read';
 
 export interface Comparison {

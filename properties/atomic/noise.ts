@@ -156,7 +156,9 @@ export function shapeOf(items: readonly Item[]): string {
     .join();
 }
 
-/** A stub often numbers what it has made: `ch_1`, `ch_2`. A plain number is an id if a run has the next, too. */
+/**
+ * A stub often numbers what it has made: `ch_1`, `ch_2`. A plain number is an id if a run has the next, too.
+ */
 function idsOfOutside(run: Run, all: readonly Run[]): readonly string[] {
   const givenIn = ({ outcome }: Run): readonly { place: string; text: string }[] =>
     outcome.changes.flatMap(({ name, after, response }) =>

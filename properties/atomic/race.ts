@@ -42,7 +42,9 @@ export interface RaceFacts {
   readonly isIdempotent: boolean;
   /** One user sends the same request twice. */
   readonly isRepeat?: boolean;
-  /** That request only ends something, such as a login. Plain words in its response then give nothing away. */
+  /**
+   * That request only ends something, such as a login. Plain words in its response then give nothing away.
+   */
   readonly isEnding?: boolean;
   /** Both replace the same thing. That is a repeat, too, unless an order refuses one of them. */
   readonly isOverwrite?: boolean;

@@ -28,7 +28,9 @@ export interface Roles extends Background {
    * Only these writes are left out, and not their tables.
    */
   readonly middleware?: readonly string[];
-  /** Audit logs and the like. Repros of 0.6.0 and earlier lack them, and keep the exemptions that they had. */
+  /**
+   * Audit logs and the like. Repros of 0.6.0 and earlier lack them, and keep the exemptions that they had.
+   */
   readonly logs?: readonly string[];
   /** Requests only raise the numbers in these areas, and use no result. */
   readonly unusedCounts?: readonly string[];

@@ -55,7 +55,9 @@ export function mayOnlyCompute(route: string): boolean {
   );
 }
 
-/** Whether a route without the method DELETE says that it only ends something, so that a repeat is harmless. */
+/**
+ * Whether a route without the method DELETE says that it only ends something, so that a repeat is harmless.
+ */
 export function mayOnlyEnd(route: string): boolean {
   return /log-?out|sign-?out|\bdelete| remove/i.test(route);
 }

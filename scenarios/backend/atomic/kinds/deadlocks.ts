@@ -3,7 +3,7 @@ import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/find
 import { nameIn, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import { isDeadlock } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { LeftOutLog } from '../plan/caps.ts';
+import type { LeftOutLog } from '../plan/caps.ts';
 import type { Case, Request } from '../plan/trial.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import { mirrorsOf, PARTNER_NUMBER, partnersOfOtherOperation, renewed } from '../requests/partners.ts';

@@ -6,7 +6,7 @@ import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.
 import { hasSucceeded, nameIn } from '../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
-import { LeftOutLog } from '../plan/caps.ts';
+import type { LeftOutLog } from '../plan/caps.ts';
 import { keyOfTrial, type Case, type Request, type Trial } from '../plan/trial.ts';
 import { textOf, textsOf } from '../requests/fields.ts';
 import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';

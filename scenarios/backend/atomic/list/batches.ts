@@ -5,7 +5,7 @@
 import { sum } from 'd3-array';
 import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
 import { trialKinds } from '../kinds/index.ts';
-import { LeftOutLog } from '../plan/caps.ts';
+import type { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import type { Depth } from '../plan/trial.ts';
 import type { Survey } from '../requests/operations.ts';

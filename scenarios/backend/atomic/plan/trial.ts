@@ -9,7 +9,9 @@ export interface PlannedCall {
   readonly op: unknown;
   /** Its place in the whole walk, if earlier calls are left out. */
   readonly index?: number;
-  /** A token has its time in seconds. So two of one user may be equal, and a unique index refuses the second. */
+  /**
+   * A token has its time in seconds. So two of one user may be equal, and a unique index refuses the second.
+   */
   readonly givesToken?: boolean | undefined;
 }
 

@@ -152,7 +152,7 @@ export function exampleOf({ instances: [first] }: Pick<Operation, 'instances'>):
 }
 
 /** The name of the client's function. */
-export function callOf(operation: Operation): string {
+function callOf(operation: Operation): string {
   return exampleOf(operation).call;
 }
 

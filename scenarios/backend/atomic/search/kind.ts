@@ -2,7 +2,7 @@
 import type { Described } from '../../../../properties/atomic/findings.ts';
 import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { LeftOutLog } from '../plan/caps.ts';
+import type { LeftOutLog } from '../plan/caps.ts';
 import type { KindName, Settings } from '../plan/options.ts';
 import type { Request, Case, Depth, PlannedCall, Subject, Trial } from '../plan/trial.ts';
 import type { Survey } from '../requests/operations.ts';

@@ -59,7 +59,9 @@ export function* checkByVerdict<T extends Trial>(
   return { ...harm, trial, data: described.violation.mistake.data };
 }
 
-/** Whether a suspect shows more than an earlier one. A mistake keeps its first finding, unless that is small. */
+/**
+ * Whether a suspect shows more than an earlier one. A mistake keeps its first finding, unless that is small.
+ */
 export function outweighs(suspect: Suspect, earlier: Suspect): boolean {
   return (
     (suspect.weight ?? 0) > (earlier.weight ?? 0) && (isSmall(earlier) || suspect.mistake !== earlier.mistake)
@@ -81,7 +83,9 @@ export function isAccepted<T extends Trial>(
   );
 }
 
-/** The fresh runs of one verdict have different numbers, and so other clocks and ids. Repros depend on them. */
+/**
+ * The fresh runs of one verdict have different numbers, and so other clocks and ids. Repros depend on them.
+ */
 export function runNumberOf<T extends Trial>(kind: TrialKind<T>, { schedule, repeat }: T): number {
   const VARIANTS = 3;
   return kind.variantOf(schedule) + VARIANTS * repeat;

@@ -9,7 +9,7 @@ import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.
 import { causedSteps, hasSucceeded, responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';
-import { LeftOutLog } from '../plan/caps.ts';
+import type { LeftOutLog } from '../plan/caps.ts';
 import type { Request } from '../plan/trial.ts';
 import { fieldsOf, withFields } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
@@ -29,7 +29,9 @@ export interface Ladder {
   readonly roles: Roles;
 }
 
-/** `done`: the requests that have succeeded. `gave up`: they were the last of the ladder, or its time is over. */
+/**
+ * `done`: the requests that have succeeded. `gave up`: they were the last of the ladder, or its time is over.
+ */
 export type Climb =
   | { readonly end: 'no limit' }
   | { readonly end: 'gave up'; readonly done: readonly Request[] }

@@ -39,6 +39,8 @@ export interface Tried {
   readonly mended: readonly Unplaced[];
   /** The pairs that were not tried. */
   readonly left: readonly string[];
+  /** The warnings of the summary, which have no place. */
+  readonly guesses: readonly string[];
 }
 
 /** The entry of a program in the table of `scenarios.mjs`, and its file. */
@@ -98,6 +100,7 @@ export function tried(given: Case, style: Style): Tried {
     mistaken: listed,
     mended: ofTwin,
     left: pairs.flatMap(([name, times]) => (times === 0 ? [name] : [])),
+    guesses: document.scenarios.flatMap(({ counters }) => Object.keys(counters?.['atomic-guessed'] ?? {})),
   };
 }
 
@@ -109,7 +112,7 @@ export const isViolation = ({ status }: Unplaced): boolean => status !== 'warnin
 export function expectVerdicts(renamed: Tried, verdicts: readonly string[]): void {
   expect(
     {
-      ...renamed,
+      left: renamed.left,
       mistaken: renamed.mistaken.map(verdictOf).sort(),
       mended: renamed.mended.filter(isViolation),
     },
@@ -130,11 +133,8 @@ export function testRenamings(given: Case, check: (original: Tried) => void): vo
       const { mistaken } = original();
       expect(mistaken, 'the findings with the original names').not.toEqual([]);
       const renamed = tried(given, style);
-      const maySoften = style === 'misleading' && Object.hasOwn(unobservable, name);
-      const verdicts = mistaken.map((found) => {
-        const softened = verdictOf({ ...found, status: 'warning' });
-        return maySoften && renamed.mistaken.map(verdictOf).includes(softened) ? softened : verdictOf(found);
-      });
-      expectVerdicts(renamed, verdicts);
+      const mayOnlyWarn = style === 'misleading' && Object.hasOwn(unobservable, name);
+      const warns = mayOnlyWarn && renamed.guesses.some((guess) => guess.includes('{ reads: ['));
+      expectVerdicts(renamed, warns ? [] : mistaken.map(verdictOf));
     });
 }

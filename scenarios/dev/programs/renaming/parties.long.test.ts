@@ -4,9 +4,10 @@ import { expected } from '../../../cli/findings/parties.test-support.ts';
 import { testRenamings } from './cases.test-support.ts';
 
 for (const [program, finding] of Object.entries(expected))
-  testRenamings({ folder: 'parties', program }, (original) =>
+  testRenamings({ folder: 'parties', program }, ({ mistaken, mended, left }) =>
     expect({
-      ...original,
-      mistaken: original.mistaken.map(({ status, place, message }) => `${status} ${place} ${message}`),
+      mended,
+      left,
+      mistaken: mistaken.map(({ status, place, message }) => `${status} ${place} ${message}`),
     }).toEqual({ mistaken: [expect.stringMatching(finding)], mended: [], left: [] }),
   );

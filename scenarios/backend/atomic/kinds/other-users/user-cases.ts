@@ -4,7 +4,7 @@ import { common } from '../../../../../properties/atomic/areas.ts';
 import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import { valuesOfBody, type UserFacts } from '../../../../../properties/atomic/other-users.ts';
 import { firstOfEach, madeAt } from '../../../../../properties/map-entries.ts';
-import { LeftOutLog } from '../../plan/caps.ts';
+import type { LeftOutLog } from '../../plan/caps.ts';
 import { isBefore, type Case, type Request } from '../../plan/trial.ts';
 import { fieldsOf, textOf, USER, withFields } from '../../requests/fields.ts';
 import { byPosition, isSafe, type Instance, type Operation, type Survey } from '../../requests/operations.ts';
@@ -70,7 +70,9 @@ export function subjectsOfUsers(
   ];
 }
 
-/** Its last request meets the latest one of each other route, by other users. @param all that one, and theirs */
+/**
+ * Its last request meets the latest one of each other route, by other users. @param all that one, and theirs
+ */
 function withOtherRoutes(
   operation: Operation,
   all: readonly Instance[],

@@ -20,7 +20,7 @@ import { racingSteps } from '../../../../../properties/atomic/racing-steps.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
 import { isWrite, namesOfSteps, type Step } from '../../../../../properties/atomic/steps.ts';
 import { heartbeat } from '../../../../../sim/heartbeat.ts';
-import { LeftOutLog } from '../../plan/caps.ts';
+import type { LeftOutLog } from '../../plan/caps.ts';
 import type { Settings } from '../../plan/options.ts';
 import type { Case, Hold, Request, Trial } from '../../plan/trial.ts';
 import {

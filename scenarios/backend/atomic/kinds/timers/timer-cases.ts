@@ -6,7 +6,7 @@ import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import type { Side } from '../../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
-import { LeftOutLog } from '../../plan/caps.ts';
+import type { LeftOutLog } from '../../plan/caps.ts';
 import { isBefore, keyOfPosition, type Case, type Request, type Ticking } from '../../plan/trial.ts';
 import type { Operation, ScheduledJob, Survey, Timer } from '../../requests/operations.ts';
 import { loginOf } from '../../requests/users.ts';
