@@ -151,11 +151,6 @@ export function exampleOf({ instances: [first] }: Pick<Operation, 'instances'>):
   return first.request;
 }
 
-/** The name of the client's function. */
-function callOf(operation: Operation): string {
-  return exampleOf(operation).call;
-}
-
 export function mayWrite(operation: Operation): boolean {
   return !isSafe(exampleOf(operation));
 }
