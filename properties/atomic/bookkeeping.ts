@@ -7,7 +7,7 @@ import { leavesOf, valuesIn, type Field, type Item } from './items.ts';
 import type { Run } from './noise.ts';
 import type { Outcome } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { isTime, tokensOf } from './tokens.ts';
+import { isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 export function isLog(area: string, { logs }: Roles): boolean {
   return logs?.includes(area) ?? mayBeLog(shownArea(area));
@@ -51,7 +51,8 @@ export function isUnusedCount(item: Item, outcome: Outcome, { unusedCounts = [] 
 
 /**
  * Whether an item that no request reads only tells of the other stored data of its run. It does not if it
- * has an amount of its own, or is the only place that keeps a value of the request.
+ * has an amount of its own, or is the only place that keeps a value of the request. A new row without words,
+ * such as a sale, is a fact of its own.
  * @param requests the texts and values of the requests
  */
 export function onlyTells(
@@ -83,6 +84,10 @@ export function onlyTells(
     !ids.includes(value);
   const isOnlyHere = (word: string): boolean =>
     requests.includes(word) && !kept.includes(word) && !ids.includes(word);
+  const hasWords = item.fields.some(({ after }) =>
+    valuesIn(after ?? null).some((value) => /[a-z]/i.test(value) && !isTime(value) && !looksGenerated(value)),
+  );
+  if (item.kind === 'record' && item.action === 'added' && !hasWords) return false;
   return item.fields.every((field) => {
     const values = valuesIn(field.after ?? null).filter(
       (value) => !valuesIn(field.before ?? null).includes(value),
