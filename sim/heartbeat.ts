@@ -23,7 +23,7 @@ export function onOwnWork(listener: (isAtWork: boolean) => void): () => void {
   return () => void listeners.delete(listener);
 }
 
-/** Calls `work`, which always ends, runs no code of a program, and does not call this function. */
+/** Calls `work`, which always ends, and runs no code of a program. The end of an inner call ends both. */
 export function ownWork<T>(work: () => T): T {
   for (const listener of listeners) listener(true);
   try {

@@ -3,10 +3,10 @@
  */
 import { mayBeLog } from '../data/name-hints.ts';
 import { shownArea } from './areas.ts';
-import { leavesOf, valuesIn, type Field, type Item } from './items.ts';
+import { leavesOf, newValuesOf, valuesIn, type Field, type Item } from './items.ts';
 import type { Run } from './noise.ts';
 import type { Outcome } from './outcome.ts';
-import type { Roles } from './roles.ts';
+import { isOfOldRepro, type Roles } from './roles.ts';
 import { isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 export function isLog(area: string, { logs }: Roles): boolean {
@@ -65,7 +65,8 @@ export function onlyTells(
   const others = items.filter(
     ({ area, kind }) => area !== item.area && (kind === 'record' || kind === 'key'),
   );
-  if (roles.logs === undefined || others.length === 0 || item.action === 'removed') return false;
+  if (isOfOldRepro(roles) || others.length === 0 || item.action === 'removed') return false;
+  if (item.kind === 'record' && item.action === 'added' && !hasWords(item)) return false;
   const wordsIn = (texts: readonly string[]): readonly string[] =>
     texts.flatMap((text) => text.split(/[\s:]+/));
   const ids = [
@@ -84,14 +85,14 @@ export function onlyTells(
     !ids.includes(value);
   const isOnlyHere = (word: string): boolean =>
     requests.includes(word) && !kept.includes(word) && !ids.includes(word);
-  const hasWords = item.fields.some(({ after }) =>
-    valuesIn(after ?? null).some((value) => /[a-z]/i.test(value) && !isTime(value) && !looksGenerated(value)),
-  );
-  if (item.kind === 'record' && item.action === 'added' && !hasWords) return false;
   return item.fields.every((field) => {
-    const values = valuesIn(field.after ?? null).filter(
-      (value) => !valuesIn(field.before ?? null).includes(value),
-    );
+    const values = newValuesOf(field);
     return (isCopy(field) || !values.some(isAmount)) && !wordsIn([item.name, ...values]).some(isOnlyHere);
   });
+}
+
+function hasWords({ fields }: Item): boolean {
+  return fields
+    .flatMap(({ after }) => valuesIn(after ?? null))
+    .some((value) => /[a-z]/i.test(value) && !isTime(value) && !looksGenerated(value));
 }

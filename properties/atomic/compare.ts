@@ -6,7 +6,7 @@ import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
 import { isShortLived, type Field, type Item } from './items.ts';
 import { longerDurationsOf, type Run, type Runs } from './noise.ts';
 import { causedSteps, hasSucceeded, nameIn, type Outcome, type Side } from './outcome.ts';
-import type { Roles } from './roles.ts';
+import { isOfOldRepro, type Roles } from './roles.ts';
 import { areasIn, isInsert, namesOfSteps, withAll, type Step } from './steps.ts';
 import { isTime } from './tokens.ts';
 import { fieldName, type View } from './view.ts';
@@ -59,7 +59,7 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
     ...raisedVersionsOf(together, reference),
   ];
   if (readIn(together, own, guessed) !== readIn(reference, theirs, guessed)) return 'read';
-  return roles.logs === undefined ? 'none' : 'bookkeeping';
+  return isOfOldRepro(roles) ? 'none' : 'bookkeeping';
 }
 
 /** The writes that middleware has made for requests that count as not made. */

@@ -3,7 +3,7 @@
  * next invoice number. As with a sequence, neither a gap nor the order of its numbers counts.
  */
 import { common } from './areas.ts';
-import { isObject, textsIn, valuesIn, type Field, type Item } from './items.ts';
+import { isObject, newValuesOf, textsIn, type Field, type Item } from './items.ts';
 import { isTime } from './tokens.ts';
 
 export interface Counter {
@@ -57,11 +57,7 @@ export function numbersItems(counter: Counter, items: readonly Item[], requests:
   const cells = others.flatMap(({ area, fields }) =>
     fields
       .filter(({ before }) => before == null || Array.isArray(before))
-      .flatMap(({ path, before, after }) =>
-        valuesIn(after ?? null)
-          .filter((text) => !valuesIn(before ?? null).includes(text))
-          .map((text) => ({ place: `${area} ${path}`, text })),
-      ),
+      .flatMap((field) => newValuesOf(field).map((text) => ({ place: `${area} ${field.path}`, text }))),
   );
   const placesOf = (number: number): readonly string[] => {
     const places = cells

@@ -111,6 +111,12 @@ export function valuesIn(value: Json): string[] {
   return typeof parsed === 'object' ? Object.values(parsed).flatMap(valuesIn) : [String(parsed)];
 }
 
+/** The values that a field has gained. A stream may hold thousands. */
+export function newValuesOf({ before = null, after = null }: Field): readonly string[] {
+  const old = new Set(valuesIn(before));
+  return valuesIn(after).filter((value) => !old.has(value));
+}
+
 /** All names and values in it, as texts. */
 export function textsIn(value: Json | undefined): string[] {
   const parsed = value === undefined ? undefined : opened(value);

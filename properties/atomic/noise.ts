@@ -8,7 +8,7 @@ import { wasDuration } from '../data/name-hints.ts';
 import { addAt } from '../map-entries.ts';
 import { itemsOf, leavesOf, textsIn, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';
-import type { Roles } from './roles.ts';
+import { isOfOldRepro, type Roles } from './roles.ts';
 import { looksGenerated, mayBeDrawn, tokensOf, type Token } from './tokens.ts';
 import { fieldName, View, Vocabulary } from './view.ts';
 
@@ -129,7 +129,7 @@ function sessionFieldsOf(runs: readonly Run[]): readonly string[] {
  * The fields that may tell how long a held request took. A slower repeat shows milliseconds, but not whole
  * seconds. A lost update makes a sum smaller, so only larger sums qualify.
  */
-export function longerDurationsOf(held: Run, reference: Run, { logs }: Roles): readonly string[] {
+export function longerDurationsOf(held: Run, reference: Run, roles: Roles): readonly string[] {
   const { hit, hitUntilUs } = held.outcome;
   const heldSeconds =
     hit === null || hitUntilUs === Infinity ? 0 : Math.round((hitUntilUs - hit.answeredUs) / 1e6);
@@ -143,7 +143,7 @@ export function longerDurationsOf(held: Run, reference: Run, { logs }: Roles): r
       const name = fieldName(item, field);
       const excess = sumOf(held, name) - sumOf(reference, name);
       const fitsHold = item.action === 'added' && item.kind === 'record' && excess <= 2 * heldSeconds;
-      return excess > 0 && (logs === undefined ? wasDuration(field.path) : fitsHold) ? [name] : [];
+      return excess > 0 && (isOfOldRepro(roles) ? wasDuration(field.path) : fitsHold) ? [name] : [];
     }),
   );
 }

@@ -28,12 +28,15 @@ export interface Roles extends Background {
    * Only these writes are left out, and not their tables.
    */
   readonly middleware?: readonly string[];
-  /**
-   * Audit logs and the like. Repros of 0.6.0 and earlier lack them, and keep the exemptions that they had.
-   */
+  /** Audit logs and the like. */
   readonly logs?: readonly string[];
   /** Requests only raise the numbers in these areas, and use no result. */
   readonly unusedCounts?: readonly string[];
+}
+
+/** Repros of 0.6.0 and earlier have no `logs`. They keep the exemptions that they had. */
+export function isOfOldRepro({ logs }: Roles): boolean {
+  return logs === undefined;
 }
 
 /** A request of the baseline run, with its own steps. */

@@ -238,7 +238,7 @@ export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' 
  * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
  * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time
  * below one ms. `reporting` is 1 when the run is over and its reports are being made. `thread` is the
- * worker's thread, as the system knows it. `ownWork` is 1 while it starts, or compiles a program's file.
+ * worker's thread, as the system knows it. `ownWork` is 1 while it starts, compiles, or judges a trial.
  */
 export const heartbeats = {
   beats: 0,

@@ -70,7 +70,7 @@ function stopLate(run: () => void, limitMs: number, clock: () => number): void {
   }
 }
 
-/** Adds up the time in which files are compiled. The limit may end a run in the middle of one. */
+/** Adds up the time of our own work, such as compiling. The limit may end a run in the middle of it. */
 function timeOwnWork(clock: () => number): { readonly ms: () => number; readonly stop: () => void } {
   let endedMs = 0;
   let beganAt: number | null = null;

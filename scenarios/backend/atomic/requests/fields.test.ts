@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { areNamedAlike, asksAgain, fieldsOf, labelOf, routeOf, withFields } from './fields.ts';
+import {
+  areNamedAlike,
+  asksAgain,
+  customHeadersOf,
+  fieldsOf,
+  labelOf,
+  routeOf,
+  withFields,
+} from './fields.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
 
 function http(target: string, body = '', headers: Record<string, string> = {}): HttpRequest {
@@ -107,3 +115,8 @@ test.each([
 ])('if responses have named orders, cancel and blue, %s is %s', (target, route) =>
   expect(routeOf(http(target), {}, new Set(['orders', 'cancel', 'blue']))).toBe(route),
 );
+
+test('a proxy may name the user in a header, but the address of a client is no user', () => {
+  const sent = http('/orders', '', { 'x-forwarded-for': '10.0.0.1', 'x-forwarded-email': 'ann@example.com' });
+  expect(customHeadersOf(requestOf(sent))).toEqual([['x-forwarded-email', 'ann@example.com']]);
+});

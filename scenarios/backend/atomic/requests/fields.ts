@@ -18,7 +18,7 @@ export const USER = 'user';
 
 /** HTTP and its extensions give these a meaning, and a program does not. */
 const STANDARD_HEADER =
-  /^(:|accept|content-|sec-|if-|grpc-|x-forwarded-|x-stormglass-)|^(authorization|cookie|host|connection|keep-alive|user-agent|origin|referer|te|transfer-encoding|cache-control|pragma|range|priority|dnt|expect|upgrade.*|x-requested-with)$/;
+  /^(:|accept|content-|sec-|if-|grpc-|x-stormglass-)|^(x-forwarded-(for|host|port|proto)|authorization|cookie|host|connection|keep-alive|user-agent|origin|referer|te|transfer-encoding|cache-control|pragma|range|priority|dnt|expect|upgrade.*|x-requested-with)$/;
 
 export function customHeadersOf({ http }: Request): HttpRequest['headers'] {
   return http?.headers.filter(([name]) => !STANDARD_HEADER.test(name)) ?? [];

@@ -1,6 +1,7 @@
 /** What the kinds of trials with two parties share: their schedules, and their references. */
 import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
 import { judgeRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
+import { isOfOldRepro } from '../../../../properties/atomic/roles.ts';
 import type { Case, Hold, Request, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
 import { afterLoss, type Move } from '../world/moves.ts';
@@ -108,7 +109,7 @@ export function plainFacts({
     isIdempotent: false,
     hasJobs: false,
     repeats,
-    allowsErrors: allowsErrors ?? roles.logs === undefined,
+    allowsErrors: allowsErrors ?? isOfOldRepro(roles),
   };
 }
 

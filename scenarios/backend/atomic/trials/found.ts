@@ -2,6 +2,7 @@
 import { keyOfMistake, type Described } from '../../../../properties/atomic/findings.ts';
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Settings } from '../plan/options.ts';
 import { ID } from '../plan/task.ts';
@@ -40,9 +41,7 @@ export function withFound(
 }
 
 function findingOf({ violation }: Described, { virtualUs, events }: SeedResult): Finding {
-  const evidence = [
-    ...new Map((violation.evidence ?? []).map((piece) => [JSON.stringify(piece), piece])).values(),
-  ];
+  const evidence = firstOfEach(violation.evidence ?? [], (piece) => JSON.stringify(piece));
   const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
   return { ...violation, property: ID, at: evidence.at(-1)?.at ?? virtualUs, seq: events, nodes, evidence };
 }

@@ -7,7 +7,7 @@ import type { Envelope, KnownObservation, Observation } from '../../../../core/o
 import type { Process } from '../../../../core/ports.ts';
 import { StepLog, type Step } from '../../../../properties/atomic/steps.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
-import { heartbeat } from '../../../../sim/heartbeat.ts';
+import { heartbeat, ownWork } from '../../../../sim/heartbeat.ts';
 import type { Probe, Steering, Traffic } from '../../../../sim/steering.ts';
 import type { World } from '../../../../sim/world.ts';
 import type { Caller } from '../../../engine/run/afterwards.ts';
@@ -243,7 +243,8 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     }
     while (!this.#world().isStopped && (nowUs >= this.#wait.untilUs || this.#wait.isOver())) {
       heartbeat();
-      const next = this.#script.next();
+      // A script only schedules the events of programs. The time that it takes to judge is not theirs.
+      const next = ownWork(() => this.#script.next());
       if (next.done === true) {
         this.result = next.value;
         return this.#world().stop();

@@ -1,0 +1,21 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { onOwnWork } from '../../../../sim/heartbeat.ts';
+import { Lab } from './lab.ts';
+
+test('the time in which a script judges does not count as a hang of a program', () => {
+  let isOwnWork = false;
+  onTestFinished(onOwnWork((isAtWork) => (isOwnWork = isAtWork)));
+  const world = { nowUs: 0, isStopped: false, stop: () => {} };
+  const needs = { isTold: false, watchesTimers: false, keptDown: [] };
+  const lab = new Lab(
+    {} as never,
+    () => world as never,
+    needs,
+    function* (own) {
+      yield* own.until(() => true, 0);
+      return isOwnWork;
+    },
+  );
+  lab.look();
+  expect([lab.result, isOwnWork]).toEqual([true, false]);
+});
