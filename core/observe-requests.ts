@@ -58,6 +58,8 @@ export interface RequestFacts {
   readonly isControl?: boolean;
   /** The request locks rows that it only reads, or a whole table. */
   readonly locks?: 'rows' | 'table';
+  /** The rules by which it compares texts, as JSON, if its text does not show them. */
+  readonly collation?: string;
   /** The request first reads and then writes, and others can act in between. */
   readonly readsThenWrites?: boolean;
   /** The words with which timelines tell that this statement did not run at one moment. */

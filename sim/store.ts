@@ -33,6 +33,10 @@ export interface UniqueIndex {
   readonly place: string;
   /** For people: `members (email)`. */
   readonly label: string;
+  /** What it forbids, in plain words. Results of 0.6.0 and earlier lack this and `columns`. */
+  readonly rule?: string;
+  /** Those of its key. */
+  readonly columns?: readonly string[];
   /** Builds it, in the language of its server. */
   readonly statement: string;
   /** The error for a write that it refuses: its code, and a part of its message. */

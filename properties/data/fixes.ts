@@ -14,6 +14,8 @@ export interface Fix {
   readonly kind: (typeof fixKinds)[number];
   /** `a unique index on members (email)` */
   readonly name: string;
+  /** What an index forbids from then on: `No two rows of members can ever have the same email.` */
+  readonly rule?: string | undefined;
   /** A statement to run, or each read as it must become, with its line. */
   readonly statements: readonly { readonly text: string; readonly place?: string | undefined }[];
   readonly verdict: (typeof fixVerdicts)[number];

@@ -46,6 +46,7 @@ const fixes = z.strictObject({
     z.strictObject({
       kind: z.enum(fixKinds),
       name: z.string(),
+      rule: z.string().optional(),
       statements: z.array(z.strictObject({ text: z.string(), place: z.string().optional() })),
       verdict: z.enum(fixVerdicts),
       message: z.string().optional(),

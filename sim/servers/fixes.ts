@@ -1,11 +1,19 @@
 /** The fixes of a race that a database can try without a change of the program. */
+import type { RequestFacts } from '../../core/observe-requests.ts';
 import type { UniqueIndex } from '../store.ts';
 
 /** A request, as its server has described it. */
 export interface Statement {
   readonly text: string;
   readonly values: readonly string[];
+  readonly facts?: Pick<RequestFacts, 'collation'>;
 }
+
+/**
+ * Whether the program always reads with this value, as in `status = 'active'`. Rows with other values may
+ * then repeat, so an index must be partial.
+ */
+export type IsConstant = (value: string) => boolean;
 
 /** A clause that makes a read lock its rows. */
 export interface RowLock {
@@ -19,11 +27,8 @@ export interface RowLock {
 
 /** Pure functions: they read statements, and need no running server. */
 export interface ServerFixes {
-  /**
-   * The indexes that refuse the write if the read would find a row.
-   * @param request the text of the client's request. A value that it lacks may be a constant of the program
-   */
-  uniqueIndexes(read: Statement, write: Statement, request: string): readonly UniqueIndex[];
+  /** The indexes that refuse the write if the read would find a row. */
+  uniqueIndexes(read: Statement, write: Statement, isConstant: IsConstant): readonly UniqueIndex[];
   /** Whether the read counts rows, perhaps to compare them with a limit. */
   isCount(read: Statement): boolean;
   /** Missing: a read cannot lock. @returns null if this read cannot, as one that counts rows */
@@ -41,11 +46,8 @@ export function allOf<T>(parts: readonly (readonly (readonly T[])[])[]): readonl
   );
 }
 
-/**
- * Whether the program always compares this column with this value, as in `status = 'active'`. Rows with other
- * values may then repeat, so the index must be partial.
- */
-export function isConstant(column: string, value: string, request: string): boolean {
-  const isState = /(status|state)$/i.test(column) && /^([a-z_ {},"-]+|\d)$/i.test(value);
-  return (isState || /^(true|false|t|f)$/.test(value)) && !request.split(/[^\w-]+/).includes(value);
+/** `No two rows of codes can ever have the same phone.` @param filters the conditions of a partial index */
+export function ruleOf(table: string, keys: readonly string[], filters: readonly string[]): string {
+  const rows = filters.length === 0 ? table : `${table} with ${filters.join(' and ')}`;
+  return `No two rows of ${rows} can ever have the same ${new Intl.ListFormat('en-GB').format(keys)}.`;
 }

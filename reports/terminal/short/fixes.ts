@@ -10,23 +10,27 @@ export function formatFixes(fixes: Fixes, number: number, style: Style): string[
   const helping = candidates.filter(({ verdict }) => verdict === 'helps');
   const others = candidates.filter((fix) => !helping.includes(fix));
   const sentences = [
-    ...others.map(({ name, message }) => message ?? `Not tried yet: ${name}.`),
     ...(candidates.length === 0 ? ['No unique index and no row lock fits this race.'] : []),
     ...facts,
   ];
   return [
     ...helping.flatMap((fix) => [
       ...hanging('  Fix: ', fix.message ?? ''),
-      ...fix.statements.map((statement) => `    ${style.strong(lineOf(statement))}`),
+      ...fix.statements.flatMap(linesOf).map((line) => `    ${style.strong(line)}`),
+      ...(fix.rule === undefined ? [] : hanging('  It means: ', fix.rule)),
+    ]),
+    ...others.flatMap(({ name, message, rule }) => [
+      ...hanging('  ', message ?? `Not tried yet: ${name}.`),
+      ...(rule === undefined ? [] : hanging('  It would mean: ', rule)),
     ]),
     ...sentences.flatMap((sentence) => hanging('  ', sentence)),
     ...(hasUntried(fixes) ? [`  Try fixes: npx stormglass show ${number} --try-fixes`] : []),
   ];
 }
 
-/** It is not wrapped, so that it can be copied. */
-function lineOf({ text, place }: Fix['statements'][number]): string {
-  return (place === undefined ? '' : `${place}: `) + text.replaceAll(/\s*\n\s*/g, ' ').trim();
+/** It is not wrapped, so that it can be copied. It keeps its line breaks, because one may end a comment. */
+function linesOf({ text, place }: Fix['statements'][number]): string[] {
+  return ((place === undefined ? '' : `${place}: `) + text.trim()).split(/\r?\n/);
 }
 
 function hanging(head: string, text: string): string[] {

@@ -46,8 +46,12 @@ function needsOf(task: Task, hosts: Hosts): Needs {
   const watchesTimers =
     task.type === 'subjects'
       ? task.subjects.some(({ cases }) => cases.some(holdsTimers))
-      : task.type === 'survey';
+      : task.type === 'survey' || skipsTime(task as WholeTask);
   return { isTold: false, watchesTimers, keptDown: [] };
+}
+
+function skipsTime(task: WholeTask): boolean {
+  return task.type === 'fix' && task.work.type === 'walk' && task.work.duplicates !== undefined;
 }
 
 /** After an obstacle, the result is what the script has set so far. */

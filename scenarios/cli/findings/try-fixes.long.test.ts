@@ -15,12 +15,23 @@ test.each([
   ['order', 'in-vain', /seats \(team\) in vain: in the order A then B, A gets 500 in place of 200/],
   ['duplicates', 'in-vain', /cannot be built on the existing data: Key \(email\)=\(twice\) is duplicated/],
   ['outside', 'in-vain', /^Tried FOR UPDATE .* the database stays busy/],
+  [
+    'later',
+    'in-vain',
+    /allows such rows\. With the index, POST \/add\/\*, sent again 2 days later, gets 500/,
+  ],
+  ['owners', 'in-vain', /sent again by another user, gets 500 in place of 200/],
+  ['imports', 'in-vain', /allows such rows\. With the index, POST \/change\/\*, /],
+  ['gifts', 'helps', /^With a unique index on points \(member\) WHERE kind = 'gift', the race is gone/],
   ['crash', 'in-vain', /in vain: .*duplicate key value/],
 ])('%s: %s', (program, verdict, message) =>
   expect(runProgram(program).fixes?.candidates).toMatchObject([
     { verdict, message: expect.stringMatching(message) },
   ]),
 );
+
+test('a statement keeps the line break that ends its comment', () =>
+  expect(runProgram('lock').command('show', '1')).toMatch(/-- the only one\n +WHERE id = \$1 FOR UPDATE\n/));
 
 test('if nothing fits, show says so without a repro', () => {
   const { fixes, command, folder } = runProgram('nothing');

@@ -10,6 +10,7 @@ test('run tries a unique index for its worst finding, and keeps the verdict', ()
       {
         kind: 'unique-index',
         name: 'a unique index on members (lower(email)) WHERE deleted_at IS NULL',
+        rule: 'No two rows of members with deleted_at IS NULL can ever have the same email (in any case of letters).',
         statements: [{ text }],
         verdict: 'helps',
         message: expect.stringMatching(/the race is gone\. A then gets 500: handle error 23505\.$/),

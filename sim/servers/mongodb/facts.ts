@@ -17,6 +17,8 @@ export interface ParsedCommand {
   readonly method: string;
   /** The plain values that its filter asks for, or that its only new document has. */
   readonly where: { readonly [field: string]: string };
+  /** As in `RequestFacts`. */
+  readonly collation?: string | undefined;
   readonly isWrite: boolean;
   readonly isUpsert: boolean;
   /** The command sets fields, or replaces a whole document. */
@@ -48,7 +50,7 @@ const UPSERT_PAUSES = pauseWords('found no document', 'found no document, and th
 const OTHER_PAUSES = pauseWords('was half done', 'and then, between two documents');
 
 export function describeCommand(command: ParsedCommand): DescribedRequest {
-  const { text, collection, method, where, isWrite, isUpsert, replaces, merge, waits } = command;
+  const { text, collection, method, where, isWrite, isUpsert, replaces, merge, waits, collation } = command;
   const transaction = ENDS.get(method);
   const facts: RequestFacts = {
     kind: 'statement',
@@ -65,6 +67,7 @@ export function describeCommand(command: ParsedCommand): DescribedRequest {
     readsThenWrites: isUpsert || merge !== undefined,
     pauseWords: isUpsert ? UPSERT_PAUSES : OTHER_PAUSES,
     ...(transaction !== undefined && { transaction }),
+    ...(collation !== undefined && { collation }),
     ...(waits === true && { blocks: true, mayPoll: true, mayTakeJob: true }),
     ...(ROUTINE.includes(method) && { routine: 'required' }),
   };

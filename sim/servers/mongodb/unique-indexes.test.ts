@@ -22,7 +22,11 @@ test.each([
   ['teams.findOne({"email":"a"})', INSERT, ''],
   ['users.findOne({"email":"a…', INSERT, ''],
 ])('the index for %s and %s', (read, write, expected) => {
-  const indexes = uniqueIndexes({ text: read, values: [] }, { text: write, values: [] }, 'POST /users');
+  const indexes = uniqueIndexes(
+    { text: read, values: [] },
+    { text: write, values: [] },
+    (value) => value === 'open',
+  );
   expect(indexes.map(({ label }) => label).join(' | ')).toBe(expected);
 });
 
@@ -33,3 +37,22 @@ test.each([
   ['users.aggregate([{"$group":{"_id":1,"n":{"$sum":"$price"}}}])', false],
   ['users.findOne({"note":"count(me)"})', false],
 ])('whether %s counts: %s', (text, expected) => expect(isCount({ text, values: [] })).toBe(expected));
+
+test.each([
+  ['{"name":"a"}', '{"locale":"de","strength":1}', 'name (in any case of letters, with or without accents)'],
+  ['{"name":"/^a\\\\.b$/i"}', undefined, 'name (in any case of letters)'],
+  ['{"name":{"$regex":"^a$","$options":"i"}}', undefined, 'name (in any case of letters)'],
+])('the index for %s takes the collation %s', (filter, collation, words) => {
+  const read = { text: `users.findOne(${filter})`, values: [], facts: collation ? { collation } : {} };
+  expect(uniqueIndexes(read, { text: INSERT, values: [] }, () => false)).toMatchObject([
+    {
+      rule: `No two rows of users can ever have the same ${words}.`,
+      statement: expect.stringContaining(`"collation":${collation ?? '{"locale":"en","strength":2}'}`),
+    },
+  ]);
+});
+
+test('a pattern that matches several texts gets no index', () => {
+  const read = { text: 'users.findOne({"name":"/^a+$/i"})', values: [] };
+  expect(uniqueIndexes(read, { text: INSERT, values: [] }, () => false)).toEqual([]);
+});

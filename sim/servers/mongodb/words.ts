@@ -25,11 +25,14 @@ export function parseCommand(command: Doc): ParsedCommand {
     const call = `${method}(${args.map(toJson).join(', ')})`;
     const [filter, update, options] = given;
     const merge = name === 'aggregate' ? mergeIn(command) : undefined;
+    const [statement = command] = new Fields(command, name).each(`${name}s`).map(({ all }) => all);
+    const collation = statement.get('collation');
     return {
       text: cut(collection === null ? call.replace(/\(\)$/, '') : `${collection}.${call}`),
       collection,
       method,
       where: plainValuesOf(filter),
+      ...(isDoc(collation) && { collation: toJson(collation) }),
       isWrite,
       isUpsert: isDoc(options) && options.get('upsert') === true,
       replaces: /replace/i.test(method) || [update].flat().some((one) => isDoc(one) && one.has('$set')),

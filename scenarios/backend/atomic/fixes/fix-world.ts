@@ -7,12 +7,14 @@ import type { Settings } from '../plan/options.ts';
 import { keyOfTrial, type PlannedCall } from '../plan/trial.ts';
 import type { Asking, Judge } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
+import { WalkLog } from '../survey/walk-log.ts';
 import { tryFresh, type FreshResult } from '../trials/fresh-world.ts';
 import { performTrial, undo } from '../trials/restored-trial.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import type { Bench } from '../world/moves.ts';
 import { Obstacle, prepare, restore, waitOrThrow, withOwnIds } from '../world/starts.ts';
 import { awaitNextSecond, waitForPrograms, waitForStart, walk, walkTo, type Walked } from '../world/walk.ts';
+import { tryDuplicates, type Duplicates, type DuplicateTask } from './duplicates.ts';
 import { effectsOf, type Effects } from './effects.ts';
 import { judgeFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
 
@@ -22,8 +24,8 @@ interface OfTrial {
 }
 
 export type Work =
-  /** Makes the whole walk. */
-  | { readonly type: 'walk' }
+  /** Makes the whole walk, and then tries to make the duplicates that an index forbids. */
+  | { readonly type: 'walk'; readonly duplicates: DuplicateTask | undefined }
   /** Makes one trial. */
   | (OfTrial & { readonly type: 'fresh' })
   /** These two make all their trials on restored data. */
@@ -31,7 +33,7 @@ export type Work =
   | (OfTrial & { readonly type: 'judge'; readonly unfixed: Unfixed });
 
 export interface Results {
-  readonly walk: readonly Effects[];
+  readonly walk: { readonly calls: readonly Effects[]; readonly duplicates?: Duplicates };
   readonly fresh: Outcome;
   readonly observe: Unfixed | null;
   readonly judge: FixVerdict;
@@ -67,7 +69,7 @@ function* resultOf(lab: Lab, task: FixTask, settings: Settings): Script<FixResul
   yield* waitOrThrow(lab, () => lab.data.obstacle());
   const notBuilt = index === undefined ? null : lab.data.addUniqueIndex(index.server, index);
   if (notBuilt !== null) return { whyNone: `it cannot be built on the existing data: ${notBuilt}` };
-  if (work.type === 'walk') return { value: yield* effectsOfWalk(lab, task.walk) };
+  if (work.type === 'walk') return { value: yield* effectsOfWalk(lab, task.walk, work.duplicates) };
   const { roles } = work;
   const bench = { lab, roles, comparesBody: settings.comparesBody };
   const judge: Judge = {
@@ -92,19 +94,24 @@ function* resultOf(lab: Lab, task: FixTask, settings: Settings): Script<FixResul
   return { value: yield* answerOnRestoredData<Results['judge' | 'observe']>(bench, trial, asking) };
 }
 
-function* effectsOfWalk(lab: Lab, calls: readonly PlannedCall[]): Script<readonly Effects[]> {
-  const effects: Effects[] = [];
-  yield* walk(lab, calls, {
-    *before() {
-      return true;
-    },
-    after({ planned, status, steps, call }: Walked) {
+function* effectsOfWalk(
+  lab: Lab,
+  planned: readonly PlannedCall[],
+  task: DuplicateTask | undefined,
+): Script<Results['walk']> {
+  const calls: Effects[] = [];
+  const log = new WalkLog(lab);
+  yield* walk(lab, planned, {
+    before: (position) => log.before(position),
+    after(walked: Walked) {
+      const { planned: made, status, steps, call } = walked;
       const own = steps.filter(({ root }) => root.kind === 'call' && root.id === call);
-      const what = `in the baseline, a call of ${functionOf(planned.op)}`;
-      effects.push(effectsOf(what, status === 0 ? 'no response' : String(status), own));
+      const what = `in the baseline, a call of ${functionOf(made.op)}`;
+      calls.push(effectsOf(what, status === 0 ? 'no response' : String(status), own));
+      log.after(walked);
     },
   });
-  return effects;
+  return task === undefined ? { calls } : { calls, duplicates: yield* tryDuplicates(lab, log, task) };
 }
 
 function isLimited({ responses }: Outcome): boolean {

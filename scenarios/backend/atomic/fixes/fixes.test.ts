@@ -29,8 +29,16 @@ describe('candidates', () => {
   function fixesOf(own: readonly OwnedStep[], others = [sql(1, WRITE)]) {
     const racing = [own.at(-2)!, own.at(-1)!] as const;
     const steps = [...own, ...others];
-    const { facts, candidates } = fixesFor({ steps, racing, requests: '', fixesOf: () => postgres.fixes });
-    return [facts, candidates.map(({ statements }) => statements.map(({ text }) => text))];
+    const { facts, candidates } = fixesFor({
+      steps,
+      racing,
+      isConstant: () => false,
+      fixesOf: () => postgres.fixes,
+    });
+    return [
+      facts.filter((fact) => !fact.includes('conditional write')),
+      candidates.map(({ statements }) => statements.map(({ text }) => text)),
+    ];
   }
 
   test('without a transaction, nothing fits a lost update', () =>
@@ -38,6 +46,15 @@ describe('candidates', () => {
       ['The read and the write are in no transaction, so FOR UPDATE cannot help.'],
       [],
     ]));
+
+  test('a row that is checked and then changed needs a conditional write, and a new row does not', () => {
+    const factsOf = (write: string) => {
+      const steps = [sql(0, READ), sql(0, write)] as const;
+      return fixesFor({ steps, racing: steps, isConstant: () => false, fixesOf: () => postgres.fixes }).facts;
+    };
+    expect(factsOf('DELETE FROM items WHERE id = 1').at(-1)).toMatch(/conditional write.* was not tried/);
+    expect(factsOf('INSERT INTO items (n) VALUES (2)').join()).not.toContain('conditional write');
+  });
 
   test('the reads of both requests get the lock', () =>
     expect(

@@ -9,7 +9,7 @@ import type { Change } from '../kinds/race/fix-candidates.ts';
 import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import { taskOf, withTask, type TaskOf } from '../plan/task.ts';
-import { keyOfTrial } from '../plan/trial.ts';
+import { keyOfTrial, requestsIn } from '../plan/trial.ts';
 import type { Asking, Judge } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import { hostsOf } from '../world/hosts.ts';
@@ -43,21 +43,35 @@ export function tryFixes(scenario: Scenario, asked: FixesToTry, settings: Settin
   return { ...asked.fixes, candidates };
 }
 
-function withVerdict({ kind, name, statements, change }: Fix, found: FixVerdict): Fix {
-  const fix = { kind, name, statements, change, verdict: found.verdict };
+function withVerdict({ kind, name, rule, statements, change }: Fix, found: FixVerdict): Fix {
+  const fix = { kind, name, rule, statements, change, verdict: found.verdict };
   if (found.verdict !== 'helps') {
     const result = found.verdict === 'in-vain' ? 'in vain' : 'without a verdict';
     return { ...fix, message: `Tried ${name} ${result}: ${found.why.replace(/\.$/, '')}.` };
   }
   const gone = `With ${name}, the race is gone.`;
-  if (found.loser === null) return { ...fix, message: `${gone} Both requests succeed.` };
+  const caution = found.caution === undefined ? '' : ` ${found.caution}`;
+  if (found.loser === null) return { ...fix, message: `${gone} Both requests succeed.${caution}` };
   const { request, status, error } = found.loser;
   const ofIndex = (change as Change).index?.error;
   const code = ofIndex !== undefined && error?.includes(ofIndex.text) === true ? ofIndex.code : undefined;
   const advice =
     error === undefined ? '' : `: handle ${code === undefined ? `the error "${error}"` : `error ${code}`}`;
   const loser = { ...found.loser, ...(code !== undefined && { error: code }) };
-  return { ...fix, loser, message: `${gone} ${request} then gets ${status}${advice}.` };
+  return { ...fix, loser, message: `${gone} ${request} then gets ${status}${advice}.${caution}` };
+}
+
+function verdictOfWalks(ofRace: FixVerdict, before: Results['walk'], after: Results['walk']): FixVerdict {
+  const broken = firstDifference(before.calls, after.calls);
+  if (broken !== null) return { verdict: 'in-vain', why: broken };
+  const refused = firstDifference(before.duplicates?.tries ?? [], after.duplicates?.tries ?? []);
+  if (refused !== null)
+    return { verdict: 'in-vain', why: `the application allows such rows. With the index, ${refused}` };
+  if (ofRace.verdict !== 'helps' || before.duplicates?.hasTriedLater !== false) return ofRace;
+  return {
+    ...ofRace,
+    caution: 'It was not tried days later, so check that no rule of time allows a second row.',
+  };
 }
 
 function orEnded<T>(work: () => T): T | Ended {
@@ -77,7 +91,6 @@ class Worlds {
   /** Whether the race depends on the memory of a program, so that each trial needs a world. */
   #needsFresh: boolean;
   #unfixed: Unfixed | null | undefined;
-  #baseline: Results['walk'] | undefined;
 
   constructor(scenario: Scenario, asked: FixesToTry, settings: Settings) {
     const { roles, trial, hasReferences } = taskOf(asked.plan) as TaskOf<'trial'>;
@@ -109,9 +122,11 @@ class Worlds {
     const whole = this.#scenario.plan(this.#asked.seed);
     if (whole.trials === undefined)
       return { verdict: 'undecided', why: 'the scenario has changed. Run it again' };
-    this.#baseline ??= this.#run(whole, NO_CHANGE, { type: 'walk' });
-    const broken = firstDifference(this.#baseline, this.#run(whole, change, { type: 'walk' }));
-    return broken === null ? verdict : { verdict: 'in-vain', why: broken };
+    const { index } = change;
+    const { roles: background, trial } = this.#ofTrial;
+    const headerRoles = requestsIn(trial.case.parties)[0]?.headerRoles;
+    const work = { type: 'walk', duplicates: index && { index, background, headerRoles } } as const;
+    return verdictOfWalks(verdict, this.#run(whole, NO_CHANGE, work), this.#run(whole, change, work));
   }
 
   #observe(): Unfixed | null {

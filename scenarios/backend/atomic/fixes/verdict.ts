@@ -24,7 +24,7 @@ export interface Unfixed {
 
 export type FixVerdict =
   /** `loser.error` is the message of the database. */
-  | { readonly verdict: 'helps'; readonly loser: Loser | null }
+  | { readonly verdict: 'helps'; readonly loser: Loser | null; readonly caution?: string }
   | { readonly verdict: 'in-vain' | 'undecided'; readonly why: string };
 
 const SIDES: readonly Side[] = [0, 1];

@@ -96,6 +96,8 @@ export interface Operation {
   readonly hazards: readonly string[];
   /** Whether it checks that a value of a unique field is free, and no index backs that. */
   readonly checksUnique: boolean;
+  /** The values that the program itself puts into its reads. */
+  readonly constants?: readonly string[];
   /** The events of one request, as a measure of its cost. */
   readonly events: number;
   /** As in `Case`. */

@@ -14,6 +14,8 @@ export interface Login {
   readonly labels: readonly string[];
 }
 
+export type Routes = readonly Pick<Operation, 'name' | 'instances' | 'unique'>[];
+
 /** By user, and by the place where a value has come, such as a field of a response. */
 type Owned = ReadonlyMap<
   string,
@@ -156,7 +158,7 @@ function ownedIn(all: readonly Operation[]): Owned {
 }
 
 /** The values of its headers, and the fields of a JSON Web Token. */
-function claimsOf(user: string): readonly (readonly [string, unknown])[] {
+export function claimsOf(user: string): readonly (readonly [string, unknown])[] {
   const headers = JSON.parse(user) as readonly (readonly [string, string])[];
   const payload = /\beyJ[\w-]+\.([\w-]+)\./.exec(user)?.[1] ?? '';
   const claims = payload === '' ? [] : leavesOf(Buffer.from(payload, 'base64url').toString());
@@ -178,7 +180,7 @@ export function isDigest(text: string): boolean {
 }
 
 /** Null: no request of the walk has given the tokens of this one. */
-export function loginOf(request: Request, all: readonly Operation[]): Login | null {
+export function loginOf(request: Request, all: Routes): Login | null {
   const user = userOf({ fields: fieldsOf(request) });
   const tokens = user === undefined ? [] : tokensOf(user);
   const instances = all

@@ -29,6 +29,7 @@ import type { Lab, Script } from '../world/lab.ts';
 import { timersOf } from '../world/programs.ts';
 import type { UniqueKeys } from '../world/server-data.ts';
 import { walk } from '../world/walk.ts';
+import { constantsOf } from './constants.ts';
 import { hazardsIn } from './hazards.ts';
 import { learnHeaders } from './headers.ts';
 import { isLongEnough } from './long-enough.ts';
@@ -325,6 +326,7 @@ function operationOf(draft: Draft, system: System): Operation {
   const removals = changes.filter((step) => step.removes === true).length;
   const quietUs = quietUsOf(outcomes, jobs, system.periodUs);
   const unique = uniqueFields(logged);
+  const requests = logged.map(({ fields }, i) => ({ fields, steps: seen[i]?.steps ?? [] }));
   return {
     name,
     instances: logged.map(({ request: own, position, fields, hasSucceeded, got = '', asker = [] }) => ({
@@ -336,11 +338,8 @@ function operationOf(draft: Draft, system: System): Operation {
       asker,
     })),
     unique,
-    places: placesOf(
-      logged
-        .map(({ fields }, i) => ({ fields, steps: seen[i]?.steps ?? [] }))
-        .filter((_, i) => logged[i]?.hasSucceeded),
-    ),
+    places: placesOf(requests.filter((_, i) => logged[i]?.hasSucceeded)),
+    constants: constantsOf(request.route, requests),
     removes: removals === 0 ? undefined : removals === changes.length ? 'only' : 'some',
     samples: (counts ? probed.filter(isUsable) : []).map(({ sample }) => ({
       ...sample,

@@ -3,6 +3,15 @@ import { atomicCalls, calls, mongodb, postgres, scenario, services } from 'storm
 
 const { PROGRAM = 'index' } = process.env;
 const fresh = ({ unique }) => ({ id: unique() });
+const both = { add: fresh, change: fresh };
+const FUNCTIONS = {
+  baseline: both,
+  lock: both,
+  imports: both,
+  gifts: both,
+  later: { logInAndAdd: fresh },
+  owners: { add: ({ unique, client }) => ({ id: unique(), user: `member-${client}` }) },
+};
 const hasDocuments = ['documents', 'limited'].includes(PROGRAM);
 
 export default scenario({
@@ -17,8 +26,8 @@ export default scenario({
         replicas: PROGRAM === 'limited' ? 1 : 2,
       },
     },
-    { client: '../parties/client.mjs' },
+    { client: './client.mjs' },
   ),
-  workload: calls({ add: fresh, ...(['baseline', 'lock'].includes(PROGRAM) && { change: fresh }) }),
+  workload: calls(FUNCTIONS[PROGRAM] ?? { add: fresh }),
   properties: [atomicCalls({ skip: ['half-done', 'pools'] })],
 });

@@ -2,6 +2,9 @@ CREATE TABLE members (id serial PRIMARY KEY, email text, deleted_at timestamptz)
 CREATE TABLE subscribers (id serial PRIMARY KEY, email text);
 CREATE TABLE seats (id serial PRIMARY KEY, team int, name text);
 CREATE TABLE accounts (id int PRIMARY KEY, balance int);
+CREATE TABLE codes (id serial PRIMARY KEY, phone text, at timestamptz);
+CREATE TABLE labels (id serial PRIMARY KEY, name text, owner text);
+CREATE TABLE points (id serial PRIMARY KEY, member text, kind text);
 INSERT INTO members (email, deleted_at) VALUES ('gone', now()), ('gone', now());
 INSERT INTO subscribers (email) VALUES ('twice'), ('twice');
 INSERT INTO accounts VALUES (1, 1000);

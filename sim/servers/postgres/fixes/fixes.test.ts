@@ -5,16 +5,18 @@ import { rowLock, withRowLock } from './row-locks.ts';
 import { isCount, uniqueIndexes } from './unique-indexes.ts';
 
 const INSERT = 'INSERT INTO users (email, team) VALUES ($1, $2)';
+const isConstant = (value: string) => ['OPEN', 'true'].includes(value);
 
 function indexesOf(text: string, values: readonly string[] = ['a@b', '7'], write = INSERT): string[] {
-  return uniqueIndexes({ text, values }, { text: write, values: [] }, 'POST /users {"email":"a@b"}').map(
-    (index) => index.statement.replace('CREATE UNIQUE INDEX ON ', '').slice(0, -1),
+  return uniqueIndexes({ text, values }, { text: write, values: [] }, isConstant).map((index) =>
+    index.statement.replace('CREATE UNIQUE INDEX ON ', '').slice(0, -1),
   );
 }
 
 test.each([
   ['SELECT 1 FROM users WHERE email = $1 AND $2 = team', 'users (email, team)'],
   ['SELECT EXISTS(SELECT 1 FROM users u WHERE lower(u.email) = lower($1))', 'users (lower(email))'],
+  ['SELECT id FROM users WHERE email = $1 COLLATE "ci"', 'users ((email collate "ci"))'],
   ['SELECT id FROM users WHERE email ILIKE $1 LIMIT 1', 'users (lower(email))'],
   [`SELECT id FROM users WHERE data->>'email' = $1::text`, `users ((data->>'email'))`],
   ['SELECT id FROM users WHERE email = $1 AND NOT hidden', 'users (email) WHERE NOT hidden'],
@@ -49,6 +51,17 @@ test('a constant makes the index partial, and a value of the request does not', 
   expect(indexesOf(read, ['a@b', 'users', '0'], write)).toEqual(['"public"."User" ("email", "status")']);
   expect(indexesOf(`SELECT 1 FROM users WHERE email = 'a@b' AND active = true`, [])).toEqual([
     'users (email) WHERE active = true',
+  ]);
+});
+
+test('an index states its rule, and names the columns of its key', () => {
+  const text = 'SELECT 1 FROM users WHERE lower("email") = $1 AND team = $2 AND state = $3';
+  const read = { text, values: ['a@b', '7', 'OPEN'] };
+  expect(uniqueIndexes(read, { text: INSERT, values: [] }, isConstant)).toMatchObject([
+    {
+      rule: "No two rows of users with state = 'OPEN' can ever have the same email (in any case of letters) and team.",
+      columns: ['email', 'team'],
+    },
   ]);
 });
 

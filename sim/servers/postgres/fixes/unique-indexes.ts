@@ -1,6 +1,6 @@
 /** Turns the conditions of a read into the unique indexes that enforce them. */
 import type { UniqueIndex } from '../../../store.ts';
-import { isConstant, type Statement } from '../../fixes.ts';
+import { ruleOf, type IsConstant, type Statement } from '../../fixes.ts';
 import type { Node, Nodes, Query, Source } from './tree.ts';
 import { clauseOf, columnsIn, is, levelsOf, nameOf, queryOf, sqlOf, targetOf, treeOf } from './tree.ts';
 
@@ -21,7 +21,7 @@ interface Comparison {
 
 interface Context {
   readonly read: Statement;
-  readonly request: string;
+  readonly isConstant: IsConstant;
   /** The columns by which an update finds its own row. */
   readonly ownRow: readonly string[];
   isOwn(column: Node): boolean;
@@ -32,7 +32,11 @@ const EQUAL = ['=', 'in', 'like', 'ilike', 'is not distinct from'];
 const UNEQUAL = ['<>', '!=', 'not in', 'is distinct from'];
 const ERROR = { code: '23505', text: 'duplicate key value' };
 
-export function uniqueIndexes(read: Statement, write: Statement, request: string): readonly UniqueIndex[] {
+export function uniqueIndexes(
+  read: Statement,
+  write: Statement,
+  isConstant: IsConstant,
+): readonly UniqueIndex[] {
   const target = targetOf(treeOf(write.text));
   if (target === null) return [];
   const { table, level } = target;
@@ -50,7 +54,7 @@ export function uniqueIndexes(read: Statement, write: Statement, request: string
       isOwn(column) && changed.includes(column.text) && !ownRow.includes(column.text);
     return alternatives
       .filter((conditions) => isInsert || conditions.flatMap(columnsIn).some(isChanged))
-      .flatMap((conditions) => indexOf(table, conditions, { read, request, ownRow, isOwn }) ?? []);
+      .flatMap((conditions) => indexOf(table, conditions, { read, isConstant, ownRow, isOwn }) ?? []);
   };
   return levelsOf(treeOf(read.text))
     .flatMap((one) => queryOf(one) ?? [])
@@ -78,20 +82,34 @@ function indexOf(table: Node, conditions: readonly Nodes[], context: Context): U
   const rest = ` (${keys.join(', ')})${filters.length === 0 ? '' : ` WHERE ${filters.join(' AND ')}`}`;
   return {
     place: table.text,
-    label: table.text + rest.replaceAll('"', ''),
+    label: table.text + unquoted(rest),
+    rule: ruleOf(table.text, keys.map(inWords), filters.map(unquoted)),
+    columns: keys.flatMap((key) => columnsIn(treeOf(key)).slice(0, 1)).map(({ text }) => text),
     statement: `CREATE UNIQUE INDEX ON ${[...table.path, table].map(nameOf).join('.')}${rest};`,
     error: ERROR,
   };
+}
+
+function unquoted(sql: string): string {
+  return sql.replaceAll('"', '');
+}
+
+function inWords(key: string): string {
+  return unquoted(key).replace(/^(?:lower|upper)\((\w+)\)$/, '$1 (in any case of letters)');
 }
 
 function comparisonOf(condition: Nodes, { isOwn }: Context): Comparison {
   const from = condition.findIndex((node, i) => i > 0 && is(node, ...OPERATORS));
   if (from < 0) return { left: condition, operator: '', right: [] };
   const to = condition.findIndex((node, i) => i > from && !is(node, ...OPERATORS));
-  const [left, right] = [condition.slice(0, from), condition.slice(to)];
+  // A collation on either side holds for the whole comparison.
+  const end = is(condition.at(-2), 'collate') ? -2 : condition.length;
+  const [left, right] = [condition.slice(0, from), condition.slice(to, end)];
+  const collation = condition.slice(end);
   const operator = sqlOf(condition.slice(from, to)).toLowerCase();
   const isTurned = !columnsIn(left).some(isOwn) && columnsIn(right).length > 0;
-  return isTurned ? { left: right, operator, right: left } : { left, operator, right };
+  const [own, other] = isTurned ? [right, left] : [left, right];
+  return { left: [...own, ...collation], operator, right: other };
 }
 
 /** Null: an index cannot have this condition, and would refuse too much without it. A range is one. */
@@ -113,7 +131,7 @@ function partOf(comparison: Comparison, all: readonly Comparison[], context: Con
   const key = isEqual ? keyOf(comparison, sql) : undefined;
   const [other] = columnsIn(right);
   if (other !== undefined) return isOwn(other) ? null : isChosen(other, all) ? { key } : {};
-  const constants = constantsIn(right, column, context);
+  const constants = constantsIn(right, context);
   if (constants === null) return isEqual ? { key } : null;
   const list = constants.join(', ');
   const [one, many] = isEqual ? ['=', 'IN'] : ['<>', 'NOT IN'];
@@ -137,13 +155,13 @@ function isChosen(joined: Node, all: readonly Comparison[]): boolean {
 }
 
 /** The values as SQL. Null: they may differ from request to request. */
-function constantsIn(nodes: Nodes, column: Node, { read, request }: Context): readonly string[] | null {
+function constantsIn(nodes: Nodes, { read, isConstant }: Context): readonly string[] | null {
   const leaves = levelsOf(nodes)
     .flat()
     .filter((node) => ['text', 'number', 'parameter'].includes(node.kind) || is(node, 'true', 'false'));
   const isFixed = ({ kind, text }: Node): boolean =>
     kind === 'parameter'
-      ? isConstant(column.text, read.values[Number(text) - 1] ?? '', request)
-      : read.values.length > 0 || isConstant(column.text, text, request);
+      ? isConstant(read.values[Number(text) - 1] ?? '')
+      : read.values.length > 0 || isConstant(text);
   return leaves.length > 0 && leaves.every(isFixed) ? leaves.map((one) => sqlOf([one], read.values)) : null;
 }

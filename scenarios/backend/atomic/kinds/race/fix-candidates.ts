@@ -4,12 +4,13 @@ import type { Described } from '../../../../../properties/atomic/findings.ts';
 import { causedSteps, type Outcome, type OwnedStep } from '../../../../../properties/atomic/outcome.ts';
 import type { Race } from '../../../../../properties/atomic/race.ts';
 import { racingSteps } from '../../../../../properties/atomic/racing-steps.ts';
-import { areasIn, isWrite, type Step } from '../../../../../properties/atomic/steps.ts';
+import { areasIn, isInsert, isWrite, type Step } from '../../../../../properties/atomic/steps.ts';
 import { decidingLines } from '../../../../../properties/data/deciding-lines.ts';
 import type { Fix, Fixes } from '../../../../../properties/data/fixes.ts';
 import { Plumbing } from '../../../../../properties/data/plumbing.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { serviceAt } from '../../../../../properties/services/service-at.ts';
+import type { IsConstant } from '../../../../../sim/servers/fixes.ts';
 import { definitionOf, type RowLock, type ServerFixes } from '../../../../../sim/servers/index.ts';
 import type { UniqueIndex } from '../../../../../sim/store.ts';
 import type { Judge } from '../../search/kind.ts';
@@ -26,8 +27,7 @@ interface RaceSteps {
   readonly steps: readonly OwnedStep[];
   /** The two that decide the race. Null: no request was held. */
   readonly racing: readonly [OwnedStep, OwnedStep] | null;
-  /** The texts of both requests. */
-  readonly requests: string;
+  readonly isConstant: IsConstant;
   fixesOf(server: number): ServerFixes | undefined;
 }
 
@@ -38,18 +38,24 @@ type Pair = readonly [read: Step, write: Step];
 const INDEXES_MAX = 3;
 const LOCKS_MAX = 2;
 
-/** Adds them to the finding of a race. */
+const CONDITIONAL_WRITE =
+  'The request checks data, and then changes it. The usual fix is a conditional write: it repeats the check, and the request goes on only if it has changed something. That was not tried.';
+
+/** Adds them to the finding of a race. @param constants as in `Operation` */
 export function withFixes(
   described: Described,
   { orders }: Race,
   together: Outcome,
+  constants: readonly string[],
   judge: Judge,
 ): Described {
   const { violation } = described;
+  const words = violation.trial?.requests.flatMap(({ text }) => text.split(/[^\w-]+/)) ?? [];
   const fixes = fixesFor({
     steps: causedSteps(together),
     racing: racingSteps(together, orders, judge.roles.queues),
-    requests: violation.trial?.requests.map(({ text }) => text).join(' ') ?? '',
+    isConstant: (value) =>
+      constants.includes(value) || (/^(true|false|t|f)$/.test(value) && !words.includes(value)),
     fixesOf: (server) => definitionOf(serviceAt(judge.hosts.services, server)?.kind ?? '')?.fixes,
   });
   return { ...described, violation: { ...violation, fixes } };
@@ -65,14 +71,21 @@ export function fixesFor(race: RaceSteps): Fixes {
   const indexes = indexesOf(own, others, race);
   if (pair === null) return { facts: [], candidates: indexes };
   const locks = locksOf(pair, own, others, race);
-  const facts = factsOf(pair, own, race);
   const [read] = pair;
+  const facts = [...factsOf(pair, own, race), ...(changesWhatItFound(read, own) ? [CONDITIONAL_WRITE] : [])];
   if (indexes.length === 0 || race.fixesOf(read.server)?.isCount(read) !== true)
     return { facts, candidates: [...indexes, ...locks] };
   // If every limit in the workload is 1, an index passes all trials, and still breaks a limit of 20.
   const caution =
     'The read counts rows, and a unique index allows only one. It fits only if your limit is 1.';
   return { facts: [caution, ...facts], candidates: [...locks, ...indexes] };
+}
+
+/** So a request uses up a token, or moves a state on. */
+function changesWhatItFound(read: Step, own: readonly Step[]): boolean {
+  const changes = (step: Step): boolean =>
+    (step.keys.length > 0 || !isInsert(step)) && common(step.writes, read.reads).length > 0;
+  return read.to === 'database' && read.hasResult && own.slice(own.indexOf(read) + 1).some(changes);
 }
 
 function factsOf(pair: Pair, own: readonly Step[], race: RaceSteps): readonly string[] {
@@ -108,7 +121,7 @@ function indexesOf(own: readonly Step[], others: readonly Step[], race: RaceStep
     .filter(([read, write]) => common(common(write.writes, shared), read.reads).length > 0)
     .sort((a, b) => isDeciding(b) - isDeciding(a))
     .flatMap(([read, write]) => {
-      const found = race.fixesOf(read.server)?.uniqueIndexes(read, write, race.requests) ?? [];
+      const found = race.fixesOf(read.server)?.uniqueIndexes(read, write, race.isConstant) ?? [];
       return found.map((index) => ({ ...index, server: read.server }));
     });
   return firstOfEach(indexes, ({ label }) => label)
@@ -116,6 +129,7 @@ function indexesOf(own: readonly Step[], others: readonly Step[], race: RaceStep
     .map((index) => ({
       kind: 'unique-index',
       name: `a unique index on ${index.label}`,
+      rule: index.rule,
       statements: [{ text: index.statement }],
       verdict: 'untried',
       change: { index } satisfies Change,

@@ -18,7 +18,7 @@ import type { Order, Race, RaceFacts } from '../../../../../properties/atomic/ra
 import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, weightOf } from '../../../../../properties/atomic/race.ts';
 import { racingSteps } from '../../../../../properties/atomic/racing-steps.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
-import { isWrite, namesOfSteps, type Step } from '../../../../../properties/atomic/steps.ts';
+import { isWrite, namesOfSteps, withAll, type Step } from '../../../../../properties/atomic/steps.ts';
 import { heartbeat } from '../../../../../sim/heartbeat.ts';
 import type { LeftOutLog } from '../../plan/caps.ts';
 import type { Settings } from '../../plan/options.ts';
@@ -68,6 +68,7 @@ interface PairCase extends Case<Request> {
   readonly checkedLogs?: readonly string[];
   /** As in `Operation`, of both requests. */
   readonly unique?: readonly string[];
+  readonly constants?: readonly string[];
   /** As in `RaceFacts`. */
   readonly isEnding?: true;
 }
@@ -155,7 +156,7 @@ export const race: TrialKind<RaceTrial> = {
     const hasFixes = found.failed === undefined && given.loss === undefined;
     return {
       state: 'found',
-      described: hasFixes ? withFixes(plain, found, outcome, judge) : plain,
+      described: hasFixes ? withFixes(plain, found, outcome, given.constants ?? [], judge) : plain,
       isHarmful: isHarmful(found),
     };
   },
@@ -176,6 +177,7 @@ function listed(
   const { operations } = survey;
   const name = nameOfPair(operation.name, other.name);
   const unique = [...new Set([...operation.unique, ...other.unique])];
+  const constants = withAll(operation.constants ?? [], other.constants ?? []);
   const checkedLogs = common(operation.hazards, other.hazards).filter(
     (area) => !survey.roles.read.includes(area),
   );
@@ -192,6 +194,7 @@ function listed(
           ...cases.caseOf(sample, [request], [own, partner], survey),
           ...(checkedLogs.length > 0 && { checkedLogs }),
           ...(unique.length > 0 && { unique }),
+          ...(constants.length > 0 && { constants }),
           ...(isEnding && { isEnding }),
         },
         rank,

@@ -4,26 +4,24 @@ import { common } from '../../../../../properties/atomic/areas.ts';
 import type { Response, Side } from '../../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../../properties/atomic/roles.ts';
 import { certainAreas, type Step } from '../../../../../properties/atomic/steps.ts';
-import type { Resent } from '../../../services/resend.ts';
-import type { JobTick, Tick, TimerCase, TimerTick } from './timer-cases.ts';
-import { isJob, isTick, requestsOf, tickAt, tickSideOf } from './timer-cases.ts';
-import { sentTo } from '../../search/cases.ts';
-import { withNewTokens } from '../../requests/users.ts';
-import { QUIET_US } from '../../survey/pace.ts';
 import type { Request } from '../../plan/trial.ts';
+import { sentTo } from '../../search/cases.ts';
+import { logInAgain } from '../../search/log-in.ts';
+import { pairMoves, type PairSchedule } from '../../search/pairs.ts';
+import { QUIET_US } from '../../survey/pace.ts';
 import type { Lab, Script } from '../../world/lab.ts';
 import type { Bench, Move } from '../../world/moves.ts';
 import { timersOf } from '../../world/programs.ts';
 import * as ticks from '../../world/ticks.ts';
-import { opOf, type TrialRun } from '../../world/trial-run.ts';
-import { pairMoves, type PairSchedule } from '../../search/pairs.ts';
+import type { TrialRun } from '../../world/trial-run.ts';
+import type { JobTick, Tick, TimerCase, TimerTick } from './timer-cases.ts';
+import { isJob, isTick, requestsOf, tickAt, tickSideOf } from './timer-cases.ts';
 
 /** A hold must stay below usual leases. */
 const OVERTAKES_US = 900_000;
 /** A held request waits so long for the time of a cron job. */
 const LEAD_MS = 300;
 const RESPONSE_MS_MAX = 2_000;
-const LOGIN_US_MAX = 10_000_000;
 /** Other scheduled jobs are due, too. They get time for a poll and for their work. */
 const OTHER_JOBS = { quietUs: 2_500_000, maxUs: 10_000_000 };
 /** The body of a tick that has not come when the trial wanted it to. */
@@ -88,11 +86,8 @@ function* logIn(run: TrialRun, lab: Lab, { parties: [, , party], labels }: Timer
   const { renew } = run;
   const login = party === undefined || isTick(party) ? undefined : renew(party);
   if (login?.http === undefined || labels === undefined) return;
-  const http = { ...login.http, wantsCookies: true };
-  const call = lab.call(login.client, opOf({ ...login, http }, lab.hosts));
-  yield* lab.until(() => call.end !== null, LOGIN_US_MAX);
-  const response = (call.end?.value as Resent | undefined)?.body ?? '';
-  run.renew = (request) => withNewTokens(renew(request), { labels }, response);
+  const withTokens = yield* logInAgain(lab, { request: login, labels });
+  run.renew = (request) => withTokens(renew(request));
 }
 
 /** @param isAgain it follows the trial, and has no response of its own */

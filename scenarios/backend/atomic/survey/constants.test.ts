@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { step } from '../../../../properties/atomic/outcomes.test-support.ts';
+import { constantsOf } from './constants.ts';
+
+const read = (values: string[], rows: string[][] = []) =>
+  step(0, `SELECT ${values.length}`, [], 0, { isLookup: true, values, rows });
+const sent = (user: string, fields: Record<string, string>, ...steps: ReturnType<typeof read>[]) => ({
+  fields: new Map(Object.entries({ ...fields, user: JSON.stringify([['authorization', user]]) })),
+  steps,
+});
+
+test('a word of the program is a constant, also if the route has it; a word of the request is none', () => {
+  const fields = { 'path 1': 'welcome', 'body plan': 'Gold' };
+  expect(constantsOf('POST /welcome', [sent('k1', fields, read(['welcome', 'gold', 'c1x1']))])).toEqual([
+    'welcome',
+  ]);
+});
+
+test('a value that varies, or that an earlier row may have given, is none', () => {
+  const of = (user: string, name: string) =>
+    sent(user, {}, read([], [[name, 'active', '1']]), read([name, 'active', '1', '2']));
+  expect(constantsOf('POST /a', [of('k1', 'ann'), of('k2', 'bob')])).toEqual(['active', '2']);
+  expect(constantsOf('POST /a', [of('k1', 'ann')])).toEqual(['2']);
+});
+
+test('a filter of MongoDB has its values in its text', () => {
+  const text = 'points.findOne({"user":"c1x1","kind":"gift"})';
+  expect(constantsOf('POST /a', [sent('k1', {}, { ...read([]), text })])).toEqual(['gift']);
+});
