@@ -81,6 +81,19 @@ export interface Table {
   readonly rows: readonly Json[];
 }
 
+/** One fact of a schema, in the words of its server. */
+export interface SchemaLine {
+  /** Its table, view or collection. Empty: it holds for the whole database. */
+  readonly place: string;
+  /**
+   * - `shape`: a column, an index or a constraint; without a place, a type or an extension.
+   * - `code`: a trigger, a view, a policy or a function. It may use other tables.
+   * - `setting`: an option of a database or a role.
+   */
+  readonly kind: 'shape' | 'code' | 'setting' | 'row';
+  readonly text: string;
+}
+
 /** Values are written as `Change` has them, and take the type of their column. */
 export interface RowEdit {
   /** As in `Change`. */
@@ -119,6 +132,8 @@ export interface Store {
    * There must be no obstacle.
    */
   tables?(): readonly Table[];
+  /** Its whole schema, and all rows. Listing does not change the run. There must be no obstacle. */
+  schema?(): readonly SchemaLine[];
   /** Writes and commits at once. Transactions may be open: an edit that meets a lock fails. */
   edit?(edit: RowEdit): EditResult;
   /** The numbers by which it knows its connections, if a statement can store them. */
@@ -191,6 +206,7 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
     uniqueKeys: () => store.uniqueKeys?.() ?? [],
     ...(store.addUniqueIndex !== undefined && { addUniqueIndex: (index) => store.addUniqueIndex!(index) }),
     tables: () => store.tables?.() ?? [],
+    ...(store.schema !== undefined && { schema: () => store.schema!() }),
     edit(edit) {
       const error = ended();
       return error === null ? (store.edit?.(edit) ?? { error: 'its server has no rows' }) : { error };

@@ -1,6 +1,6 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
-import { ignoredIn } from './counters.ts';
+import { zeroCounts, addCounters, ignoredIn } from './counters.ts';
 import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';
 import type { RunDocument, Unwritten } from './result.ts';
@@ -119,7 +119,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     elapsedMs: Math.round(tally.elapsedMs),
     hash,
     counts,
-    counters: tally.counters,
+    counters: withSchedule(tally),
     ...(notJudged.length > 0 && { notJudged }),
     sample: tally.sample,
     suspicions: tally.suspicions as Unwritten<ScenarioDocument>['suspicions'],
@@ -257,7 +257,16 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
   };
 }
 
-/** Release 0.5.0 kept these two among the counters. */
+/** Readers that were written for 0.5.0 look for these two among the counters. */
+function withSchedule({ counters, lastSeed = 0, isBaselineIdle }: ScenarioTally): ScenarioTally['counters'] {
+  const sections = zeroCounts({
+    'last-seed': lastSeed > 0 ? [String(lastSeed)] : [],
+    baseline: isBaselineIdle === true ? ['idle'] : [],
+  });
+  return Object.keys(sections).length === 0 ? counters : addCounters(counters, sections);
+}
+
+/** Release 0.5.0 has these two only among the counters. */
 function scheduleIn(document: ScenarioDocument): Pick<ScenarioTally, 'lastSeed' | 'isBaselineIdle'> {
   const { counters } = document;
   const [oldLastSeed] = Object.keys(counters?.['last-seed'] ?? {}).map(Number);

@@ -205,6 +205,8 @@ export const repro = z.looseObject({
   digest: hex,
   /** The same for Stormglass alone, and for the scenario's own files. Older releases do not write it. */
   parts: z.looseObject({ stormglass: hex, own: hex }).optional(),
+  /** As `FileDigests`. */
+  files: z.looseObject({ packages: hex, programs: hex }).optional(),
   violation,
   /** How long one event may take, if the run was given more than the standard limit. */
   eventLimitMs: z.int().positive().optional(),

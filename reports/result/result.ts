@@ -183,6 +183,7 @@ const histogram = z.strictObject({
 const selection = z.strictObject({
   since: z.string(),
   isAll: z.boolean(),
+  isStale: z.literal(true).optional(),
   reasons: z.array(
     z.strictObject({ change: z.string(), why: z.string(), operations: z.array(z.string()).optional() }),
   ),

@@ -12,6 +12,8 @@ export interface Selection {
   /** The commit or branch, as the user has named it. */
   readonly since: string;
   readonly isAll: boolean;
+  /** The build lacks the changes of `reasons`, so nothing was tried. */
+  readonly isStale?: true | undefined;
   readonly reasons: readonly Reason[];
   /** The changes that no operation reaches. */
   readonly unreached: readonly string[];

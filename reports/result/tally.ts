@@ -584,7 +584,20 @@ export function coverageJudged(tally: ScenarioTally): boolean {
  */
 export function idleIn({ seeds, kinds, counts, unserved, counters }: ScenarioTally): string | null {
   if (seeds === 0 || kinds.length > 0) return null;
-  return whyIdle(counts, unserved?.why ?? whyCallsFailed(counters)) ?? whyNothingWritten(counters);
+  return (
+    whyIdle(counts, unserved?.why ?? whyCallsFailed(counters)) ??
+    whyNothingWritten(counters) ??
+    whyOnlyErrors(counts, counters)
+  );
+}
+
+/** The section `error-responses` counts the calls that have returned to clients which got only errors. */
+function whyOnlyErrors({ operationsOk }: CountData, counters: Counters | undefined): string | null {
+  const statuses = Object.entries(counters?.['error-responses'] ?? {});
+  const calls = statuses.reduce((total, [, count]) => total + count, 0);
+  return calls === 0 || calls < operationsOk
+    ? null
+    : `no call got a successful response, only errors such as ${statuses[0]?.[0]}`;
 }
 
 /** Why no client was served, if they waited in vain for a service or a login. */

@@ -32,7 +32,7 @@ export function uncalledChecks({ scenarios }: CampaignTally): readonly string[] 
 /** A campaign that ends early may have skipped its first seeds, and not have come to the selected ones. */
 export function lacksRuns(tally: ScenarioTally, { complete }: CampaignTally): boolean {
   const needsNone = isSkipped(tally) && (complete || tally.changed?.reasons.length === 0);
-  return tally.seeds === 0 && !needsNone;
+  return tally.seeds === 0 && (!needsNone || tally.changed?.isStale === true);
 }
 
 /**

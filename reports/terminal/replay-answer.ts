@@ -27,8 +27,16 @@ export interface RunFacts {
   readonly digest: string;
   /** Digests of Stormglass and of the scenario's own files; missing in the repros of older releases. */
   readonly parts?: { readonly stormglass: string; readonly own: string } | undefined;
+  readonly files?: FileDigests | undefined;
   readonly hash: string | null;
   readonly checkpoints: readonly string[];
+}
+
+/** Of the files that the programs of a run have loaded or read. Repros of 0.6.0 and earlier lack them. */
+export interface FileDigests {
+  readonly packages: string;
+  /** The other files. */
+  readonly programs: string;
 }
 
 type Built = Pick<RunFacts, 'parts'>;
@@ -49,7 +57,8 @@ export function replayAnswer({ recorded, replayed }: ReplayFacts): ReplayAnswer 
   // A run that ends where the host's patience does has no hash, and the machine's speed decides whether it
   // comes to that.
   const mustBeSame = recorded.hash !== null && replayed.hadAddons !== true;
-  if (recorded.digest === replayed.digest && mustBeSame) return 'nondeterministic';
+  const isSameCode = recorded.digest === replayed.digest && changedFile(recorded, replayed) === null;
+  if (isSameCode && mustBeSame) return 'nondeterministic';
   if (violated === undefined) return 'holds-now';
   return violated === recorded.property ? 'still-violates' : 'violates-another';
 }
@@ -79,15 +88,24 @@ export function formatReplay(facts: ReplayFacts): string {
     case 'holds-now':
       return `${changed(facts)}, and it passes now (${differs(facts)}).${noFix(recorded, replayed)}`;
     case 'nondeterministic':
-      return `Not deterministic: the built files are the recorded ones, but the run is not: hash ${replayed.hash ?? 'none'}, recorded ${recorded.hash ?? 'none'} (${differs(facts)}). Recorded on node ${recorded.node}, replayed on node ${replayed.node}.`;
+      return `Not deterministic: the built files are the recorded ones, but the run is not: hash ${replayed.hash ?? 'none'}, recorded ${recorded.hash ?? 'none'} (${differs(facts)}). Recorded on node ${recorded.node}, replayed on node ${replayed.node}.${recorded.files === undefined && replayed.files !== undefined ? ' This repro is too old to show whether a file of a package has changed.' : ''}`;
   }
 }
 
 function changed({ recorded, replayed }: ReplayFacts): string {
+  const file = recorded.digest === replayed.digest ? changedFile(recorded, replayed) : null;
+  if (file !== null) return `${file} changed since ${MADE}`;
   if (replayed.hadAddons === true && recorded.digest === replayed.digest)
     return 'The run has native addons, and differs from the recorded one';
   const since = recorded.commit === 'unknown' ? MADE : recorded.commit;
   return changeOfStormglass(recorded, replayed) ?? `Code changed since ${since}`;
+}
+
+/** The digest of a repro has only the lockfile, and the files that the scenario names. */
+function changedFile({ files: then }: RunFacts, { files: now }: RunFacts): string | null {
+  if (then === undefined || now === undefined) return null;
+  if (then.programs !== now.programs) return 'A file of your programs';
+  return then.packages === now.packages ? null : 'A file of a package';
 }
 
 /** The start of a sentence; null if it is the build that has made the repro. */

@@ -25,7 +25,8 @@ export function formatSelection(selection: Selection, whose = ''): string[] {
   ];
 }
 
-function whatIsSelected({ isAll, reasons, pairs, skippedSeeds }: Selection): string {
+function whatIsSelected({ isAll, isStale, reasons, pairs, skippedSeeds }: Selection): string {
+  if (isStale === true) return 'no experiment, because the build lacks them.';
   if (isAll) return 'all experiments.';
   if (pairs === undefined && reasons.length === 0) return 'no experiment.';
   const share = pairs === undefined ? 'no pair' : `${exact(pairs.selected)} of ${counted(pairs.all, 'pair')}`;

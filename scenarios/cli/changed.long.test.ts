@@ -149,13 +149,17 @@ test('a comment selects nothing, and neither does a file that is not loaded', ()
   expect(json('trials --changed').own).toMatchObject({ seeds: 0, changed: { unreached: ['src/unused.ts'] } });
 });
 
-test('without a source map, or with an old build, all is selected', () => {
+test('without a source map all is selected, and an old build gives exit code 4', () => {
   const why = (): string | undefined => json('trials --changed --seed 1').own.changed?.reasons[0]?.why;
   build('src/store.ts', "incr('likes')", "incrby('likes', 1)", false);
   expect(why()).toContain('has no source map');
   build();
   writeFileSync(join(folder, 'src/store.ts'), files['src/store.ts'].replace("'likes'", "'hearts'"));
-  expect(why()).toContain('Build the project');
+  const stale = { code: 4, out: expect.stringMatching(/Build the\s+project/) };
+  expect(run('trials --changed')).toMatchObject(stale);
+  // A change that selects all must not hide that.
+  writeFileSync(join(folder, 'package.json'), '{ "name": "shop" }');
+  expect(run('trials --changed')).toMatchObject(stale);
 });
 
 test('a missing branch is an error', () => {

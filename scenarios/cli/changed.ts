@@ -1,20 +1,28 @@
 /** `run --changed` first finds out what the changes select in each scenario. */
-import { resolve } from 'node:path';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import type { Selection } from '../../reports/result/selection.ts';
-import { realFolder, slashed } from '../../sim/platform/real-paths.ts';
+import { realPath, isIn, realFolder, slashed } from '../../sim/platform/real-paths.ts';
 import { loadingFactor, orLost, type CampaignOptions } from '../engine/campaign/campaign.ts';
-import type { Part } from '../engine/campaign/worker-messages.ts';
+import type { Part, Reply, Request } from '../engine/campaign/worker-messages.ts';
 import { acquireWorker, WorkerLost } from '../engine/campaign/worker-thread.ts';
-import { changesSince, type Changes } from '../engine/changed/git.ts';
+import { mayNeedOldSchema } from '../engine/changed/edits.ts';
+import { checkOutBase, changesSince, type Changes } from '../engine/changed/git.ts';
+import type { OldSchema } from '../engine/changed/old-schema.ts';
 import { knownFile, knownFolder } from '../engine/findings/known-names.ts';
 import { standardOut, type Outlet } from '../engine/output/outlet.ts';
-import type { ScenarioDescription } from '../engine/project/scenario-ref.ts';
+import type { ScenarioDescription, ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { Progress } from './progress.ts';
 
 export interface Changed {
   readonly since: string;
   readonly changes: Changes;
 }
+
+/** Null: the worker was lost. */
+type Ask = (request: Request, isReused: boolean) => Promise<Reply | null>;
 
 /** If the selection fails, all is selected. The campaign then meets the same problem, and reports it. */
 const ALL = {
@@ -51,17 +59,21 @@ export async function withSelections(
   const selections: Selection[] = [];
   for (const [i, scenario] of options.scenarios.entries()) {
     const { ref } = scenario;
-    const worker = acquireWorker();
-    const cutOff = (): void => void worker.stop();
-    const hear = (part: Part): void => (part.type === 'status' ? progress.hear(i, part.status) : undefined);
-    end.addEventListener('abort', cutOff);
-    const request = { type: 'select', ref, changes, isWhole } as const;
-    const reply = end.aborted ? null : await orLost(worker.ask(request, watchdogMs * loadingFactor, hear));
-    end.removeEventListener('abort', cutOff);
+    const ask: Ask = async (request, isReused) => {
+      const worker = acquireWorker();
+      const cutOff = (): void => void worker.stop();
+      const hear = (part: Part): void => (part.type === 'status' ? progress.hear(i, part.status) : undefined);
+      end.addEventListener('abort', cutOff);
+      const reply = end.aborted ? null : await orLost(worker.ask(request, watchdogMs * loadingFactor, hear));
+      end.removeEventListener('abort', cutOff);
+      if (reply instanceof WorkerLost || !isReused) await worker.stop();
+      else worker.release();
+      return reply instanceof WorkerLost ? null : reply;
+    };
+    const oldSchema = mayNeedOldSchema(changes.files) ? await oldSchemaOf(ref, changes, ask) : null;
     // The campaign goes on with this worker, which has loaded the programs.
-    if (reply instanceof WorkerLost) await worker.stop();
-    else worker.release();
-    const { selection, only } = reply instanceof WorkerLost || reply?.type !== 'selected' ? ALL : reply;
+    const reply = await ask({ type: 'select', ref, changes, oldSchema, isWhole }, true);
+    const { selection, only } = reply?.type === 'selected' ? reply : ALL;
     scenarios.push({ ...scenario, ref: { ...ref, only } });
     selections.push({ since, ...selection, skippedSeeds: 0 });
   }
@@ -74,4 +86,24 @@ export async function withSelections(
     timeLimitMs: Math.max(0, leftMs),
     graceMs: options.graceMs && Math.max(0, options.graceMs + Math.min(0, leftMs)),
   };
+}
+
+/** Null: it is not to be had, for whatever reason. All is selected then. */
+async function oldSchemaOf(ref: ScenarioRef, changes: Changes, ask: Ask): Promise<OldSchema | null> {
+  const file = realPath(ref.file);
+  if (ref.from !== 'file' || !isIn(file, changes.top)) return null;
+  // A released worker has read today's files. After this turn, none is left.
+  await setImmediate();
+  let folder: string | undefined;
+  try {
+    folder = realPath(mkdtempSync(join(tmpdir(), 'stormglass-')));
+    const copy = checkOutBase(changes, folder);
+    const old = { ...ref, file: copy + file.slice(changes.top.length) };
+    const reply = await ask({ type: 'old-schema', ref: old, copy, changes }, false);
+    return reply?.type === 'old-schema' ? reply.schema : null;
+  } catch {
+    return null;
+  } finally {
+    if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+  }
 }

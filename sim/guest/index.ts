@@ -37,6 +37,8 @@ export { exportedNames } from './load/exported.ts';
 export { MARK, markWith } from './load/marked.ts';
 export type { Marking } from './load/marked.ts';
 export { findFrom } from './load/resolve.ts';
+export { readEntry, writeEntry } from './load/cache-entries.ts';
+export { digestsOfFiles, forgetFiles } from './load/run-files.ts';
 export { cacheFolder } from './load/transform-cache.ts';
 export { readSyntax, transform } from './load/transform.ts';
 export type { Path } from './load/transform.ts';

@@ -14,9 +14,9 @@ const PATIENCE_MS = 120_000;
 const holders = new SharedMap<number | null>('locks');
 const sleeper = new Int32Array(new SharedArrayBuffer(4));
 
-/** Calls `make` unless the file exists, or another process makes it. */
-export function once(file: string, make: () => void): void {
-  while (!existsSync(file)) tryLocked(file, make, PATIENCE_MS);
+/** Calls `make` unless the file is whole, or another process makes it. */
+export function once(file: string, make: () => void, isWhole: (file: string) => boolean = existsSync): void {
+  while (!isWhole(file)) if (tryLocked(file, make, PATIENCE_MS) !== null) return;
 }
 
 /** A worker that was terminated cannot free its locks, and its process lives on. */

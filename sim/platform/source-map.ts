@@ -9,6 +9,8 @@ import { withLf } from './line-ends.ts';
 export interface SourceMap extends EncodedSourceMap {
   readonly sources: string[];
   readonly sourcesContent: string[];
+  /** False: some of these texts come from the disk, so they may be newer than the map. */
+  readonly hasTexts: boolean;
 }
 
 export function mapUrlIn(text: string): string | undefined {
@@ -42,7 +44,15 @@ export function sourceMapAt(url: string, file: string): SourceMap | null {
     const sources = map.resolvedSources.map((source) => pathOf(source, dirname(mapFile)));
     const sourcesContent = sources.map((source, i) => plain(map.sourcesContent?.[i] ?? textOf(source) ?? ''));
     if (sourcesContent.every((text) => text === '')) return null;
-    return { version: 3, names: map.names, mappings: encodedMap(map).mappings, sources, sourcesContent };
+    const hasTexts = sources.every((_, i) => map.sourcesContent?.[i] != null);
+    return {
+      version: 3,
+      names: map.names,
+      mappings: encodedMap(map).mappings,
+      sources,
+      sourcesContent,
+      hasTexts,
+    };
   } catch {
     return null;
   }

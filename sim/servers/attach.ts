@@ -74,6 +74,7 @@ function restoringAsProgram(store: Store, { machine, program }: Guest): Store {
       return problem;
     },
     tables: () => store.tables?.() ?? [],
+    ...(store.schema !== undefined && { schema: store.schema.bind(store) }),
     edit(edit) {
       let result: EditResult = { error: 'its server has stopped' };
       machine.betweenEvents(() => {

@@ -33,6 +33,7 @@ export function trialExperiment(
     handOver: (asked, context) => handOver(asked, context, (calls) => listsOf(context).surveyWith(calls)),
     selectable: {
       usage: (context, watch) => usageIn(listsOf(context).surveyor(0).survey(watch), watch.marks),
+      schema: (context) => listsOf(context).surveyor(0).schema(),
       pairs: (context, only) => listsOf(context).first.pairs(only),
       narrow(plan, turn, context, only) {
         const lists = listsOf(context);

@@ -15,13 +15,15 @@ import { survey } from './survey/survey.ts';
 import { routesThatWork } from './trials/alone.ts';
 import { tryFresh } from './trials/fresh-world.ts';
 import { searchAll } from './trials/search-world.ts';
-import { type Hosts, hostsOf } from './world/hosts.ts';
+import { hostsOf, type Hosts } from './world/hosts.ts';
 import { Lab, type Needs, type Script } from './world/lab.ts';
-import { Obstacle } from './world/starts.ts';
+import { Obstacle, waitOrThrow } from './world/starts.ts';
 import { walkTo } from './world/walk.ts';
 
 type WholeTask = Task &
-  (TaskOf<'subjects' | 'trial' | 'alone'> | { type: 'survey' } | LimitTask | FixTask | ScriptTask);
+  (TaskOf<'subjects' | 'trial' | 'alone'> | { type: 'survey' | 'schema' } | LimitTask | FixTask | ScriptTask);
+
+const SERVERS_START_US = 10_000_000;
 
 export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
   const task = taskOf(plan);
@@ -33,10 +35,14 @@ export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings
 
 function needsOf(task: Task, hosts: Hosts): Needs {
   const holdsTimers = ({ heldTimers }: Case): boolean => heldTimers !== undefined;
+  // Without a walk, clients would only log in.
+  const clients = Array.from({ length: hosts.clients }, (_, client) => hosts.ofClient(client));
+  if (task.type === 'schema') {
+    const programs = hosts.services.flatMap((service) => (service.kind === 'program' ? service.hosts : []));
+    return { isTold: false, watchesTimers: false, keptDown: [...programs, ...clients] };
+  }
   if (task.type === 'trial') {
     const { keptDown } = task.trial.case;
-    // Without a walk, clients would only log in.
-    const clients = Array.from({ length: hosts.clients }, (_, client) => hosts.ofClient(client));
     return {
       isTold: task.isTold,
       watchesTimers: holdsTimers(task.trial.case),
@@ -81,6 +87,10 @@ function* scriptOf(lab: Lab, task: WholeTask, settings: Settings): Script<unknow
     case 'survey':
       lab.endAtCrashLoop(withoutTrials(task.walk));
       return yield* survey(lab, task.walk, settings);
+    case 'schema':
+      yield* lab.sleep(SERVERS_START_US);
+      yield* waitOrThrow(lab, () => lab.data.obstacle());
+      return lab.data.schema();
     case 'limits': {
       const found: Limit[] = [];
       lab.result = found;

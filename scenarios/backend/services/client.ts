@@ -31,6 +31,7 @@ import type { ClientState } from '../../engine/runtimes/unserved.ts';
 import { Callee } from './callee.ts';
 import type { ClientSettings } from './callee.ts';
 import { signOf } from './error-signs.ts';
+import { Statuses } from './statuses.ts';
 
 /** How long a check's own requests may last after it has ended. */
 const LOOK_US = 10_000;
@@ -45,7 +46,14 @@ export function clientOf(
   const kernel = new Kernel(ports, program);
   const client = kernel.service;
   const traffic = new CheckTraffic(ports.clock.monotonicUs, (host) => ownHostName(host, program));
-  kernel.endpoints.watcher = traffic;
+  const statuses = new Statuses();
+  kernel.endpoints.watcher = {
+    sent: (peer, segment) => traffic.sent(peer, segment),
+    received(peer, segment) {
+      traffic.received(peer, segment);
+      statuses.received(peer, segment);
+    },
+  };
   const warn = (called: string, error: unknown): void => {
     const { name, message } = formatError(error);
     client.print('warn', `${called}: ${name}: ${message}`);
@@ -64,17 +72,21 @@ export function clientOf(
         });
     },
     isWaiting: () => callee.isWaiting,
-    describe: (): ClientState => Object.assign(describe(), callee.obstacles, failingIn(errors)),
+    describe: (): ClientState =>
+      Object.assign(describe(), callee.obstacles, failingIn(errors), statuses.state),
     invoke(id: number, operation: unknown) {
       const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
       const { sentData } = kernel.endpoints;
+      statuses.begin();
       kernel.call(() => {
         void workOn(client, idOfCall(id), () => callee.call(called, fields)).then(
           (value) => {
+            statuses.end(true);
             errors.set(called, null);
             done(id, 'ok', value ?? null);
           },
           (error: unknown) => {
+            statuses.end(false);
             if (isAssertion(error)) {
               client.life.failAssertion(error);
               return;

@@ -8,11 +8,11 @@ test.each([
   [
     'lock',
     'helps',
-    /^With FOR UPDATE on the read at \S+sql.mjs:\d+, the race is gone. Both requests succeed/,
+    /^With FOR UPDATE on the reads? at .*sql.mjs:\d+, the race is gone. Both requests succeed/,
   ],
   ['limited', 'helps', /gets 500: handle error 11000/],
   ['baseline', 'in-vain', /in the baseline, a call of change gets 500 in place of 200/],
-  ['order', 'in-vain', /seats \(team\) in vain: in the order A then B, A gets 500 in place of 200/],
+  ['order', 'in-vain', /seats \(team\).* in vain: in the order A then B, A gets 500 in place of 200/],
   ['duplicates', 'in-vain', /cannot be built on the existing data: Key \(email\)=\(twice\) is duplicated/],
   ['outside', 'in-vain', /^Tried FOR UPDATE .* the database stays busy/],
   [

@@ -5,7 +5,7 @@ import { afterAll, beforeAll } from 'vitest';
 import { installPackage, runCommand, type Ran } from '../../cli/installed-package.test-support.ts';
 
 /** Installs today's package in a copy of the folder. @returns runs a command there, with its output on one line */
-export function releasedProject(name: string, ...packages: readonly string[]): (command: string) => Promise<Ran> {
+export function releasedProject(name: string, ...packages: readonly string[]): (command: string) => Promise<Ran & { folder: string }> {
   let folder = '';
   beforeAll(() => {
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-released-')));
@@ -17,6 +17,6 @@ export function releasedProject(name: string, ...packages: readonly string[]): (
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   return async (command) => {
     const ran = await runCommand(folder, command.split(' '));
-    return { ...ran, out: ran.out.replace(/\s+/g, ' ') };
+    return { ...ran, folder, out: ran.out.replace(/\s+/g, ' ') };
   };
 }

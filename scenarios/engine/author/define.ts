@@ -326,6 +326,7 @@ export function scenario(written: WrittenSpec): Scenario {
     usualPlan: () => experiments.usualPlan(),
     selecting: {
       usages: (watch) => experiments.usages(watch),
+      schema: () => experiments.schema(),
       pairs: (only) => experiments.pairs(only),
       narrow: (plan, seed, only) => experiments.narrow(plan, seed, only),
     },

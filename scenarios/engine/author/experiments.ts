@@ -2,6 +2,7 @@
 import assert from 'node:assert';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters, type Counters } from '../../../reports/result/counters.ts';
+import type { SchemaLine } from '../../../sim/store.ts';
 import { deal, lastSeedOf, type Dealt, type Offer, type SeedKind, type Turn } from '../schedule/deal.ts';
 import type { HandedOver, HandOver, Scenario, ScenarioPlan } from './scenario.ts';
 import type { Only, Selectable, Selecting, Usage, Watch } from './selection.ts';
@@ -111,6 +112,10 @@ export class Experiments implements Selecting {
     return this.#offered.flatMap(({ selectable }) => selectable?.usage(this.#context, watch) ?? []);
   }
 
+  schema(): readonly SchemaLine[] | undefined {
+    return this.#offered.find(({ selectable }) => selectable?.schema)?.selectable?.schema?.(this.#context);
+  }
+
   pairs(only: Only, experiments = this.#offered): ReadonlyMap<string, boolean> {
     return new Map(
       experiments.flatMap(({ selectable }) => [...(selectable?.pairs(this.#context, only) ?? [])]),
@@ -189,13 +194,15 @@ export class Experiments implements Selecting {
   }
 
   /** A seed lists only what it has waited for. */
-  #counters({ kind: own, lastSeed }: Dealt, offer: Offer): Counters | undefined {
+  #counters({ kind: own, lastSeed, lastSeedOfTrials }: Dealt, offer: Offer): Counters | undefined {
     const isKnown = (kind: Experiment['kind']): boolean => lastSeed !== undefined || kind === own;
     const isEmpty = (kind: SeedKind): boolean =>
       (kind === 'trials' || kind === 'sweep') && isKnown(kind) && offer.batches(kind) === 0;
     const kinds = offer.kinds.filter((kind) => !isEmpty(kind));
     const experiments = Object.fromEntries(kinds.map((kind) => [kind, Number(kind === own)]));
     const listed = this.#offered.map((one) => (isKnown(one.kind) ? one.listed?.(this.#context) : undefined));
-    return listed.reduce(addCounters, { experiments });
+    const ofTrials = lastSeedOfTrials !== undefined &&
+      offer.kinds.includes('trials') && { 'atomic-last-seed': { [lastSeedOfTrials]: 0 } };
+    return listed.reduce(addCounters, { experiments, ...ofTrials });
   }
 }

@@ -1,4 +1,5 @@
 /** How experiments take part in `run --changed`. `../changed/` decides what a change selects. */
+import type { SchemaLine } from '../../../sim/store.ts';
 import type { Turn } from '../schedule/deal.ts';
 import type { PlanContext } from './experiments.ts';
 import type { ScenarioPlan } from './scenario.ts';
@@ -54,6 +55,8 @@ export interface Only {
 export interface Selectable {
   /** It makes the run that the experiment needs anyway. */
   usage(context: PlanContext, watch: Watch): Usage;
+  /** The data that the set-up leaves, before any program starts. Undefined: it could not be read. */
+  schema?(context: PlanContext): readonly SchemaLine[] | undefined;
   /** By the name of each pair: whether it is selected. */
   pairs(context: PlanContext, only: Only): ReadonlyMap<string, boolean>;
   /** The plan of a seed, at most with fewer pairs. Null: it has none that is selected. */
@@ -63,6 +66,7 @@ export interface Selectable {
 /** The same for all experiments of a scenario. */
 export interface Selecting {
   usages(watch: Watch): readonly Usage[];
+  schema(): readonly SchemaLine[] | undefined;
   pairs(only: Only): ReadonlyMap<string, boolean>;
   narrow(plan: ScenarioPlan, seed: number, only: Only): ScenarioPlan | null;
 }

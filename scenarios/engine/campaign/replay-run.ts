@@ -210,7 +210,7 @@ async function locateEvent(
 
 export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed): ReplayFacts {
   const { result, ended } = replayed;
-  const { commit, node, digest, parts, hash, checkpoints, violation, event } = repro;
+  const { commit, node, digest, parts, files, hash, checkpoints, violation, event } = repro;
   const again = result.findings.find((f) => f.property === violation.property) ?? result.findings[0];
   return {
     recorded: {
@@ -218,6 +218,7 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
       node,
       digest,
       parts,
+      files,
       hash,
       checkpoints,
       property: violation.property,
@@ -227,6 +228,7 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
     replayed: {
       ...buildIdentity(),
       ...digestsOf(ref),
+      files: result.files,
       hash: ended ? result.hash : null,
       checkpoints: result.checkpoints,
       events: result.events,

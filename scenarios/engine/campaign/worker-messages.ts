@@ -12,7 +12,8 @@ import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { HandedOver, HandOver, ScenarioPlan } from '../author/scenario.ts';
 import type { Changes } from '../changed/git.ts';
-import type { Selected } from '../changed/select.ts';
+import type { OldSchema } from '../changed/old-schema.ts';
+import type { Asked, Selected } from '../changed/select.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explored, Violating } from '../explore/explorer.ts';
 import type { FoundSchedule } from '../explore/search.ts';
@@ -74,12 +75,14 @@ export type Request =
   /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
   | { readonly type: 'take-coverage'; readonly isLast: boolean }
   | { readonly type: 'last-seed'; readonly ref: ScenarioRef }
-  /** Find out what these changes select. `isWhole`: as in `Only`. */
+  /** Find out what these changes select. */
+  | ({ readonly type: 'select' } & Asked)
+  /** Run the set-up of a scenario in `copy`, which has the files from before these changes. */
   | {
-      readonly type: 'select';
+      readonly type: 'old-schema';
       readonly ref: ScenarioRef;
+      readonly copy: string;
       readonly changes: Changes;
-      readonly isWhole: boolean;
     }
   /** Run a seed again, and find the lines of its warnings. */
   | {
@@ -198,6 +201,7 @@ export type Reply =
     }
   | { readonly type: 'last-seed'; readonly seed: number }
   | ({ readonly type: 'selected' } & Pick<Selected, 'selection'> & Pick<ScenarioRef, 'only'>)
+  | { readonly type: 'old-schema'; readonly schema: OldSchema | null }
   /** The seed has no selected experiment. */
   | { readonly type: 'skipped' }
   | { readonly type: 'warnings-placed'; readonly places: readonly WarningLines[] }

@@ -16,6 +16,7 @@ import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { narrowed } from '../changed/narrowed.ts';
+import { oldSchemaOf } from '../changed/old-schema.ts';
 import { select } from '../changed/select.ts';
 import { boundsFor, type Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
@@ -39,6 +40,7 @@ import { verifySeed } from '../run/verify-run.ts';
 import { placeWarnings } from '../run/place-warnings.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { storeNothing } from '../schedule/cache.ts';
 import { tryOtherSeeds, type OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import type { Sampler } from './busiest.ts';
@@ -119,6 +121,7 @@ export class WorkerService {
       });
     }
     if (request.type === 'take-coverage') return (await import('./count-code.ts')).taking(request.isLast);
+    if (request.type === 'old-schema') storeNothing();
     const selected = narrowed(await this.#scenario(request.ref), request.ref.only);
     const scenario = ignoring(selected.scenario, request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
@@ -144,9 +147,11 @@ export class WorkerService {
       }
       case 'select':
         return () => {
-          const { selection, only } = select(scenario, request.ref, request.changes, request.isWhole);
+          const { selection, only } = select(scenario, request);
           return { type: 'selected', selection, only: only === null ? undefined : serialize(only) };
         };
+      case 'old-schema':
+        return () => ({ type: 'old-schema', schema: oldSchemaOf(scenario, request.copy, request.changes) });
       case 'last-seed':
         return () => ({ type: 'last-seed', seed: scenario.lastSeed?.() ?? 0 });
       case 'tell-seed':

@@ -2,12 +2,12 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { editOf } from './edits.ts';
 
-/** The changed functions or tables. `all`: the edit cannot be attributed. */
+/** The changed functions. `all`: the edit cannot be attributed. */
 function changed(name: string, before: string | null, after: string | null): readonly string[] | 'all' {
   const edit = editOf({ file: resolve(name), before, after });
   if (edit === null) return [];
   if (edit.type === 'other') return 'all';
-  if (edit.type !== 'code') return edit.type === 'schema' ? edit.tables : [...edit.words];
+  if (edit.type !== 'code') return ['sql'];
   return edit.changed.map((part) => (part === edit.parts[0] ? 'module' : part.name || `line ${part.line}`));
 }
 
@@ -54,21 +54,13 @@ test('other files are judged by their names', () => {
   for (const name of ['package-lock.json', '.env', 'config.yaml']) expect(changed(name, '', '')).toBe('all');
   expect(changed('a.ts', 'a()', null)).toBe('all');
   expect(changed('a.test.ts', 'a()', null)).toEqual([]);
-  expect(changed('migrations/1.js', null, "db.alterTable('Orders')")).toContain('orders');
 });
 
 const schema = `CREATE TABLE users (id int, note text DEFAULT 'a; -- b');
 CREATE UNIQUE INDEX one ON public."Members" (email);`;
 
-test.each([
-  [`-- Why.\n${schema.replace('id int', '\n id  int /* the key */')}`, []],
-  [schema.replace('-- b', '-- c'), ['users']],
-  [schema.split('\n')[0]!, ['members']],
-  [`${schema} ALTER TABLE IF EXISTS ONLY a ADD b int REFERENCES users ON DELETE CASCADE`, ['a', 'users']],
-  [`${schema} CREATE TRIGGER t AFTER UPDATE ON a EXECUTE FUNCTION f(); INSERT INTO b VALUES (1)`, ['a', 'b']],
-  [`${schema} DROP INDEX one`, 'all'],
-  [`${schema} DROP TABLE a, b`, 'all'],
-  [`${schema} CREATE FUNCTION f() RETURNS void AS $$ UPDATE a SET b = 1; $$`, 'all'],
-])('the tables of a schema, case %#', (after, expected) => {
-  expect(changed('schema.sql', schema, after)).toEqual(expected);
+test('a comment and the format of SQL are no change, but a text with two dashes is', () => {
+  const formatted = `-- Why.\n${schema.replace('id int', '\n id  int /* the key */')}`;
+  expect(changed('schema.sql', schema, formatted)).toEqual([]);
+  expect(changed('schema.sql', schema, schema.replace('-- b', '-- c'))).toEqual(['sql']);
 });

@@ -3,6 +3,7 @@ import { ANY_TABLE, type Actor, type Usage } from '../author/selection.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { TEST, type CodeEdit, type Edit } from './edits.ts';
 import type { Part } from './functions.ts';
+import type { SchemaChange } from './tables.ts';
 
 /** Who has loaded which files. A compiled file stands for its sources, too. */
 export interface Loads {
@@ -12,8 +13,12 @@ export interface Loads {
   /** By clients and stubs, and as stand-ins. */
   readonly byScenario: ReadonlySet<string>;
   readonly bySetUp: ReadonlySet<string>;
+  /** By programs, with the functions of `node:fs`. */
+  readonly asData: ReadonlySet<string>;
   /** By source: a loaded file that was compiled from an older version of it. */
   readonly stale: ReadonlyMap<string, string>;
+  /** For a source that no map lists: a built file that may have its old code. */
+  olderBuildOf(source: string, isNamed: boolean): string | undefined;
   /** A loaded file that was built, and has no source map. */
   readonly withoutMap?: string | undefined;
 }
@@ -23,10 +28,18 @@ export interface Facts {
   readonly usages: readonly Usage[];
   /** The files that the scenario names, directly or through others. */
   readonly named: ReadonlySet<string>;
+  /** The same for the code that services have loaded. */
+  isNamedByServices(file: string): boolean;
+  /** Whether the scenario fills a database from it, now or in the old commit. */
+  isSchema(file: string): boolean;
+  /** Null: the old schema is not to be had. */
+  schemaChange(): SchemaChange | null;
 }
 
 export type Effect = { readonly change: string } & (
   | { readonly type: 'all'; readonly why: string }
+  /** The programs would run the old code. */
+  | { readonly type: 'stale'; readonly why: string }
   | { readonly type: 'some'; readonly why: string; readonly actors: readonly string[] }
   /** `isLoaded`: a fault may still lead there. */
   | { readonly type: 'unreached'; readonly isLoaded: boolean }
@@ -39,70 +52,87 @@ export function selectsAll(file: string, why: string): Effect {
 }
 
 export function effectsOf(edit: Edit, facts: Facts): readonly Effect[] {
-  const actors = facts.usages.flatMap((usage) => usage.actors);
-  switch (edit.type) {
-    case 'other':
-      return [selectsAll(edit.file, edit.why)];
-    case 'schema':
-      return edit.tables.map((table) => ofTable(edit.file, table, actors));
-    case 'migration': {
-      const tables = [...new Set(actors.flatMap((one) => one.tables))].filter((one) => edit.words.has(one));
-      if (tables.length === 0) return [selectsAll(edit.file, 'the tables of this migration are not known')];
-      return tables.map((table) => ofTable(edit.file, table, actors));
-    }
-    case 'code':
-      return ofCode(edit, facts);
-  }
-}
-
-function ofTable(file: string, table: string, all: readonly Actor[]): Effect {
-  const change = `${shownPath(file)}, table ${table}`;
-  const actors = namesOf(all.filter(({ tables }) => tables.includes(table) || tables.includes(ANY_TABLE)));
-  if (actors.length === 0) return { type: 'unreached', change, isLoaded: true };
-  return { type: 'some', change, why: 'used by', actors };
-}
-
-function ofCode(edit: CodeEdit, facts: Facts): readonly Effect[] {
-  const { file, parts, changed } = edit;
-  const { byScenario, byServices, stale } = facts.loads;
+  const { file } = edit;
+  const { loads } = facts;
   const all = (why: string): readonly Effect[] => [selectsAll(file, why)];
-  if (byScenario.has(file)) return all('a client or a stub loads it');
-  if (!byServices.has(file)) {
-    if (TEST.test(file)) return [];
-    const why = whyUnloadedMatters(edit, facts);
-    return why === null ? [{ type: 'unreached', change: shownPath(file), isLoaded: false }] : all(why);
+  if (edit.type === 'other') return all(edit.why);
+  const build = edit.type === 'code' ? staleBuildOf(file, facts) : undefined;
+  if (build !== undefined)
+    return [
+      {
+        type: 'stale',
+        change: shownPath(file),
+        why: `it is newer than ${build}. Build the project, and run again`,
+      },
+    ];
+  if (loads.byScenario.has(file)) return all('a client or a stub loads it');
+  if (edit.type === 'code' && loads.byServices.has(file)) {
+    if (loads.bySetUp.has(file) && facts.schemaChange() !== null)
+      return [...ofLoaded(edit, facts), ...ofSchema(file, facts)];
+    return ofLoaded(edit, facts);
   }
-  if (stale.has(file)) return all(`it is newer than ${stale.get(file)}. Build the project, and run again`);
-  if (changed[0] === parts[0]) return all('its module-level code has changed');
-  return changed.map((part) => ofFunction(part, edit, facts));
+  if (TEST.test(file)) return [];
+  if (loads.asData.has(file)) return all('a program reads it');
+  if (facts.isNamedByServices(file))
+    return all('a program names it, so it may load it later, or have a copy of it');
+  if (loads.bySetUp.has(file) || facts.isSchema(file)) return ofSchema(file, facts);
+  const why = whyUnloadedMatters(edit, facts);
+  return why === null ? [{ type: 'unreached', change: shownPath(file), isLoaded: false }] : all(why);
 }
 
-function whyUnloadedMatters({ file, text }: CodeEdit, { loads, named }: Facts): string | null {
-  if (loads.bySetUp.has(file)) return 'the set-up loads it';
-  if (named.has(file)) return 'the scenario may use it';
-  if (CONFIGURATION.test(file)) return 'it is a configuration';
-  if (/\bconst\s+enum\b/.test(text)) return 'a compiler copies its const enum into other files';
+function staleBuildOf(file: string, { loads, isNamedByServices }: Facts): string | undefined {
+  const isLoaded = [loads.byServices, loads.byScenario, loads.bySetUp].some((files) => files.has(file));
+  if (isLoaded || TEST.test(file)) return loads.stale.get(file);
+  return loads.olderBuildOf(file, isNamedByServices(file));
+}
+
+function ofSchema(file: string, { usages, schemaChange }: Facts): readonly Effect[] {
+  const found = schemaChange();
+  if (found === null) return [selectsAll(file, 'the set-up uses it, and the old schema is not to be had')];
+  if ('why' in found) return [selectsAll(file, found.why)];
+  const all = usages.flatMap((usage) => usage.actors);
+  return found.tables.map(({ name, isNew }): Effect => {
+    const change = `${shownPath(file)}, table ${name}`;
+    const actors = namesOf(all.filter(({ tables }) => tables.includes(name) || tables.includes(ANY_TABLE)));
+    if (isNew && actors.length === 0) return { type: 'unreached', change, isLoaded: true };
+    const isUsed = isNew || all.some(({ tables }) => tables.includes(name));
+    return isUsed
+      ? { type: 'some', change, why: 'used by', actors }
+      : { type: 'all', change, why: 'no operation used it alone, but two at once may' };
+  });
+}
+
+function ofLoaded(edit: CodeEdit, facts: Facts): readonly Effect[] {
+  const { file, parts, changed } = edit;
+  if (changed[0] === parts[0]) return [selectsAll(file, 'its module-level code has changed')];
+  return changed.map((part) => ofFunction(part, file, facts));
+}
+
+function whyUnloadedMatters(edit: Edit, { loads, named }: Facts): string | null {
+  if (named.has(edit.file)) return 'the scenario may use it';
+  if (edit.type !== 'code') return null;
+  if (CONFIGURATION.test(edit.file)) return 'it is a configuration';
+  // It may be global, so that no file imports it.
+  if (/\bconst\s+enum\b/.test(edit.text)) return 'a compiler copies its const enum into other files';
   if (loads.withoutMap !== undefined)
     return `it may be a source of ${loads.withoutMap}, which has no source map`;
   return null;
 }
 
-function ofFunction(part: Part, { file, parts }: CodeEdit, { loads, usages }: Facts): Effect {
+function ofFunction(part: Part, file: string, { loads, usages }: Facts): Effect {
   const change = `${shownPath(file)}:${part.line}${part.name === '' ? '' : ` ${part.name}()`}`;
   const all = (why: string): Effect => ({ type: 'all', change, why });
   const id = loads.numbers.get(part);
   if (id === undefined) return all('it was not found in the compiled code');
   if (usages.some(({ atStart }) => atStart.has(id))) return all('it runs when a program starts');
-  const ofFile = parts.flatMap((one) => loads.numbers.get(one) ?? []);
-  const running = ({ actors }: Usage, ids: readonly number[]): readonly Actor[] =>
-    actors.filter(({ functions }) => ids.some((one) => functions.has(one)));
   const seen = usages.filter(({ ran }) => ran.has(id));
-  if (seen.some((usage) => running(usage, [id]).length === 0)) return all('it runs outside any operation');
-  const actors = namesOf(usages.flatMap((usage) => running(usage, seen.includes(usage) ? [id] : ofFile)));
-  const byFile = seen.length === 0 ? 'never ran; its file is run by' : 'it or its file is run by';
-  const why = seen.length === usages.length ? 'run by' : byFile;
-  if (actors.length > 0) return { type: 'some', change, why, actors };
-  return loads.bySetUp.has(file) ? all('the set-up loads it') : { type: 'unreached', change, isLoaded: true };
+  if (seen.length === 0) return all('no operation ran it alone, but a race or a fault may lead there');
+  const running = ({ actors }: Usage): readonly Actor[] =>
+    actors.filter(({ functions }) => functions.has(id));
+  if (seen.some((usage) => running(usage).length === 0)) return all('it runs outside any operation');
+  // An experiment whose own run never came there cannot tell which of its operations may.
+  const actors = namesOf(usages.flatMap((usage) => (seen.includes(usage) ? running(usage) : usage.actors)));
+  return { type: 'some', change, why: seen.length === usages.length ? 'run by' : 'may be run by', actors };
 }
 
 function namesOf(actors: readonly Actor[]): readonly string[] {

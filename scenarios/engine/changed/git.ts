@@ -1,5 +1,6 @@
 /** Asks Git which files have changed. */
 import { spawnSync } from 'node:child_process';
+import { existsSync, symlinkSync } from 'node:fs';
 import { posix } from 'node:path';
 import { withLf } from '../../../sim/platform/line-ends.ts';
 import { isIn, realPath } from '../../../sim/platform/real-paths.ts';
@@ -19,6 +20,11 @@ export interface Changes {
   readonly files: readonly ChangedFile[];
   /** The files and folders that Git ignores, such as those of a build. */
   readonly ignored: readonly string[];
+  /** All other files of code and SQL. */
+  readonly sources: readonly string[];
+  /** The top folder of the repository, and the commit with the old texts. */
+  readonly top: string;
+  readonly base: string;
 }
 
 export const CODE = /\.[cm]?[jt]sx?$/;
@@ -36,8 +42,9 @@ export function changesSince(ref: string, folder: string, own: readonly string[]
   const others = (...words: string[]): string[] =>
     list('ls-files', '-z', '--others', '--exclude-standard', ...words);
   const pathOf = (name: string): string => posix.join(top, name).replace(/\/$/, '');
+  const base = baseOf(ref, top);
   // Each entry has two parts: `:MODE MODE BLOB BLOB STATUS`, and the name.
-  const raw = list('diff', '--raw', '-z', '--no-renames', '--no-abbrev', baseOf(ref, top), '--');
+  const raw = list('diff', '--raw', '-z', '--no-renames', '--no-abbrev', base, '--');
   const blobs = new Map<string, string | null>(others().map((name) => [pathOf(name), null]));
   for (let i = 0; i < raw.length; i += 2) {
     const [, , blob, , status] = raw[i]!.split(' ');
@@ -53,7 +60,32 @@ export function changesSince(ref: string, folder: string, own: readonly string[]
       const before = blob && withLf(must(top, ['cat-file', '-p', blob]).toString()).replace(/^\uFEFF/, '');
       return { file, before, after: textOf(file) };
     });
-  return { files, ignored: others('--ignored', '--directory').map(pathOf) };
+  const sources = others('--cached').filter((name) => CODE.test(name) || SQL.test(name));
+  return {
+    files,
+    ignored: others('--ignored', '--directory').map(pathOf),
+    sources: sources.map(pathOf),
+    top,
+    base,
+  };
+}
+
+/**
+ * Writes the files of the old commit into an empty folder, and links those that Git ignores.
+ * @returns the top folder of that copy
+ * @throws InputError NO_REPOSITORY, or an error of the disk
+ */
+export function checkOutBase({ top, base, ignored }: Changes, folder: string): string {
+  const copy = posix.join(folder, posix.basename(top));
+  // The index of the repository stays as it is.
+  const env = { ...process.env, GIT_INDEX_FILE: posix.join(folder, '.index') };
+  must(top, ['read-tree', base], env);
+  must(top, ['checkout-index', '--all', `--prefix=${copy}/`], env);
+  for (const path of ignored) {
+    const link = copy + path.slice(top.length);
+    if (existsSync(posix.dirname(link)) && !existsSync(link)) symlinkSync(path, link, 'junction');
+  }
+  return copy;
 }
 
 function topOf(folder: string): string {
@@ -95,15 +127,19 @@ function baseOf(ref: string, top: string): string {
     : refuse(`HEAD and "${ref}" have no commit in common.`, 'the branch into which you will merge');
 }
 
-function must(top: string, words: readonly string[]): Buffer {
-  const { out, problem } = git(top, words);
+function must(top: string, words: readonly string[], env = process.env): Buffer {
+  const { out, problem } = git(top, words, env);
   if (problem === null) return out;
   throw new InputError('NO_REPOSITORY', `git ${words[0]} has failed: ${problem}`, [
     'try: git status, or leave out --changed',
   ]);
 }
 
-function git(cwd: string, words: readonly string[]): { out: Buffer; problem: string | null } {
-  const { status, stdout, stderr, error } = spawnSync('git', words, { cwd, maxBuffer: Infinity });
+function git(
+  cwd: string,
+  words: readonly string[],
+  env = process.env,
+): { out: Buffer; problem: string | null } {
+  const { status, stdout, stderr, error } = spawnSync('git', words, { cwd, env, maxBuffer: Infinity });
   return { out: stdout, problem: status === 0 ? null : (error?.message ?? stderr.toString().trim()) };
 }

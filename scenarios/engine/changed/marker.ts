@@ -1,7 +1,8 @@
 /** Marks the functions of changed files in the code that runs, and notes for which work each one runs. */
 import { statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { bisectRight } from 'd3-array';
+import { bisectRight, greatest } from 'd3-array';
 import { isOwnCode, MARK, markWith, type Marking } from '../../../sim/guest/index.ts';
 import { isIn, slashed } from '../../../sim/platform/real-paths.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
@@ -22,10 +23,14 @@ export class Marker implements Watch, Marking, Loads {
   readonly byServices = new Set<string>();
   readonly byScenario = new Set<string>();
   readonly bySetUp = new Set<string>();
+  readonly asData = new Set<string>();
   readonly stale = new Map<string, string>();
-  withoutMap: string | undefined;
   readonly #edits: ReadonlyMap<string, CodeEdit>;
   readonly #ignored: readonly string[];
+  /** By each loaded file that was built: whether it has a source map. */
+  readonly #built = new Map<string, boolean>();
+  /** The files that services have run. */
+  readonly #loaded = new Set<string>();
   readonly #skipped = new Map<string, string>();
   readonly #marks = new Map<string, Mark & { readonly functions: Set<number> }>();
 
@@ -43,6 +48,29 @@ export class Marker implements Watch, Marking, Loads {
 
   get marks(): readonly Mark[] {
     return [...this.#marks.values()];
+  }
+
+  get withoutMap(): string | undefined {
+    const [file] = [...this.#built].find(([, hasMap]) => !hasMap) ?? [];
+    return file && shownPath(file);
+  }
+
+  read(file: string): void {
+    this.asData.add(slashed(file));
+  }
+
+  /** For a source that no map lists: a built file that may have its old code. */
+  olderBuildOf(source: string, isNamed: boolean): string | undefined {
+    const built = [...this.#built.keys()].filter((file) => this.byServices.has(file));
+    const nameOf = (file: string): string => basename(file).replace(CODE, '');
+    const unmapped = built.filter((file) => this.#built.get(file) === false);
+    const ofName = unmapped.filter((file) => nameOf(file) === nameOf(source));
+    // Generated code, such as a client of a database, is no build of the program.
+    const isAllBuilt = [...this.#loaded].every((file) => this.#built.has(file));
+    const candidates = ofName.length > 0 || !isAllBuilt ? ofName : isNamed ? built : unmapped;
+    // A compiler may write only the files that differ, so the newest one tells when it ran.
+    const newest = greatest(candidates, changedAtMs);
+    return newest !== undefined && changedAtMs(newest) < changedAtMs(source) ? shownPath(newest) : undefined;
   }
 
   ran(id: number, cause: string | undefined, loop: string | undefined): void {
@@ -66,6 +94,7 @@ export class Marker implements Watch, Marking, Loads {
 
   textOf(file: string, given: string): string {
     const source = given.replace(/^\uFEFF/, '');
+    this.#loaded.add(withoutQuery(file));
     const origins = this.#originsOf(file, source, this.byServices);
     if (origins.length === 0) return given;
     const numbersOf = ({ statements }: Part): readonly number[] => {
@@ -83,7 +112,7 @@ export class Marker implements Watch, Marking, Loads {
     // No run depends on these reads.
     const map = url === undefined ? null : unrecorded(() => sourceMapAt(url, file));
     for (const source of [file, ...(map?.sources ?? [])]) sources.add(slashed(source));
-    if (map === null && this.#ignored.some((one) => isIn(file, one))) this.withoutMap ??= shownPath(file);
+    if (map !== null || this.#ignored.some((one) => isIn(file, one))) this.#built.set(file, map !== null);
     const own = this.#edits.get(file);
     const itself: Origin[] = own?.text === text ? [(at) => partAt(own.parts.slice(1), at)] : [];
     return map === null ? itself : [...itself, ...this.#throughMap(file, text, map)];
@@ -94,7 +123,8 @@ export class Marker implements Watch, Marking, Loads {
       const edit = this.#edits.get(slashed(source));
       if (edit === undefined) return [];
       // A map may lack the texts of its sources. They then come from the disk, and only the time tells.
-      const isStale = edit.text !== map.sourcesContent[i] || changedAtMs(edit.file) > changedAtMs(file);
+      const isStale =
+        edit.text !== map.sourcesContent[i] || (!map.hasTexts && changedAtMs(edit.file) > changedAtMs(file));
       if (isStale) this.stale.set(edit.file, shownPath(file));
       return isStale ? [] : [edit];
     });

@@ -59,6 +59,7 @@ export function makeRepro(
     checkpoints: result.checkpoints,
     event: violation.seq,
     ...digestsOf(ref),
+    files: result.files,
     violation,
   };
   // Through JSON, so that the object in memory equals the one read from the file.

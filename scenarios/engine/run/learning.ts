@@ -1,4 +1,5 @@
 /** Runs that a scenario needs before it can plan its experiments. Each is made once, when it is needed. */
+import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
 import type { Learner } from '../author/scenario.ts';
 import { cached } from '../schedule/cache.ts';
@@ -33,6 +34,11 @@ let caching: Caching | null = null;
 /** Only a worker of a campaign calls it. Other threads do not know their reads, and learn for themselves. */
 export function startCaching(next: Caching | null): void {
   caching = next;
+}
+
+/** The files outside of packages that this worker has read. */
+export function filesRead(): readonly string[] {
+  return caching?.reads().flatMap(([look, path]) => (look === 'content' ? slashed(path) : [])) ?? [];
 }
 
 export function stopStoring(): void {

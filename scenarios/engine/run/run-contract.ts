@@ -1,4 +1,5 @@
 /** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
+import type { FileDigests } from '../../../reports/terminal/replay-answer.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
@@ -106,6 +107,8 @@ export interface SeedResult extends SeedOutcome {
   readonly runs?: readonly OwnRun[];
   /** The checks with other findings than the one that the plan seeks. @internal */
   readonly wentPast?: readonly string[];
+  /** Set for a run that may get a repro, and for a replay. @internal */
+  readonly files?: FileDigests;
   /** The programs used these features, which are not simulated. @internal */
   readonly refusals?: readonly Refusal[];
 }

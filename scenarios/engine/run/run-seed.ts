@@ -281,6 +281,9 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     faults[id] = world.fired[id] ?? 0;
     touched[id] = world.touched[id] ?? 0;
   }
+  // A trial gets its finding later, and a replay is compared with its repro.
+  const mayHaveRepro = first !== undefined || plan.trials !== undefined || options.resolutions !== undefined;
+  const files = mayHaveRepro ? runtimeOf(scenario.system).digestsOfFiles?.() : undefined;
   const result: SeedResult = {
     scenario: scenario.name,
     seed,
@@ -303,6 +306,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     counts: countsOf(world, watchers, tally, faults),
     measures: measured.taken(),
     resolutions: world.resolutions,
+    ...(files !== undefined && { files }),
     ...(unserved !== null && { unserved }),
     ...(refusals.length > 0 && { refusals }),
     ...(wentPast.size > 0 && { wentPast: [...wentPast] }),

@@ -7,10 +7,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cacheFolder, checkEngine } from '../../../sim/guest/index.ts';
+import { cacheFolder, checkEngine, readEntry, writeEntry } from '../../../sim/guest/index.ts';
 import { isSupported, unsupportedNode } from '../../../sim/platform/supported-nodes.ts';
 import { packageUrl } from '../input/source-place.ts';
-import { writeWhole } from '../input/whole-file.ts';
 
 /** The test takes a second or two. This limit ends one that hangs. */
 const TEST_MS_MAX = 120_000;
@@ -35,13 +34,9 @@ export function trustNode(): void {
 function rememberedSelfTest(): string | null {
   const main = fileURLToPath(new URL('dist/scenarios/backend/self-test/main.js', packageUrl));
   const folder = cacheFolder(process.cwd());
-  const name = `self-test-${keyOf(main)}.json`;
-  try {
-    if (folder !== null)
-      return (JSON.parse(readFileSync(join(folder, name), 'utf8')) as { problem: string | null }).problem;
-  } catch {
-    // The self-test has not run yet.
-  }
+  const entry = folder && join(folder, `self-test-${keyOf(main)}`);
+  const known = entry === null ? undefined : readEntry(entry);
+  if (known !== undefined) return known.toString() || null;
   const { status, signal, stdout, stderr, error } = spawnSync(process.execPath, [main], {
     encoding: 'utf8',
     timeout: TEST_MS_MAX,
@@ -51,11 +46,7 @@ function rememberedSelfTest(): string | null {
   if (signal !== null) return `it ended with ${signal}`;
   const problem =
     status === 0 ? null : stdout || (/^\w*Error.*/m.exec(stderr)?.[0] ?? `it ended with exit code ${status}`);
-  try {
-    if (folder !== null) writeWhole(folder, name, JSON.stringify({ problem }));
-  } catch {
-    // The self-test runs again next time.
-  }
+  if (entry !== null) writeEntry(entry, problem ?? '');
   return problem;
 }
 

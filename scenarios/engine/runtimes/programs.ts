@@ -2,6 +2,8 @@
 import type { Handlers } from '../../../properties/property.ts';
 import { errorKey } from '../../../reports/result/call-errors.ts';
 import {
+  digestsOfFiles,
+  forgetFiles,
   caughtRefusals,
   inUtc,
   outside,
@@ -45,12 +47,14 @@ export const programRuntime: SystemRuntime = {
     }),
   observer: outside,
   beginWorld,
+  digestsOfFiles,
   reset: () => undoLatePatches().length > 0,
 };
 
 function beginWorld(listener: Handlers | undefined): WorldReview {
   // Errors of an earlier world do not count.
   takeRefusals();
+  forgetFiles();
   const later = listener === undefined ? null : new LaterListener(listener);
   return {
     listener: later?.on,
@@ -69,6 +73,8 @@ function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed
   const unserved = succeeded === 0 ? whyUnserved(states) : null;
   for (const [name, error] of states.flatMap((state) => Object.entries(state?.failing ?? {})))
     count('errors', errorKey(name, error));
+  for (const { status, calls } of states.flatMap((state) => state?.onlyErrors ?? []))
+    if (calls > 0) count('error-responses', `status ${status}`, calls);
   if (findings.length === 0)
     for (const text of soughtInVain(states.slice(0, plan.world.servers))) count('in-vain', text);
   if (findings.length === 0 && unserved === null)

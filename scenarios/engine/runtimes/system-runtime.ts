@@ -6,6 +6,7 @@ import type { Count } from '../../../properties/counters.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { SeedOutcome } from '../../../reports/result/tally.ts';
+import type { FileDigests } from '../../../reports/terminal/replay-answer.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
 import type { DiskPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { World } from '../../../sim/world.ts';
@@ -18,6 +19,8 @@ export interface SystemRuntime {
   readonly isAsynchronous: boolean;
   /** Whether a recorded run says which request led to which. */
   readonly tracesRequests: boolean;
+  /** Of the files that the programs of the latest world have used. It reads them all. */
+  readonly digestsOfFiles?: () => FileDigests;
   /** Whether a run costs far more than judging it. Then searches avoid runs, not checks. */
   readonly isSlow: boolean;
   /**

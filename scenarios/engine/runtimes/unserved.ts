@@ -18,6 +18,8 @@ export interface ClientObstacles {
 export interface ClientState extends MachineState, ClientObstacles {
   /** The last error of each function that has never succeeded for this client. */
   readonly failing?: { readonly [name: string]: string };
+  /** Each response had an error status, and yet so many calls have returned. */
+  readonly onlyErrors?: { readonly status: number; readonly calls: number };
 }
 
 export function statesOf(world: World, hosts: number): readonly (ClientState | null)[] {

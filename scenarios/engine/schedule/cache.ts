@@ -44,6 +44,13 @@ interface Kept<T> {
 /** The others make the value themselves after this time. The slowest known run takes two minutes. */
 const PATIENCE_MS = 600_000;
 
+let isStoring = true;
+
+/** For a thread whose files are temporary, so that no later command could use its entries. */
+export function storeNothing(): void {
+  isStoring = false;
+}
+
 /** Looks among the threads of this command, and then on disk. One thread makes a missing value. */
 export function cached<T>(entry: Entry, make: () => Made<T>): T {
   const folder = entry.folder ?? writableCache();
@@ -57,7 +64,7 @@ export function cached<T>(entry: Entry, make: () => Made<T>): T {
     );
   const makeAndKeep = (): T => {
     const { value, reads } = make();
-    if (reads !== null) ownWork(() => keep(file, { key, reads, value }, entry.mayStore));
+    if (reads !== null && isStoring) ownWork(() => keep(file, { key, reads, value }, entry.mayStore));
     return value;
   };
   const findOrMake = (): { readonly value: T } => find() ?? { value: makeAndKeep() };

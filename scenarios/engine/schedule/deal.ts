@@ -51,6 +51,8 @@ export interface Dealt extends Turn {
   readonly kind: SeedKind;
   /** Seeds 1 to this one try each kind, batch and theme. Undefined: this seed did not wait to learn it. */
   readonly lastSeed?: number;
+  /** The same for the batches of trials alone. */
+  readonly lastSeedOfTrials?: number;
 }
 
 type Slot = SeedKind | 'delays and leaks' | 'faults and leaks';
@@ -101,6 +103,7 @@ export function deal(seed: number, offer: Offer): Dealt {
     ...order.turnOf(kind, seed),
     ...(has(slot, 'leaks') && { leakRounds: order.leakRoundsOf(seed) }),
     lastSeed: order.lastSeed,
+    lastSeedOfTrials: order.lastSeedOfTrials,
   };
 }
 
@@ -174,6 +177,13 @@ class SeedOrder {
     const slot = isSecondFault && this.#counts.has('sweep') ? 'faults and leaks' : given;
     this.opening.push(slot);
     for (const [kind, counts] of this.#counts) counts.push((counts.at(-1) ?? 0) + Number(has(slot, kind)));
+  }
+
+  get lastSeedOfTrials(): number {
+    const batches = this.#batches.get('trials') ?? 0;
+    const isBatch = (slot: Slot, i: number): boolean =>
+      slot === 'trials' && this.#listTurns(slot, i + 1) < batches;
+    return Math.max(0, this.opening.findLastIndex(isBatch)) + 1;
   }
 
   slotOf(seed: number): Slot {

@@ -13,6 +13,8 @@ export interface Marking {
   textOf(file: string, source: string): string;
   /** A file was loaded that belongs to the scenario: by a client or a stub, or as a stand-in. */
   skipped(file: string, source: string): void;
+  /** A program has read a file as data. */
+  read(file: string): void;
   /**
    * @param cause the id of the work that the program does. Undefined: it acts by itself
    * @param loop the key of the timer whose round this is, if a script watches timers
@@ -30,6 +32,10 @@ export function markWith<T>(given: Marking, work: () => T): T {
   } finally {
     marking = null;
   }
+}
+
+export function reportRead(file: string): void {
+  marking?.read(file);
 }
 
 export function reportMark(id: number): void {

@@ -16,6 +16,7 @@ import { noteImport } from '../trace/package-lines.ts';
 import { hasLines } from '../trace/tracing.ts';
 import type { Asks } from './resolve.ts';
 import { findFrom, findInFolders, notFound } from './resolve.ts';
+import { noteFile } from './run-files.ts';
 import { fileOf, targetOf } from './urls.ts';
 
 type Targets = Map<string, string | null>;
@@ -104,13 +105,18 @@ export class ProgramFiles {
     return target.startsWith('/') && this.kindOf(target) === 'module';
   }
   sourceOf(file: string): string {
-    return this.#withShownErrors(() => readSource(this.real(file)));
+    return this.#withShownErrors(() => readSource(this.#used(file)));
   }
   jsonOf(file: string): string {
-    return jsonOf(this.real(file));
+    return jsonOf(this.#used(file));
   }
   codeOf(target: string): Code {
-    return this.#withShownErrors(() => codeOf(this.real(target)));
+    return this.#withShownErrors(() => codeOf(this.#used(target)));
+  }
+  #used(target: string): string {
+    const file = this.real(target);
+    noteFile(file);
+    return file;
   }
   /** The code of a CommonJS file whose text the program gives. */
   codeFrom(file: string, text: string, isWrapped: boolean): Code {

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { writeEntry, readEntry } from './cache-entries.ts';
 import { cacheIn } from './transform-cache.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
 
@@ -30,13 +31,16 @@ test('the first write removes old entries, but not the prepared data of PostgreS
   expect(old.map((path) => existsSync(path))).toEqual([true, false]);
 });
 
+const rewrite = (entry: string, from: string, to: string): void =>
+  writeEntry(entry, String(readEntry(entry)).replace(from, to));
+
 test('a transformed file is cached until its source changes', () => {
   const first = cacheIn(folder, '/app/a.ts', 'export const a: number = 1;', true);
   const [entry, ...others] = readdirSync(folder);
   expect(others).toEqual([]);
   // The changed entry shows that the cache is used.
   const path = join(folder, entry!);
-  writeFileSync(path, readFileSync(path, 'utf8').replace('a = 1', 'a = 2'));
+  rewrite(path, 'a = 1', 'a = 2');
   expect(cacheIn(folder, '/app/a.ts', 'export const a: number = 1;', true).code).toContain('a = 2');
   expect(cacheIn(folder, '/app/a.ts', 'export const a: number = 3;', true).code).toContain('a = 3');
   expect(cacheIn(folder, '/app/a.ts', 'export const a: number = 1;', true)).toEqual(first);
@@ -45,8 +49,13 @@ test('a transformed file is cached until its source changes', () => {
 test('a damaged cache entry is ignored, as is a folder that is not writable', () => {
   const make = (at: string) => cacheIn(at, '/app/b.ts', 'export const b: number = 1;', true);
   const made = make(folder);
-  for (const entry of readdirSync(folder)) writeFileSync(join(folder, entry), 'half of');
-  expect(make(folder)).toEqual(made);
+  const entry = join(folder, readdirSync(folder)[0]!);
+  const whole = readFileSync(entry, 'latin1');
+  for (const damaged of ['', whole.slice(0, -40), whole.replace('b = 1', 'b = 2')]) {
+    writeFileSync(entry, damaged, 'latin1');
+    expect(make(folder)).toEqual(made);
+    expect(readFileSync(entry, 'latin1')).toBe(whole);
+  }
   expect(make('/dev/null/there-is-no-such-folder')).toEqual(made);
 });
 
@@ -70,9 +79,9 @@ test('an entry is outdated when a type of another file changes', () => {
   writeFileSync(join(folder, 'edited.ts'), 'export type Id = number;');
   expect(compile()).toContain('String');
   const entry = join(cache, readdirSync(cache)[0]!);
-  writeFileSync(entry, readFileSync(entry, 'utf8').replace('String', 'Cached'));
+  rewrite(entry, 'String', 'Cached');
   expect(compile()).toContain('Cached');
   // A thread reads each file once, so another file stands for the edit.
-  writeFileSync(entry, readFileSync(entry, 'utf8').replace('id.ts', 'edited.ts'));
+  rewrite(entry, 'id.ts', 'edited.ts');
   expect(compile()).not.toContain('Cached');
 });

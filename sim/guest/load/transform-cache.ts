@@ -4,11 +4,11 @@
  * write at once: entries appear atomically. If the folder is not writable, nothing is cached.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { realFolder } from '../../platform/real-paths.ts';
 import { textOf } from '../../platform/source-map.ts';
-import { writeEntry } from './cache-entries.ts';
+import { readEntry, writeEntry } from './cache-entries.ts';
 import type { Transformed } from './transform.ts';
 import { transform, transformerText } from './transform.ts';
 import { isTypeScript, optionsOf } from './tsconfig.ts';
@@ -49,7 +49,8 @@ export function cacheIn(folder: string | null, file: string, source: string, isM
 
 function read(entry: string, sumWith: (others: readonly string[]) => string): Transformed | null {
   try {
-    const text = readFileSync(entry, 'utf8');
+    const text = readEntry(entry)?.toString();
+    if (text === undefined) return null;
     const end = text.indexOf('\n');
     const { sum: found, length, ...about } = JSON.parse(text.slice(0, end)) as Known;
     const rest = text.slice(end + 1);

@@ -11,6 +11,7 @@ import type {
   Table,
   UniqueIndex,
   UniqueKey,
+  SchemaLine,
 } from '../../store.ts';
 import type { Row } from '../changes.ts';
 import { changesBetween } from '../changes.ts';
@@ -66,6 +67,15 @@ export class SavedDocuments implements Store {
       const collection = store.collections.get(place);
       return collection === undefined ? { place, columns: [], rows: [] } : tableOf(collection);
     });
+  }
+
+  schema(): readonly SchemaLine[] {
+    return [...this.#server.store.collections].flatMap(([place, { options, specs, docs }]): SchemaLine[] => [
+      // The options of a view name its source.
+      { place, kind: 'code', text: toJson(options) },
+      ...specs.map((spec) => ({ place, kind: 'shape', text: toJson(spec) }) as const),
+      ...Array.from(docs, ([, doc]) => ({ place, kind: 'row', text: toJson(doc) }) as const),
+    ]);
   }
 
   edit(edit: RowEdit): EditResult {

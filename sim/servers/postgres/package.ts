@@ -90,8 +90,17 @@ export function prepare(): void {
   const folder = join(existsSync(modules) ? join(modules, '.cache') : tmpdir(), 'stormglass');
   const file = join(folder, `postgres-${version}.tar.gz`);
   mkdirSync(folder, { recursive: true });
-  once(file, () => initdb(main, file));
+  once(file, () => initdb(main, file), isWhole);
   prepared = file;
+}
+
+/** The checksum of gzip shows damage. */
+function isWhole(file: string): boolean {
+  try {
+    return gunzipSync(readFileSync(file)).length > 0;
+  } catch {
+    return false;
+  }
 }
 
 /** The prepared data directory. */

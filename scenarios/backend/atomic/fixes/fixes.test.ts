@@ -49,7 +49,8 @@ describe('candidates', () => {
 
   test('a row that is checked and then changed needs a conditional write, and a new row does not', () => {
     const factsOf = (write: string) => {
-      const steps = [sql(0, READ), sql(0, write)] as const;
+      const reads = write.includes('WHERE') ? ['db/items'] : [];
+      const steps = [sql(0, READ), sql(0, write, { reads })] as const;
       return fixesFor({ steps, racing: steps, isConstant: () => false, fixesOf: () => postgres.fixes }).facts;
     };
     expect(factsOf('DELETE FROM items WHERE id = 1').at(-1)).toMatch(/conditional write.* was not tried/);

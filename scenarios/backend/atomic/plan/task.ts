@@ -14,7 +14,7 @@ export type Task = {
 } &
   /** The folders that make these worlds add their fields. */
   (
-    | { readonly type: 'survey' | 'limits' | 'ladder' | 'fix' | 'script' }
+    | { readonly type: 'survey' | 'schema' | 'limits' | 'ladder' | 'fix' | 'script' }
     | {
         readonly type: 'subjects';
         readonly roles: Roles;

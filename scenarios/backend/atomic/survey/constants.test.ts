@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { step } from '../../../../properties/atomic/outcomes.test-support.ts';
 import { constantsOf } from './constants.ts';
 
-const read = (values: string[], rows: string[][] = []) =>
-  step(0, `SELECT ${values.length}`, [], 0, { isLookup: true, values, rows });
+const read = (values: string[], rows: Record<string, string>[] = []) =>
+  step(0, `SELECT ${'?'.repeat(values.length)}`, [], 0, { isLookup: true, values, rows });
 const sent = (user: string, fields: Record<string, string>, ...steps: ReturnType<typeof read>[]) => ({
   fields: new Map(Object.entries({ ...fields, user: JSON.stringify([['authorization', user]]) })),
   steps,
@@ -18,7 +18,7 @@ test('a word of the program is a constant, also if the route has it; a word of t
 
 test('a value that varies, or that an earlier row may have given, is none', () => {
   const of = (user: string, name: string) =>
-    sent(user, {}, read([], [[name, 'active', '1']]), read([name, 'active', '1', '2']));
+    sent(user, {}, read([], [{ name, state: 'active', team: '1' }]), read([name, 'active', '1', '2']));
   expect(constantsOf('POST /a', [of('k1', 'ann'), of('k2', 'bob')])).toEqual(['active', '2']);
   expect(constantsOf('POST /a', [of('k1', 'ann')])).toEqual(['2']);
 });

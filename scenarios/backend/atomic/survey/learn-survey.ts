@@ -5,6 +5,7 @@
 import { functionOf } from '../../../../properties/services/health/calls.ts';
 import type { Counters } from '../../../../reports/result/counters.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
+import type { SchemaLine } from '../../../../sim/store.ts';
 import type { PlanContext } from '../../../engine/author/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import type { Watch } from '../../../engine/author/selection.ts';
@@ -106,6 +107,11 @@ export class Surveyor {
     return { ...survey, operations, leftOut: leftOut.entries };
   }
 
+  /** As in `Selectable`. */
+  schema(): readonly SchemaLine[] | undefined {
+    return this.#run({ type: 'schema', walk: [] });
+  }
+
   #limits(survey: Survey, wanted: readonly Wanted[]): readonly Limit[] {
     const { walk, roles } = survey;
     const restoring = wanted.filter(({ usesMemory }) => !usesMemory);
@@ -184,7 +190,7 @@ export class Surveyor {
   }
 
   /** @returns undefined if a program has failed */
-  #run<Result>(task: LimitTask): Result | undefined {
+  #run<Result>(task: Task | LimitTask): Result | undefined {
     return (this.#runWhole(task).steered as Lab<Result>).result;
   }
 

@@ -8,7 +8,7 @@ import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/atomic/token
 import { addAt } from '../../../../properties/map-entries.ts';
 import type { ServiceFacts } from '../../../../sim/faults.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
-import type { Change, SavedState, Store, Table, UniqueIndex } from '../../../../sim/store.ts';
+import type { Change, SavedState, Store, Table, UniqueIndex, SchemaLine } from '../../../../sim/store.ts';
 import type { World } from '../../../../sim/world.ts';
 import type { Case } from '../plan/trial.ts';
 import type { Hosts } from './hosts.ts';
@@ -76,6 +76,15 @@ export class ServerData {
     return this.#servers().flatMap(({ service, store }) =>
       (store.tables?.() ?? []).map((table) => ({ ...table, host: service.name })),
     );
+  }
+
+  /** There must be no obstacle. The data of a server without a schema counts as its settings. */
+  schema(): readonly SchemaLine[] {
+    return this.#hosts.services.flatMap(({ hosts: [host = 0] }) => {
+      const world = this.#world();
+      const ofKeys = (text: string): SchemaLine => ({ place: '', kind: 'setting', text });
+      return world.storeOf(host)?.schema?.() ?? world.listData(host)?.map(ofKeys) ?? [];
+    });
   }
 
   /** There must be no obstacle. @returns why it cannot be built; null: it was */

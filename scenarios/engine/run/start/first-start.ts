@@ -33,6 +33,7 @@ export function startingFirst(scenario: Scenario): Scenario {
     usualPlan: () => stopped() ?? usualPlanOf(scenario),
     lastSeed: () => (stopped() === null ? experiments.lastSeed() : SEED),
     selecting: {
+      schema: () => experiments.schema(),
       usages: (watch) => (stopped() === null ? experiments.usages(watch) : [FAILING]),
       pairs: (only) => experiments.pairs(only),
       narrow: (plan, seed, only) => experiments.narrow(plan, seed, only),

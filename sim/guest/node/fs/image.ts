@@ -14,6 +14,8 @@ import { isIn, realPath, slashed } from '../../../platform/real-paths.ts';
 import type { Project } from '../../checkout/project.ts';
 import { readPart, realFile } from '../../checkout/real-files.ts';
 import { isListed } from '../../checkout/spelling.ts';
+import { reportRead } from '../../load/marked.ts';
+import { noteFile } from '../../load/run-files.ts';
 import type { Machine } from '../../program/machine.ts';
 import type { Notes } from './notes.ts';
 import { newNotes } from './notes.ts';
@@ -110,6 +112,8 @@ export class Image {
     if (real !== null) this.#noteIfEnvFile(this.#envLinks.get(real) ?? real);
     const content = this.#contents.get(path);
     if (content !== undefined) return content.slice(offset, offset + bytes);
+    reportRead(real!);
+    noteFile(real!);
     return readPart(real!, offset, into?.subarray(0, bytes) ?? new Uint8Array(bytes));
   }
 

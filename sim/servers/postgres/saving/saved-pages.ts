@@ -11,6 +11,7 @@ import type {
   Store,
   UniqueIndex,
   UniqueKey,
+  SchemaLine,
 } from '../../../store.ts';
 import type { Table as DescribedTable } from '../../../store.ts';
 import type { Row } from '../../changes.ts';
@@ -29,6 +30,7 @@ import { describeTables } from './catalog.ts';
 import { editIn } from './edit.ts';
 import { FileHistory, MAIN_FILE, namesIn } from './file-history.ts';
 import { differingTuples } from './heap-pages.ts';
+import { schemaLinesIn } from './schema-lines.ts';
 import type { PageId } from './shared-state.ts';
 import { SharedState } from './shared-state.ts';
 import type { Table, Wanted } from './tables.ts';
@@ -151,6 +153,10 @@ export class SavedPages implements Store {
 
   tables(): readonly DescribedTable[] {
     return this.#databaseNames().flatMap((database) => this.#apart(database, describeTables));
+  }
+
+  schema(): readonly SchemaLine[] {
+    return this.#databaseNames().flatMap((database) => this.#apart(database, schemaLinesIn));
   }
 
   edit(edit: RowEdit): EditResult {

@@ -1,0 +1,66 @@
+/** Neither a cache nor a program that only fails may give a green run, or a wrong alarm. */
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { RunDocument } from '../../reports/result/result.ts';
+import { folderWith } from '../../sim/guest/harness.test-support.ts';
+import { installPackage, program, runNode } from './installed-package.test-support.ts';
+
+function projectWith(status: number, more = '') {
+  const folder = folderWith({
+    'node_modules/status/index.js': `module.exports = ${status};`,
+    'api.mts': `import { createServer } from 'node:http';
+      import status from 'status';
+      createServer((_, response) => { response.writeHead(status as number).end(); ${more} }).listen(80);`,
+    'client.mjs': "export const ask = async () => void (await (await fetch('http://api/')).text());",
+    'scenario.mjs': `import { calls, scenario, services } from 'stormglass';
+      export default scenario({
+        name: 'api',
+        durationMs: 1_000,
+        process: services({ api: { run: './api.mts', ready: true } }, { client: './client.mjs' }),
+        workload: calls({ ask: {} }),
+        properties: [],
+      });`,
+  });
+  installPackage(folder);
+  const stormglass = (line: string) => runNode(folder, [program, ...line.split(' ')]);
+  const run = (flags = '--no-shrink') =>
+    stormglass(`run --scenario scenario.mjs --seeds 1 --workers 1 ${flags}`);
+  return { folder, stormglass, run };
+}
+
+test('a campaign in which each call gets an error status exits with 4, although no function throws', () => {
+  const { code, out } = projectWith(500).run();
+  expect([code, out.replace(/\s+/g, ' ')]).toEqual([
+    4,
+    expect.stringContaining('only errors such as status 500'),
+  ]);
+});
+
+test('each cache is made again after it was damaged', () => {
+  const { folder, run } = projectWith(200);
+  const outcome = () => {
+    const { code, out } = run('--json');
+    return [code, (JSON.parse(out) as RunDocument).hash];
+  };
+  const expected = outcome();
+  expect(expected[0]).toBe(0);
+  const cache = join(folder, 'node_modules/.cache/stormglass');
+  for (const file of readdirSync(cache).map((name) => join(cache, name))) {
+    const whole = readFileSync(file);
+    // It may be a link to a file that other tests use.
+    rmSync(file);
+    writeFileSync(file, whole.subarray(0, whole.length / 2));
+  }
+  expect(outcome()).toEqual(expected);
+});
+
+test('after a file of a package has changed, a replay says so', () => {
+  const { folder, stormglass, run } = projectWith(200, "if (status === 200) throw new Error('bug');");
+  expect(run().code).toBe(1);
+  writeFileSync(join(folder, 'node_modules/status/index.js'), 'module.exports = 201;');
+  expect(stormglass('replay stormglass-out/api-1.json --other-seeds 0')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('A file of a package changed since the repro was made'),
+  });
+});
