@@ -50,6 +50,9 @@ export async function emitTrial(
         `Written: ${path}, a test of this finding. It ${made.fails ? 'fails until the cause is fixed' : 'does not fail now'}.`,
       );
     }
+    const places = 'why' in made ? [] : (made.lookAt ?? []);
+    if (places.length > 0)
+      say(`Look at these values before you commit it. They may be secrets: ${places.join('; ')}.`);
   }
   return code;
 }

@@ -38,6 +38,7 @@ const madeUp: { readonly [origin in Origin]?: (names: string) => string } = {
   given: (names) => `the values that responses gave for ${names}`,
   chosen: (names) => `the values that the recording sets in ${names}`,
   password: (names) => `the passwords that the recording sets in ${names}`,
+  card: (names) => `the card numbers in ${names}, by test cards`,
   refused: (names) => `the values of ${names} with which no request has succeeded`,
 };
 
@@ -50,7 +51,7 @@ export function summaryOf(written: Written): string[] {
     ...replacedLines(clean),
     ...signed.headers.map((one): Line => ['Signed:', signedWords(one, named)]),
     ...listed('Kept:', secrets, 'These secrets are also words of the application, so they stay there:'),
-    ...listed('Look at:', random, 'These long random values remain. They may be secrets:'),
+    ...listed('Look at:', random, 'These values remain. They may be secrets:'),
     ['Read it:', 'its bodies may hold other secrets, and personal data.'],
     ['Then:', `in the scenario, import recorded, and write workload: ${callOf(written)}`],
     ['', 'To keep another workload beside it, put both into combined().'],

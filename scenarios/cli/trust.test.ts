@@ -1,5 +1,5 @@
 /** Neither a cache nor a program that only fails may give a green run, or a wrong alarm. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../reports/result/result.ts';
@@ -39,6 +39,8 @@ test('a campaign in which each call gets an error status exits with 4, although 
 
 test('each cache is made again after it was damaged', () => {
   const { folder, run } = projectWith(200);
+  // Other tests use the cache that this link leads to.
+  rmSync(join(folder, 'node_modules/.cache'));
   const outcome = () => {
     const { code, out } = run('--json');
     return [code, (JSON.parse(out) as RunDocument).hash];
@@ -46,12 +48,8 @@ test('each cache is made again after it was damaged', () => {
   const expected = outcome();
   expect(expected[0]).toBe(0);
   const cache = join(folder, 'node_modules/.cache/stormglass');
-  for (const file of readdirSync(cache).map((name) => join(cache, name))) {
-    const whole = readFileSync(file);
-    // It may be a link to a file that other tests use.
-    rmSync(file);
-    writeFileSync(file, whole.subarray(0, whole.length / 2));
-  }
+  for (const file of readdirSync(cache).map((name) => join(cache, name)))
+    truncateSync(file, Math.floor(statSync(file).size / 2));
   expect(outcome()).toEqual(expected);
 });
 

@@ -5,12 +5,14 @@ import type { PlanContext } from '../../engine/author/experiments.ts';
 import type { HandedOver, HandOver, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { runSeed, runSteered } from '../../engine/run/run-seed.ts';
 import { inPhase } from '../../engine/schedule/phases.ts';
+import { requestsIn } from './plan/trial.ts';
 import type { Survey } from './requests/operations.ts';
 import { furtherRequestsOf } from './script/further-requests.ts';
 import { scriptText } from './script/script-text.ts';
 import type { Planned } from './script/script-world.ts';
 import { taskOf, withTask, type Task, type TaskOf, type WorkingRoute } from './plan/task.ts';
 import type { PairTrial } from './search/pairs.ts';
+import { placesOfSecrets } from './trials/secrets.ts';
 import type { Lab } from './world/lab.ts';
 
 const NO_SCRIPT = 'a script forces only a race of two requests';
@@ -33,7 +35,10 @@ export function handOver(
   const planned = inPhase('explain', 'the script', () =>
     resultOf<Planned>(withTask(plan, { type: 'script', walk, roles, trial, further }), context),
   );
-  if (planned?.race !== undefined) return { script: scriptText(asked.finding.message, planned.race) };
+  if (planned?.race !== undefined) {
+    const { lookAt = [], ...race } = planned.race;
+    return { script: scriptText(asked.finding.message, race), lookAt };
+  }
   if (findingsOf(plan, context).length === 0) return { why: 'the repro no longer fails' };
   return {
     why: planned?.why ?? 'a program failed or hung when the requests were sent again',
@@ -79,7 +84,8 @@ function testOf(given: ScenarioPlan, task: Task, context: PlanContext): HandedOv
     // If a request crashes its program even alone, the test must only show that.
     plan = withTask(given, { ...task, mustWork: mustWork ?? [] });
   }
-  return { plan, fails: findingsOf(plan, context).length > 0 };
+  const lookAt = task.type === 'trial' ? placesOfSecrets(requestsIn(task.trial.case)) : [];
+  return { plan, fails: findingsOf(plan, context).length > 0, lookAt };
 }
 
 function findingsOf(plan: ScenarioPlan, { scenario }: PlanContext): readonly Finding[] {

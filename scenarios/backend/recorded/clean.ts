@@ -4,12 +4,14 @@
  */
 import { createHash } from 'node:crypto';
 import { streamOf } from '../../../sim/random.ts';
+import { isPassword, checkDigitOf } from '../../engine/secrets/secrecy.ts';
 import { fieldsOf, withFields, type Message } from '../services/journeys/fields.ts';
 import { givenFieldsOf, replacerOf } from '../services/journeys/in-texts.ts';
 import { SIGN_HEADER, variableOf } from '../services/signing.ts';
-import { isPassword, variableName, withCredentials } from './credentials.ts';
+import { variableName, withCredentials } from './credentials.ts';
 import { ofSameForm } from './fresh.ts';
 import type { Exchange } from './har.ts';
+import { loginsIn, type Logins } from './logins.ts';
 import { DISTINCT_LENGTH, ordinaryAmong, secretsOf, sets, type Secret } from './secrets.ts';
 
 export interface Cleaned {
@@ -27,8 +29,9 @@ const madeUpEarlier = /^((madeUp|wrong)[\da-f]{24}|Made-Up-\d+-pw!|90000000\d{7}
 
 /** @param more secrets that no name or form shows */
 export function cleaned(exchanges: readonly Exchange[], more: readonly string[] = []): Cleaned {
+  const logins = loginsIn(exchanges);
   // A file that is cleaned again has made-up values and variables already.
-  const named = secretsOf(exchanges).filter(({ value }) => !madeUpEarlier.test(value));
+  const named = secretsOf(exchanges, logins).filter(({ value }) => !madeUpEarlier.test(value));
   const inFile = valuesOf(exchanges);
   const unnamed = more
     .filter((value) => named.every((one) => one.value !== value))
@@ -37,7 +40,7 @@ export function cleaned(exchanges: readonly Exchange[], more: readonly string[] 
   const variables = new Map(
     [...replacements].flatMap(([value, to]) => namesIn([to]).map((name) => [name, value] as const)),
   );
-  const replace = replacer(replacements, ordinaryAmong([...replacements.keys()], exchanges));
+  const replace = replacer(replacements, ordinaryAmong([...replacements.keys()], exchanges, logins), logins);
   return {
     exchanges: mapMessages(exchanges, replace),
     secrets: named,
@@ -124,9 +127,19 @@ function replacementOf({ value, name, origin }: Secret, position: number, attemp
       return `Made-Up-${position}-pw!`;
     case 'refused':
       return `wrong${hexOf(position)}`.slice(0, value.length);
+    case 'card':
+      return testCardOf(value, position);
     case 'outside':
       return `\${${variableName(name)}${attempt === 1 ? '' : `_${attempt}`}}`;
   }
+}
+
+/** It keeps the brand, the length and the spaces. */
+function testCardOf(card: string, position: number): string {
+  const digits = card.replace(/\D/g, '');
+  const body = digits.slice(0, 2) + String(position).padStart(digits.length - 3, '0');
+  const made = [...(body + checkDigitOf(body))];
+  return card.replace(/\d/g, () => made.shift() ?? '');
 }
 
 function hexOf(position: number): string {
@@ -137,12 +150,13 @@ function hexOf(position: number): string {
 function replacer(
   replacements: ReadonlyMap<string, string>,
   ordinary: ReadonlySet<string>,
+  { passwordNames }: Logins,
 ): (message: Message) => Message {
   const own = new Map([...replacements].filter(([value]) => !ordinary.has(value)));
   const distinct = new Map([...own].filter(([value]) => value.length >= DISTINCT_LENGTH));
   const inTexts = replacerOf(distinct);
   return (message) => {
-    let result = withCredentials(message, ({ value }) => replacements.get(value) ?? value);
+    let result = withCredentials(message, ({ value }) => replacements.get(value) ?? value, passwordNames);
     result = withFields(result, ({ value }) => own.get(value) ?? value);
     for (let round = 0, before; round < ROUNDS_MAX && result !== before; round += 1) {
       before = result;

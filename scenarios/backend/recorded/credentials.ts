@@ -1,5 +1,6 @@
 /** Finds the credentials in a recorded request or response. */
-import { isSecret, isSecretName, keyPrefix, looksRandom, pair } from '../../engine/secrets/signs.ts';
+import { secrecyOf, isPassword } from '../../engine/secrets/secrecy.ts';
+import { keyPrefix, pair } from '../../engine/secrets/signs.ts';
 import { readingsOf } from '../services/journeys/encodings.ts';
 import {
   fieldsOf,
@@ -13,23 +14,8 @@ import { secretsInTexts, textsOf } from '../services/journeys/in-texts.ts';
 import { variableOf } from '../services/signing.ts';
 import { argumentsOf } from './operations.ts';
 
-const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login|hmac/i;
-/** Secrets of a person, which no env file has. */
-const ownSecret =
-  /(recovery|backup|pass|scratch)[_-]?codes?$|^t?otp([_-]?code)?$|mnemonic|(seed|recovery)[_-]?phrase/i;
-const time = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/;
-/** A list of links may have names such as `token`. A key in base64 may begin with a slash, too. */
-const plainAddress =
-  /^(?=\w+:|\/$|\/.*(auth|token|log[io]|sign|api|key|user|session|callback|admin|v\d))(\w+:\/\/[\w.:-]+)?(\/[a-z_.-]{0,14}|\/v?\d{1,6})*(\?\S*)?$/;
-/** Public keys, the test cards of Stripe, and the symbols of coins. */
-const publicValue =
-  /^(-----BEGIN (RSA )?(PUBLIC KEY|CERTIFICATE)|ssh-\w+ |(tok|pm_card)_[a-z]{3}[a-zA-Z_]*$|[A-Z]{3,5}$)/;
-const keyOfThing =
-  /^(sort|group|field|cache|object|foreign|partition|flag|feature|url|slug)_?[kK]eys?$|[a-z](For|By)Key$/;
 /** Such a field has the meaning of the one that holds it: `password: { new: … }`. */
 const partOfOuter = /^(value|data|text|raw|plain\w*|new|old|current|confirm\w*|first|second)$/i;
-/** A shorter value of a cookie or of `?key=` is mostly a setting. */
-const OPAQUE_LENGTH = 16;
 
 /** The placeholders of its variables, such as `${PASSWORD}`. */
 export function variablesIn(message: Message): readonly string[] {
@@ -47,23 +33,23 @@ export function variableName(field: string): string {
     .toUpperCase();
 }
 
-export function isPassword({ names }: Field): boolean {
-  const name = names.at(-1) ?? '';
-  return /pass(word|phrase|wd)?|pwd/i.test(name) && isSecretName(name);
-}
-
 /** Those in its fields, and those inside its texts. Each has the name that says what it is. */
-export function credentialsIn(message: Message): readonly Field[] {
+export function credentialsIn(message: Message, passwordNames: readonly string[] = []): readonly Field[] {
   const inFields: Field[] = [];
-  const rest = withCredentials(message, (field) => {
+  const take = (field: Field): string => {
     inFields.push(field);
     return '';
-  });
+  };
+  const rest = withCredentials(message, take, passwordNames);
   return [...inFields, ...[...secretsInTexts(rest), ...passwordsInText(rest)].filter(isCredential)];
 }
 
-/** Replaces the fields that are credentials. */
-export function withCredentials(message: Message, replace: (field: Field) => string): Message {
+/** Replaces the fields that are credentials. @param passwordNames as in `Logins` */
+export function withCredentials(
+  message: Message,
+  replace: (field: Field) => string,
+  passwordNames: readonly string[] = [],
+): Message {
   const args = argumentsOf({ request: message });
   return withFields(message, (field) => {
     const { names, label } = field;
@@ -71,6 +57,9 @@ export function withCredentials(message: Message, replace: (field: Field) => str
     const own = names.at(-1) ?? '';
     const others = [
       label,
+      field.place !== 'path' && passwordNames.some((name) => own.toLowerCase().includes(name))
+        ? 'password'
+        : undefined,
       outer === 'variables' ? args.get(own) : undefined,
       partOfOuter.test(own) && field.place !== 'path' ? outer : undefined,
     ];
@@ -95,25 +84,10 @@ function passwordsInText(message: Message): readonly Field[] {
 }
 
 function isCredential(field: Field): boolean {
-  const { place, names, value } = field;
-  const name = names.at(-1) ?? '';
-  if (value === '' || variableOf(value) !== undefined) return false;
-  if (isPassword(field) && place !== 'path') return true;
-  if (hasFields(value) || [plainAddress, time, publicValue].some((form) => form.test(value))) return false;
-  if (keyPrefix.test(value) && looksRandom(value) && !isJsonInBase64(value)) return true;
-  // The walk goes on into an address, and finds a key in its query.
-  const isAddress = /^\w+:\/\/|^\/[a-z]{2,}\//.test(value);
-  if (place === 'cookie')
-    return isSecretName(name) || (!isAddress && (sessionName.test(name) || value.length >= OPAQUE_LENGTH));
-  // The name is only the segment before it, as in /auth/login.
-  if (place === 'path') return isSecret(name, value) && looksRandom(value);
-  if (/^(x-)?idempotency/i.test(name)) return false;
-  // Most such fields name a thing of the application, as the key of a flag does.
-  if (/^(keys?|hash|code)$/i.test(name) || keyOfThing.test(name))
-    return !isAddress && (looksRandom(value) || (place === 'query' && value.length >= OPAQUE_LENGTH));
-  if (isSecret(name, value) || (ownSecret.test(name) && /^(?!true$|false$).{3}/s.test(value))) return true;
-  const isInSecret = sessionName.test(name) || (isSecretName(names.at(-2) ?? '') && !/id$/i.test(name));
-  return isInSecret && !isAddress && !/^author/i.test(name) && looksRandom(value);
+  const { value } = field;
+  if (variableOf(value) !== undefined) return false;
+  const isEncoded = keyPrefix.test(value) && isJsonInBase64(value);
+  return secrecyOf(field, hasFields(value) ? 'json' : isEncoded ? 'base64' : 'none') === 'secret';
 }
 
 /** The walk goes on into such a value. */

@@ -2,10 +2,10 @@
 import { group, min, rollup } from 'd3-array';
 import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import type { Words } from '../../../sim/distributions.ts';
+import { isPassword } from '../../engine/secrets/secrecy.ts';
 import { keyPrefix, looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import { fieldKey } from '../services/journeys/journey.ts';
-import { isPassword } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { creates, hasSucceeded, isLogin, methodOf, operationName, writes } from './operations.ts';
 

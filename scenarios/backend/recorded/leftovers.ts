@@ -1,22 +1,23 @@
 /** Searches a cleaned recording for what the user should look at before it is committed. */
 import { madeAt } from '../../../properties/map-entries.ts';
+import { secrecyOf, isIdName } from '../../engine/secrets/secrecy.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { ValueSearch } from '../services/journeys/encodings.ts';
 import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
 import { textsOf, valuesIn } from '../services/journeys/in-texts.ts';
 import type { Cleaned } from './clean.ts';
 import type { Exchange } from './har.ts';
+import { loginsIn } from './logins.ts';
 import { operationName } from './operations.ts';
 import { DISTINCT_LENGTH } from './secrets.ts';
 
 export interface Leftovers {
   /** Where a replaced value still stands. No place has a value, because the terminal may be logged. */
   readonly secrets: readonly string[];
-  /** Where long random values stand that are no ids. */
+  /** Where values stand that may be secrets: long random ones that are no ids, and free texts of logins. */
   readonly random: readonly string[];
 }
 
-const idName = /(^|[_.-]|[a-z](?=[A-Z]))(ids?|uuids?|guids?|Ids?|IDs?|Uuids?)$|etag|idempotency/;
 const WORD_MAX = 4_000;
 const longWord = /[\w+/-]{16}[\w+/-]*/g;
 
@@ -33,9 +34,7 @@ export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Excha
   );
   const ids = new Set(
     messages.flatMap(({ message }) =>
-      fieldsOf(message).flatMap((field) =>
-        idName.test(field.names.at(-1) ?? '') ? wordsOf(field.value) : [],
-      ),
+      fieldsOf(message).flatMap((field) => (isIdName(field.names.at(-1) ?? '') ? wordsOf(field.value) : [])),
     ),
   );
   // Each is listed at its first place.
@@ -55,6 +54,12 @@ export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Excha
         );
       }
   }
+  const listUnsure = (name: string, { where }: (typeof messages)[number]): void =>
+    void madeAt(random, name, () => `${name} in ${where}`);
+  for (const { step, name } of loginsIn(raw).unsure) listUnsure(name, messages[2 * step]!);
+  for (const sent of messages.filter(({ message }) => message.target !== ''))
+    for (const field of fieldsOf(sent.message))
+      if (!looksRandom(field.value) && secrecyOf(field) === 'unsure') listUnsure(nameOf(field), sent);
   return { secrets: [...kept.values()], random: [...random.values()] };
 }
 

@@ -74,7 +74,7 @@ export function hasSucceeded({ status, request, response }: Exchange): boolean {
 }
 
 /** Such a request names an account that exists, and makes none. */
-export function isLogin(exchange: Exchange): boolean {
+export function isLogin(exchange: Sent & Pick<Exchange, 'status' | 'response'>): boolean {
   const parts = operationName(exchange).split(/[/ ]/);
   const name = parts.slice(-2).join(' ');
   if (/regist|sign[_-]?up/i.test(name)) return false;
@@ -91,7 +91,7 @@ export function isLogin(exchange: Exchange): boolean {
   );
 }
 
-function givesToken({ response }: Exchange): boolean {
+function givesToken({ response }: Pick<Exchange, 'response'>): boolean {
   return fieldsOf(response).some(
     ({ place, names }) => place === 'cookie' || /token|jwt/i.test(names.at(-1) ?? ''),
   );

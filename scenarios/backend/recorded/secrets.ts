@@ -1,10 +1,12 @@
 /** Lists the secrets of a whole recording, and decides where each has come from. */
+import { isPassword, isCardNumber } from '../../engine/secrets/secrecy.ts';
 import { ValueSearch } from '../services/journeys/encodings.ts';
 import { fieldsOf, type Field } from '../services/journeys/fields.ts';
 import { givenFieldsOf } from '../services/journeys/in-texts.ts';
 import { SIGN_HEADER } from '../services/signing.ts';
-import { credentialsIn, isPassword, withCredentials } from './credentials.ts';
+import { credentialsIn, withCredentials } from './credentials.ts';
 import type { Exchange } from './har.ts';
+import type { Logins } from './logins.ts';
 import { hasSucceeded, isLogin, writes } from './operations.ts';
 
 /**
@@ -12,9 +14,10 @@ import { hasSucceeded, isLogin, writes } from './operations.ts';
  * - `chosen`: a write sets it, and a response repeats it.
  * - `password`: a write sets it, as a sign-up does.
  * - `refused`: no request has succeeded with it.
+ * - `card`: it is the number of a card. A program may check its form.
  * - `outside`: it came from outside the recording, and becomes a variable.
  */
-export type Origin = 'given' | 'chosen' | 'password' | 'refused' | 'outside';
+export type Origin = 'given' | 'chosen' | 'password' | 'refused' | 'card' | 'outside';
 
 export interface Secret {
   readonly value: string;
@@ -29,8 +32,11 @@ export const DISTINCT_LENGTH = 8;
 const FIELD_LENGTH = 4;
 
 /** In the order in which they first come. */
-export function secretsOf(exchanges: readonly Exchange[]): readonly Secret[] {
-  const sent = exchanges.map(({ request }) => credentialsIn(request));
+export function secretsOf(
+  exchanges: readonly Exchange[],
+  { passwordNames, steps }: Logins,
+): readonly Secret[] {
+  const sent = exchanges.map(({ request }) => credentialsIn(request, passwordNames));
   const shown = exchanges.map(({ response }) => givenFieldsOf(response).map(({ value }) => value));
   const lastShown = new Map(shown.flatMap((values, step) => values.map((value) => [value, step] as const)));
   // Only a request that has worked proves that its credential is real.
@@ -41,7 +47,7 @@ export function secretsOf(exchanges: readonly Exchange[]): readonly Secret[] {
   const originOf = (field: Field, exchange: Exchange, step: number): Origin => {
     if (!working.has(field.value)) return 'refused';
     if (earlier.has(field.value) && !isPassword(field)) return 'given';
-    if (!sets(exchange, field)) return 'outside';
+    if (!sets(exchange, field) || steps.includes(step)) return 'outside';
     if (isPassword(field)) return 'password';
     // The signature of a webhook says who sends it, so a token in its body is only data.
     const isSigned = exchange.request.headers.some(([name]) => name === SIGN_HEADER);
@@ -49,7 +55,8 @@ export function secretsOf(exchanges: readonly Exchange[]): readonly Secret[] {
   };
   const secrets = new Map<string, Secret>();
   const add = ({ value, names }: Field, origin: Origin): void => {
-    if (!secrets.has(value)) secrets.set(value, { value, name: names.at(-1) ?? '', origin });
+    if (secrets.has(value)) return;
+    secrets.set(value, { value, name: names.at(-1) ?? '', origin: isCardNumber(value) ? 'card' : origin });
   };
   for (const [step, exchange] of exchanges.entries()) {
     for (const field of sent[step]!)
@@ -82,6 +89,7 @@ function mayBeGiven(field: Field): boolean {
 export function ordinaryAmong(
   secrets: readonly string[],
   exchanges: readonly Exchange[],
+  { passwordNames }: Logins,
 ): ReadonlySet<string> {
   const words = secrets.filter(
     (value) => value.length < DISTINCT_LENGTH || /^[A-Za-z][a-z_-]{0,14}\d{0,2}$/.test(value),
@@ -93,12 +101,11 @@ export function ordinaryAmong(
     words.length === 0 ? [] : exchanges.flatMap(({ request, response }) => [request, response]);
   for (const message of messages) {
     const own = new Set<string>();
-    const others = fieldsOf(
-      withCredentials(message, ({ value }) => {
-        own.add(value);
-        return '';
-      }),
-    );
+    const take = ({ value }: Field): string => {
+      own.add(value);
+      return '';
+    };
+    const others = fieldsOf(withCredentials(message, take, passwordNames));
     const names = [...message.headers.map(([name]) => name), ...fieldsOf(message).flatMap(namesOf)];
     for (const word of search.foundIn([...new Set(names)].join(' '))) ordinary.add(word);
     // A response may repeat the code that it gives. A request that has its password twice names a user so.

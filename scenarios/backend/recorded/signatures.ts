@@ -88,7 +88,7 @@ class SignatureFinder {
     const found =
       request.body === '' ? [] : request.headers.flatMap((one) => this.#find(exchange, one) ?? []);
     const messages = this.#hasSignatures && hasSucceeded(exchange) ? [request, response] : [];
-    for (const { place, value } of messages.flatMap(credentialsIn))
+    for (const { place, value } of messages.flatMap((message) => credentialsIn(message)))
       if (place === 'body') this.#earlier.push([undefined, value]);
     return found;
   }

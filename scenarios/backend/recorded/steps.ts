@@ -1,4 +1,5 @@
 /** Turns the requests of a recording into steps, which know what they take from earlier ones. */
+import { isPassword } from '../../engine/secrets/secrecy.ts';
 import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
 import {
   firstError,
@@ -8,7 +9,6 @@ import {
   refusesInBody,
   type JourneyStep,
 } from '../services/journeys/journey.ts';
-import { isPassword } from './credentials.ts';
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { linksOf, type GuessedLink, type Links } from './links.ts';

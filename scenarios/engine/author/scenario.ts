@@ -294,9 +294,10 @@ export interface HandOver {
 }
 
 export type HandedOver =
-  | { readonly script: string }
+  /** `lookAt`: the places of values in the file that may be secrets. */
+  | { readonly script: string; readonly lookAt?: readonly string[] }
   /** The plan of a test, and whether that fails as the code is. */
-  | { readonly plan: ScenarioPlan; readonly fails: boolean }
+  | { readonly plan: ScenarioPlan; readonly fails: boolean; readonly lookAt?: readonly string[] }
   /** Why there is no such file, as the rest of a sentence. */
   | { readonly why: string };
 

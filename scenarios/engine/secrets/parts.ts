@@ -1,6 +1,7 @@
 /** Finds the secret parts of the variables in an env file. */
 import { SharedMap } from '../../../sim/platform/shared-map.ts';
-import { decoded, isSecret, keyPrefix, looksRandom, pair } from './signs.ts';
+import { secrecyOf } from './secrecy.ts';
+import { decoded, isSecret, looksRandom, pair } from './signs.ts';
 
 export interface SecretPart {
   /** Repro files store it: `value`, `password`, `segment 2`. */
@@ -61,8 +62,7 @@ function publicWordsOf(name: string, value: string): readonly string[] {
 function partsOf(name: string, value: string): readonly SecretPart[] {
   if (url.test(value)) return partsOfUrl(name, value);
   if (value.includes('-----BEGIN ')) return [whole('value', value), ...numbered('key', linesOfKey(value))];
-  if (isSecret(name, value) || (keyPrefix.test(value) && looksRandom(value)))
-    return [divisible('value', value)];
+  if (secrecyOf({ place: 'variable', names: [name], value }) === 'secret') return [divisible('value', value)];
   return [...numbered('setting', secretSettingsIn(value)), ...numbered('word', randomWordsIn(value))];
 }
 

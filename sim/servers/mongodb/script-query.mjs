@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { protocols } from './proxy.mjs';
 import { open } from './query.mjs';
@@ -16,6 +17,7 @@ function toBson(value) {
 /** The pipeline must give each value as a text in the field `v`. */
 protocols.mongodb.query = async (address, command) => {
   const { socket, url, user, password, name, next } = open(address, protocols.mongodb);
+  assert(name, 'RACE_MONGODB_URL names no database. Add the one that the application uses.');
   async function ask(fields, $db = url.searchParams.get('authSource') ?? name) {
     const body = joined([1, 0, 2013, 0].map(int), '\0', toBson({ ...fields, $db }).slice(1));
     socket.write(joined(int(body.length + 4), body));

@@ -120,9 +120,11 @@ export function routeOf(
 export function asksAgain(a: Request, b: Request): boolean {
   if (a.route !== b.route) return false;
   if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
-  return (
-    (a.route.startsWith('PUT ') || mayOnlyEnd(a.route)) && textOf(a) === textOf(b) && usersOf(a, b) !== 'two'
-  );
+  if (textOf(a) !== textOf(b)) return false;
+  // Without a user, only the steps of a request can show that it ends something.
+  return a.route.startsWith('PUT ')
+    ? usersOf(a, b) !== 'two'
+    : mayOnlyEnd(a.route) && usersOf(a, b) === 'one';
 }
 
 export function usersOf(a: Request, b: Request): Users {

@@ -2,13 +2,14 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
+import { isPassword } from '../../../engine/secrets/secrecy.ts';
 import { withValues } from '../../services/references.ts';
 import type { WholeResult } from '../../services/whole-result.ts';
 import type { Ops } from '../requests/walk-ops.ts';
 import type { Account } from './accounts.ts';
 import type { Exchange } from './exchanges.ts';
 import { giversOf } from './givers.ts';
-import { isPassword, type FoundValue } from './request-values.ts';
+import type { FoundValue } from './request-values.ts';
 import { freeName, nameOfVariable, type Variable } from './variables.ts';
 import { responseOf, valuesAt } from './parts/values.mjs';
 
@@ -106,7 +107,7 @@ function sentFor(account: Account, ops: Ops, results: Results): readonly Sent[] 
   const plannedIn = (value: string): readonly number[] =>
     [...ops].flatMap(([place, op]) => (JSON.stringify(op).includes(JSON.stringify(value)) ? [place] : []));
   const isName = ({ label, value }: { readonly label: string; readonly value: string }): boolean =>
-    !isPassword(label) &&
+    !isPassword({ names: [label], value }) &&
     value.length >= NAME_LEAST &&
     plannedIn(value).every((place) => account.steps.includes(place));
   const isInserted = '$edit' in Object(ops.get(account.maker));
@@ -114,7 +115,7 @@ function sentFor(account: Account, ops: Ops, results: Results): readonly Sent[] 
   const isOfForm = (value: string): boolean =>
     plannedIn(value).includes(account.login ?? -1) && !plannedIn(value).includes(account.maker);
   const ofLogin = textsOf(account.login).filter(
-    ({ label, value }) => isInserted || isPassword(label) || !isOfForm(value),
+    ({ label, value }) => isInserted || isPassword({ names: [label], value }) || !isOfForm(value),
   );
   // Each made-up text has a number. A choice from a list has none.
   const ofSignUp = textsOf(account.maker).filter((one) => isName(one) && /\d/.test(one.value));

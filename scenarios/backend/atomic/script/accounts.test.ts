@@ -7,6 +7,7 @@ import { AccountValues, withoutOldCookies } from './account-values.ts';
 import { accountsIn } from './accounts.ts';
 import { NO_RESPONSE, type Exchange } from './exchanges.ts';
 import { guess } from './fit.ts';
+import { Secrets } from './secrets.ts';
 import { Templates } from './templates.ts';
 
 const from = ($from: number, ...at: string[]) => ({ $from, at });
@@ -93,7 +94,10 @@ test('an inserted account is asked for by its fields', () => {
 });
 
 test('each account has its own variables, although all have one password', () => {
-  const templates = new Templates(new AccountValues(accountsIn(ops), ops, resultsWith(1), resultsWith(500)));
+  const templates = new Templates(
+    new Secrets([]),
+    new AccountValues(accountsIn(ops), ops, resultsWith(1), resultsWith(500)),
+  );
   const bodyOf = (who: string) =>
     guess(templates, exchangeOf('/login', { who, word: 'Secret9!', grant: 'plain' })).texts[1];
   for (const n of [1, 2])
@@ -108,7 +112,10 @@ test('each account has its own variables, although all have one password', () =>
 });
 
 test('a form and an upload have the variables of an account, and keep their other bytes', () => {
-  const templates = new Templates(new AccountValues(accountsIn(ops), ops, resultsWith(1), resultsWith(500)));
+  const templates = new Templates(
+    new Secrets([]),
+    new AccountValues(accountsIn(ops), ops, resultsWith(1), resultsWith(500)),
+  );
   const templateOf = (type: string, body: string) => {
     const { request, ...rest } = exchangeOf('/any', {});
     const http = { ...request.http, headers: [['content-type', type] as const], body };

@@ -30,10 +30,14 @@ interface Heard {
   /** The number of steps before it. */
   readonly from: number;
   readonly place: number | undefined;
+  readonly needsMail: boolean;
   received: string;
 }
 
 export const NO_RESPONSE: Response = { status: 'no response', body: '', text: '' };
+
+/** It has a digit, or capitals after its first letter. */
+const MAY_BE_CODE = /^(?=.{4})(.*\d|.+[A-Z].*[A-Z])/;
 
 export class Exchanges {
   /** The call of the walk that sends the next requests. */
@@ -41,6 +45,9 @@ export class Exchanges {
   readonly #lab: Lab;
   #heard: Heard[] = [];
   readonly #readers = new Map<string, WholeRequests>();
+  /** All that clients have read from a mail server, and all that they have sent to or got from services. */
+  #mailed = '';
+  #exchanged = '';
   /** The clients log in at the same time, so nobody knows which of them has changed what. */
   #logins = 0;
 
@@ -63,6 +70,13 @@ export class Exchanges {
     return all;
   }
 
+  /** Whether a client can only have read one of its words in a mail. */
+  hasCodeOfMail(request: HttpCall): boolean {
+    const isOfMail = (word: string): boolean =>
+      this.#mailed.includes(word) && !this.#exchanged.includes(word);
+    return wordsOfRequest(request).some((word) => MAY_BE_CODE.test(word) && isOfMail(word));
+  }
+
   /** The responses to the requests that trials have sent since the last call. */
   takeResent(): readonly Response[] {
     return this.#heard
@@ -70,21 +84,25 @@ export class Exchanges {
       .flatMap(({ isResent, received }) => (isResent ? [responseIn(received)] : []));
   }
 
-  #exchangeOf({ request, connection, from, place, received }: Heard, isLogin: boolean): Exchange {
+  #exchangeOf({ request, connection, from, place, needsMail, received }: Heard, isLogin: boolean): Exchange {
     const steps = isLogin ? [] : this.#lab.steps.answered.slice(from);
     const { takenUs = 0, answeredUs = 0 } = steps.find((step) => step.connection === connection) ?? {};
     const own = steps.filter(
       (step) => step.root.kind === 'call' && takenUs <= step.takenUs && step.takenUs <= answeredUs,
     );
-    return { request, place, response: responseIn(received), commits: areasIn(own, 'commits') };
+    return { request, place, needsMail, response: responseIn(received), commits: areasIn(own, 'commits') };
   }
 
   #hear({ host, socket, connection, peer, port, isSent, data }: Traffic): void {
     const { hosts, steps } = this.#lab;
-    if (!hosts.isClient(host) || hosts.roleOf(peer).role !== 'service') return;
+    if (!hosts.isClient(host)) return;
+    const text = Buffer.from(data).toString('latin1');
+    if (!isSent && hosts.isMail(peer)) this.#mailed += text;
+    if (hosts.roleOf(peer).role !== 'service') return;
     if (!isSent) {
+      if (hosts.hasMail) this.#exchanged += text;
       const open = this.#heard.findLast((one) => one.connection === connection);
-      if (open !== undefined) open.received += Buffer.from(data).toString('latin1');
+      if (open !== undefined) open.received += text;
       return;
     }
     for (const whole of madeAt(this.#readers, connection, () => new WholeRequests()).read(data)) {
@@ -93,7 +111,17 @@ export class Exchanges {
       const request = { client: host - hosts.ofClient(0), route, call: route, http };
       const from = steps.answered.length;
       const { place } = this;
-      this.#heard.push({ request, connection, isResent: isResending(socket), from, place, received: '' });
+      const needsMail = this.hasCodeOfMail(request);
+      this.#heard.push({
+        request,
+        connection,
+        isResent: isResending(socket),
+        from,
+        place,
+        needsMail,
+        received: '',
+      });
+      if (hosts.hasMail && !needsMail) this.#exchanged += ` ${wordsOfRequest(request).join(' ')}`;
     }
   }
 }
@@ -101,4 +129,14 @@ export class Exchanges {
 function responseIn(received: string): Response {
   const whole = wholeResponse(received);
   return whole === null ? NO_RESPONSE : responseOf(whole.status, whole.headers, whole.body);
+}
+
+function wordsOfRequest({ http: { target, body, headers } }: HttpCall): readonly string[] {
+  const values = headers.flatMap(([name, value]) => (/^(content-|host$)/.test(name) ? [] : value));
+  return (
+    [target, body, ...values]
+      .join(' ')
+      .replace(/%[\dA-F]{2}/g, ' ')
+      .match(/[A-Za-z\d]+/g) ?? []
+  );
 }

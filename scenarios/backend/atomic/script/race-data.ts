@@ -45,6 +45,10 @@ export interface ScriptRace {
   readonly expected: readonly (readonly string[])[];
   /** The kind of server behind the proxy. */
   readonly server: string;
+  /** Set if the scenario runs several instances of the service. A lock in memory then mends nothing. */
+  readonly hasReplicas?: true;
+  /** The places whose values may be secrets: `pem in POST /keys`. */
+  readonly lookAt?: readonly string[];
   /** The pause after a request. */
   readonly waitMs: number;
   /** Whether an order changes what the reads find. */
@@ -128,6 +132,11 @@ function stepsOf(facts: Facts): ScriptRace {
       : { ...requestOf(read.route), at: read.at }),
     ...(read.isSetOrNot && { isSetOrNot: true }),
   });
+  const lookAt = [
+    ...new Set(
+      all.flatMap(({ unsure = [], source }) => unsure.map((name) => `${name} in ${source.request.route}`)),
+    ),
+  ];
   const isOfJob = runs.some((run) => run.isOfJob === true);
   const hasJobs = given.hasJobs || given.hasOwnWork === true || isOfJob;
   return {
@@ -143,6 +152,8 @@ function stepsOf(facts: Facts): ScriptRace {
     notes: notesOf(facts),
     expected: runs.slice(0, 2).map(({ end }) => end.statuses),
     server: database.server,
+    ...(hasReplicas(facts) && { hasReplicas: true }),
+    ...(lookAt.length > 0 && { lookAt }),
     waitMs: hasJobs ? Math.ceil(given.quietUs / 1_000) : WAIT_MS,
     changesData: facts.reads.some((read) => read.changes),
     needsReset,
@@ -162,6 +173,12 @@ function urlVariableOf({ source }: Template, { steps, hosts }: Facts): string {
 
 function isOfOneService(facts: Facts): boolean {
   return urlVariableOf(facts.steps.pair[1], facts) === 'RACE_URL';
+}
+
+function hasReplicas(facts: Facts): boolean {
+  const { hosts, steps } = facts;
+  const { host } = steps.pair[0].source.request.http;
+  return isOfOneService(facts) && (hosts.isProxy(host) || hosts.replicasOf(host).length > 1);
 }
 
 function variablesOf(facts: Facts): readonly ScriptVariable[] {

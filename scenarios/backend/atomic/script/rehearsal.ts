@@ -15,6 +15,7 @@ import { fit, guess, NAMINGS, type Naming } from './fit.ts';
 import type { Player } from './player.ts';
 import { chooseReads, type Read, type Readable } from './reads.ts';
 import { gistOf, runEachWay, runPair, sendEarlier, WAYS, type Run, type Steps, type Way } from './runs.ts';
+import { Secrets } from './secrets.ts';
 import { Templates, type Template } from './templates.ts';
 
 /** The requests of the repro, and further ones that the survey knows. */
@@ -105,7 +106,10 @@ class Rehearsal {
     this.#recording = recording;
     this.#databases = databases;
     this.#start = recording.start;
-    this.#templates = new Templates(recording.accounts);
+    this.#templates = new Templates(
+      new Secrets([...recording.earlier, ...recording.pair, ...recording.reads]),
+      recording.accounts,
+    );
   }
 
   /** Null: one of the pair is left out. */

@@ -33,11 +33,6 @@ const JSON_TOKEN = /"((?:[^"\\]|\\.)*)"(\s*:)?|-?\d[\d.eE+-]*/g;
 const PAIR = /([^?&=]+)=([^&]*)/dg;
 const COOKIE = /([^=;\s]+)=([^;]*)/dg;
 const PART = /\bname="([^"]*)"\r\n\r\n([^\r]*)/dg;
-const PASSWORD = /pass(word|phrase|wd|code)?(\d|_?confirm\w*)?$|^(pwd|pin|otp)$/i;
-
-export function isPassword(label: string): boolean {
-  return PASSWORD.test(label);
-}
 
 export function textsOfRequest({ target, headers, body }: HttpRequest): Texts {
   const own = headers.filter(([name, value]) => !USUAL_HEADER.test(`${name}: ${value}`));

@@ -126,6 +126,31 @@ test('if a fix has removed the statement, it holds each write', async () => {
   expect(state.out).toContain('held before UPDATE stock');
 });
 
+test('a lock in memory is no fix if the scenario has two instances, but a conditional write is', async () => {
+  const twice = {
+    ...race,
+    hasReplicas: true,
+    variables: [...race.variables, ['RACE_URL_B', 'B', '{{RACE_URL}}']],
+  } as const;
+  let turn = Promise.resolve(0);
+  const locked = async (query: Query) => (await query('SELECT user'), (turn = turn.then(() => racy(query))));
+  const ask = /^2: Error: B never reached the data .* set RACE_URL_B/;
+  expect(await (await start(locked, ['--yes'], {}, twice)).connected()).toMatch(ask);
+  const conditional = async (query: Query) => ((await query(SAFE_UPDATE)) > 0 ? 200 : 409);
+  expect(await (await start(conditional, ['--yes'], {}, twice)).connected()).toBe('0: No race.');
+});
+
+test.each([
+  ['localhost:5433/shop', 'postgres://localhost:5433/shop'],
+  [
+    'postgres://db/shop?user=app&password=a%26b&host=127.0.0.1&port=5433',
+    'postgres://app:a%26b@127.0.0.1:5433/shop',
+  ],
+])('it reads the address %s', async (given, expected) => {
+  const { addressOf } = await import('./parts/proxy.mjs' as string);
+  expect(addressOf(given, 'RACE_POSTGRES_URL', 'postgres://127.0.0.1:5432/app')).toBe(expected);
+});
+
 test('a fix that only checks again is still a race', async () => {
   const again = async (query: Query): Promise<number> => ((await query(SELECT)) < 1 ? 409 : racy(query));
   expect(await (await start(again)).connected()).toMatch(/^1:/);

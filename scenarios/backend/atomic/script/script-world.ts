@@ -73,13 +73,18 @@ export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
   const isMade = ({ steps }: Account): boolean => steps.every((place) => place < task.trial.case.start.call);
   const accounts = accountsIn(ops).filter(isMade);
   const codes = [...ops].flatMap(([place, op]) => (isMail(op) ? (wholeOf(results[place]).codes ?? []) : []));
-  const marked = (one: Exchange): Exchange => ({ ...one, needsMail: hasOneOf(codes, one) });
+  const marked = (one: Exchange): Exchange => ({
+    ...one,
+    needsMail: one.needsMail === true || hasOneOf(codes, one),
+  });
   const sent = exchanges.take().filter(({ request }) => request.http.version === 1);
   const earlier = withoutSteps(sent, accounts, results).map(marked);
 
   const [a, b] = unsent(trial.case.parties).map(marked);
   assert(a !== undefined && b !== undefined, 'only a race of two requests of HTTP gets this far');
-  const mailed = [a, b].find(({ needsMail }) => needsMail);
+  const mailed = [a, b].find(
+    ({ needsMail, request }) => needsMail === true || exchanges.hasCodeOfMail(request),
+  );
   if (mailed !== undefined) return { why: whyNoMail(mailed) };
   const pair = [literalOf(a), literalOf(b)] as const;
   const runs = yield* runEachWay(player, trial, { logins: [], earlier: [], undos: [], pair, reads: [] });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Exchange } from './exchanges.ts';
+import { NO_RESPONSE, type Exchange } from './exchanges.ts';
 import { guess } from './fit.ts';
+import { Secrets } from './secrets.ts';
 import { CONSTANT, Templates } from './templates.ts';
 import { fill, responseOf, valuesAt } from './parts/values.mjs';
 
@@ -33,7 +34,7 @@ function exchange(
 
 /** The texts of the last request, with the likely choices, and with new names in the others. */
 function textsOfLast(...all: Exchange[]) {
-  const templates = new Templates();
+  const templates = new Templates(new Secrets(all));
   for (const source of all.slice(0, -1)) {
     const slots = templates.slotsOf(source);
     const choices = slots.map((slot) => (slot.isNumber ? null : slot.renamed) ?? slot.choices[0] ?? CONSTANT);
@@ -99,7 +100,7 @@ test('a new name keeps its form, and is the same wherever it is used', () => {
     exchange(`POST /keys/${key}?by=ann%40example.com`, { ...account, plan: 'free' }),
   );
   expect(texts).toEqual([
-    '/keys/{{new}}e-8a52-4c1b-9d3e-5f7a2b4c6d8e?by=ann{{new}}%40example.com',
+    '/keys/{{new}}a-8a44-4a4a-8a4a-4a4a4a4a4a84?by=ann{{new}}%40example.com',
     '{"email":"ann{{new}}@example.com","password":"{{secret}}","plan":"free"}',
   ]);
   expect(variables).toEqual([]);
@@ -124,4 +125,34 @@ test('a password inside a query of GraphQL becomes a variable', () => {
 test.each(['{{new}} {{RACE_URL}} {{}} {{{x}}} é', '{{{{'])('the text %s of a user stays as it is', (text) => {
   const { texts } = textsOfLast(exchange('POST /notes', { text }));
   expect(JSON.parse(fill(texts[1]!, { new: '1', RACE_URL: '2' }))).toEqual({ text });
+});
+
+test('nothing of a secret stays in a template, whether it is made up or a variable', () => {
+  const body = { name: 'c1x1', clientSecret: 'Cs7dF2gH9jK4lZ1x', apiKey: '9f3c1a7be04d52c86a1f7d30b9e4c258' };
+  const source = {
+    request: {
+      client: 0,
+      route: 'POST /p',
+      call: 'p',
+      http: {
+        version: 1,
+        method: 'POST',
+        target: '/p',
+        body: JSON.stringify(body),
+        host: 1,
+        port: 80,
+        isTls: false,
+        headers: [
+          ['content-type', 'application/json'],
+          ['x-internal', 'Hj4kL9pQ2wE7rT5yU8iO3aS6'],
+        ],
+      },
+    },
+    response: NO_RESPONSE,
+    commits: [],
+  } as const;
+  const templates = new Templates(new Secrets([source]));
+  const slots = templates.slotsOf(source);
+  for (const choices of [slots.map((slot) => slot.renamed ?? CONSTANT), slots.map(() => CONSTANT)])
+    expect(templates.templateOf(source, slots, choices).texts.join()).not.toMatch(/Cs7d|d30b|Hj4k/);
 });

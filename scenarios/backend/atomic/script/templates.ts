@@ -1,13 +1,14 @@
 /** Turns a recorded request into a template, with placeholders for live ids, new names and credentials. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
-import { isTime, looksGenerated } from '../../../../properties/atomic/tokens.ts';
+import { isTime } from '../../../../properties/atomic/tokens.ts';
 import { groupBy, madeAt } from '../../../../properties/map-entries.ts';
-import { masked } from '../../../engine/secrets/mask.ts';
+import { keyPrefix } from '../../../engine/secrets/signs.ts';
 import type { AccountValue, AccountValues } from './account-values.ts';
 import type { Exchange } from './exchanges.ts';
 import { giversOf, type Given } from './givers.ts';
 import type { FoundValue, Texts } from './request-values.ts';
-import { escaped, isPassword, textsOfRequest, valuesOfRequest, wordsIn } from './request-values.ts';
+import { escaped, textsOfRequest, valuesOfRequest, wordsIn } from './request-values.ts';
+import { Secrets } from './secrets.ts';
 import { freeName, nameOfVariable, type Variable } from './variables.ts';
 
 /** A value that the script takes from a response. */
@@ -20,6 +21,8 @@ export interface Template extends Texts {
   readonly live: readonly LiveValue[];
   readonly variables: readonly Variable[];
   readonly hasNames: boolean;
+  /** The names of the fields that keep a value which may be secret. */
+  readonly unsure?: readonly string[];
 }
 
 /** The parts of a new name, around its placeholder. */
@@ -59,8 +62,8 @@ export const CONSTANT: Choice = { type: 'constant' };
 
 const NAME =
   /name|mail|slug|sku|code|key|title|handle|alias|url|phone|id$|ref|number|coupon|user|login|account/i;
-const SECRET =
-  /\bauth\b|authorization|token|secret|(api|access|admin|private)[-_]?key|jwt|session|credential/i;
+/** The digits of `{{new}}`. */
+const NEW_LENGTH = 7;
 const ACCOUNT = /mail|user(name)?$|identifier|login/i;
 const OWN_HEADER = /user(?!-agent)|tenant|account|customer|actor|request-id/;
 
@@ -74,9 +77,11 @@ export class Templates {
   readonly #chosen = new Map<string, Choice>();
   readonly #live: LiveValue[] = [];
   readonly #variables = new Map<string, Variable>();
+  readonly #secrets: Secrets;
   readonly #accounts: AccountValues | undefined;
 
-  constructor(accounts?: AccountValues) {
+  constructor(secrets: Secrets, accounts?: AccountValues) {
+    this.#secrets = secrets;
     this.#accounts = accounts;
   }
 
@@ -87,7 +92,7 @@ export class Templates {
     const isKnown = (one: FoundValue): boolean =>
       this.#choicesOf(one, values, path).some((choice) => choice !== CONSTANT);
     const all = values.flatMap((whole) => {
-      const words = isKnown(whole) || isCredential(whole) ? [] : wordsIn(whole, texts);
+      const words = isKnown(whole) || (this.#isSecret(whole) && !isQuery(whole)) ? [] : wordsIn(whole, texts);
       const inner = words.filter((word) => words.length > 1 && (word.kind === 'field' || isKnown(word)));
       return inner.length > 0 ? inner : [whole];
     });
@@ -95,7 +100,7 @@ export class Templates {
       const [first] = places as [FoundValue];
       const choices = this.#choicesOf(first, all, path);
       const isNew = choices.every((one) => one === CONSTANT) && (isNumber(first) || !this.#chosen.has(key));
-      const renamed = isNew ? renamedOf(first, request.route, this.#names.size + i + 1) : null;
+      const renamed = isNew ? this.#renamedOf(first, request.route, this.#names.size + i + 1) : null;
       return { key, places, choices, renamed, isNumber: isNumber(first) };
     });
   }
@@ -106,7 +111,7 @@ export class Templates {
     const chosen = slots
       .flatMap(({ places }, i) => places.map((place) => ({ place, choice: choices[i] ?? CONSTANT })))
       .sort((a, b) => a.place.from - b.place.from);
-    const logsIn = chosen.some(({ place, choice }) => choice === CONSTANT && isPassword(place.label));
+    const logsIn = chosen.some(({ place, choice }) => choice === CONSTANT && this.#secrets.isPassword(place));
     const filled = chosen.flatMap(({ place, choice }): Filled[] => {
       if (choice.type === 'name') {
         // The same value under two labels is one name.
@@ -125,7 +130,8 @@ export class Templates {
         const { variable } = choice;
         return [{ place, variable, text: placeholderOf(variable.name, place.escape) }];
       }
-      if (!isCredential(place) && !(logsIn && place.kind === 'field' && ACCOUNT.test(place.label))) return [];
+      if (!this.#isSecret(place) && !(logsIn && place.kind === 'field' && ACCOUNT.test(place.label)))
+        return [];
       const variable = this.#variableOf(place, source);
       return [{ place, variable, text: placeholderOf(variable.name, place.escape) }];
     });
@@ -141,6 +147,11 @@ export class Templates {
       live: [...new Set(filled.flatMap(({ live }) => live ?? []))],
       variables: [...new Set(filled.flatMap(({ variable }) => variable ?? []))],
       hasNames: choices.some(({ type }) => type === 'name'),
+      unsure: chosen.flatMap(({ place, choice }) =>
+        (choice === CONSTANT || choice.type === 'name') && this.#secrets.secrecyOf(place) === 'unsure'
+          ? place.label
+          : [],
+      ),
     };
   }
 
@@ -154,6 +165,27 @@ export class Templates {
       if (choice.type !== 'account') this.#chosen.set(key, choice);
     }
     if (gives) this.#earlier.push(source);
+  }
+
+  #isSecret(found: FoundValue): boolean {
+    return this.#secrets.secrecyOf(found) === 'secret';
+  }
+
+  /** Nothing of a secret stays in its new value. */
+  #renamedOf(found: FoundValue, route: string, number: number): Choice | null {
+    if (this.#secrets.isPassword(found)) return { type: 'name', before: '', part: 'secret', after: '' };
+    const renamed = renamedOf(found, route, number);
+    if (renamed === null || isNumber(found) || !this.#isSecret(found)) return renamed;
+    const [prefix = ''] = keyPrefix.exec(found.value) ?? [];
+    // A UUID stays valid, with the version 4 and the variant 8 or a.
+    const form = found.value.replace(/[a-z]/gi, 'a').replace(/\d/g, (digit) => (digit < '8' ? '4' : '8'));
+    const end = String(number);
+    return {
+      type: 'name',
+      before: prefix,
+      part: 'new',
+      after: form.slice(prefix.length + NEW_LENGTH, -end.length) + end,
+    };
   }
 
   /** @param all the values of its request */
@@ -237,23 +269,19 @@ function nameKey(found: FoundValue): string {
   return isNumber(found) ? keyOf(found) : found.value;
 }
 
-function isNumber({ value }: FoundValue): boolean {
-  return /^\d{1,9}$/.test(value);
+/** Each argument of a query of GraphQL is a value of its own. */
+function isQuery({ value }: FoundValue): boolean {
+  return /\w\(.*\w:\s*"/s.test(value);
 }
 
-function isCredential({ kind, label, value }: FoundValue): boolean {
-  // An env file has it.
-  if (masked(value) !== value) return true;
-  if (kind === 'cookie') return SECRET.test(label) || looksGenerated(value);
-  if (kind === 'header') return (SECRET.test(label) || /key|sign/.test(label)) && !isIdempotencyHeader(label);
-  return kind === 'field' && (isPassword(label) || (SECRET.test(label) && value.length >= 8));
+function isNumber({ value }: FoundValue): boolean {
+  return /^\d{1,9}$/.test(value);
 }
 
 /** A new name keeps the form of the old one. @param number differs for each name of a script */
 function renamedOf(found: FoundValue, route: string, number: number): Choice | null {
   const { value, label, kind } = found;
   const named = (before: string, after: string): Choice => ({ type: 'name', before, part: 'new', after });
-  if (kind === 'field' && isPassword(label)) return { type: 'name', before: '', part: 'secret', after: '' };
   if (kind === 'word' || kind === 'cookie' || isTime(value) || value.length > 200) return null;
   if (
     kind === 'header' &&
@@ -264,7 +292,7 @@ function renamedOf(found: FoundValue, route: string, number: number): Choice | n
     return null;
   if (kind === 'path' && route.split(/[ /]/).includes(value) && !NAME.test(label)) return null;
   if (isNumber(found)) return named(String(number), '');
-  if (/^[\da-f-]{16,}$/i.test(value)) return named('', value.slice(7));
+  if (/^[\da-f-]{16,}$/i.test(value)) return named('', value.slice(NEW_LENGTH));
   if (kind === 'field' && !NAME.test(label) && !/[a-z].*\d|\d.*[a-z]|@/i.test(value)) return null;
   const end = value.includes('@') ? value.indexOf('@') : value.length;
   return named(value.slice(0, end), value.slice(end));

@@ -6,9 +6,10 @@ import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Settings } from '../plan/options.ts';
 import { ID } from '../plan/task.ts';
-import { requestsIn, type PlannedCall, type Trial } from '../plan/trial.ts';
+import { requestsIn, type PlannedCall, type Request, type Trial } from '../plan/trial.ts';
 import type { Verdict } from '../search/kind.ts';
 import { editsNeeded } from './needed-edits.ts';
+import { withoutSecrets } from './secrets.ts';
 
 /** Adds a finding to the result of its run: as a violation, or as a warning, unless it is accepted. */
 export function withFound(
@@ -24,8 +25,9 @@ export function withFound(
   const line = (option: string, text: string): string =>
     `atomicCalls({ ${option}: ['${text.replaceAll(/['\\]/g, '\\$&')}'] })`;
   const toAccept = line('except', data.length === 0 ? name : `${name}: ${data.join(', ')}`);
-  const callers = requestsIn(trial.case.parties).flatMap(({ route, call }) => [route, call]);
-  const finding = withEditLine(findingOf(described, result), editsNeeded(walk, trial.case));
+  const requests = requestsIn(trial.case.parties);
+  const callers = requests.flatMap(({ route, call }) => [route, call]);
+  const finding = withEditLine(findingOf(described, result, requests), editsNeeded(walk, trial.case));
   if (isHarmful || settings.isRule([name, ...callers]))
     return {
       ...result,
@@ -40,8 +42,22 @@ export function withFound(
   return { ...result, suspicions: [warning] };
 }
 
-function findingOf({ violation }: Described, { virtualUs, events }: SeedResult): Finding {
+function findingOf(
+  { violation }: Described,
+  { virtualUs, events }: SeedResult,
+  requests: readonly Request[],
+): Finding {
   const evidence = firstOfEach(violation.evidence ?? [], (piece) => JSON.stringify(piece));
   const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
-  return { ...violation, property: ID, at: evidence.at(-1)?.at ?? virtualUs, seq: events, nodes, evidence };
+  const { trial, details } = violation;
+  const shown = withoutSecrets({ ...(trial && { trial }), ...(details && { details }) }, requests);
+  return {
+    ...violation,
+    ...shown,
+    property: ID,
+    at: evidence.at(-1)?.at ?? virtualUs,
+    seq: events,
+    nodes,
+    evidence,
+  };
 }

@@ -29,7 +29,11 @@ export class Hosts {
 
   /** Mails are no steps, so only the data shows them. */
   get hasMail(): boolean {
-    return this.services.some(({ kind }) => definitionOf(kind)?.detection?.holds === 'mail');
+    return this.services.some(({ hosts }) => hosts.some((host) => this.isMail(host)));
+  }
+
+  isMail(host: number): boolean {
+    return definitionOf(serviceAt(this.services, host)?.kind ?? '')?.detection?.holds === 'mail';
   }
 
   roleOf(host: number): HostRole {

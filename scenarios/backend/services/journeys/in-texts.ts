@@ -1,4 +1,5 @@
 /** Finds and replaces values that stand inside a text of a message, and are no field of their own. */
+import { privateKey } from '../../../engine/secrets/secrecy.ts';
 import { isSecret, looksRandom, pair } from '../../../engine/secrets/signs.ts';
 import { readingsOf, ValueSearch } from './encodings.ts';
 import { fieldsOf, parsed, withFields, type Field, type Message } from './fields.ts';
@@ -49,6 +50,9 @@ function secretsIn(text: string, isRequest: boolean): readonly (readonly [value:
     });
   return [
     ...(text.match(jwt) ?? []).map((value) => [value, 'token'] as const),
+    ...(text.match(privateKey) ?? []).flatMap((value) =>
+      value.includes('\\') ? [] : [[value, 'privateKey'] as const],
+    ),
     ...[...text.matchAll(passwordInUrl)].map(([, value]) => [value!, 'password'] as const),
     ...(secretWord.test(text)
       ? [

@@ -3,13 +3,13 @@ import { exec } from 'node:child_process';
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs, promisify } from 'node:util';
-import { held, hold, protocols, proxy, release, startProxy } from './proxy.mjs';
+import { addressOf, held, hold, protocols, proxy, release, startProxy } from './proxy.mjs';
 import { race } from './race.mjs';
 import { changeOf, explains, fill, isSuccess, responseOf, shapeOf, textsOf, valuesAt } from './values.mjs';
 
 const values = { secret: `Aa1-${randomUUID().slice(-12)}` };
 const urlOf = (server) => values[`RACE_${server.toUpperCase()}_URL`];
-const say = (text) => console.log(text.replace(/(?!\n)\p{C}/gu, ' ').replace(/(\?\S*password=)[^&]*/, '$1*'));
+const say = (text) => console.log(text.replace(/(?!\n)\p{C}/gu, ' '));
 const end = (code, text) => (release(), say(text), process.exit(code));
 let requestMs = 0;
 
@@ -62,7 +62,7 @@ async function inOrder(first) {
   return [await look(got), alone, writes.map((before, i) => ({ before, nth: nthOf(before, i) }))];
 }
 
-/** Holds a statement of A, or its result, while B runs. Returns the run, and whether they did overlap. */
+/** Holds a statement of A, or its result, while B runs. Returns the run, and how the two have overlapped. */
 async function together({ before, after, nth, isOfJob }) {
   let [look, seen, isOverA, isOverB, isQueued] = [await prepare(), 0];
   // A background job may send the same statement. So all of them wait, until that of A must be among them.
@@ -71,15 +71,26 @@ async function together({ before, after, nth, isOfJob }) {
   const a = send(race.pair[0]).finally(() => (isOverA = true));
   while (held.length === 0 && !isOverA) await sleep(10);
   await sleep(race.waitMs + requestMs);
-  proxy.onStatement = (_, ...sockets) => (isQueued ||= sockets.some((socket) => held.includes(socket)));
+  const ofB = [];
+  proxy.onStatement = (statement, client, server) => {
+    isQueued ||= held.includes(client) || held.includes(server);
+    ofB.push({ shape: shapeOf(statement), server, bytes: server.bytesRead });
+  };
   const b = send(race.pair[1]).finally(() => (isOverB = true));
   await Promise.race([b.then(() => sleep(race.waitMs)), sleep(1_000 + race.waitMs + requestMs)]);
+  // B may only have looked up its user, and then met a lock in memory.
+  const decides = ({ shape, server, bytes }) =>
+    shape.startsWith(before ?? after) ||
+    protocol.writes.test(shape) ||
+    /lock/i.test(shape) ||
+    server.bytesRead === bytes;
+  const hasMet = ofB.some(decides) || (ofB.length > 0 && isOverB && isSuccess((await b).status));
   const [wasHeld, hasWaited] = [release() > 0 && (isOfJob || !isOverA), !isOverB];
   const got = [(await a).status, (await b).status];
   // B may wait for a lock of A. But it must not wait for A's connection, or until A has a timeout.
   const isForced = wasHeld && got.some(isSuccess) && !(hasWaited && (isQueued || got[0] >= 500));
   if (isForced) say(`A was held ${before ? 'before' : 'after'} ${(before ?? after).slice(0, 70)}: ${got}`);
-  return [await look(got), isForced];
+  return [await look(got), isForced, isForced && hasMet];
 }
 
 /** Tries the holds until one shows a race. A fix often removes the first one, or only moves the race. */
@@ -90,9 +101,9 @@ async function compare(holds) {
   assert(seesData || !race.changesData, 'The reads see no change. Does the application use this database?');
   let last;
   for (const at of holds ?? [race.hold, ...writes]) {
-    const [run, isForced] = await together(at);
+    const [run, isForced, hasMet] = await together(at);
     const isRace = !orders.some((order) => explains(order, run));
-    if (isRace || isForced) last = { run, forwards, backwards, isRace, at };
+    if (isRace || isForced) last = { run, forwards, backwards, isRace, at, hasMet: hasMet || last?.hasMet };
     if (isRace) break;
   }
   return last ?? assert.fail('No overlap was forced. If B shares a connection with A, set RACE_URL_B.');
@@ -112,6 +123,7 @@ if (!flags.yes) end(2, 'Nothing was sent. These requests write data, so they nee
 assert(flags.reset || !race.needsReset, '--reset is missing.');
 for (const [name, is, usual] of race.variables) {
   assert((values[name] = process.env[name] || (usual && fill(usual, values))), `${name} is not set: ${is}.`);
+  if (name.includes('_URL')) values[name] = addressOf(values[name], name, usual);
   const host = name.includes('_URL') && !flags['allow-remote'] ? new URL(values[name]).hostname : '[::1]';
   assert(/^(localhost|127(\.\d+){3}|\[::1\])$/.test(host), `The host ${host} needs --allow-remote.`);
 }
@@ -120,7 +132,7 @@ say('Waiting for its connection. If it connects only when needed, send it a requ
 for (const probe of [race.probe, ...race.pair.map(({ to }) => ({ to: `GET ${/\{\{\w+\}\}/.exec(to)}/` }))])
   while (!((await send(probe).catch(() => null)) && proxy.hasClient)) await sleep(500);
 
-const { run, forwards, backwards, isRace, at } = await compare();
+const { run, forwards, backwards, isRace, at, hasMet } = await compare();
 const labels = ['response to A', 'response to B', ...race.reads.map(({ label }) => label)];
 const rowOf = (i) => ({ together: run[i], 'A then B': forwards[i], 'B then A': backwards[i] });
 console.table(Object.fromEntries(labels.map((label, i) => [label, rowOf(i)])));
@@ -128,4 +140,7 @@ console.table(Object.fromEntries(labels.map((label, i) => [label, rowOf(i)])));
 const isOnlyData = isRace && [forwards, backwards].some((order) => explains(order, run.slice(0, 2)));
 const again = isOnlyData && (await compare([at]));
 assert(!again || (again.isRace && `${again.run}` === `${run}`), 'A second try has given other data.');
+const hasTwo = !race.hasReplicas || values.RACE_URL_B !== values.RACE_URL;
+const ask = 'A lock in memory does that, and two instances break it. Start a second one, and set RACE_URL_B.';
+assert(isRace || hasMet || hasTwo, `B never reached the data of A while A was held. ${ask}`);
 end(isRace ? 1 : 0, isRace ? 'The race has happened: neither order gives this.' : 'No race.');

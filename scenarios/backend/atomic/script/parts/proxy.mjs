@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { connect, createServer } from 'node:net';
 
 export const protocols = {};
@@ -7,6 +8,25 @@ export const release = () => held.splice(0).map((socket) => socket.uncork()).len
 export const proxy = { hasClient: false, onStatement: () => {} };
 const hostOf = (url) => url.hostname.replace(/^\[|\]$/g, '');
 export const connectTo = (url, port) => connect({ host: hostOf(url), port: url.port || port, noDelay: true });
+
+/** Adds a missing scheme, and moves a login or a host from the query to its usual place. */
+export function addressOf(given, name, usual = '') {
+  const text = given.includes('://') ? given : `${/^\w+:/.exec(usual)?.[0] ?? 'http:'}//${given}`;
+  assert(URL.canParse(text) && !/^\w+\+srv/.test(text), `${name} is no address of one host, as ${usual} is.`);
+  const url = new URL(text);
+  const parts = {
+    host: 'hostname',
+    port: 'port',
+    user: 'username',
+    username: 'username',
+    password: 'password',
+  };
+  for (const [key, part] of Object.entries({ ...parts, dbname: 'pathname', db: 'pathname' })) {
+    if (url.searchParams.has(key)) url[part] = encodeURIComponent(url.searchParams.get(key));
+    url.searchParams.delete(key);
+  }
+  return url.protocol.startsWith('http') ? text.replace(/\/$/, '') : url.href;
+}
 
 export function onMessage(socket, { lengthOf }, take) {
   let rest = Buffer.alloc(0);
@@ -34,6 +54,7 @@ export function startProxy(ownUrl, databaseUrl, protocol) {
     client.on('error', () => server.destroy());
     client.pipe(server).pipe(client);
   }).listen(own.port, hostOf(own));
+  url.searchParams.delete('compressors');
   if (protocol.option) url.searchParams.set(...protocol.option);
   return Object.assign(new URL(url), { host: own.host, password: url.password && '***' });
 }

@@ -1,0 +1,35 @@
+/** The secrets that the requests of a trial carry. A report masks them, and a test must keep them. */
+import { masked } from '../../../engine/secrets/mask.ts';
+import { credentialsIn, variableName } from '../../recorded/credentials.ts';
+import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
+import type { Field } from '../../services/journeys/fields.ts';
+import type { Request } from '../plan/trial.ts';
+
+/** A value of an env file gets the name of its variable later. */
+function secretsOf({ http }: Request): readonly Field[] {
+  const all = http === undefined ? [] : credentialsIn(http);
+  return all.filter(({ value }) => value.length >= DISTINCT_LENGTH && masked(value) === value);
+}
+
+/** A copy of plain data, with `${NAME}` in place of each secret. */
+export function withoutSecrets<T>(data: T, requests: readonly Request[]): T {
+  const secrets = requests.flatMap(secretsOf);
+  if (secrets.length === 0) return data;
+  const mask = (text: string, { names, value }: Field): string =>
+    [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value)].reduce(
+      (rest, form) => rest.replaceAll(form, () => `\${${variableName(names.at(-1) ?? '')}}`),
+      text,
+    );
+  const text = JSON.stringify(data, (_, value: unknown) =>
+    typeof value === 'string' ? secrets.reduce(mask, value) : value,
+  );
+  return JSON.parse(text) as T;
+}
+
+/** `clientSecret in POST /partners` */
+export function placesOfSecrets(requests: readonly Request[]): readonly string[] {
+  const places = requests.flatMap((request) =>
+    secretsOf(request).map(({ names }) => `${names.at(-1)} in ${request.route}`),
+  );
+  return [...new Set(places)];
+}
