@@ -206,7 +206,7 @@ export const repro = z.looseObject({
   /** The same for Stormglass alone, and for the scenario's own files. Older releases do not write it. */
   parts: z.looseObject({ stormglass: hex, own: hex }).optional(),
   /** As `FileDigests`. */
-  files: z.looseObject({ packages: hex, programs: hex }).optional(),
+  files: z.looseObject({ packages: z.string(), programs: z.string() }).optional(),
   violation,
   /** How long one event may take, if the run was given more than the standard limit. */
   eventLimitMs: z.int().positive().optional(),

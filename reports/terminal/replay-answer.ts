@@ -32,7 +32,10 @@ export interface RunFacts {
   readonly checkpoints: readonly string[];
 }
 
-/** Of the files that the programs of a run have loaded or read. Repros of 0.6.0 and earlier lack them. */
+/**
+ * The files that the programs of a run have loaded or read. A list has `NAME:TEXT` for each, as digests. Repros
+ * of 0.6.0 and earlier lack them.
+ */
 export interface FileDigests {
   readonly packages: string;
   /** The other files. */
@@ -104,8 +107,18 @@ function changed({ recorded, replayed }: ReplayFacts): string {
 /** The digest of a repro has only the lockfile, and the files that the scenario names. */
 function changedFile({ files: then }: RunFacts, { files: now }: RunFacts): string | null {
   if (then === undefined || now === undefined) return null;
-  if (then.programs !== now.programs) return 'A file of your programs';
-  return then.packages === now.packages ? null : 'A file of a package';
+  if (hasOtherText(then.programs, now.programs)) return 'A file of your programs';
+  return hasOtherText(then.packages, now.packages) ? 'A file of a package' : null;
+}
+
+/** A run that differs may use other files, so only those of both count. Several files may have one name. */
+function hasOtherText(then: string, now: string): boolean {
+  const namesOnlyIn = (list: string, other: string): readonly string[] => {
+    const shared = new Set(other.split(' '));
+    return list.split(' ').flatMap((entry) => (shared.has(entry) ? [] : entry.split(':', 1)));
+  };
+  const gone = new Set(namesOnlyIn(then, now));
+  return namesOnlyIn(now, then).some((name) => gone.has(name));
 }
 
 /** The start of a sentence; null if it is the build that has made the repro. */

@@ -33,6 +33,11 @@ export function variableName(field: string): string {
     .toUpperCase();
 }
 
+/** `novaSenha` has the name `senha`, and `context` does not have `text`. */
+export function hasNameAmong(field: string, names: readonly string[]): boolean {
+  return names.some((name) => `_${variableName(field)}_`.includes(`_${variableName(name)}_`));
+}
+
 /** Those in its fields, and those inside its texts. Each has the name that says what it is. */
 export function credentialsIn(message: Message, passwordNames: readonly string[] = []): readonly Field[] {
   const inFields: Field[] = [];
@@ -57,9 +62,7 @@ export function withCredentials(
     const own = names.at(-1) ?? '';
     const others = [
       label,
-      field.place !== 'path' && passwordNames.some((name) => own.toLowerCase().includes(name))
-        ? 'password'
-        : undefined,
+      field.place !== 'path' && hasNameAmong(own, passwordNames) ? 'password' : undefined,
       outer === 'variables' ? args.get(own) : undefined,
       partOfOuter.test(own) && field.place !== 'path' ? outer : undefined,
     ];

@@ -33,6 +33,8 @@ export class Statuses {
     const [, status] = STATUS_LINE.exec(String.fromCharCode(...data.subarray(0, STATUS_LINE_BYTES))) ?? [];
     if (status === undefined && this.#ofHttp.has(key)) return;
     this.#ofHttp.add(key);
+    // The real status follows.
+    if (status === '100' || status === '103') return;
     this.#status = Number(status) >= 400 ? Number(status) : 'mixed';
   }
 }

@@ -34,6 +34,7 @@ function selected(
     named: none,
     isNamedByServices: () => false,
     isSchema: () => false,
+    isServerInSetUp: false,
     schemaChange: () => null,
     ...more,
   };
@@ -69,6 +70,7 @@ test('what cannot be attributed selects all', () => {
   expect(selected(changing('init()'))).toEqual(['all']);
   expect(selected(changing('retry()'), {}, { ran: new Set([RETRY]) })).toEqual(['all']);
   expect(selected(pay, { byScenario: new Set([file]) })).toEqual(['all']);
+  expect(selected(pay, { bySetUp: new Set([file]) })).toContain('all');
   expect(selected(pay, { numbers: new Map() })).toEqual(['all']);
 });
 

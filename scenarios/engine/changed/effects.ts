@@ -32,6 +32,8 @@ export interface Facts {
   isNamedByServices(file: string): boolean;
   /** Whether the scenario fills a database from it, now or in the old commit. */
   isSchema(file: string): boolean;
+  /** A job of the set-up only starts the server. So it loads all files, and runs what each start runs. */
+  readonly isServerInSetUp: boolean;
   /** Null: the old schema is not to be had. */
   schemaChange(): SchemaChange | null;
 }
@@ -67,7 +69,7 @@ export function effectsOf(edit: Edit, facts: Facts): readonly Effect[] {
     ];
   if (loads.byScenario.has(file)) return all('a client or a stub loads it');
   if (edit.type === 'code' && loads.byServices.has(file)) {
-    if (loads.bySetUp.has(file) && facts.schemaChange() !== null)
+    if (loads.bySetUp.has(file) && !facts.isServerInSetUp)
       return [...ofLoaded(edit, facts), ...ofSchema(file, facts)];
     return ofLoaded(edit, facts);
   }

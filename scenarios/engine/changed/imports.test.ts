@@ -17,6 +17,10 @@ test.each([
   ["import { Ms } from '@shop/shared';", 'packages/shared/src/index.ts'],
   ["if (isBusy) await import('./busy.js');", 'src/busy.js'],
   ['require(`./jobs/${name}`);', 'src/jobs/mail.js'],
+  [
+    "require(join(__dirname, 'busy'));",
+    'src/limits/index.ts src/limits/lock.ts src/busy.js src/jobs/mail.js',
+  ],
   ["readFileSync(join(folder, 'spend.sql'));", 'sql/spend.sql'],
   ["import type { Lock } from './limits'; import express from 'express';", ''],
 ])('%s names %s', (text, expected) => {

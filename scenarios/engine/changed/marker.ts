@@ -67,7 +67,8 @@ export class Marker implements Watch, Marking, Loads {
     const ofName = unmapped.filter((file) => nameOf(file) === nameOf(source));
     // Generated code, such as a client of a database, is no build of the program.
     const isAllBuilt = [...this.#loaded].every((file) => this.#built.has(file));
-    const candidates = ofName.length > 0 || !isAllBuilt ? ofName : isNamed ? built : unmapped;
+    if (!isAllBuilt) return undefined;
+    const candidates = ofName.length > 0 ? ofName : isNamed ? built : unmapped;
     // A compiler may write only the files that differ, so the newest one tells when it ran.
     const newest = greatest(candidates, changedAtMs);
     return newest !== undefined && changedAtMs(newest) < changedAtMs(source) ? shownPath(newest) : undefined;

@@ -96,7 +96,7 @@ function lazyFactsOf(
   scenario: Scenario,
   marker: Marker,
   { changes, oldSchema }: Asked,
-): Pick<Facts, 'isNamedByServices' | 'isSchema' | 'schemaChange'> {
+): Pick<Facts, 'isNamedByServices' | 'isSchema' | 'isServerInSetUp' | 'schemaChange'> {
   let named: ReadonlySet<string> | undefined;
   let change: SchemaChange | null | undefined;
   const ofSchema = [...filesRead(), ...(scenario.system.filesOfSetUp?.() ?? []), ...(oldSchema?.files ?? [])];
@@ -108,9 +108,7 @@ function lazyFactsOf(
   function compare(): SchemaChange | null {
     const lines = oldSchema && scenario.selecting?.schema();
     if (oldSchema === null || lines == null) return null;
-    const files = changes.files
-      .map(({ file }) => file)
-      .filter((file) => isSchema(file) || marker.bySetUp.has(file));
+    const files = changes.files.filter(({ file }) => isSchema(file) || marker.bySetUp.has(file));
     return ownWork(() => compareSchemas(oldSchema.lines, lines, files));
   }
   const findNamed = (): ReadonlySet<string> =>
@@ -118,6 +116,7 @@ function lazyFactsOf(
   return {
     isNamedByServices: (file) => (named ??= findNamed()).has(file),
     isSchema,
+    isServerInSetUp: scenario.system.services?.some(({ isInSetUp }) => isInSetUp) === true,
     schemaChange: () => (change ??= compare()),
   };
 }

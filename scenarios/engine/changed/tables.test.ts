@@ -15,7 +15,7 @@ function changed(
   const change = compareSchemas(
     [...tables, ...kept, ...removed],
     [...tables, ...kept, ...added],
-    ['/m/1700-add.js'],
+    [{ file: '/m/1700000000000-add.js', before: null, after: '' }],
   );
   return 'why' in change ? 'all' : change.tables.map(({ name, isNew }) => (isNew ? `new ${name}` : name));
 }
@@ -37,7 +37,16 @@ test('a new table selects those that its foreign keys name', () =>
 test('rows select all, unless they only list the migration, or differ in their times', () => {
   expect(changed([seeded], [{ ...seeded, text: seeded.text.replace('free', 'paid') }])).toBe('all');
   expect(changed([seeded], [{ ...seeded, text: seeded.text.replace('20.5', '21') }])).toEqual([]);
-  expect(changed([], [line('done', 'row', '{"name":"Add1700"}')])).toEqual([]);
+  expect(changed([seeded], [{ ...seeded, text: seeded.text.replace('2023', '2001') }])).toBe('all');
+  const withNote = (name: string) => [
+    line('plans', 'shape', 'note text'),
+    { ...seeded, text: `{"name":"${name}","note":null}` },
+  ];
+  expect([changed([seeded], withNote('free')), changed([seeded], withNote('paid'))]).toEqual([
+    ['plans'],
+    'all',
+  ]);
+  expect(changed([], [line('done', 'row', '{"name":"Add1700000000000"}')])).toEqual([]);
 });
 
 test('a changed function or a new setting selects all, and a new function nothing', () => {

@@ -42,7 +42,10 @@ export function secrecyOf(field: NamedValue, inner: 'none' | 'json' | 'base64' =
   if (place !== 'path' && place !== 'variable' && isPassword(field)) return 'secret';
   if (inner !== 'json' && (hasSecretName(field) || (inner === 'none' && hasSecretForm(field))))
     return 'secret';
-  if (inner !== 'none' || isIdName(names.at(-1) ?? '')) return 'plain';
+  const name = names.at(-1) ?? '';
+  if (/sess|(^|[_-])sign/i.test(name) && /^(?=.*\d)[\w.=+/-]{8,}$/.test(value) && !time.test(value))
+    return 'unsure';
+  if (inner !== 'none' || isIdName(name)) return 'plain';
   return looksRandom(value) || likePassword.test(value) ? 'unsure' : 'plain';
 }
 

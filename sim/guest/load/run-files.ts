@@ -1,12 +1,13 @@
 /** The files that the programs of a run have loaded or read, so that a replay can say if one has changed. */
 import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
 import { isEnvFile } from '../../platform/env-files.ts';
 import { unrecorded } from '../../platform/real-reads.ts';
 import { textOf } from '../../platform/source-map.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 
 const used = new Set<string>();
-const digests = new Map<string, string>();
+const entries = new Map<string, string>();
 
 /** @param file a real path */
 export function noteFile(file: string): void {
@@ -17,22 +18,25 @@ export function forgetFiles(): void {
   used.clear();
 }
 
-/** Paths do not count, because they differ between machines. An env file may, too. */
+/** As `FileDigests`. An env file may differ between machines. */
 export function digestsOfFiles(): { readonly packages: string; readonly programs: string } {
   const files = [...used].filter((file) => !isOwnCode(file) && !isEnvFile(file));
   const isOfPackage = (file: string): boolean => file.includes('/node_modules/');
-  const digestOfFile = (file: string): string => {
-    const digest = digests.get(file) ?? digestOf(unrecorded(() => textOf(file)) ?? '');
-    digests.set(file, digest);
-    return digest;
-  };
-  const ofAll = (some: readonly string[]): string => digestOf(some.map(digestOfFile).sort().join());
+  const listOf = (some: readonly string[]): string => some.map(entryOf).sort().join(' ');
   return {
-    packages: ofAll(files.filter(isOfPackage)),
-    programs: ofAll(files.filter((file) => !isOfPackage(file))),
+    packages: listOf(files.filter(isOfPackage)),
+    programs: listOf(files.filter((file) => !isOfPackage(file))),
   };
 }
 
+/** Only the end of a path is the same on each machine. */
+function entryOf(file: string): string {
+  const name = file.includes('/node_modules/') ? file.replace(/.*\/node_modules\//, '') : basename(file);
+  const entry = entries.get(file) ?? `${digestOf(name)}:${digestOf(unrecorded(() => textOf(file)) ?? '')}`;
+  entries.set(file, entry);
+  return entry;
+}
+
 function digestOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 32);
+  return createHash('sha256').update(text).digest('base64url').slice(0, 6);
 }

@@ -33,7 +33,7 @@ export interface DuplicateTask {
 
 export interface Duplicates {
   readonly tries: readonly Effects[];
-  /** False: each request after a move of the clocks was refused, because its login had expired. */
+  /** False: after the clocks had moved, a request was refused in a new way. Its login may have expired. */
   readonly hasTriedLater: boolean;
 }
 
@@ -84,14 +84,17 @@ export function* tryDuplicates(lab: Lab, log: WalkLog, task: DuplicateTask): Scr
   timers.close(timers.waiting.flatMap(({ host, key }) => (lab.hosts.isProgram(host) ? key : [])));
   const programs = new Set<number>();
   const tries: Effects[] = [];
-  let hasTriedLater = false;
+  const atFirst = new Map<Try, string>();
+  let hasTriedLater = all.length > 0;
   for (const [later, ageMs] of AGES) {
     if (ageMs > 0) yield* skip(lab, ageMs - timers.skippedMs);
-    for (const { what, request, from } of all.filter(({ isOfOtherUser }) => ageMs === 0 || !isOfOtherUser)) {
+    for (const next of all.filter(({ isOfOtherUser }) => ageMs === 0 || !isOfOtherUser)) {
+      const { what, request, from } = next;
       yield* waitForPrograms(lab, programs);
       yield* restore(lab, from);
       const { status, steps } = yield* sendLoggedIn(lab, request, from, routes, task.background);
-      hasTriedLater ||= ageMs > DAY_MS && status !== '401';
+      if (ageMs === 0) atFirst.set(next, status);
+      hasTriedLater &&= status.startsWith('2') || status === atFirst.get(next);
       tries.push(effectsOf(`${what}${later},`, status, steps));
     }
   }

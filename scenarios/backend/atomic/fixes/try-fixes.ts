@@ -70,7 +70,8 @@ function verdictOfWalks(ofRace: FixVerdict, before: Results['walk'], after: Resu
   if (ofRace.verdict !== 'helps' || before.duplicates?.hasTriedLater !== false) return ofRace;
   return {
     ...ofRace,
-    caution: 'It was not tried days later, so check that no rule of time allows a second row.',
+    caution:
+      'Some requests no longer worked after the clocks had moved, so check that time allows no second row.',
   };
 }
 

@@ -133,7 +133,10 @@ test('a lock in memory is no fix if the scenario has two instances, but a condit
     variables: [...race.variables, ['RACE_URL_B', 'B', '{{RACE_URL}}']],
   } as const;
   let turn = Promise.resolve(0);
-  const locked = async (query: Query) => (await query('SELECT user'), (turn = turn.then(() => racy(query))));
+  const locked = async (query: Query) => (
+    await query('UPDATE users SET blocked = false'),
+    (turn = turn.then(() => racy(query)))
+  );
   const ask = /^2: Error: B never reached the data .* set RACE_URL_B/;
   expect(await (await start(locked, ['--yes'], {}, twice)).connected()).toMatch(ask);
   const conditional = async (query: Query) => ((await query(SAFE_UPDATE)) > 0 ? 200 : 409);

@@ -1,15 +1,13 @@
 /** The secrets of the requests of a script, as `record` would find them. */
 import { masked } from '../../../engine/secrets/mask.ts';
 import { isPassword, secrecyOf, type Secrecy } from '../../../engine/secrets/secrecy.ts';
-import { credentialsIn } from '../../recorded/credentials.ts';
+import { hasNameAmong, credentialsIn } from '../../recorded/credentials.ts';
 import { loginsIn } from '../../recorded/logins.ts';
 import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
 import type { Message } from '../../services/journeys/fields.ts';
 import type { Exchange } from './exchanges.ts';
 import type { FoundValue } from './request-values.ts';
 import type { Response } from './parts/values.mjs';
-
-const PLACES = { path: 'path', field: 'body', header: 'header', cookie: 'cookie', word: 'text' } as const;
 
 export class Secrets {
   readonly #passwordNames: readonly string[];
@@ -29,7 +27,7 @@ export class Secrets {
   }
 
   isPassword({ kind, label, value }: FoundValue): boolean {
-    const isNamed = this.#passwordNames.some((name) => label.toLowerCase().includes(name));
+    const isNamed = hasNameAmong(label, this.#passwordNames);
     return kind === 'field' && (isNamed || isPassword({ names: [label], value }));
   }
 
@@ -37,9 +35,10 @@ export class Secrets {
     const { kind, label, value } = found;
     const isKnown = masked(value) !== value || this.#values.some((secret) => value.includes(secret));
     if (isKnown || this.isPassword(found)) return 'secret';
-    const secrecy = secrecyOf({ place: PLACES[kind], names: [label], value });
-    // The word before it is no name, and a header costs a user only one more variable.
+    // The word before such a value is not its name.
     if (kind === 'word' || kind === 'path') return 'plain';
+    const secrecy = secrecyOf({ place: kind === 'field' ? 'body' : kind, names: [label], value });
+    // A header costs a user only one more variable.
     return secrecy === 'unsure' && kind !== 'field' ? 'secret' : secrecy;
   }
 }

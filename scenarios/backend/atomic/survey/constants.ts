@@ -1,6 +1,7 @@
 /** Finds the values that a program itself puts into its reads, as in `kind = 'welcome'`. */
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
+import { looksRandom } from '../../../engine/secrets/signs.ts';
 import { USER, type Fields } from '../requests/fields.ts';
 import { claimsOf } from '../requests/users.ts';
 
@@ -10,10 +11,10 @@ interface Sent {
   readonly steps: readonly Step[];
 }
 
-/** Words, a list of words, or one digit. An id or a date may be the same in a whole walk, and still vary. */
-const MAY_BE_CONSTANT = /^([a-z_ {},".:-]+|\d)$/i;
-/** A text of SQL, a value of JSON, or a digit. */
-const LITERAL = /'([^']*)'|[:[,]"([^"]*)"(?!:)|\b(\d)\b/g;
+/** A long number, an address, or a text with the simulated year may be the same in a whole walk, and vary. */
+const MAY_VARY = /^$|^[\d.-]{3}|@|2023/;
+/** A text of SQL, a value of JSON, or a small number. */
+const LITERAL = /'([^']*)'|[:[,]"([^"]*)"(?!:)|\b(\d\d?)\b/g;
 
 /** Each run of a statement has them, and no request has brought them. @param requests of the route */
 export function constantsOf(route: string, requests: readonly Sent[]): readonly string[] {
@@ -33,12 +34,14 @@ export function constantsOf(route: string, requests: readonly Sent[]): readonly 
       );
       // A word that several users share is no name of a user, even if an earlier row has it.
       const isGiven = (value: string): boolean =>
-        wordsIn(value).every(
+        wordsIn(value).some(
           (word) => brought.includes(word) || ((hasOneUser || /\d/.test(word)) && found.includes(word)),
         );
       return {
         name: step.name,
-        values: valuesOf(step).filter((v) => MAY_BE_CONSTANT.test(v) && !isGiven(v)),
+        values: valuesOf(step).filter(
+          (value) => !MAY_VARY.test(value) && !looksRandom(value) && !isGiven(value),
+        ),
       };
     });
   });
@@ -55,5 +58,9 @@ function valuesOf({ text, values }: Step): readonly string[] {
 
 /** In lower case, because a program may change the case of what it gets. */
 function wordsIn(value: unknown): readonly string[] {
-  return JSON.stringify(value).toLowerCase().match(/\w+/g) ?? [];
+  return (
+    JSON.stringify(value)
+      .toLowerCase()
+      .match(/[\p{L}\d_]+/gu) ?? []
+  );
 }

@@ -49,8 +49,11 @@ function findingOf(
 ): Finding {
   const evidence = firstOfEach(violation.evidence ?? [], (piece) => JSON.stringify(piece));
   const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
-  const { trial, details } = violation;
-  const shown = withoutSecrets({ ...(trial && { trial }), ...(details && { details }) }, requests);
+  const { message, trial, details } = violation;
+  const shown = withoutSecrets(
+    { message, evidence, ...(trial && { trial }), ...(details && { details }) },
+    requests,
+  );
   return {
     ...violation,
     ...shown,
@@ -58,6 +61,5 @@ function findingOf(
     at: evidence.at(-1)?.at ?? virtualUs,
     seq: events,
     nodes,
-    evidence,
   };
 }

@@ -1,13 +1,17 @@
 /** The secrets that the requests of a trial carry. A report masks them, and a test must keep them. */
 import { masked } from '../../../engine/secrets/mask.ts';
 import { credentialsIn, variableName } from '../../recorded/credentials.ts';
+import { loginsIn } from '../../recorded/logins.ts';
 import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
 import type { Field } from '../../services/journeys/fields.ts';
 import type { Request } from '../plan/trial.ts';
 
 /** A value of an env file gets the name of its variable later. */
 function secretsOf({ http }: Request): readonly Field[] {
-  const all = http === undefined ? [] : credentialsIn(http);
+  if (http === undefined) return [];
+  const response = { target: '', headers: [], body: '' };
+  const { passwordNames, unsure } = loginsIn([{ method: http.method, request: http, status: 200, response }]);
+  const all = credentialsIn(http, [...passwordNames, ...unsure.map(({ name }) => name)]);
   return all.filter(({ value }) => value.length >= DISTINCT_LENGTH && masked(value) === value);
 }
 

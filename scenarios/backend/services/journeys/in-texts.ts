@@ -1,5 +1,5 @@
 /** Finds and replaces values that stand inside a text of a message, and are no field of their own. */
-import { privateKey } from '../../../engine/secrets/secrecy.ts';
+import { isCardNumber, privateKey } from '../../../engine/secrets/secrecy.ts';
 import { isSecret, looksRandom, pair } from '../../../engine/secrets/signs.ts';
 import { readingsOf, ValueSearch } from './encodings.ts';
 import { fieldsOf, parsed, withFields, type Field, type Message } from './fields.ts';
@@ -7,6 +7,7 @@ import { fieldsOf, parsed, withFields, type Field, type Message } from './fields
 const jwt = /\beyJ[\w-]{8,4000}\.[\w-]{8,16000}\.[\w-]*/g;
 const sessionInUrl = /[;?&](\w{0,20}sess\w{0,20}|sid)=([\w.-]{16,400})/gi;
 const passwordInUrl = /:\/\/[\w.%-]{0,99}:([^\s@/"']{1,200})@/g;
+const numberAfterWord = /(?<=\p{L}:? )\d(?:[ -]?\d){13,15}\b/gu;
 const pairOfJson = /"([\w-]{2,80})"\s*:\s*("(?:\\.|[^"\\]){8,4000}")/g;
 const element = /<(?:\w+:)?([\w-]{2,80})(?:\s[^<>]{0,200})?>([^<>]{8,4000})<\//g;
 /** Without one of these words, a text names no secret. */
@@ -53,6 +54,7 @@ function secretsIn(text: string, isRequest: boolean): readonly (readonly [value:
     ...(text.match(privateKey) ?? []).flatMap((value) =>
       value.includes('\\') ? [] : [[value, 'privateKey'] as const],
     ),
+    ...(text.match(numberAfterWord) ?? []).filter(isCardNumber).map((value) => [value, 'card'] as const),
     ...[...text.matchAll(passwordInUrl)].map(([, value]) => [value!, 'password'] as const),
     ...(secretWord.test(text)
       ? [

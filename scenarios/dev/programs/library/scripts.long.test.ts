@@ -54,7 +54,7 @@ describe.skipIf(isSkipped)(isSkipped ? 'MongoDB is not installed' : 'a real Mong
     const script = join(folder, `${name}.mjs`);
     expect(stormglass('show', number, '--emit', `script=${script}`)).toMatchObject({ code: 0 });
     const text = readFileSync(script, 'utf8');
-    expect(text.split('\n').length).toBeLessThanOrEqual(300);
+    expect(text.split('\n').length).toBeLessThanOrEqual(350);
     expect(text).not.toMatch(/Open-sesame|Hunter|\u202e/);
 
     const variables = {

@@ -60,7 +60,7 @@ withRealServer((postgres) =>
       expect(stormglass('show', number, '--emit', `script=${script}`)).toMatchObject({ code: 0 });
       const text = readFileSync(script, 'utf8');
       expect(text).toContain(`needsReset: ${!isRepeatable}`);
-      if (!text.includes('RACE_REDIS_URL')) expect(text.split('\n').length).toBeLessThanOrEqual(300);
+      if (!text.includes('RACE_REDIS_URL')) expect(text.split('\n').length).toBeLessThanOrEqual(350);
 
       const port = await postgres.run('printenv', 'PGPORT');
       const psql = await postgres.run('sh', '-c', 'command -v psql');

@@ -9,9 +9,9 @@ import { changeOf, explains, fill, isSuccess, responseOf, shapeOf, textsOf, valu
 
 const values = { secret: `Aa1-${randomUUID().slice(-12)}` };
 const urlOf = (server) => values[`RACE_${server.toUpperCase()}_URL`];
-const say = (text) => console.log(text.replace(/(?!\n)\p{C}/gu, ' '));
+const say = (text) => console.log(text.replace(/(?!\n)\p{C}/gu, ' ').replace(/(\?\S*password=)[^&]*/, '$1*'));
 const end = (code, text) => (release(), say(text), process.exit(code));
-let requestMs = 0;
+let [requestMs, statementsOfB, lockKeys] = [0, 0, []];
 
 async function send({ to, headers = {}, body, encoding }) {
   const [method, url] = fill(to, values).split(' ');
@@ -53,7 +53,11 @@ async function inOrder(first) {
   got[first] = (await send(race.pair[first])).status;
   requestMs = Math.max(requestMs, Date.now() - beganMs);
   const [alone, writes] = [await look(got), seen.filter((statement) => protocol.writes.test(statement))];
+  seen.length = 0;
   got[1 - first] = (await send(race.pair[1 - first])).status;
+  // A lock in Redis or MongoDB is taken and given back, so its key is written twice.
+  const keys = writes.map((text) => text.split(' ')[1]);
+  if (first === 0) [statementsOfB, lockKeys] = [seen.length, keys.filter((key, i) => keys.indexOf(key) < i)];
   // A fix may refuse the second request.
   const fits = (own, old, i) => (isSuccess(own) ? isSuccess(old) : i !== first && /^4(?!01)|err/.test(own));
   const isAsBefore = race.expected[first].every((old, i) => got[i] === old || fits(got[i], old, i));
@@ -79,18 +83,17 @@ async function together({ before, after, nth, isOfJob }) {
   const b = send(race.pair[1]).finally(() => (isOverB = true));
   await Promise.race([b.then(() => sleep(race.waitMs)), sleep(1_000 + race.waitMs + requestMs)]);
   // B may only have looked up its user, and then met a lock in memory.
-  const decides = ({ shape, server, bytes }) =>
-    shape.startsWith(before ?? after) ||
-    protocol.writes.test(shape) ||
-    /lock/i.test(shape) ||
-    server.bytesRead === bytes;
-  const hasMet = ofB.some(decides) || (ofB.length > 0 && isOverB && isSuccess((await b).status));
+  const locks = (shape) =>
+    /for (no key )?update|advisory|^lock/i.test(shape) ||
+    lockKeys.includes(/^(?:SET\w*|EVAL|insert|findAndModify) (?!into)(\S+)/.exec(shape)?.[1] ?? null);
+  const isDone = isOverB && ofB.length >= (isSuccess((await b).status) ? 1 : Math.max(1, statementsOfB));
+  const hasMet = isDone || ofB.some(({ shape, server, bytes }) => locks(shape) || server.bytesRead === bytes);
   const [wasHeld, hasWaited] = [release() > 0 && (isOfJob || !isOverA), !isOverB];
   const got = [(await a).status, (await b).status];
   // B may wait for a lock of A. But it must not wait for A's connection, or until A has a timeout.
   const isForced = wasHeld && got.some(isSuccess) && !(hasWaited && (isQueued || got[0] >= 500));
   if (isForced) say(`A was held ${before ? 'before' : 'after'} ${(before ?? after).slice(0, 70)}: ${got}`);
-  return [await look(got), isForced, isForced && hasMet];
+  return [await look(got), isForced, hasMet];
 }
 
 /** Tries the holds until one shows a race. A fix often removes the first one, or only moves the race. */
@@ -103,7 +106,8 @@ async function compare(holds) {
   for (const at of holds ?? [race.hold, ...writes]) {
     const [run, isForced, hasMet] = await together(at);
     const isRace = !orders.some((order) => explains(order, run));
-    if (isRace || isForced) last = { run, forwards, backwards, isRace, at, hasMet: hasMet || last?.hasMet };
+    if (isRace || isForced)
+      last = { run, forwards, backwards, isRace, at, hasMet: hasMet && last?.hasMet !== false };
     if (isRace) break;
   }
   return last ?? assert.fail('No overlap was forced. If B shares a connection with A, set RACE_URL_B.');
@@ -141,6 +145,6 @@ const isOnlyData = isRace && [forwards, backwards].some((order) => explains(orde
 const again = isOnlyData && (await compare([at]));
 assert(!again || (again.isRace && `${again.run}` === `${run}`), 'A second try has given other data.');
 const hasTwo = !race.hasReplicas || values.RACE_URL_B !== values.RACE_URL;
-const ask = 'A lock in memory does that, and two instances break it. Start a second one, and set RACE_URL_B.';
+const ask = 'A lock in memory may have stopped it. Start a second instance, and set RACE_URL_B.';
 assert(isRace || hasMet || hasTwo, `B never reached the data of A while A was held. ${ask}`);
 end(isRace ? 1 : 0, isRace ? 'The race has happened: neither order gives this.' : 'No race.');
