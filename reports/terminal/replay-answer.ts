@@ -33,8 +33,8 @@ export interface RunFacts {
 }
 
 /**
- * The files that the programs of a run have loaded or read. A list has `NAME:TEXT` for each, as digests. Repros
- * of 0.6.0 and earlier lack them.
+ * The files that the programs of a run have loaded or read. A list has `NAME:TEXT` for each, as digests.
+ * Repros of 0.6.0 and earlier lack them.
  */
 export interface FileDigests {
   readonly packages: string;

@@ -3,7 +3,7 @@ export { attachServer } from './attach.ts';
 export { definitionOf, definitions, hasFixedAddress, protocols } from './definitions.ts';
 export type { ScriptFacts } from './definition.ts';
 export type { Argument, Detection, ServerOptions, Signs } from './detection.ts';
-export type { RowLock, ServerFixes } from './fixes.ts';
+export type { IsConstant, RowLock, ServerFixes } from './fixes.ts';
 export { kindOf, serverProgram } from './programs.ts';
 export { withServers } from './run-scope.ts';
 export { withOverrides } from './overrides.ts';

@@ -54,8 +54,9 @@ export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Excha
         );
       }
   }
-  const listUnsure = (name: string, { where }: (typeof messages)[number]): void =>
-    void madeAt(random, name, () => `${name} in ${where}`);
+  const listUnsure = (name: string, { where }: (typeof messages)[number]): void => {
+    madeAt(random, name, () => `${name} in ${where}`);
+  };
   for (const { step, name } of loginsIn(raw).unsure) listUnsure(name, messages[2 * step]!);
   for (const sent of messages.filter(({ message }) => message.target !== ''))
     for (const field of fieldsOf(sent.message))

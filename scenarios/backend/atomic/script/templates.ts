@@ -8,7 +8,7 @@ import type { Exchange } from './exchanges.ts';
 import { giversOf, type Given } from './givers.ts';
 import type { FoundValue, Texts } from './request-values.ts';
 import { escaped, textsOfRequest, valuesOfRequest, wordsIn } from './request-values.ts';
-import { Secrets } from './secrets.ts';
+import type { Secrets } from './secrets.ts';
 import { freeName, nameOfVariable, type Variable } from './variables.ts';
 
 /** A value that the script takes from a response. */

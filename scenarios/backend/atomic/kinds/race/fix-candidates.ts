@@ -10,8 +10,12 @@ import type { Fix, Fixes } from '../../../../../properties/data/fixes.ts';
 import { Plumbing } from '../../../../../properties/data/plumbing.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { serviceAt } from '../../../../../properties/services/service-at.ts';
-import type { IsConstant } from '../../../../../sim/servers/fixes.ts';
-import { definitionOf, type RowLock, type ServerFixes } from '../../../../../sim/servers/index.ts';
+import {
+  definitionOf,
+  type IsConstant,
+  type RowLock,
+  type ServerFixes,
+} from '../../../../../sim/servers/index.ts';
 import type { UniqueIndex } from '../../../../../sim/store.ts';
 import type { Judge } from '../../search/kind.ts';
 import { isOutside, transactionOf } from './transactions.ts';
