@@ -15,12 +15,12 @@ const files = {
   '.gitignore': 'node_modules\nstormglass-out',
   'schema.sql': SCHEMA,
   'migrations/001.mjs': migration(SCHEMA),
-  'migrate.mjs': `import { readdirSync } from 'node:fs';
+  'node_modules/migrator/main.mjs': `import { readdirSync } from 'node:fs';
     import pg from 'pg';
     const db = new pg.Pool({ host: 'db', user: 'app' });
     await db.query('CREATE TABLE done (name text, at timestamptz DEFAULT now())');
     for (const name of readdirSync('migrations')) {
-      await (await import('./migrations/' + name)).up(db);
+      await (await import(process.cwd() + '/migrations/' + name)).up(db);
       await db.query('INSERT INTO done VALUES ($1)', [name]);
     }
     await db.end();`,
@@ -43,7 +43,7 @@ const files = {
       workload: calls({ take: ({ unique }) => ({ name: unique() }), like: {} }),
       properties: [atomicCalls({ skip: ['half-done', 'pools', 'bursts'] })],
     });
-    export const job = shop('job', {}, { setup: ['./migrate.mjs'] });
+    export const job = shop('job', {}, { setup: ['./node_modules/migrator/main.mjs'] });
     export const file = shop('file', { schema: './schema.sql' });`,
 };
 

@@ -21,9 +21,16 @@ export function realPath(given: string): string {
   return slashed(realpathSync(given));
 }
 
+let movedTo: string | undefined;
+
 /** The working directory of the thread. */
 export function realFolder(): string {
-  return slashed(cwd());
+  return movedTo ?? slashed(cwd());
+}
+
+/** A worker cannot change the directory of its process. Call it before the worker loads a scenario. */
+export function moveRealFolder(folder: string): void {
+  movedTo = folder;
 }
 
 /**

@@ -16,7 +16,7 @@ import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { narrowed } from '../changed/narrowed.ts';
-import { oldSchemaOf } from '../changed/old-schema.ts';
+import { enterCopy, oldSchemaOf } from '../changed/old-schema.ts';
 import { select } from '../changed/select.ts';
 import { boundsFor, type Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
@@ -40,7 +40,6 @@ import { verifySeed } from '../run/verify-run.ts';
 import { placeWarnings } from '../run/place-warnings.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { storeNothing } from '../schedule/cache.ts';
 import { tryOtherSeeds, type OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import type { Sampler } from './busiest.ts';
@@ -121,7 +120,7 @@ export class WorkerService {
       });
     }
     if (request.type === 'take-coverage') return (await import('./count-code.ts')).taking(request.isLast);
-    if (request.type === 'old-schema') storeNothing();
+    if (request.type === 'old-schema') enterCopy(request.copy, request.changes);
     const selected = narrowed(await this.#scenario(request.ref), request.ref.only);
     const scenario = ignoring(selected.scenario, request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);

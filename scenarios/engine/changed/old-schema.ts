@@ -1,14 +1,21 @@
 /** Runs the set-up of the old commit. A worker of its own does that, and is stopped afterwards. */
-import { realPath, isIn } from '../../../sim/platform/real-paths.ts';
+import { realFolder, moveRealFolder, realPath, isIn } from '../../../sim/platform/real-paths.ts';
 import type { SchemaLine } from '../../../sim/store.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { filesRead } from '../run/learning.ts';
+import { storeNothing } from '../schedule/cache.ts';
 import { CODE, SQL, type Changes } from './git.ts';
 
 export interface OldSchema {
   readonly lines: readonly SchemaLine[];
   /** Those that the scenario and its set-up have read, by their paths in the repository. */
   readonly files: readonly string[];
+}
+
+/** Call it before the scenario loads. Jobs work in the project of the current folder. */
+export function enterCopy(copy: string, { top }: Changes): void {
+  moveRealFolder(copy + realFolder().slice(top.length));
+  storeNothing();
 }
 
 /** @param scenario as it is in `copy`, the folder with the old commit @returns null if it is not to be had */
