@@ -69,9 +69,8 @@ export function effectsOf(edit: Edit, facts: Facts): readonly Effect[] {
     ];
   if (loads.byScenario.has(file)) return all('a client or a stub loads it');
   if (edit.type === 'code' && loads.byServices.has(file)) {
-    if (loads.bySetUp.has(file) && !facts.isServerInSetUp)
-      return [...ofLoaded(edit, facts), ...ofSchema(file, facts)];
-    return ofLoaded(edit, facts);
+    const mayChangeData = loads.bySetUp.has(file) && !facts.isServerInSetUp;
+    return [...ofLoaded(edit, facts), ...(mayChangeData ? ofSchema(file, facts) : [])];
   }
   if (TEST.test(file)) return [];
   if (loads.asData.has(file)) return all('a program reads it');

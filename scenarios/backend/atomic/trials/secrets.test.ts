@@ -22,3 +22,8 @@ test('a report masks the secret of a request, also in the statement that stores 
 
 test('a test names the place of its secret', () =>
   expect(placesOfSecrets([request, request])).toEqual(['clientSecret in POST /partners']));
+
+test('a password that is a plain word leaves the names of routes alone', () => {
+  const weak = { ...request, http: { ...http, body: '{"password":"password"}' } };
+  expect(withoutSecrets('POST /reset-password', [weak])).toBe('POST /reset-password');
+});

@@ -1,5 +1,6 @@
 /** The secrets that the requests of a trial carry. A report masks them, and a test must keep them. */
 import { masked } from '../../../engine/secrets/mask.ts';
+import { isPlainWords } from '../../../engine/secrets/parts.ts';
 import { credentialsIn, variableName } from '../../recorded/credentials.ts';
 import { loginsIn } from '../../recorded/logins.ts';
 import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
@@ -17,7 +18,8 @@ function secretsOf({ http }: Request): readonly Field[] {
 
 /** A copy of plain data, with `${NAME}` in place of each secret. */
 export function withoutSecrets<T>(data: T, requests: readonly Request[]): T {
-  const secrets = requests.flatMap(secretsOf);
+  // The password `password` is also the name of a column and of a route.
+  const secrets = requests.flatMap(secretsOf).filter(({ value }) => !isPlainWords(value));
   if (secrets.length === 0) return data;
   const mask = (text: string, { names, value }: Field): string =>
     [value, JSON.stringify(value).slice(1, -1), encodeURIComponent(value)].reduce(
