@@ -66,7 +66,7 @@ export interface Selectable {
 /** The same for all experiments of a scenario. */
 export interface Selecting {
   usages(watch: Watch): readonly Usage[];
-  schema(): readonly SchemaLine[] | undefined;
+  schema?(): readonly SchemaLine[] | undefined;
   pairs(only: Only): ReadonlyMap<string, boolean>;
   narrow(plan: ScenarioPlan, seed: number, only: Only): ScenarioPlan | null;
 }

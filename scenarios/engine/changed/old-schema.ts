@@ -20,7 +20,7 @@ export function enterCopy(copy: string, { top }: Changes): void {
 
 /** @param scenario as it is in `copy`, the folder with the old commit @returns null if it is not to be had */
 export function oldSchemaOf(scenario: Scenario, copy: string, { top }: Changes): OldSchema | null {
-  const lines = scenario.selecting?.schema();
+  const lines = scenario.selecting?.schema?.();
   const files = [...filesRead(), ...(scenario.system.filesOfSetUp?.() ?? [])]
     .filter((file) => CODE.test(file) || SQL.test(file))
     .map(realPath);

@@ -106,7 +106,7 @@ function lazyFactsOf(
   const isSchema = (file: string): boolean =>
     SQL.test(file) && (ofSchema.includes(file) || (oldSchema === null && isDeleted(file)));
   function compare(): SchemaChange | null {
-    const lines = oldSchema && scenario.selecting?.schema();
+    const lines = oldSchema && scenario.selecting?.schema?.();
     if (oldSchema === null || lines == null) return null;
     const files = changes.files.filter(({ file }) => isSchema(file) || marker.bySetUp.has(file));
     return ownWork(() => compareSchemas(oldSchema.lines, lines, files));
