@@ -32,7 +32,9 @@ test('the summary, the finding, its repro and its script name the accounts that 
 
   expect(stormglass('show', '1', '--emit', 'script=race.mjs')).toMatchObject({ code: 0 });
   const script = runNode(folder, ['race.mjs']).out;
-  expect(script).toMatch(/an account with users.role = "warden" .*POST \/confirm.*RACE_ACCOUNT_1_EMAIL/);
+  expect(script).toMatch(
+    /an account with users.role = "warden" and a confirmed address.*RACE_ACCOUNT_1_EMAIL/,
+  );
   expect(script).toMatch(/another account with users.role = "skipper".*RACE_ACCOUNT_2_PASSWORD/);
   expect(script).not.toMatch(/\}\/register|\}\/confirm|Storm9/);
 });
