@@ -93,6 +93,27 @@ test('a request names the function of the imported package, and the wrapper but 
   ]);
 });
 
+test("a package's own requests name the callers of its helper, although they have one shape", async () => {
+  const log = await logWith(
+    `import { keep } from 'lease';
+    import { send } from 'driver';
+    await send('other');
+    keep();`,
+    {
+      driver: `exports.send = (path) => fetch('http://api/' + path);`,
+      lease: `const ask = () => require('driver').send('lease');
+        const renew = () => ask();
+        const check = () => ask();
+        exports.keep = async () => [await null, setInterval(renew, 1_000), setInterval(check, 1_100)];`,
+    },
+  );
+  const requests = log.filter(({ kind }) => kind === 'request').slice(1, 3);
+  expect(requests.map(({ request, within }) => [request!.text, within])).toEqual([
+    ['GET /lease', 'lease/index.js:2'],
+    ['GET /lease', 'lease/index.js:3'],
+  ]);
+});
+
 test('a cancelled timer is a step if other work cancels it and its line sets no other', async () => {
   const log = await logWith(
     `import { arm, disarm, touch } from 'guard';

@@ -1,5 +1,6 @@
 /** Gives the steps of a timeline the lines that have asked for them, in the files that people wrote. */
-import { isOwn } from '../../../../properties/data/plumbing.ts';
+import type { CallStack } from '../../../../core/observe-requests.ts';
+import { isOwn, type Frame, type Plumbing } from '../../../../properties/data/plumbing.ts';
 import type { Finding } from '../../../../properties/finding.ts';
 import { plumbingOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
@@ -16,7 +17,7 @@ export function askingLinesOf(
   const stack = request?.stack ?? [];
   const decidesAt = decidingLineOf(finding, request?.id);
   const plumbing = plumbingOf(record);
-  const asker = stack.find(({ line }) => line === decidesAt) ?? plumbing.askerOf(stack);
+  const asker = stack.find(({ line }) => line === decidesAt) ?? askerOf(stack, within, plumbing);
   const innermost = stack.find(isOwn);
   const own =
     asker !== undefined && isOwn(asker) && !TIMEOUT_RULES.includes(finding?.rule ?? '') ? asker : innermost;
@@ -27,6 +28,18 @@ export function askingLinesOf(
     ...(line !== undefined && { place: line }),
     ...(inPackage !== undefined && { within: inPackage }),
   };
+}
+
+/**
+ * Shapes cannot tell a package's helper from its callers if they all send the same shape.
+ * @param within is such a caller, if the helper has several (`withTellingLines`)
+ */
+function askerOf(stack: CallStack, within: string | undefined, plumbing: Plumbing): Frame | undefined {
+  const asker = plumbing.askerOf(stack);
+  if (asker === undefined || isOwn(asker)) return asker;
+  const outward = stack.slice(stack.indexOf(asker));
+  const caller = outward.find(({ line, owner }) => line === within && owner === asker.owner);
+  return caller === undefined || plumbing.isWider(caller, asker) ? asker : caller;
 }
 
 /** The steps that decide a trial have the lines that its finding names. */
