@@ -83,6 +83,9 @@ export class CallLog {
   readonly calls: LoggedCall[] = [];
   /** In the order of their commits. */
   readonly writes: Write[] = [];
+  /** Two parts of `writes`. A checker reads them each second, and polling queues make many other writes. */
+  readonly additions: Write[] = [];
+  readonly removals: Write[] = [];
   readonly troubles: Trouble[] = [];
   readonly #services: readonly ServiceRole[];
   readonly #excuses: ProgramsPlan['excuses'];
@@ -272,6 +275,8 @@ export class CallLog {
       const idempotencyKey = written.kind === 'post' ? idempotencyKeyOf(request.taken) : undefined;
       const write = { ...written, request, commit, calls, isNamed: byId.length > 0, idempotencyKey, isSure };
       this.writes.push(write);
+      if (adds(write)) this.additions.push(write);
+      if (write.kind === 'removal' && write.hasChanged) this.removals.push(write);
       for (const one of calls) one.writes.push(write);
     });
   }
@@ -282,6 +287,10 @@ export class CallLog {
       if (write.commit.server === node && write.commit.answeredAt === null && write.kind !== 'post')
         write.isSure = false;
   }
+}
+
+export function adds({ kind, hasChanged }: Write): boolean {
+  return hasChanged && (kind === 'row' || kind === 'post');
 }
 
 /** A call may name an earlier one, as a comment names its post. */

@@ -3,7 +3,7 @@ import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
-import { evidenceOf, wentWell } from './call-log.ts';
+import { adds, evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
@@ -30,7 +30,7 @@ export const AGAIN_US = 70_000_000;
 export function learnOnce(log: CallLog, baseline: readonly LoggedCall[]): OnceHabits {
   const perCall = [] as string[];
   const perValues = [] as string[];
-  for (const [step, writes] of groupBy(log.writes.filter(adds), (one) => one.step)) {
+  for (const [step, writes] of groupBy(log.additions, (one) => one.step)) {
     const ofCalls = baseline
       .map((call) => call.writes.filter((one) => one.step === step && adds(one)))
       .filter((own) => own.length > 0);
@@ -68,8 +68,8 @@ export function findTwice(
   { perCall, perValues }: OnceHabits,
   beforeUs: number,
 ): readonly Found[] {
-  const counted = log.writes.filter((one) => adds(one) && one.isSure && one.commit.at <= beforeUs);
-  const removals = log.writes.filter(({ kind, hasChanged }) => kind === 'removal' && hasChanged);
+  const counted = log.additions.filter((one) => one.isSure && one.commit.at <= beforeUs);
+  const { removals } = log;
   return [...groupBy(counted, ({ step }) => step)].flatMap(([step, writes]) => {
     const inCall = perCall.includes(step)
       ? pairsIn(
@@ -91,10 +91,6 @@ export function findTwice(
 }
 
 type Pair = readonly [first: Write, second: Write];
-
-function adds({ kind, hasChanged }: Write): boolean {
-  return hasChanged && (kind === 'row' || kind === 'post');
-}
 
 function senderOf({ request }: Write): number {
   return request.taken.from;
