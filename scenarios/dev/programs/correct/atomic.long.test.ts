@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
-import { programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
+import { programOfCheckout, runNode, withCache } from '../../../cli/installed-package.test-support.ts';
 
 const scenarios = join(import.meta.dirname, 'atomic.mjs');
 
@@ -11,7 +11,7 @@ test.each([
   ...['chat', 'orders', 'prices', 'notes', 'renders'],
 ])('no violation, and no pair is left for other seeds: %s', (name) => {
   const words = ['run', name, '--scenario', scenarios, '--seeds', '4', '--workers', '1', '--verbose'];
-  const { code, out, err } = runNode(folderWith({}), [programOfCheckout, ...words]);
+  const { code, out, err } = runNode(withCache(folderWith({})), [programOfCheckout, ...words]);
   expect(code, out + err).toBe(0);
   expect(out).toMatch(/ tried, in /);
   expect(out).not.toContain('Left for other seeds');

@@ -7,6 +7,7 @@ import {
   programOfCheckout,
   runCommand,
   runNode,
+  withCache,
 } from '../../../cli/installed-package.test-support.ts';
 
 /**
@@ -27,7 +28,11 @@ test.each([
   'no violation and no suspicion: %s',
   async (name) => {
     const words = ['run', name, '--scenario', scenarios, '--seeds', `${seeds}`, '--workers', '1'];
-    const { code, out, err } = await runCommand(folderWith({}), [...words, '--no-shrink', '--json']);
+    const { code, out, err } = await runCommand(withCache(folderWith({})), [
+      ...words,
+      '--no-shrink',
+      '--json',
+    ]);
     expect(code, out + err).toBe(0);
     expect((JSON.parse(out) as Report).scenarios.map(({ suspicions = [] }) => suspicions)).toEqual([[]]);
   },
@@ -37,7 +42,7 @@ test.each([
 test('the command line of another installation injects the same faults', () => {
   const words = ['run', 'transfers', '--scenario', scenarios, '--seeds', '3', '--verbose', '--workers', '1'];
   const [own, other] = [programOfCheckout, program].map(
-    (main) => /^ {2}hash.*/m.exec(runNode(folderWith({}), [main, ...words]).out)![0],
+    (main) => /^ {2}hash.*/m.exec(runNode(withCache(folderWith({})), [main, ...words]).out)![0],
   );
   expect(other).toBe(own);
 });

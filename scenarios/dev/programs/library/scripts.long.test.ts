@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { MongoClient } from 'mongodb';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../../../../sim/servers/redis/testing/free-port.test-support.ts';
-import { programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
+import { programOfCheckout, runNode, withCache } from '../../../cli/installed-package.test-support.ts';
 import { scriptRunner } from '../real-servers.test-support.ts';
 
 const isMissing = spawnSync('mongod', ['--version']).error !== undefined;
@@ -15,7 +15,7 @@ const isSkipped = isMissing && process.env['STORMGLASS_REQUIRE_MONGODB'] === und
 const own = (file: string): string => join(import.meta.dirname, file);
 
 describe.skipIf(isSkipped)(isSkipped ? 'MongoDB is not installed' : 'a real MongoDB', () => {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'library-scripts-')));
+  const folder = withCache(realpathSync(mkdtempSync(join(tmpdir(), 'library-scripts-'))));
   const stormglass = (...words: string[]) => runNode(folder, [programOfCheckout, ...words]);
   let server: ChildProcess;
   let client: MongoClient;

@@ -4,7 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
-import { program, programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
+import {
+  program,
+  programOfCheckout,
+  runNode,
+  withCache,
+} from '../../../cli/installed-package.test-support.ts';
 
 const scenario = ['--scenario', join(import.meta.dirname, 'scenarios.mjs')];
 const routes = readFileSync(join(import.meta.dirname, 'routes.mjs'), 'utf8').split('\n');
@@ -49,7 +54,7 @@ const listed = (...reports: Report[]): string[] =>
     .sort();
 
 describe('the market', () => {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'market-')));
+  const folder = withCache(realpathSync(mkdtempSync(join(tmpdir(), 'market-'))));
   let whole: ReturnType<typeof run>;
   beforeAll(() => void (whole = run(folder, 'market', '--workers', '1')));
   afterAll(() => rmSync(folder, { recursive: true }));
@@ -62,7 +67,7 @@ describe('the market', () => {
 
   test('two shards with two workers find the same', () => {
     const shards = ['1/2', '2/2'].map((shard) =>
-      run(folderWith({}), 'market', '--shard', shard, '--workers', '2'),
+      run(withCache(folderWith({})), 'market', '--shard', shard, '--workers', '2'),
     );
     expect(listed(...shards)).toEqual(listed(whole));
   });
@@ -76,7 +81,7 @@ describe('the market', () => {
 });
 
 test('the mended market passes, with all pairs tried', () => {
-  const { code, violations, counters } = run(folderWith({}), 'mended', '--workers', '1');
+  const { code, violations, counters } = run(withCache(folderWith({})), 'mended', '--workers', '1');
   expect([code, violations]).toEqual([0, []]);
   const tried = Object.values({ ...counters['atomic-pairs'], ...counters['atomic-singles'] });
   expect(new Set(tried)).toEqual(new Set([1]));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { withRealServer } from '../../../../sim/servers/postgres/testing/real-server.test-support.ts';
 import { redisMissing, RedisServer } from '../../../../sim/servers/redis/testing/real-redis.test-support.ts';
-import { programOfCheckout, runNode } from '../../../cli/installed-package.test-support.ts';
+import { programOfCheckout, runNode, withCache } from '../../../cli/installed-package.test-support.ts';
 import { scriptRunner } from '../real-servers.test-support.ts';
 
 /** The message of a race in each feature, and whether requests can make its data again. */
@@ -26,7 +26,7 @@ const own = (file: string): string => join(import.meta.dirname, file);
 
 withRealServer((postgres) =>
   describe.skipIf(redisMissing())(redisMissing() ?? 'and a real Redis', () => {
-    const folder = realpathSync(mkdtempSync(join(tmpdir(), 'market-scripts-')));
+    const folder = withCache(realpathSync(mkdtempSync(join(tmpdir(), 'market-scripts-'))));
     const stormglass = (...words: string[]) => runNode(folder, [programOfCheckout, ...words]);
     let redis: RedisServer;
     let list: string[] = [];
