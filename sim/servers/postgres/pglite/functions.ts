@@ -3,7 +3,7 @@
  * their own name, which they pass to `ereport`.
  */
 import { Binary, Section } from '../wasm/binary.ts';
-import { Reader, Writer } from '../wasm/bytes.ts';
+import { asBuffer, Reader, Writer } from '../wasm/bytes.ts';
 import { withHooks } from '../wasm/hooks.ts';
 import { Cursor, Op } from '../wasm/instructions.ts';
 import { STACK_LIMIT } from '../wasm/stacks.ts';
@@ -182,10 +182,6 @@ function placesOf(bytes: Buffer, piece: Uint8Array): number[] {
   const places: number[] = [];
   for (let at = bytes.indexOf(piece); at >= 0; at = bytes.indexOf(piece, at + 1)) places.push(at);
   return places;
-}
-
-function asBuffer({ buffer, byteOffset, length }: Uint8Array): Buffer {
-  return Buffer.from(buffer, byteOffset, length);
 }
 
 function missing(name: string): never {

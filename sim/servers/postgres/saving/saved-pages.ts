@@ -207,9 +207,7 @@ export class SavedPages implements Store {
     const listed = this.#listed;
     const tables = listed?.tables.get(oid);
     if (state.tables.has(oid) || listed === null || tables === undefined) return;
-    const sinceListed = [...this.#suspectsSince(listed).keys()].filter((path) =>
-      path.startsWith(`base/${oid}/`),
-    );
+    const sinceListed = suspectsIn(oid, this.#suspectsSince(listed)).keys();
     if (!areAmong([...sinceListed, ...paths], oid, tables)) return;
     state.tables.set(oid, tables);
     state.names.set(oid, listed.names.get(oid)!);
@@ -270,8 +268,8 @@ export class SavedPages implements Store {
   /** As `knownTablesOf`. A state takes over the list of another one, if the schema is the same. */
   #knownTables(state: State, suspects: Suspects): ReturnType<typeof knownTablesOf> {
     for (const oid of state.databases) {
-      const paths = [...suspects.keys()].filter((path) => path.startsWith(`base/${oid}/`));
-      if (paths.length > 0) this.#takeOverTables(state, oid, paths);
+      const own = suspectsIn(oid, suspects);
+      if (own.size > 0) this.#takeOverTables(state, oid, [...own.keys()]);
     }
     return knownTablesOf(state, suspects);
   }
@@ -322,10 +320,10 @@ export class SavedPages implements Store {
   #changesSince(state: State): Change[] {
     const problem = this.#otherDatabases(state);
     if (problem !== null) throw cannotCompare(problem);
-    const all = [...this.#suspectsSince(state)];
+    const all = this.#suspectsSince(state);
     const sides = state.databases.flatMap((oid) => {
-      const own = all.filter(([path]) => path.startsWith(`base/${oid}/`));
-      return own.length === 0 ? [] : [this.#read(state, oid, new Map(own))];
+      const own = suspectsIn(oid, all);
+      return own.size === 0 ? [] : [this.#read(state, oid, own)];
     });
     return changesBetween(
       sides.flatMap(({ before }) => before),
@@ -417,6 +415,10 @@ export class SavedPages implements Store {
       for (const [process, count] of signals) process.signals.length = count;
     }
   }
+}
+
+function suspectsIn(oid: string, suspects: Suspects): Suspects {
+  return new Map([...suspects].filter(([path]) => path.startsWith(`base/${oid}/`)));
 }
 
 /** A change of the schema touches a catalog, which is none of these tables. */

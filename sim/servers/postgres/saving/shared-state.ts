@@ -1,6 +1,7 @@
 /** The structures in PostgreSQL's shared memory that a saved state reads or writes. */
 import type { Range } from '../pglite/libraries.ts';
 import type { Module } from '../processes/process.ts';
+import { asBuffer } from '../wasm/bytes.ts';
 import { PAGE_BYTES } from './file-history.ts';
 
 /** `ShmemIndex` begins the shared memory. Each entry has a name, then an address and a size. */
@@ -162,10 +163,6 @@ export class SharedState {
     if (left.size > 0) missing('its invalidations');
     return readers;
   }
-}
-
-function asBuffer({ buffer, byteOffset, length }: Uint8Array): Buffer {
-  return Buffer.from(buffer, byteOffset, length);
 }
 
 function missing(name: string): never {

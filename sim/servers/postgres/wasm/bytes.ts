@@ -112,3 +112,8 @@ export class Writer {
     this.#bytes = larger;
   }
 }
+
+/** Makes no copy. */
+export function asBuffer({ buffer, byteOffset, length }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, length);
+}
