@@ -5,13 +5,13 @@
  */
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
-import { chmodSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { writeDeclarations } from './declarations.mjs';
 import { isFresh, markFresh, stampOfInputs } from './freshness.mjs';
 import { keepUrl } from './import-meta.mjs';
-import { inOneFunction } from './one-function.mjs';
+import { inOneFunction, withCodeInCommonJs } from './one-function.mjs';
 import { buildBrowser } from '../reports/page/build-browser.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -48,6 +48,7 @@ const single = [
     .filter((name) => existsSync(join(root, `${name}.ts`))),
   'scenarios/cli/npm-watch',
 ];
+const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map((name) => `sim/servers/${name}`);
 /** The package leaves out the next two lists, and the chunks that only they import. */
 const devPrograms = [
   ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `scenarios/dev/${folder}/main`),
@@ -177,6 +178,16 @@ function writeCommonJs() {
   });
 }
 
+/** Returns the paths of the new files. */
+function splitServer(folder) {
+  const [main, server] = ['main.js', 'server.cjs'].map((name) => `dist/${folder}/${name}`);
+  const { module, commonJs } = withCodeInCommonJs(readFileSync(join(root, main), 'utf8'), basename(server));
+  writeFileSync(join(root, main), module);
+  writeFileSync(join(root, server), commonJs);
+  renameSync(join(root, `${main}.map`), join(root, `${server}.map`));
+  return [server, `${server}.map`];
+}
+
 /** Removes what an earlier build made and this one did not. */
 function removeOld(made) {
   for (const name of readdirSync(join(root, 'dist'), { recursive: true })) {
@@ -228,6 +239,7 @@ removeOld(
     ...made.flatMap(({ metafile }) => Object.keys(metafile.outputs)),
     ...declarations,
     ...writeCommonJs(),
+    ...largeServers.flatMap(splitServer),
   ]),
 );
 removeEmptyMaps(Object.keys(made[0].metafile.outputs));

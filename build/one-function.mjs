@@ -1,20 +1,11 @@
-/**
- * V8 assumes that a name at the top of a module may change, unless it is a `const` that is not exported.
- * esbuild declares all with `var`, so V8 loads and checks each constant, class and function at every use.
- * Inside a function V8 sees that they never change, and folds them into the code. Long worlds run some per
- * cent faster.
- */
+/** Moves the code of a bundle into a function. All code keeps its line and column, for the source map. */
 import { parse } from 'acorn';
 
 const namesIn = (statements) =>
   statements.flatMap(({ specifiers }) => specifiers.map(({ local }) => local.name));
 
-/**
- * Moves the code of a chunk into a function. The imports are its parameters, and the exports are its result.
- * So an exported variable must never change: the linter sees to that. All code keeps its line and column, for
- * the source map.
- */
-export function inOneFunction(text) {
+/** Separates the imports and exports of a module from its code, which has blanks in their place. */
+function partsOf(text) {
   const { body } = parse(text, { ecmaVersion: 'latest', sourceType: 'module' });
   const imports = body.filter(({ type }) => type === 'ImportDeclaration');
   const exports = body.filter(({ type }) => type === 'ExportNamedDeclaration');
@@ -23,12 +14,48 @@ export function inOneFunction(text) {
   let code = '';
   for (const link of links) code += text.slice(code.length, link.start) + sourceOf(link).replace(/./g, ' ');
   const end = text.lastIndexOf('//# sourceMappingURL=');
-  code += text.slice(code.length, end);
-  const [given, made] = [namesIn(imports), [...new Set(namesIn(exports))]];
+  return {
+    code: code + text.slice(code.length, end),
+    links: links.map(sourceOf),
+    given: namesIn(imports),
+    made: [...new Set(namesIn(exports))],
+    mapComment: text.slice(end),
+  };
+}
+
+/**
+ * V8 assumes that a name at the top of a module may change, unless it is a `const` that is not exported.
+ * esbuild declares all with `var`, so V8 loads and checks each constant, class and function at every use.
+ * Inside a function V8 sees that they never change, and folds them into the code. Long worlds run some per
+ * cent faster.
+ *
+ * The imports are the function's parameters, and the exports are its result. So an exported variable must
+ * never change: the linter sees to that.
+ */
+export function inOneFunction(text) {
+  const { code, links, given, made, mapComment } = partsOf(text);
   const own = made.filter((name) => !given.includes(name));
-  return [
-    `const {${own}} = (function (${given}) {${code}return {${own}}; })(${given});`,
-    ...links.map(sourceOf),
-    text.slice(end),
-  ].join('\n');
+  const call = `const {${own}} = (function (${given}) {${code}return {${own}}; })(${given});`;
+  return [call, ...links, mapComment].join('\n');
+}
+
+/**
+ * The loader of programs compiles each ES module with Babel, which takes seconds for a built-in server.
+ * CommonJS needs no compiler. So the server's code goes into such a file, and its module keeps the imports.
+ * @param name of that file, beside the module
+ */
+export function withCodeInCommonJs(text, name) {
+  const { code, links, given } = partsOf(text);
+  const body = code.replaceAll('import.meta', 'import_meta');
+  return {
+    module: [
+      ...links,
+      `import startServer from './${name}';`,
+      `await startServer(import.meta, ${given});\n`,
+    ].join('\n'),
+    commonJs: [
+      `module.exports = async function (import_meta, ${given}) { 'use strict'; ${body}};`,
+      `//# sourceMappingURL=${name}.map\n`,
+    ].join('\n'),
+  };
 }
