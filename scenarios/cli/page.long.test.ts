@@ -355,34 +355,37 @@ describe('pages that cannot be made', () => {
     expect(list('full/runs')).toEqual([]);
   });
 
+  /** One seed needs one worker. So the runs of "What if" start the second, which loads the scenario again. */
+  const withSecondWorker = ['--workers', '2', '--seeds', '1', '--no-shrink'];
+
   test('the page of the campaign says if a scenario no longer loads', async () => {
     const gone =
       "import { existsSync } from 'node:fs';\nif (existsSync('gone/result.json')) throw new Error('moved away');\n";
     writeFileSync(at('own/gone.ts'), gone + read('own/violates.mjs').replace('own/violates', 'own/gone'));
-    const words = ['run', '--scenario', 'own/gone.ts', '--workers', '1', '--seeds', '2', '--no-shrink'];
+    const words = ['run', '--scenario', 'own/gone.ts', ...withSecondWorker];
     const { code, err } = await stormglass(...words, '--reporter', 'html', '--out', 'gone');
     expect(err).toMatch(
       /^error PAGE_NOT_MADE {2}the page of seen in own\/gone, seed 1: own\/gone\.ts threw an error while it was loaded: moved away \(line \d+, column \d+\)\.\n$/,
     );
     expect(code).toBe(1);
-    expect(list('gone')).toEqual(['own-gone-1.json', 'own-gone-2.json', 'report.html', 'result.json']);
+    expect(list('gone')).toEqual(['own-gone-1.json', 'report.html', 'result.json']);
     expect(read('gone/report.html')).toContain('threw an error while it was loaded: moved away');
   });
 
   test('an interruption while pages are made keeps the old page, and leaves no partial file', async () => {
     mkdirSync(at('stopped'));
     writeFileSync(at('stopped/report.html'), 'old');
-    // The result is written just before the pages, which load the scenario again.
+    // The result is written just before the pages.
     const interrupt = `import { existsSync } from 'node:fs';
       if (existsSync('stopped/result.json')) {
         process.kill(process.pid, 'SIGINT');
         await new Promise((resolve) => setTimeout(resolve, 60_000));
       }\n`;
     writeFileSync(at('own/stopped.mjs'), interrupt + read('own/violates.mjs'));
-    const words = [...violating.with(2, 'own/stopped.mjs'), '--seeds', '2', '--out', 'stopped'];
-    const { code, out } = runNode(folder, [program, ...words]);
+    const words = ['run', '--scenario', 'own/stopped.mjs', ...withSecondWorker, '--out', 'stopped'];
+    const { code, out } = runNode(folder, [program, ...words, '--reporter', 'terminal,html']);
     expect(code).toBe(130);
-    expect(out).toContain('Violated: 1 kind of violation in 2 of 2 runs');
+    expect(out).toContain('Violated: 1 kind of violation in 1 of 1 run');
     expect(read('stopped/report.html')).toBe('old');
     expect(list('stopped').filter((name) => dirname(name) === '.' && name.endsWith('.tmp'))).toEqual([]);
     expect(list('stopped')).not.toContain('runs');
