@@ -59,6 +59,11 @@ const shopWith = (env: Record<string, string>) =>
     properties: healthy({ withinMs: 5_000, leaks: false, halfDone: false, twice: false }),
   });
 const shop = shopWith({});
+/** No mistake shows without a fault, so all shops have the same baseline run. */
+function withBaseline(other: typeof shop): typeof shop {
+  for (const [name, lesson] of shop.learnt!) other.learnt!.set(name, structuredClone(lesson));
+  return other;
+}
 const stagedSeeds = (): number[] =>
   Array.from({ length: shop.lastSeed!() }, (_, i) => i + 1).filter((seed) => shop.plan(seed).stages);
 
@@ -91,7 +96,7 @@ test('no two calls of a run have the same id, also after the healing', () => {
 });
 
 test('a later fault cannot mend what an earlier one broke, and the run shrinks to an ordinary plan', async () => {
-  const stuck = shopWith({ STUCK: '1' });
+  const stuck = withBaseline(shopWith({ STUCK: '1' }));
   const shrunk = await inMacrotask(() => {
     const { findings, resolutions } = runSeed(stuck, 2, { tellStory: false });
     expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^c\(\)/) }]);
@@ -103,7 +108,8 @@ test('a later fault cannot mend what an earlier one broke, and the run shrinks t
 });
 
 test('a frequent step loses so many responses that a leak uses up its pool', async () => {
-  const { findings } = await inMacrotask(() => runSeed(shopWith({ LEAKS: '1' }), 2, { tellStory: false }));
+  const leaking = withBaseline(shopWith({ LEAKS: '1' }));
+  const { findings } = await inMacrotask(() => runSeed(leaking, 2, { tellStory: false }));
   expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^a\(\)/) }]);
 });
 
@@ -121,8 +127,7 @@ test('a fault whose step does not come in its stage never comes', async () => {
 });
 
 test('a scenario that gets the baseline of another thread draws the same plans without a run', () => {
-  const copy = shopWith({});
-  for (const [name, lesson] of shop.learnt!) copy.learnt!.set(name, structuredClone(lesson));
+  const copy = withBaseline(shopWith({}));
   // A run would throw here, because this is not a macrotask of its own.
   for (const seed of [1, 2, 3]) expect(copy.plan(seed)).toEqual(shop.plan(seed));
 });
