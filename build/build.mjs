@@ -48,6 +48,7 @@ const single = [
     .filter((name) => existsSync(join(root, `${name}.ts`))),
   'scenarios/cli/npm-watch',
 ];
+/** These are among the single files. */
 const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map((name) => `sim/servers/${name}`);
 /** The package leaves out the next two lists, and the chunks that only they import. */
 const devPrograms = [
@@ -178,7 +179,7 @@ function writeCommonJs() {
   });
 }
 
-/** Returns the paths of the new files. */
+/** Moves a server's code into CommonJS, which loads without a compiler. Returns the paths of the new files. */
 function splitServer(folder) {
   const [main, server] = ['main.js', 'server.cjs'].map((name) => `dist/${folder}/${name}`);
   const { module, commonJs } = withCodeInCommonJs(readFileSync(join(root, main), 'utf8'), basename(server));

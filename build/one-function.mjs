@@ -45,8 +45,10 @@ export function inOneFunction(text) {
  * @param name of that file, beside the module
  */
 export function withCodeInCommonJs(text, name) {
-  const { code, links, given } = partsOf(text);
-  const body = code.replaceAll('import.meta', 'import_meta');
+  const { code, links, given, made } = partsOf(text);
+  if (made.length > 0) throw new Error(`The main file of a server exports ${made}. Remove that export.`);
+  // Both names have the same length, for the source map. `keepUrl` allows no other use of `import.meta`.
+  const body = code.replaceAll('import.meta.url', 'import_meta.url');
   return {
     module: [
       ...links,
