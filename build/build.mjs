@@ -179,7 +179,7 @@ function writeCommonJs() {
   });
 }
 
-/** Moves a server's code into CommonJS, which loads without a compiler. Returns the paths of the new files. */
+/** Moves a server's code into CommonJS, which needs no compiler. Returns the paths of the new files. */
 function splitServer(folder) {
   const [main, server] = ['main.js', 'server.cjs'].map((name) => `dist/${folder}/${name}`);
   const { module, commonJs } = withCodeInCommonJs(readFileSync(join(root, main), 'utf8'), basename(server));
