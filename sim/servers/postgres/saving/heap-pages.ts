@@ -1,4 +1,5 @@
 /** Compares two versions of a page of a table (bufpage.h, htup_details.h). */
+import { asBuffer } from '../wasm/bytes.ts';
 import { PAGE_BYTES } from './file-history.ts';
 
 /** The offsets of `pd_lower`, `pd_special` and the line pointers. */
@@ -33,7 +34,7 @@ export function differingTuples(
 
 function tuplesIn(page: Uint8Array | undefined): (Buffer | undefined)[] {
   if (page?.length !== PAGE_BYTES) return [];
-  const bytes = Buffer.from(page.buffer, page.byteOffset, page.length);
+  const bytes = asBuffer(page);
   // Only indexes and sequences have a special part.
   if (bytes.readUInt16LE(Page.special) !== PAGE_BYTES) return [];
   const tuples: (Buffer | undefined)[] = [];
