@@ -38,7 +38,7 @@ test('with migrations, a password for Redis, argon2 and a fixed localhost', () =
   expect(out + err).toMatch(/POST \/users\S* [1-9][\d,]* done, 0 failed, 0 unknown/);
   // Its two writes go to two servers, so a crash between them is a true finding.
   expect(out).toContain('Fails when api crashes after src/main.ts:10');
-  // It is a warning, because no request reads the counter.
+  expect(out).toMatch(/No\s+request\s+reads\s+the\s+missing\s+data/);
   expect([code, out]).toEqual([0, expect.stringContaining('1 warning')]);
 });
 
