@@ -50,6 +50,8 @@ export interface Interest {
   readonly landmarks?: Landmarks;
   /** Whether the nearest run that holds lacks this row. */
   readonly differs: (row: Row) => boolean;
+  /** The sentences about what still waits. They name lines of code. */
+  readonly pending: readonly string[];
 }
 
 /** The `count` rows that tell most. Of equal ones, the latest. */
@@ -63,6 +65,7 @@ export function mostTelling(
   const cited = rows.filter(interest.isPinned).flatMap(({ request }) => request ?? []);
   const isOnCitedData = ({ request }: Row): boolean =>
     request !== undefined && cited.some((one) => sharesData(one, request));
+  const awaited = lastAtLinesOf(interest.pending, rows);
   const seen = new Map<string, number>();
   const scored = rows.toReversed().map((row) => {
     const alike = seen.get(row.shape) ?? 0;
@@ -73,6 +76,7 @@ export function mostTelling(
     let score = scoreOf(row, interest) + morePoints(row) + points.perLaterAlike * repeats;
     if (row.at < beginUs) score += points.early;
     if (isOnCitedData(row)) score += points.onCitedData;
+    if (awaited.includes(row)) score += points.lastAtPendingLine;
     return { row, score };
   });
   return new Set(
@@ -83,25 +87,20 @@ export function mostTelling(
   );
 }
 
-/**
- * The rows for the short form of a failure. Its message says what a final check has found.
- * @param pending the sentences about what still waits
- */
-export function keySteps(
-  rows: readonly Row[],
-  interest: Interest,
-  pending: readonly string[],
-): ReadonlySet<Row> {
+/** The last row at each line of code that the sentences name, such as the last use of a leaked connection. */
+function lastAtLinesOf(sentences: readonly string[], rows: readonly Row[]): readonly Row[] {
+  return sentences
+    .flatMap((text) => text.match(/[^\s/(]+:\d+/g) ?? [])
+    .flatMap(
+      (line) => rows.findLast(({ place }) => place !== undefined && fileAndLine(place) === line) ?? [],
+    );
+}
+
+/** The rows for the short form of a failure. Its message says what a final check has found. */
+export function keySteps(rows: readonly Row[], interest: Interest): ReadonlySet<Row> {
   if (rows.length <= keyStepsMax) return new Set(rows);
   const before = rows.filter(({ kind, strand }) => kind !== 'check' && strand?.kind !== 'check');
-  // Such as the last use of a connection that has leaked.
-  const places = pending.flatMap((text) => text.match(/[^\s/(]+:\d+/g) ?? []);
-  const named = places.map((one) =>
-    before.findLast(({ place }) => place !== undefined && fileAndLine(place) === one),
-  );
-  const morePoints = (row: Row): number =>
-    pointsInShort(row, before) + (named.includes(row) ? points.lastAtPendingLine : 0);
-  return mostTelling(before, keyStepsMax, interest, morePoints);
+  return mostTelling(before, keyStepsMax, interest, (row) => pointsInShort(row, before));
 }
 
 /** Ten steps have no room for what another step says, too. What servers did with data tells most. */

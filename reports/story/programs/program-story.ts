@@ -83,10 +83,11 @@ export function programStory(
     focus,
     (line) => isPinned(line) || isLandmark(line) || line.kind === 'fault' || line.hasRaced === true,
   );
-  const interest = { focus, isPinned, landmarks, differs: differsFrom(findings?.holding ?? null) };
+  const differs = differsFrom(findings?.holding ?? null);
+  const interest = { focus, isPinned, landmarks, differs, pending: findings?.pending ?? [] };
   const chosen = mostTelling(rows, count, interest);
   const shown = rows.filter((row) => chosen.has(row));
-  const key = keySteps(shown, interest, findings?.pending ?? []);
+  const key = keySteps(shown, interest);
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
