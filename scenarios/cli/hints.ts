@@ -38,5 +38,10 @@ export function unjudgedSentence(model: AnyModel, names: readonly string[]): str
 
 /** For a history that has passed without some of its operations. @param names of these operations */
 export function unjudgedWarning(model: AnyModel, names: readonly string[]): string {
-  return `The model ${model.name} has no operation ${names.join(', ')}, so their responses were not checked.`;
+  return `The responses to ${names.join(', ')} were not checked, because the model ${model.name} has no such operation.`;
+}
+
+/** Joins the warnings that apply to one history; `null` if none does. */
+export function joinWarnings(warnings: readonly (string | null | undefined)[]): string | null {
+  return warnings.filter((text) => text != null).join(' ') || null;
 }

@@ -21,6 +21,7 @@ import { describeOperation, type AnyModel } from '../../../properties/history/li
 import { monitorOf } from '../../../properties/history/linearizability/monitors/monitor-of.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { historyOrder } from '../../engine/page/history-order.ts';
+import { joinWarnings, unjudgedWarning } from '../hints.ts';
 import { assumedInitial } from './assumed-initial.ts';
 import { EventClues } from './event-clues.ts';
 import { strictCasWarning } from './failed-cas.ts';
@@ -71,7 +72,6 @@ export class GrowingHistory {
   readonly #questions = new Map<number, unknown>();
   /** The history can only be judged at its end. */
   #isWhole = false;
-  #hasMonitor = false;
 
   constructor(file: string, options: JudgeOptions, bounds: GrowthBounds) {
     this.#file = file;
@@ -145,7 +145,10 @@ export class GrowingHistory {
       howFar: null,
       shown: null,
       order: showsOrder ? this.#asked(() => historyOrder(this.#model!, kept.operations)) : null,
-      warning: failsIfStrict ? strictCasWarning : null,
+      warning: joinWarnings([
+        isOk && counts.notJudged > 0 ? unjudgedWarning(this.#model!, this.#tally.unjudgedNames()) : null,
+        failsIfStrict ? strictCasWarning : null,
+      ]),
       strictCas: this.#options.strictCas,
       initial: this.#initial,
       model: this.#model!.name,
@@ -159,6 +162,10 @@ export class GrowingHistory {
 
   get #initial(): FirstValue | null {
     return this.#options.initial ?? this.#reader.initial;
+  }
+
+  get #hasMonitor(): boolean {
+    return this.#model !== null && monitorOf(this.#model) !== undefined;
   }
 
   #times(): { readMs: number; checkMs: number } {
@@ -214,13 +221,14 @@ export class GrowingHistory {
   /** Gives up judging event by event if this event rules that out, or shows that the guess was wrong. */
   #reconsider(event: HistoryEvent): void {
     const { models } = this.#clues;
-    const known = models.size;
+    const isGuess = this.#modelFrom === 'guess' && this.#bounds.guess === undefined;
+    const cluesBefore = isGuess ? models.size : 0;
     this.#clues.take(event);
     if (this.#clues.needsWhole) {
       if (this.#kept === null && event.type !== 'operation')
         this.#checkSaid(event.at, 'this stream is too long for a drain; save it, and check the file');
       this.#isWhole = true;
-    } else if (this.#modelFrom === 'guess' && this.#bounds.guess === undefined && models.size > known) {
+    } else if (isGuess && models.size > cluesBefore) {
       const fitting = models.fitting();
       if (onlyModel(fitting) === this.#model!.name) return;
       if (this.#kept === null || models.isHopeless())
@@ -255,7 +263,6 @@ export class GrowingHistory {
       return;
     }
     const model = this.#model;
-    this.#hasMonitor = monitorOf(model) !== undefined;
     const maxStates = this.#hasMonitor ? beforeMonitor.states : this.#options.maxStates;
     const limits = maxStates === undefined ? {} : { maxStates };
     this.#check = this.#asked(() => new HistoryCheck(model, limits));

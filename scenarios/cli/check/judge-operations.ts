@@ -21,7 +21,7 @@ import { nilReadsWarning, withNilAsEmpty } from './nil-reads.ts';
 import { refuseOtherWorkload } from './other-workloads.ts';
 import { refuseIfKeysUnclear } from './unclear-keys.ts';
 import { commonVerdict, isImplied, strictnessFor, verdictsInWords } from './several-models.ts';
-import { unjudgedSentence, unjudgedWarning, hintSentence } from '../hints.ts';
+import { hintSentence, joinWarnings, unjudgedSentence, unjudgedWarning } from '../hints.ts';
 
 export interface JudgeOptions extends Pick<
   HistoryReadOptions,
@@ -95,8 +95,10 @@ export function judgeOperations(
   const history = withDrainsAsDequeues(parsed, options.named, (line, why) => unsaid(file, line, why));
   for (const { op } of history.operations) refuseOtherWorkload(file, op, options.named);
   const withoutNil = options.named === null ? withNilAsEmpty(history) : null;
-  if (withoutNil !== null)
-    return { ...judgeOperations(file, withoutNil, options, times), warning: nilReadsWarning };
+  if (withoutNil !== null) {
+    const judged = judgeOperations(file, withoutNil, options, times);
+    return { ...judged, warning: joinWarnings([nilReadsWarning, judged.warning]) };
+  }
   const judged = judgeByFittingModel(file, history, options, times);
   if (judged.result.verdict === 'violation' && judged.modelFile === null && options.keyed === undefined)
     refuseIfKeysUnclear(file, history);
@@ -216,12 +218,11 @@ function judgeBy(
     if (result.verdict === 'ok') {
       if (assumed?.doubt !== undefined) throw whichInitial(file, assumed.doubt);
       if (options.showsOrder === true) order = historyOrder(model, history.operations);
-      const warnings = [
+      warning = joinWarnings([
         assumed?.warning,
         counts.notJudged === 0 ? undefined : unjudgedWarning(model, unjudgedNames(model, history)),
         failsIfStrict(model, history, limits) ? strictCasWarning : undefined,
-      ];
-      warning = warnings.filter((text) => text !== undefined).join(' ') || null;
+      ]);
     }
   } catch (error) {
     throw refused(error, file, modelFile);

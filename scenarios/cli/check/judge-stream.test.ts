@@ -177,7 +177,10 @@ describe('a history that comes in', () => {
     await expect(streamed(others)).rejects.toThrow(
       'standard input has no operation that the model cas-register knows (put)',
     );
-    expect(await streamed([...others, ...lines('w x 1')])).toMatchObject({ counts: { notJudged: 1 } });
+    expect(await streamed([...others, ...lines('w x 1')])).toMatchObject({
+      counts: { notJudged: 1 },
+      warning: 'The responses to put were not checked, because the model cas-register has no such operation.',
+    });
   });
 
   test('with nothing in it is bad input', async () => {

@@ -10,8 +10,10 @@ export class OperationTally {
   readonly #ended = { ok: 0, fail: 0, info: 0 };
   readonly #processes = new Set<number>();
   readonly #names = new Set<string>();
-  /** Open operations that the model does not know. */
-  readonly #foreign = new Set<number>();
+  /** The names of the open operations that the model does not know, by their ids. */
+  readonly #foreign = new Map<number, string>();
+  /** The names of such operations that have ended and may have taken effect. */
+  readonly #unjudged = new Set<string>();
   #total = 0;
   #notJudged = 0;
   #isKnown = false;
@@ -53,6 +55,11 @@ export class OperationTally {
     };
   }
 
+  /** The names of the operations that `notJudged` counts. */
+  unjudgedNames(): readonly string[] {
+    return [...new Set([...this.#unjudged, ...this.#foreign.values()])].slice(0, namesMax);
+  }
+
   #judge(event: HistoryEvent, model: AnyModel): void {
     if (event.type === 'operation') return;
     if (event.type === 'invoke') {
@@ -60,8 +67,14 @@ export class OperationTally {
         this.#isKnown = true;
         return;
       }
-      this.#foreign.add(event.id);
+      this.#foreign.set(event.id, nameOfOperation(event.op));
       this.#notJudged += 1;
-    } else if (this.#foreign.delete(event.id) && event.type === 'fail') this.#notJudged -= 1;
+      return;
+    }
+    const name = this.#foreign.get(event.id);
+    if (name === undefined) return;
+    this.#foreign.delete(event.id);
+    if (event.type === 'fail') this.#notJudged -= 1;
+    else if (this.#unjudged.size < namesMax) this.#unjudged.add(name);
   }
 }

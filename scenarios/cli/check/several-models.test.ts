@@ -79,5 +79,5 @@ test('with the model named, a read of nil gets advice, and an unknown read a war
     'message',
     expect.stringMatching(/returned null.*leave out --model/),
   );
-  expect(withRead('final-read').warning).toContain('has no operation finalRead');
+  expect(withRead('final-read').warning).toContain('The responses to finalRead were not checked');
 });
