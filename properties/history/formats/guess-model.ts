@@ -15,7 +15,7 @@ export interface FittingModels {
   readonly isOpen: boolean;
 }
 
-/** What tells the answers of different objects apart. `versioned` is an object with a `version`. */
+/** The shape of a response, which tells objects apart. `versioned` is an object with a `version`. */
 type AnswerKind = 'number' | 'boolean' | 'null' | 'list' | 'versioned' | 'other';
 
 /** The operations of a history. */

@@ -39,7 +39,7 @@ export interface HistoryReadOptions {
   readonly limits?: Partial<HistoryLimits>;
 }
 
-/** What a decoder puts in place of bytes that its encoding does not have. */
+/** A decoder puts this character in place of bytes that its encoding does not have. */
 const replacement = '\uFFFD';
 const badByte = 'a byte that UTF-8 does not have there';
 

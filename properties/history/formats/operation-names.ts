@@ -1,4 +1,4 @@
-/** What the built-in models mean by the names of operations. */
+/** Maps the names of operations to their meanings in the built-in models. */
 
 /** Operations whose `:value` is their argument, even if it is nil. */
 export const given: ReadonlySet<string> = new Set([

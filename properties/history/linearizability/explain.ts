@@ -13,6 +13,7 @@ import { formerWordsOf, originsOf } from './former-words.ts';
 import { headlineOf, type WrongResponse } from './headline.ts';
 import { linearize } from './linearize.ts';
 import { describeOperation, describeState, type AnyModel } from './model.ts';
+import { byInvocation } from './monitors/monitor.ts';
 import type { Reduced } from './reduce.ts';
 import { timesFor, type Times } from './times.ts';
 
@@ -120,10 +121,6 @@ function select(
   const isListed = (o: Operation, i: number): boolean =>
     i >= sorted.length - operationsListedMax || o.id === failed.id;
   return { listed: sorted.filter(isListed), leftOut: sorted.filter((o, i) => !isListed(o, i)) };
-}
-
-function byInvocation(a: Operation, b: Operation): number {
-  return a.invokedAt - b.invokedAt || a.id - b.id;
 }
 
 /** @param named the operations that the message names. They are listed in any case */

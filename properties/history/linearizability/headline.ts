@@ -12,7 +12,7 @@ import { either, forPeople } from './for-people.ts';
 import type { AnyModel, WrongElement } from './model.ts';
 import { isBuiltIn } from './models-by-name.ts';
 
-/** What the checker knows about a wrong response. A check of a stream knows only the required fields. */
+/** The facts about a wrong response. A check of a stream knows only the required fields. */
 export interface WrongResponse {
   readonly model: AnyModel;
   readonly key: string | number | null;
@@ -110,7 +110,7 @@ function objectionToElement(wrong: WrongResponse, { sentence, lost }: WrongEleme
   };
 }
 
-/** What happened to the written value that the response shows; null if that does not prove it wrong. */
+/** Says what became of the written value that the response shows; null if that does not prove it wrong. */
 function objectionToValue(wrong: WrongResponse): Objection | null {
   const { model, failed, cause = null } = wrong;
   if (cause === null || cause.why === 'written') return null;

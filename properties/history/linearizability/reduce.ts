@@ -34,7 +34,7 @@ export interface Reduced {
    * confirms them.
    */
   readonly supposed: readonly unknown[];
-  /** What a monitor has found, so that the explanation need not search for it. */
+  /** The findings of a monitor, kept so that the explanation need not search for it. */
   readonly monitored?: { readonly element: WrongElement; readonly prefix: Linearization | null };
 }
 

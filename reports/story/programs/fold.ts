@@ -12,7 +12,7 @@ import { namedMax, replaced, withNote, type IsPinned, type Row } from './rows.ts
 /** Twice may be the bug. From this many times on, it is a loop. */
 const repeatsMin = 3;
 
-/** Who took part in a line, and whether the response to its request arrived. */
+/** The participants of a line, and whether the response to its request arrived. */
 function exchangeOf({ processes, request, endsLater }: Line): string {
   if (request === undefined) return processes;
   const fate = request.answer === null ? 'unanswered' : request.heard < 0 ? 'lost' : 'arrived';

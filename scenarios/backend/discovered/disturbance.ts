@@ -53,7 +53,7 @@ function faresAlike({ attempt }: Tried, other: Tried | undefined): boolean {
   return fateOf(attempt) === fateOf(other.attempt) && (lines.includes('') || lines[0] === lines[1]);
 }
 
-/** What a request has come to, without all that differs between two runs of one program. */
+/** The outcome of a request, without the details that differ between two runs of one program. */
 function fateOf({ sent, works, crash, observed }: Attempt): string {
   // A watched program survives an uncaught error, and the search does not wait for its response.
   if (sent.status === 0 || (crash ?? observed.uncaught) !== undefined) return 'no response';

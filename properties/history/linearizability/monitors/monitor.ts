@@ -1,8 +1,9 @@
 /**
- * A monitor decides the linearizability of one kind of object without a search, in O(n log n) time. That is
- * NP-hard in general, but tractable for queues and sets into which each value is put once, because a response
- * then shows which write it depends on (Lee and Mathur, "Efficient decrease-and-conquer linearizability
- * monitoring", 2025; Abdulla et al., "Efficient linearizability monitoring", 2025).
+ * A monitor decides the linearizability of one kind of object much faster than the general search. The
+ * problem is NP-hard in general, but it takes O(n log n) time for queues and sets into which each value is
+ * put once, because a response then shows which write it depends on (Lee and Mathur, "Efficient
+ * decrease-and-conquer linearizability monitoring", 2025; Abdulla et al., "Efficient linearizability
+ * monitoring", 2025). The monitor of etcd orders most writes by their revisions, and searches for the rest.
  */
 import type { Operation } from '../../history.ts';
 import type { WrongElement } from '../model.ts';
@@ -72,5 +73,5 @@ export function returnOf({ outcome, completedAt }: Operation): number {
 }
 
 export function byInvocation(a: Operation, b: Operation): number {
-  return a.invokedAt - b.invokedAt;
+  return a.invokedAt - b.invokedAt || a.id - b.id;
 }

@@ -17,7 +17,7 @@ describe.each<Collection>(['queue', 'unordered-queue', 'set'])('the monitor of a
   const isRight = (history: readonly Operation[]): boolean =>
     isLinearizableByBruteForce(definitionOf(collection), history);
 
-  /** What is wrong with the order or the proof that comes with a verdict; `null` if nothing is. */
+  /** The mistake in the order or the proof that comes with a verdict; `null` if there is none. */
   function flawOf(result: Accepted | Refuted, history: readonly Operation[]): string | null {
     const until = result.verdict === 'ok' ? Infinity : result.failed.completedAt;
     const order = result.order();

@@ -1,4 +1,4 @@
-/** What `checkLinearizable` reports when a monitor has decided. */
+/** Tests the result of `checkLinearizable` for histories that a monitor decides. */
 import { expect, test } from 'vitest';
 import type { Operation } from '../../history.ts';
 import { checkLinearizable, type CheckResult } from '../check.ts';

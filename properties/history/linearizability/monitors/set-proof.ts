@@ -5,7 +5,7 @@ import { isSameValue, shownValue } from '../models/json-value.ts';
 import { alsoLost } from '../models/wrong-element.ts';
 import { elementOf, isNamed, type Proof } from './monitor.ts';
 
-/** What is wrong with `element` in a read. */
+/** The way in which a read is wrong about `element`. */
 export type Flaw = { readonly element: unknown } & (
   | { readonly kind: 'not added' | 'repeated' }
   /** The read lacks it and the `others`, although their adds had returned. */

@@ -20,7 +20,7 @@ export interface EtcdReportFiles {
 }
 
 const clientFolder = /^client-\d+$/;
-/** What the tests save beside the folders of the clients, and what `check REPORT/*` therefore names. */
+/** etcd's tests save these beside the folders of the clients, so `check REPORT/*` names them, too. */
 const otherPart = /^(?:server-.*|history\.html|traffic\.json)$/;
 const headBytes = 1024;
 

@@ -5,7 +5,7 @@ import { linesOnNode } from '../../../../sim/guest/same-as-node.test-support.ts'
 import { folder, runProgram } from './worlds.ts';
 
 /**
- * What a program prints on Node. Most programs run there during the test. Two kinds have their output in
+ * The output of a program on Node. Most programs run there during the test. Two kinds have their output in
  * `printed/NAME.txt` instead, as `node NAME.mjs` printed it: those that need real servers, and those whose
  * output depends on timers or on the clock, because on a busy machine real timers fire late and out of order.
  */

@@ -1,5 +1,5 @@
 /**
- * What the network of a run carried, read from the same two callbacks as `replay --trace`. Timelines are made
+ * Reads the network traffic of a run from the same two callbacks as `replay --trace`. Timelines are made
  * from the notes of `sim/guest/trace/`, and this file uses none of them, so it cannot share their mistakes.
  */
 import { madeAt } from '../../../../properties/map-entries.ts';

@@ -44,7 +44,7 @@ export function listIn(value: unknown): readonly unknown[] {
   return value == null ? [] : [value].flat();
 }
 
-/** What a module exports or a function returns. */
+/** The value that a module exports or a function returns. */
 function resultOf(body: readonly Acorn.AnyNode[], outer: Names): unknown {
   const names = new Map(outer);
   for (const node of body) {

@@ -1,4 +1,4 @@
-/** What the readers of this folder find out about the tool that compiles a project's TypeScript. */
+/** The settings of the tool that compiles a project's TypeScript, as the files of this folder read them. */
 import type { TsConfigJson, TsConfigResult } from 'get-tsconfig';
 import { dirname, resolve } from 'node:path';
 

@@ -9,7 +9,7 @@ import type { Answer, Connection } from './connection.ts';
 import { closed, failedRawQuery, unreadableColumn } from './failure.ts';
 import { columnsIn, isBuiltInList, isBuiltInType, type Result } from './results.ts';
 
-/** What `pg_type` says about a type that `results.ts` does not list. */
+/** The row of `pg_type` for a type that `results.ts` does not list. */
 interface CatalogType {
   readonly name: string;
   readonly isList: boolean;

@@ -1,4 +1,4 @@
-/** What each request does to etcd's store, and which responses it can get. */
+/** Applies a request to etcd's store, and decides which responses the request can get. */
 import { describeKey } from './describe.ts';
 import { readRange, type Refusal } from './read-range.ts';
 import type { EtcdCondition, EtcdRequest, EtcdResponse, EtcdPutStep } from './requests.ts';

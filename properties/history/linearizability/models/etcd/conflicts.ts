@@ -18,7 +18,7 @@ import type { AtRevision, EtcdOperation } from './requests.ts';
 export interface Conflict {
   readonly failed: AtRevision;
   readonly other: AtRevision;
-  /** What is wrong with `failed`, in words that follow a colon. */
+  /** The reason why `failed` is wrong, in words that follow a colon. */
   readonly sentence: string;
 }
 

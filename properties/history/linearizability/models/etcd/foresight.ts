@@ -1,5 +1,5 @@
 /**
- * What the responses of a whole history say about the writes of unknown outcome. A response that shows a key
+ * The responses of a whole history reveal facts about writes of unknown outcome. A response that shows a key
  * with mod revision 7 at revision 9 proves that revision 7 put this value, and that revisions 8 and 9 left
  * the key alone. The search uses such facts to reject a wrong guess at once, and to treat guesses as equal if
  * no response can tell them apart.

@@ -1,5 +1,5 @@
 /**
- * What is known about etcd's store at one revision. A store at revision 1 is empty, so everything about it is
+ * The known part of etcd's store at one revision. A store at revision 1 is empty, so everything about it is
  * known. If a history starts later, a key is unknown until an operation writes it or a response shows it.
  */
 import { countWhile } from '../../../../count-while.ts';
@@ -14,7 +14,7 @@ export interface StoredKey {
   readonly lease: string | null | undefined;
 }
 
-/** What the store holds under a key: `null` if the key does not exist, and `undefined` if that is unknown. */
+/** The entry of a key: `null` if the key does not exist, and `undefined` if that is unknown. */
 export type Holding = StoredKey | null | undefined;
 
 export interface Slot {
