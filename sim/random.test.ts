@@ -1,5 +1,4 @@
 import fc from 'fast-check';
-import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { Stream, streamOf } from './random.ts';
 
@@ -24,10 +23,9 @@ describe('streams', () => {
     for (let i = 0; i < 10; i += 1) expect(a.int32()).toBe(c.int32());
   });
 
-  test('draw the numbers of another implementation of xor128', () => {
-    const stream = streamOf(42, '0/network/2>4');
-    const other = seedrandom.xor128('', { state: stream.save() });
-    for (let i = 0; i < 1_000; i += 1) expect(stream.int32()).toBe(other.int32());
+  test("draw the numbers of xor128, from the first draw after Marsaglia's own state", () => {
+    const stream = new Stream({ x: 123456789, y: 362436069, z: 521288629, w: 88675123 });
+    expect([stream.u32(), stream.u32(), stream.u32()]).toEqual([3701687786, 458299110, 2500872618]);
   });
 
   test.each([

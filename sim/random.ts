@@ -3,12 +3,12 @@
  * `0/network/2>4` (group first; hosts are numbered servers first, then clients). So another draw in one part
  * of a run never changes the draws of other parts.
  *
- * The generator is xor128 (Marsaglia, Xorshift RNGs, 2003). It is written out here, because every message
- * takes five draws, and a library's closures cost more than the draw. The generator is linear over GF(2).
- * With linear seeding, the draws of two names that differ in one letter would always differ by a constant,
- * and the spelling of a name could decide a split vote. So the state comes from a non-linear mixer of seed
- * and name (multiplications modulo 2^32 between rotations, finished as in MurmurHash3).
+ * The generator is seedrandom's xor128 (Marsaglia, Xorshift RNGs, 2003), which is linear over GF(2). With
+ * the library's own seeding, the draws of two names that differ in one letter would always differ by a
+ * constant, and the spelling of a name could decide a split vote. So the state comes from a non-linear mixer
+ * of seed and name (multiplications modulo 2^32 between rotations, finished as in MurmurHash3).
  */
+import xor128 from 'seedrandom/lib/xor128.js';
 import type { Random } from '../core/ports.ts';
 
 /** The state of a stream: four 32-bit words, as JSON. */
@@ -20,24 +20,16 @@ export interface StreamState {
 }
 
 export class Stream implements Random {
-  private x = 0;
-  private y = 0;
-  private z = 0;
-  private w = 0;
+  private generator: ReturnType<typeof xor128>;
 
   /** @param state not all words zero. Use `streamOf` for a stream by name, and `save` to keep a state */
   constructor(state: StreamState) {
-    this.restart(state);
+    this.generator = xor128('', { state });
   }
 
   /** A signed 32-bit integer. */
   int32(): number {
-    const { x, w } = this;
-    const t = x ^ (x << 11);
-    this.x = this.y;
-    this.y = this.z;
-    this.z = w;
-    return (this.w = w ^ (w >>> 19) ^ t ^ (t >>> 8));
+    return this.generator.int32();
   }
 
   /** An unsigned 32-bit integer. */
@@ -59,16 +51,12 @@ export class Stream implements Random {
 
   /** The current state. `new Stream(stream.save())` continues from here. */
   save(): StreamState {
-    const { x, y, z, w } = this;
-    return { x, y, z, w };
+    return this.generator.state();
   }
 
   /** Continues from another state. */
-  restart({ x, y, z, w }: StreamState): void {
-    this.x = x;
-    this.y = y;
-    this.z = z;
-    this.w = w;
+  restart(state: StreamState): void {
+    this.generator = xor128('', { state });
   }
 }
 

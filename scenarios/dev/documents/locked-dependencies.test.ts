@@ -22,7 +22,7 @@ test('a clone can be installed on any day: what a package asks for by a tag is p
   for (const name of tagged) expect(overrides[name], name).toMatch(/^\d+\.\d+\.\d+$/);
 });
 
-test.each(['jiti', 'typescript'])(
+test.each(['jiti', 'seedrandom', 'typescript'])(
   'users get the %s that is tested here, so all run the same code',
   (name) => {
     const { dependencies } = read('package.json') as { dependencies: Record<string, string> };
