@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
+import { entries, forbiddenFor, lowerLayers } from './build/layers.mjs';
 import { serverNames } from './build/server-names.mjs';
 
 /**
@@ -82,15 +83,15 @@ const shortTimeouts = [
 /** The folders whose source keeps to `plainSyntax`. Add a folder when you have cleaned it. */
 const plainFolders = [
   'properties/atomic',
-  'properties/services/health',
+  'properties/health',
   'properties/suspicions',
   'scenarios/backend/atomic',
   'scenarios/backend/discovered',
   'scenarios/backend/open-api',
   'scenarios/backend/production',
   'scenarios/backend/recorded',
-  'scenarios/backend/services',
-  'scenarios/engine/schedule',
+  'scenarios/programs/services',
+  'scenarios/programs/schedule',
 ];
 const plainSyntax = [
   {
@@ -130,6 +131,7 @@ const allowed = {
     ...observations,
     'core/text',
     'properties/data',
+    'properties/requests',
     'properties/run',
     'properties/finding.ts',
     statedFacts,
@@ -158,10 +160,10 @@ const foldersIn = (folder) =>
 const basicSubjects = [['handles', 'time', 'url'], ['fs'], ['net', 'process'], ['threads']];
 
 /**
- * The layers of a folder, the lowest first. A subfolder may import those of earlier lines, and none of its
+ * The order of a folder's subfolders. A subfolder may import those of earlier lines, and none of its
  * own line. Tests may import any.
  */
-const layers = {
+const orders = {
   'sim/guest': [
     ['linux', 'checkout', 'network', 'monkey-patches'],
     ['program'],
@@ -179,30 +181,51 @@ const layers = {
     ...basicSubjects,
     foldersIn('sim/guest/node').filter((subject) => !basicSubjects.flat().includes(subject)),
   ],
-  properties: [['data'], ['run', 'history', 'raft', 'services', 'notes'], ['suspicions'], ['atomic']],
-  reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
-  scenarios: [['engine'], ['backend', 'raft'], ['serve'], ['testing', 'dev'], ['cli']],
+  properties: [
+    ['data'],
+    ['run', 'history', 'raft'],
+    ['requests', 'notes'],
+    ['services'],
+    ['health'],
+    ['suspicions'],
+    ['atomic'],
+  ],
+  reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page'], ['programs']],
+  scenarios: [
+    ['engine'],
+    ['raft', 'programs'],
+    ['backend'],
+    ['serve'],
+    ['worker'],
+    ['testing', 'dev'],
+    ['cli'],
+  ],
   'scenarios/engine': [
     ['input'],
-    ['secrets', 'sources', 'schedule'],
-    ['runtimes'],
+    ['secrets', 'sources'],
     ['author'],
     ['run', 'recording'],
     ['project'],
-    ['replay', 'explore', 'changed'],
+    ['replay', 'explore'],
     ['shrink'],
-    ['explain'],
     ['campaign'],
     ['page', 'findings'],
     ['output'],
-    ['coverage'],
+  ],
+  'scenarios/programs': [
+    ['schedule', 'project', 'print'],
+    ['load'],
+    ['runtime'],
+    ['services', 'start', 'explain', 'coverage'],
+    ['servers', 'set-up', 'self-test', 'jobs'],
+    ['try-start'],
   ],
   'scenarios/backend': [
-    ['services'],
-    ['servers', 'production', 'set-up', 'recorded', 'self-test'],
+    ['changed'],
+    ['production', 'recorded'],
     ['atomic'],
     ['discovered'],
-    ['open-api', 'try-start'],
+    ['open-api'],
     ['init-app'],
   ],
   'scenarios/backend/atomic': [
@@ -218,10 +241,10 @@ const layers = {
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],
 };
 for (const name of foldersIn('sim/guest'))
-  if (!layers['sim/guest'].flat().includes(name))
-    throw new Error(`sim/guest/${name}/ has no layer. Add it to \`layers\` in eslint.config.js.`);
+  if (!orders['sim/guest'].flat().includes(name))
+    throw new Error(`sim/guest/${name}/ has no place. Add it to \`orders\` in eslint.config.js.`);
 
-const layerZones = Object.entries(layers)
+const orderZones = Object.entries(orders)
   .flatMap(([folder, lines]) =>
     lines.flatMap((line, layer) =>
       line.map((name) => ({
@@ -231,14 +254,14 @@ const layerZones = Object.entries(layers)
           .flat()
           .filter((other) => other !== name)
           .map((other) => `./${folder}/${other}`),
-        message: `${folder}/${name}/ may import ${lines.slice(0, layer).flat().join(', ') || 'no other folder'} only (the table \`layers\` in eslint.config.js).`,
+        message: `${folder}/${name}/ may import ${lines.slice(0, layer).flat().join(', ') || 'no other folder'} only (the table \`orders\` in eslint.config.js).`,
       })),
     ),
   )
   .filter(({ from }) => from.length > 0);
 
 const inGuest = (names) => names.map((name) => `./sim/guest/${name}`);
-const guestFolders = layers['sim/guest'].flat();
+const guestFolders = orders['sim/guest'].flat();
 const entryZones = [
   {
     target: './scenarios/backend/atomic/*/**',
@@ -252,7 +275,7 @@ const entryZones = [
     message: 'Import sim/guest/index.ts.',
   },
   {
-    target: ['./scenarios/*.ts', './scenarios/!(backend)/**', './scenarios/backend/!(servers)/**'],
+    target: ['./scenarios/*.ts', './scenarios/!(programs)/**', './scenarios/programs/!(servers)/**'],
     from: './sim/servers',
     except: ['./index.ts'],
     message: "Import sim/servers/index.ts. Only a server's file of options imports from its folder.",
@@ -276,6 +299,24 @@ const entryZones = [
     message: "Only engine/ reads Node's private parts. Add a typed function to engine/private-parts.ts.",
   },
 ];
+
+const sourceZones = [...folderZones, ...orderZones, ...entryZones];
+const tests = ['**/*.test.ts', '**/*.test-support.ts'];
+const patternOf = (path) => (path.endsWith('.ts') ? path : `${path}/**/*.ts`);
+
+/** The rule for the source of one layer. A later one takes the place of an earlier one for its files. */
+function importsOf(layer, files) {
+  const zones = forbiddenFor(layer).map((path) => ({
+    target: './',
+    from: `./${path}`,
+    message: `This file belongs to the layer "${layer}", which must not know ${path} (build/layers.mjs).`,
+  }));
+  return {
+    files,
+    ignores: tests,
+    rules: { 'import-x/no-restricted-paths': ['error', { zones: [...sourceZones, ...zones] }] },
+  };
+}
 
 export default tseslint.config(
   {
@@ -324,16 +365,13 @@ export default tseslint.config(
       'object-shorthand': 'error',
     },
   },
-  {
-    files: ['**/*.ts'],
-    ignores: ['**/*.test.ts', '**/*.test-support.ts'],
-    rules: {
-      'import-x/no-restricted-paths': ['error', { zones: [...folderZones, ...layerZones, ...entryZones] }],
-    },
-  },
+  importsOf('testbed', ['**/*.ts']),
+  importsOf('programs', lowerLayers.programs.map(patternOf)),
+  importsOf('backends', lowerLayers.backends.map(patternOf)),
+  importsOf('entry', entries.map(patternOf)),
   {
     files: plainFolders.map((folder) => `${folder}/**/*.ts`),
-    ignores: ['**/*.test.ts', '**/*.test-support.ts'],
+    ignores: tests,
     rules: { 'no-restricted-syntax': ['error', spreadLiteral, ...plainSyntax] },
   },
   {
@@ -367,13 +405,13 @@ export default tseslint.config(
       // The text of the example of `init services`.
       'scenarios/cli/payments-template.ts',
       // Parts of the file of options of PostgreSQL.
-      'scenarios/backend/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
+      'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
       // Prisma names its providers, and the stand-in for its engine is a client of PostgreSQL.
-      'scenarios/backend/{init-app/prisma,services/prisma-schema}.ts',
+      'scenarios/{backend/init-app/prisma,programs/services/prisma-schema}.ts',
       'sim/guest/node/prisma/**',
       'sim/wire/postgres-messages.ts',
       // A list of servers, and the names of Drizzle's drivers.
-      'scenarios/backend/{servers/detected,init-app/orm-tables}.ts',
+      'scenarios/{programs/servers/detected,backend/init-app/orm-tables}.ts',
       // These name packages of the application and their members, and no server.
       'scenarios/backend/discovered/watch/{adapters,observed,request/standard-names}.ts',
       'scenarios/backend/discovered/watch/validators/{mongoose,shapes}.ts',

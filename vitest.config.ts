@@ -10,7 +10,7 @@ import { fewThreads, forShortTests, forSweeps } from './build/v8-flags.ts';
 const changeProcess = [
   'scenarios/cli/check.test.ts',
   // This test finds what is left in its process.
-  'scenarios/engine/runtimes/leak-detector.test.ts',
+  'scenarios/engine/run/leak-detector.test.ts',
   // This test needs built-in classes that no program of another test has changed.
   'sim/guest/load/tables.test.ts',
   'sim/guest/names/names.test.ts',
@@ -23,8 +23,9 @@ const changeProcess = [
  */
 const runPrograms = [
   '{sim/guest,sim/servers,scenarios/dev/programs}/**/*.test.ts',
-  'scenarios/{backend/{services,production,atomic,discovered,open-api},engine/{explain,replay/print}}/**/*.test.ts',
-  'scenarios/engine/{campaign/fewer-calls,run/final-calls,shrink/programs,shrink/programs-with-faults}.test.ts',
+  'scenarios/backend/{production,atomic,discovered,open-api}/**/*.test.ts',
+  'scenarios/programs/{services,explain,print,load,shrink}/**/*.test.ts',
+  'scenarios/programs/jobs/fewer-calls.test.ts',
   'scenarios/testing/vitest-failure.test.ts',
 ];
 

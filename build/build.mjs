@@ -33,10 +33,10 @@ const coreSections = [
 // The next lists name sources without their extension.
 /** Programs and threads that the package starts. */
 const programs = [
-  'scenarios/engine/campaign/worker',
-  'scenarios/backend/self-test/main',
-  'scenarios/backend/set-up/main',
-  'scenarios/backend/try-start/worker',
+  'scenarios/worker/main',
+  'scenarios/programs/self-test/main',
+  'scenarios/programs/set-up/main',
+  'scenarios/backend/init-app/tries/worker',
   'scenarios/serve/client/main',
   'scenarios/dev/bench/own-process-main',
   ...coreSections,

@@ -49,13 +49,19 @@ function markMainEntry(root) {
   writeFileSync(join(root, main), markMovedExports(texts));
 }
 
+/** The bundler finds the module that `declare module` augments only if its name ends in `.js`. */
+const findAugmented = {
+  name: 'find-augmented',
+  transform: (code) => code.replace(/^(declare module '\..*)\.ts'/gm, "$1.js'"),
+};
+
 async function bundle(root, entries) {
   // Loading these takes longer than a build without changes.
   const [{ rollup }, { dts }] = await Promise.all([import('rollup'), import('rollup-plugin-dts')]);
   const bundled = await rollup({
     input: Object.fromEntries(entries.map((entry) => [entry, join(root, UNBUNDLED, `${entry}.d.ts`)])),
     external: (id, importer) => importer !== undefined && !id.startsWith('.') && !id.startsWith(root),
-    plugins: [dts()],
+    plugins: [findAugmented, dts()],
     onwarn(warning, warn) {
       // Types marked @internal are no exports, on purpose.
       if (!warning.message.includes('private shared type exports')) warn(warning);

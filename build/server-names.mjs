@@ -17,7 +17,7 @@ const servers = readdirSync(`${root}sim/servers`).filter(
 );
 
 const belongsTo = (server, file) =>
-  file.startsWith(`sim/servers/${server}/`) || file === `scenarios/backend/servers/${server}.ts`;
+  file.startsWith(`sim/servers/${server}/`) || file === `scenarios/programs/servers/${server}.ts`;
 
 export const serverNames = {
   meta: { type: 'problem', schema: [] },

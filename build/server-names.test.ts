@@ -19,7 +19,7 @@ test.each([
   ['sim/servers/redis/a.ts', 'const isMongo = true;', 1],
   ['sim/servers/redis/a.ts', "const name = 'redis';", 0],
   ['sim/servers/sentinel/a.ts', "import '../redis/server.ts';", 0],
-  ['scenarios/backend/servers/mongodb.ts', 'export function mongodb() {}', 0],
+  ['scenarios/programs/servers/mongodb.ts', 'export function mongodb() {}', 0],
 ])('%s: %s', (file, code, problems) => {
   expect(problemsIn(file, code)).toBe(problems);
 });

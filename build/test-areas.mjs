@@ -15,7 +15,8 @@ export const areas = {
   histories: ['properties/history'],
   reports: ['reports'],
   pages: ['scenarios/engine/page'],
-  engine: ['scenarios/engine', 'scenarios/testing'],
+  engine: ['scenarios/engine', 'scenarios/testing', 'scenarios/worker'],
+  programs: ['scenarios/programs'],
   backend: ['scenarios/backend', 'scenarios/dev/programs'],
   raft: ['scenarios/raft', 'scenarios/serve', 'scenarios/dev/corpus'],
   cli: ['scenarios/cli'],
@@ -28,7 +29,7 @@ const quickAreas = ['core', 'world', 'checkers', 'reports'];
 /** With these, the quick tier also runs whole seeds: of the Raft, and of ordinary programs. */
 export const smokeTests = [
   'scenarios/engine/run/run-seed.test.ts',
-  'scenarios/backend/services/requests.test.ts',
+  'scenarios/programs/services/requests.test.ts',
 ];
 
 const isBelow = (file, folder) => file.startsWith(`${folder}/`);

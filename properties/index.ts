@@ -4,40 +4,6 @@
  *
  * @module stormglass/properties
  */
-import { ephemeralKeys } from './raft/agents/ephemeral-keys.ts';
-import { leaderKnown } from './raft/agents/leader-known.ts';
-import { listingExact } from './raft/agents/listing-exact.ts';
-import { watchGapless } from './raft/agents/watch-gapless.ts';
-import { barrierNotEarly } from './raft/coordination/barrier-not-early.ts';
-import { barrierNotLate } from './raft/coordination/barrier-not-late.ts';
-import { barrierOneOutcome } from './raft/coordination/barrier-one-outcome.ts';
-import { cascadeOrder } from './raft/coordination/cascade-order.ts';
-import { causality } from './raft/coordination/causality.ts';
-import { deadlineNotLate } from './raft/coordination/deadline-not-late.ts';
-import { exactlyOnce } from './raft/coordination/exactly-once.ts';
-import { fencingMonotonic } from './raft/coordination/fencing-monotonic.ts';
-import { fifoGrants } from './raft/coordination/fifo-grants.ts';
-import { leaseNotEarly } from './raft/coordination/lease-not-early.ts';
-import { leaseNotLate } from './raft/coordination/lease-not-late.ts';
-import { limitsExact } from './raft/coordination/limits-exact.ts';
-import { lockExclusion } from './raft/coordination/lock-exclusion.ts';
-import { noLateGrant } from './raft/coordination/no-late-grant.ts';
-import { noLockAfterAbort } from './raft/coordination/no-lock-after-abort.ts';
-import { noStaleWrite } from './raft/coordination/no-stale-write.ts';
-import { waitNotEarly } from './raft/coordination/wait-not-early.ts';
-import { workUnderLease } from './raft/coordination/work-under-lease.ts';
-import { processAlive } from './process-alive.ts';
-import type { Property } from './property.ts';
-import { changeAnswers } from './raft/change-answers.ts';
-import { committedDurable } from './raft/committed-durable.ts';
-import { electionSafety } from './raft/election-safety.ts';
-import { leaderAppendOnly } from './raft/leader-append-only.ts';
-import { leaderCompleteness } from './raft/leader-completeness.ts';
-import { logMatching } from './raft/log-matching.ts';
-import { monotonic } from './raft/monotonic.ts';
-import { stateMachineSafety } from './raft/state-machine-safety.ts';
-import { configurationOrder } from './raft/configuration-order.ts';
-import { voteOnce } from './raft/vote-once.ts';
 
 export { evidence } from './finding.ts';
 export type {
@@ -68,37 +34,36 @@ export type {
 } from './property.ts';
 export { perGroup, routed } from './per-group.ts';
 export { LogBook, NodeLog, CommittedLog } from './raft/log-book.ts';
-export {
-  barrierNotEarly,
-  barrierNotLate,
-  barrierOneOutcome,
-  cascadeOrder,
-  causality,
-  changeAnswers,
-  committedDurable,
-  deadlineNotLate,
-  electionSafety,
-  exactlyOnce,
-  fencingMonotonic,
-  fifoGrants,
-  leaderAppendOnly,
-  leaderCompleteness,
-  leaseNotEarly,
-  leaseNotLate,
-  limitsExact,
-  lockExclusion,
-  logMatching,
-  monotonic,
-  noLateGrant,
-  noLockAfterAbort,
-  noStaleWrite,
-  processAlive,
-  stateMachineSafety,
-  voteOnce,
-  configurationOrder,
-  waitNotEarly,
-  workUnderLease,
-};
+export { barrierNotEarly } from './raft/coordination/barrier-not-early.ts';
+export { barrierNotLate } from './raft/coordination/barrier-not-late.ts';
+export { barrierOneOutcome } from './raft/coordination/barrier-one-outcome.ts';
+export { cascadeOrder } from './raft/coordination/cascade-order.ts';
+export { causality } from './raft/coordination/causality.ts';
+export { changeAnswers } from './raft/change-answers.ts';
+export { committedDurable } from './raft/committed-durable.ts';
+export { deadlineNotLate } from './raft/coordination/deadline-not-late.ts';
+export { electionSafety } from './raft/election-safety.ts';
+export { exactlyOnce } from './raft/coordination/exactly-once.ts';
+export { fencingMonotonic } from './raft/coordination/fencing-monotonic.ts';
+export { fifoGrants } from './raft/coordination/fifo-grants.ts';
+export { leaderAppendOnly } from './raft/leader-append-only.ts';
+export { leaderCompleteness } from './raft/leader-completeness.ts';
+export { leaseNotEarly } from './raft/coordination/lease-not-early.ts';
+export { leaseNotLate } from './raft/coordination/lease-not-late.ts';
+export { limitsExact } from './raft/coordination/limits-exact.ts';
+export { lockExclusion } from './raft/coordination/lock-exclusion.ts';
+export { logMatching } from './raft/log-matching.ts';
+export { monotonic } from './raft/monotonic.ts';
+export { noLateGrant } from './raft/coordination/no-late-grant.ts';
+export { noLockAfterAbort } from './raft/coordination/no-lock-after-abort.ts';
+export { noStaleWrite } from './raft/coordination/no-stale-write.ts';
+export { processAlive } from './process-alive.ts';
+export { stateMachineSafety } from './raft/state-machine-safety.ts';
+export { voteOnce } from './raft/vote-once.ts';
+export { configurationOrder } from './raft/configuration-order.ts';
+export { waitNotEarly } from './raft/coordination/wait-not-early.ts';
+export { workUnderLease } from './raft/coordination/work-under-lease.ts';
+export { agentProperties, barrierProperties, lockProperties, raftSafety } from './raft/groups.ts';
 export * from './raft/coordination/merge-laws.ts';
 export * from './progress.ts';
 export { lostUpdates, type LostUpdatesOptions } from './services/lost-updates.ts';
@@ -203,44 +168,3 @@ export {
 export type { BuiltInModels, ModelName, OpOf, ValueOf } from './history/linearizability/models-by-name.ts';
 export * from './history/linearizability/nondeterministic.ts';
 export * from './history/linearizability/models/register.ts';
-
-/**
- * Properties of every run of Raft, including sessions and processes, but not linearizability and progress.
- */
-export const raftSafety: readonly Property[] = [
-  processAlive,
-  electionSafety,
-  voteOnce,
-  leaderAppendOnly,
-  logMatching,
-  leaderCompleteness,
-  stateMachineSafety,
-  committedDurable,
-  monotonic,
-  exactlyOnce,
-];
-
-/** Further properties of runs with locks. */
-export const lockProperties: readonly Property[] = [
-  lockExclusion,
-  fencingMonotonic,
-  noStaleWrite,
-  fifoGrants,
-  leaseNotEarly,
-  leaseNotLate,
-  workUnderLease,
-  waitNotEarly,
-  noLateGrant,
-  noLockAfterAbort,
-];
-
-/** Further properties of runs with barriers. */
-export const barrierProperties: readonly Property[] = [
-  barrierNotEarly,
-  barrierNotLate,
-  barrierOneOutcome,
-  cascadeOrder,
-];
-
-/** Further properties of runs with agents. Their replicas need the option `emitsKeyChanges`. @internal */
-export const agentProperties: readonly Property[] = [watchGapless, listingExact, ephemeralKeys, leaderKnown];

@@ -8,8 +8,7 @@ import { evidence, side } from './finding.ts';
 import { judgedCount } from './judged.ts';
 import { namesOf } from './words.ts';
 import { journalFolder, topOf } from './per-group.ts';
-import type { Property } from './property.ts';
-import { entryOf } from './services/service-at.ts';
+import type { Property, WatchContext } from './property.ts';
 
 type Threw = ObservationOf<'threw'>;
 
@@ -108,3 +107,9 @@ export const processAlive: Property = {
     };
   },
 };
+
+/** The first file of the host's program, as the place of a finding that knows no line. */
+export function entryOf({ programs }: WatchContext, host: number): { readonly place?: string } {
+  const place = programs?.services.find(({ hosts }) => hosts.includes(host))?.entry;
+  return place === undefined ? {} : { place };
+}

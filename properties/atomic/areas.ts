@@ -3,7 +3,7 @@
  * Its name begins with that of its service: `db/orders`. Steps and changes meet in these names.
  */
 import { nameOfKey, nameOfTable } from '../../core/text/shapes.ts';
-import { mayOnlyCompute } from '../data/name-hints.ts';
+import { mayOnlyCompute } from '../requests/name-hints.ts';
 import { isWritingRoute } from '../suspicions/writes.ts';
 
 /** A function of a database may use any table. */

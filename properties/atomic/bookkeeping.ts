@@ -2,7 +2,7 @@
  * Tells the books that a program keeps about its work from the work itself. It goes by values, not by names.
  */
 import { sum } from 'd3-array';
-import { mayBeLog } from '../data/name-hints.ts';
+import { mayBeLog } from '../requests/name-hints.ts';
 import { shownArea } from './areas.ts';
 import { leavesOf, newValuesOf, valuesIn, type Field, type Item } from './items.ts';
 import type { Run } from './noise.ts';

@@ -1,12 +1,12 @@
 /** Puts the findings of trials into words. */
 import { dataOfKey } from '../../core/text/shapes.ts';
 import { assert } from '../assert.ts';
-import { decidingLines, type Deciding } from '../data/deciding-lines.ts';
+import { decidingLines, type Deciding } from '../requests/deciding-lines.ts';
 import type { Mistake } from '../data/mistake.ts';
-import { Plumbing } from '../data/plumbing.ts';
+import { Plumbing } from '../requests/plumbing.ts';
 import { cut, shortLinesOf, type TrialReport } from '../data/trial-report.ts';
 import type { Evidence, Violation } from '../finding.ts';
-import { wholeText } from '../run/requests.ts';
+import { wholeText } from '../requests/requests.ts';
 import type { HalfDone } from './all-or-nothing.ts';
 import { shownArea } from './areas.ts';
 import { formerOfHalfDone, formerOfRace, type IsDriver } from './former-lines.ts';

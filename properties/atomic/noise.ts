@@ -4,7 +4,7 @@
  * that looks generated is noise, and only if no other run has it.
  */
 import { sum } from 'd3-array';
-import { wasDuration } from '../data/name-hints.ts';
+import { wasDuration } from '../requests/name-hints.ts';
 import { addAt } from '../map-entries.ts';
 import { itemsOf, leavesOf, textsIn, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';

@@ -1,12 +1,12 @@
 /**
- * Knows which call caused which request, while a run goes on. Checkers follow chains of causes only
- * through this class. Reports have their own index (`properties/run/requests.ts`), so that a mistake there
+ * Knows which call caused which request, while a run goes on. Checkers follow chains of causes only through
+ * this class. Reports have their own index (`properties/requests/requests.ts`), so that a mistake there
  * cannot hide a violation.
  */
 import type { Cause, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { causeWithId } from '../../core/text/causes.ts';
-import { factsOfRequest } from '../data/facts.ts';
+import { factsOfRequest } from '../requests/facts.ts';
 import type { Handlers, Watch, WatchContext } from '../property.ts';
 
 export interface IndexedRequest {

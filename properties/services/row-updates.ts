@@ -4,9 +4,9 @@
  */
 import type { RequestFacts, RowFacts } from '../../core/observe-requests.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { factsOfResult } from '../data/facts.ts';
-import { rowOf, sum } from '../data/rows.ts';
-import type { Row } from '../data/rows.ts';
+import { factsOfResult } from '../requests/facts.ts';
+import { rowOf, sum } from '../requests/rows.ts';
+import type { Row } from '../requests/rows.ts';
 import { stepOf } from './lost-update.ts';
 import type { LostUpdate, Step } from './lost-update.ts';
 import { isSame, isTime } from './parts.ts';

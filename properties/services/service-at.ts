@@ -1,4 +1,4 @@
-import type { ProgramsPlan, WatchContext } from '../property.ts';
+import type { ProgramsPlan } from '../property.ts';
 
 /** Finds the service that runs on a host. A client has none. */
 export function serviceAt<Service extends { readonly hosts: readonly number[] }>(
@@ -16,10 +16,4 @@ export function serviceNameAt(services: ProgramsPlan['services'], host: number):
 /** Whether the host runs a program of the user or a client, and not a built-in server. */
 export function runsUserCode(services: ProgramsPlan['services'], host: number): boolean {
   return (serviceAt(services, host)?.kind ?? 'program') === 'program';
-}
-
-/** The first file of the host's program, as the place of a finding that knows no line. */
-export function entryOf({ programs }: WatchContext, host: number): { readonly place?: string } {
-  const place = serviceAt(programs?.services ?? [], host)?.entry;
-  return place === undefined ? {} : { place };
 }

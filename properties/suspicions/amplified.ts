@@ -3,7 +3,7 @@ import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import type { LoggedCall, CallLog, Request } from './call-log.ts';
 import { evidenceOf } from './call-log.ts';
-import type { Found } from '../suspicion-rules.ts';
+import type { Found } from '../health/suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
 /** The most requests that one call of each function has caused. */

@@ -5,7 +5,7 @@ import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
 import { howItWasLost } from './lost-work.ts';
-import type { Found } from '../suspicion-rules.ts';
+import type { Found } from '../health/suspicion-rules.ts';
 
 /** A step is usual if at most one in this many baseline calls lacks it. */
 const CALLS_PER_LACK = 5;

@@ -1,4 +1,4 @@
-/** Runs written by hand. `scenarios/backend/services/suspicions.long.test.ts` has real programs. */
+/** Runs written by hand. `scenarios/programs/services/suspicions.long.test.ts` has real programs. */
 import { describe, expect, test } from 'vitest';
 import type { Observation, Outcome } from '../../core/observe.ts';
 import { statingFacts } from '../../sim/servers/notes.test-support.ts';

@@ -4,7 +4,7 @@ import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { adds, evidenceOf, wentWell } from './call-log.ts';
-import type { Found } from '../suspicion-rules.ts';
+import type { Found } from '../health/suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
 /** A write is meant to repeat if the baseline run has at least one repeat in this many calls. */

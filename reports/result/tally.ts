@@ -5,8 +5,7 @@
 import { kindOfViolation, type Finding, type Suspicion } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../story/explanation.ts';
-import type { StoryCalls } from '../story/programs/calls-of-story.ts';
-import type { Story } from '../story/step.ts';
+import type { Story, StoryCalls } from '../story/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';

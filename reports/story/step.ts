@@ -92,3 +92,23 @@ export function placesOf({ place, within, wrapper }: StoryStep): readonly string
     ...(wrapper === undefined ? [] : [`called by ${wrapper}`]),
   ];
 }
+
+/** A fault that killed a process while it worked on a call. */
+export interface Kill {
+  readonly episode: number;
+  readonly host: number;
+  readonly atUs: number;
+  readonly call: number;
+}
+
+/** The calls and crashes that a timeline is about. A smaller run needs these, and perhaps no others. */
+export interface StoryCalls {
+  /** The ids of operations, as in `invoked`. */
+  readonly ids: readonly number[];
+  /** When the last of them began. */
+  readonly fromUs: number;
+  /** The operations that ran at the same time. */
+  readonly beside: readonly number[];
+  /** Faults that killed a process while it worked on one of the calls, the latest first. */
+  readonly kills: readonly Kill[];
+}

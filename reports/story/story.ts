@@ -10,8 +10,6 @@ import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { oneLine, formatObservation } from '../words/observation-words.ts';
-import { logOf } from './programs/log/log.ts';
-import { programStory } from './programs/program-story.ts';
 import { observationText, stepText } from '../words/step-words.ts';
 import { countWhile, observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { deciders } from './deciders.ts';
@@ -30,13 +28,12 @@ import { faultOnHosts } from '../words/fault-words.ts';
 const faultLingersUs = 2_000_000;
 
 /**
- * Tells the story of a finding. It is empty only if nothing was recorded.
+ * Tells the story of a finding of synchronous processes. It is empty only if nothing was recorded.
  * @param record the run up to the violation, or beyond it
  */
 export function buildStory(record: RunRecord, finding: Finding): Story {
   const conflict = conflictOf(record, finding);
   if (conflict.length === 0) return [];
-  if (record.ofPrograms === true) return programStory(record, logOf(record, finding), finding).story;
   const causes = causesOf(record);
   const past = causalPast(causes, [
     ...conflict.map((one) => one.step),

@@ -1,9 +1,9 @@
 /** Prints the results of experiments: both runs side by side, what still waits, and the condition. */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Beside, Explanation, Wait } from '../story/explanation.ts';
-import { cut } from '../story/programs/request-words.ts';
 import { placesOf, storySentence, type Story } from '../story/step.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
+import { ellipsized } from '../words/visible-text.ts';
 
 /** The story has the failing steps in full, so their column is the narrower one. */
 const failingWidth = 33;
@@ -60,7 +60,7 @@ function cellsOf(steps: Story, more: number, width: number, linesMax: number, ru
 function shortened(sentence: string, max: number): string {
   const short = sentence.replace(/ \(connection \d+[^)]*\)|, sent at [\d.,]+ s/g, '');
   const at = short.indexOf(' → ');
-  if (at < 0 || short.length <= max) return cut(short, max);
-  const answer = cut(short.slice(at), Math.max(max - at, Math.floor(max / 3)));
-  return cut(short.slice(0, at), max - answer.length) + answer;
+  if (at < 0 || short.length <= max) return ellipsized(short, max);
+  const answer = ellipsized(short.slice(at), Math.max(max - at, Math.floor(max / 3)));
+  return ellipsized(short.slice(0, at), max - answer.length) + answer;
 }

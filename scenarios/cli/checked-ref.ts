@@ -1,6 +1,6 @@
 /** Finds the scenario that a repro names, before it runs. */
 import { existsSync } from 'node:fs';
-import { describeSources } from '../engine/campaign/campaign.ts';
+import { describeSources } from '../engine/campaign/describe-sources.ts';
 import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { shownPath } from '../engine/input/shown-path.ts';

@@ -3,7 +3,7 @@
  * option.
  */
 import type { Repro } from '../../reports/result/repro.ts';
-import { defaultWatchdogMs } from '../engine/campaign/campaign.ts';
+import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { wallTime } from './arguments.ts';
 
 /**

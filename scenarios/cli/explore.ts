@@ -10,7 +10,7 @@ import {
 } from '../../reports/terminal/exploration.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
-import { defaultWatchdogMs, unexpected } from '../engine/campaign/campaign.ts';
+import { defaultWatchdogMs, unexpected } from '../engine/campaign/replies.ts';
 import { maxWorkers } from '../engine/campaign/worker-count.ts';
 import type { Reply, Request } from '../engine/campaign/worker-messages.ts';
 import { acquireWorker, WorkerLost } from '../engine/campaign/worker-thread.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { hanging } from '../../reports/words/figures.ts';
 import { serverDependency } from '../backend/init-app/backends.ts';
-import { projectNode, type ProjectNode } from '../engine/project/project-node.ts';
+import { projectNode, type ProjectNode } from '../programs/project/project-node.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import type { Outlet } from '../engine/output/outlet.ts';

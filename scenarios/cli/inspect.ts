@@ -80,7 +80,7 @@ export async function inspectRun(
   const print =
     args.print === undefined
       ? undefined
-      : args.print.map((await import('../engine/replay/print/print-point.ts')).printPointOf);
+      : args.print.map((await import('../programs/print/print-point.ts')).printPointOf);
   let filter = filterOf(args, until);
   const isTrace = showsTrace(args);
   const showsLast = !isTrace && print === undefined && until !== undefined;
@@ -109,7 +109,7 @@ export async function inspectRun(
       },
     },
     args.break
-      ? (await import('../engine/campaign/this-thread.ts')).workerInThisThread(() => stopHere(outlet))
+      ? (await import('../worker/this-thread.ts')).workerInThisThread(() => stopHere(outlet))
       : acquireWorker,
   );
   const { result, notPrinted = [] } = replayed;

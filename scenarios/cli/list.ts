@@ -1,7 +1,8 @@
 /** `stormglass list`: prints the scenarios, what each one tries, and what it must reach. */
 import { counted, hanging } from '../../reports/words/figures.ts';
+import { describeSources } from '../engine/campaign/describe-sources.ts';
+import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { loadConfig } from '../engine/project/config.ts';
-import { defaultWatchdogMs, describeSources } from '../engine/campaign/campaign.ts';
 import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { pick, selectScenarios, userSources } from './select.ts';

@@ -1,6 +1,6 @@
 /** `stormglass` without a command: a campaign over the project's scenarios, or over the catalogue. */
 import { exitCodes } from '../../reports/result/exit-codes.ts';
-import type { CampaignOptions } from '../engine/campaign/campaign.ts';
+import type { CampaignOptions } from '../engine/campaign/campaign-options.ts';
 import { Outlet } from '../engine/output/outlet.ts';
 import { run } from './run.ts';
 import { tour } from './tour.ts';

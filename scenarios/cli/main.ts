@@ -22,7 +22,7 @@ import { markLiterals, unmarked, withoutMarks } from './group/literal-words.ts';
 import { checkMachine, exitCodeOf, problemOf } from './problems.ts';
 import { endWithNpm } from './npm-above.ts';
 import { endWithReader, Outlet } from '../engine/output/outlet.ts';
-import { sharedEntries } from '../engine/schedule/shared-entries.ts';
+import { sharedEntries } from '../../sim/platform/shared-entries.ts';
 
 /** Replaces `-` in the arguments, because yargs drops it. No argument can contain this character. */
 const dash = '\0';
@@ -42,7 +42,7 @@ const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }
 const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<number> } = {
   list: async (args) => (await import('./list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
-  record: async (args) => (await import('./record.ts')).record(args, givenCommand, environment),
+  record: async (args) => (await import('./backend/record.ts')).record(args, givenCommand, environment),
   show: async (args) => (await import('./findings/index.ts')).show(args),
   accept: async (args) => (await import('./findings/index.ts')).accept(args),
   explore: async (args) => (await import('./explore.ts')).explore(args),
@@ -66,7 +66,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
   async init({ example, dir, color, compose, service, entry, agents, start, addons, package: member }) {
     const outlet = new Outlet(color, false);
     if (example === 'app')
-      return (await import('./init-app.ts')).initApp(
+      return (await import('./backend/init-app.ts')).initApp(
         dir,
         { compose, service, entry, agents, member, start, addons },
         outlet,

@@ -6,7 +6,7 @@ import { formatActivity, formatDeath, formatOperations } from '../../reports/ter
 import { formatProgress, formatProgressPlainly } from '../../reports/terminal/terminal.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import type { ScenarioDescription } from '../engine/project/scenario-ref.ts';
-import type { Status } from '../engine/schedule/phases.ts';
+import type { Status } from '../engine/run/phases.ts';
 
 const redrawEveryMs = 200;
 const plainEveryMs = 60_000;

@@ -6,10 +6,13 @@ import type { Search } from '../../reports/terminal/smaller-run.ts';
 import { formatHeader } from '../../reports/terminal/terminal.ts';
 import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';
 import { columns, wrap } from '../../reports/words/figures.ts';
-import type { CampaignOptions } from '../engine/campaign/campaign.ts';
-import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campaign.ts';
+import type { CampaignOptions } from '../engine/campaign/campaign-options.ts';
+import { runCampaign } from '../engine/campaign/campaign.ts';
 import { tuneEngine } from '../engine/campaign/engine.ts';
 import type * as Shrinking from '../engine/campaign/shrink-kinds.ts';
+import type { Explaining } from '../engine/campaign/shrink-kinds.ts';
+import { shardSeeds } from '../engine/campaign/tasks.ts';
+import { emptyCampaign } from '../engine/campaign/totals.ts';
 import { usualWorkers } from '../engine/campaign/worker-count.ts';
 import { acquireWorker, stopReleasedWorkers, type AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
@@ -26,7 +29,7 @@ import type { PagedViolation } from '../engine/page/page-names.ts';
 import type { RunPages } from '../engine/page/run-pages.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import { writeRepro } from '../engine/replay/repro-file.ts';
-import { writeShrunkRepro, type FoundIn } from '../engine/replay/shrunk-repro.ts';
+import { writeShrunkRepro, type FoundIn, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import type { SmallerRun } from '../engine/shrink/shrink-repro.ts';
 import {
   experimentRuns,
@@ -37,7 +40,7 @@ import {
   wallTime,
   workerCount,
 } from './arguments.ts';
-import { readChanges, withSelections, type Changed } from './changed.ts';
+import type { Select } from './backend/changed.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
@@ -68,7 +71,9 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
   const { options: given, plan, entries, changed } = await prepare(args);
-  const coverage = args.coverage ? (await import('../engine/coverage/coverage.ts')).coverageOf(given) : null;
+  const coverage = args.coverage
+    ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)
+    : null;
   const outlet = wordsOutlet(plan);
   const printer = new Printer(outlet, args, given.scenarios, entries.length === 0);
   const header = formatHeader(emptyCampaign(given), args['until-covered'], changed !== undefined);
@@ -78,7 +83,7 @@ export async function run(
   // V8 counts only the code that it compiles later, and a replay of a known finding has compiled some.
   if (coverage !== null && known.length > 0) stopReleasedWorkers();
   const beganMs = performance.now();
-  const selected = changed === undefined ? given : await withSelections(given, changed, outlet, stop);
+  const selected = changed === undefined ? given : await changed(given, outlet, stop);
   const selectingMs = changed === undefined ? 0 : performance.now() - beganMs;
   const options = { ...selected, known: new Set(known.flatMap(({ covers }) => covers)) };
   const hasDeadline = options.graceMs !== undefined && Number.isFinite(options.timeLimitMs);
@@ -144,6 +149,18 @@ async function shrinkViolations(
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: experiment ${explanation.runs + 1}`);
   const keep = (repro: Repro, found: FoundIn): string =>
     writeShrunkRepro(out, withEventLimit(repro, watchdogMs), found);
+  const explain = async (shrunk: ShrunkRun, { kind, ref, end }: Explaining): Promise<ShrunkRun> => {
+    // Only the timelines of programs know their calls.
+    if (shrunk.result.calls === undefined) return shrunk;
+    const { explainShrunk } = await import('../programs/explain/explain-violation.ts');
+    const task = {
+      ref,
+      runsMax: experiments,
+      watchdogMs,
+      onKnown: (known: Explained) => onKnown(kind, known),
+    };
+    return explainShrunk(shrunk, task, acquireWorker, end);
+  };
   try {
     const options = {
       refs,
@@ -154,7 +171,7 @@ async function shrinkViolations(
       deadline,
       onSmaller,
       experiments,
-      onKnown,
+      explain,
       keep,
     };
     return await shrinkKinds(tally, options, acquireWorker, stop);
@@ -194,7 +211,7 @@ interface Prepared {
   readonly options: CampaignOptions;
   readonly plan: ReportPlan;
   readonly entries: readonly KnownFinding[];
-  readonly changed: Changed | undefined;
+  readonly changed: Select | undefined;
 }
 
 /** Checks all input before anything runs. */
@@ -220,7 +237,10 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
   const entries = await readKnown();
-  const changed = args.changed === undefined ? undefined : readChanges(args.changed, out);
+  const changed =
+    args.changed === undefined
+      ? undefined
+      : (await import('./backend/changed.ts')).selectorOfChanges(args.changed, out);
   const { json, color } = args;
   // The header needs the scenarios, and those of a large application take seconds to load.
   const outlet = wordsOutlet({ reporters, json, color });

@@ -2,7 +2,7 @@
  * Finds the scenarios for a command: by name, in a file, in the configuration's files, or in the catalogue.
  */
 import { resolve } from 'node:path';
-import { describeSources } from '../engine/campaign/campaign.ts';
+import { describeSources } from '../engine/campaign/describe-sources.ts';
 import type { LoadedConfig } from '../engine/project/config.ts';
 import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';

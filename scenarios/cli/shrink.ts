@@ -10,7 +10,7 @@ import { shellWord } from '../../reports/words/commands.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
 import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
-import { explainShrunk } from '../engine/campaign/explain-violation.ts';
+import { explainShrunk } from '../programs/explain/explain-violation.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../engine/campaign/shrink-violation.ts';
 import { acquireWorker, type WorkerLost } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
@@ -29,7 +29,7 @@ import { checkedRef } from './checked-ref.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { emitTarget } from './emit-target.ts';
 import { emitTest } from './emit-test.ts';
-import { emitTrial } from './emit-trial.ts';
+import { emitTrial } from './backend/emit-trial.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 
 /** Processor time of the search, unless the user gives a limit. */

@@ -50,7 +50,8 @@ async function vary(ref: ScenarioRef, variation: Variation): Promise<ScenarioDes
       [`try: set nodes, durationMs or faults in ${shownPath(ref.file)}`],
     );
   }
-  const { describeScenario, loadRef } = await import('../engine/project/load-scenario.ts');
+  const { describeScenario } = await import('../engine/project/load-scenario.ts');
+  const { loadRef } = await import('../worker/load.ts');
   const { base, variation: before } = splitName(ref.name);
   const scenario = await loadRef({ ...ref, name: variedName(base, { ...before, ...variation }) });
   return { ...describeScenario(scenario), ref: { ...ref, name: scenario.name } };

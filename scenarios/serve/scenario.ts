@@ -1,13 +1,13 @@
 /** `stormglass serve` as a service: the unchanged command and its clients, under the faults of production. */
 import { extname } from 'node:path';
-import { linearizable } from '../../properties/index.ts';
+import { linearizable } from '../../properties/history/linearizability/linearizable.ts';
 import { atMostHolders } from '../../properties/notes/at-most-holders.ts';
 import { healthy } from '../backend/production/healthy.ts';
-import { calls } from '../backend/services/calls.ts';
-import type { CallContext } from '../backend/services/calls.ts';
-import { services } from '../backend/services/services.ts';
+import { calls } from '../programs/services/calls.ts';
+import type { CallContext } from '../programs/services/calls.ts';
+import { services } from '../programs/services/services.ts';
 import { atEnd } from '../engine/author/at-end.ts';
-import { scenario } from '../engine/author/define.ts';
+import { scenario } from '../programs/scenario.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { serveName } from '../engine/project/scenario-ref.ts';
 import { clientCount, founders, spare } from './hosts.ts';

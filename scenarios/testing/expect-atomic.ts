@@ -3,7 +3,7 @@ import type { MaskedSecret } from '../../reports/result/repro.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { misfit } from '../engine/replay/repro-fit.ts';
-import { orSayWhere } from '../engine/run/endless.ts';
+import { orSayWhere } from '../programs/runtime/endless.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { masked, maskedError } from '../engine/secrets/mask.ts';

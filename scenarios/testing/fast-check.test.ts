@@ -5,7 +5,7 @@ import { crashes } from '../../sim/nemesis/crashes.ts';
 import { mix, raftSafety, replica } from '../index.ts';
 import { plant } from '../raft/bugs/bug.ts';
 import { voteNotPersisted } from '../raft/bugs/elections.ts';
-import { scenario } from '../engine/author/define.ts';
+import { scenario } from '../programs/scenario.ts';
 import { holds, planArbitrary, sizeOf } from './fast-check.ts';
 import { catalogued } from '../raft/bugs/catch.ts';
 

@@ -6,10 +6,10 @@ import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { headingOf } from '../../reports/words/heading.ts';
 import { style } from '../../reports/words/style.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
+import { traitsOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
-import { runtimeOf } from '../engine/runtimes/runtime-of.ts';
 import { masked } from '../engine/secrets/mask.ts';
 import { shrinkTime } from './shrink-time.ts';
 import type { CallEnd } from './vitest-hand-over.ts';
@@ -59,7 +59,7 @@ function examine(
   violation: ExplainedViolation,
   { scenario, test, deadline, shrinkMs }: FailedCall,
 ): Examined {
-  const { isSlow, tracesRequests } = runtimeOf(scenario.system);
+  const { isSlow, tracesRequests } = traitsOf(scenario.system);
   const began = performance.now();
   const leftMs = deadline === null ? null : deadline - began;
   const time = shrinkTime({ shrinkMs, environment: process.env, leftMs, isSlow });

@@ -2,15 +2,17 @@
 import type { RunAbout, RunPage } from '../../reports/page/run-page.ts';
 import { shrunkSentence } from '../../reports/words/shrunk-words.ts';
 import { longerTestCommand, testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
-import { pageOfRun, type PageRequest } from '../engine/replay/page-of-run.ts';
+import { type PageRequest } from '../engine/replay/page-of-run.ts';
 import { shrunkFrom, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import { watching } from '../engine/shrink/try-run.ts';
 import { reportName } from '../engine/page/page-names.ts';
 import { runPageText } from '../engine/page/write-page.ts';
-import { runSeed, shownPlan } from '../engine/run/run-seed.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
 import { recorderOf } from '../engine/run/what-led-to.ts';
 import { masked } from '../engine/secrets/mask.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
+import { pageOfAnyRun } from '../programs/jobs/page-of-any-run.ts';
+import { shownPlan } from '../programs/runtime/run-programs.ts';
 
 /**
  * Runs the seed again with a recorder. The page has no what-if, because some hundred runs would exceed the
@@ -34,7 +36,7 @@ export function testPage(
   if (property === undefined) return null;
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
   const ref = { from: 'catalogue', name: scenario.name, file: '', exportName: 'default' } as const;
-  const { page } = pageOfRun(
+  const { page } = pageOfAnyRun(
     { scenario, ref, seed: plan.world.seed, pinned, plan, result, record, onProgress: () => {} },
     requestOfTest(test, seed, property, shrunk),
   );

@@ -1,12 +1,12 @@
 /** Shrinks the violation that a test found, and explains it by experiments, in the test's own thread. */
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
+import { traitsOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
-import { explainRun } from '../engine/explain/explain-run.ts';
+import { explainRun } from '../programs/explain/explain-run.ts';
 import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
-import { guardingAllRuns } from '../engine/run/endless.ts';
+import { guardingAllRuns } from '../programs/runtime/endless.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
-import { runtimeOf } from '../engine/runtimes/runtime-of.ts';
 import { standardEventsMax, thoroughEventsMax } from '../engine/shrink/limits.ts';
 import { shrinkRepro, type SmallerRun } from '../engine/shrink/shrink-repro.ts';
 import { watching } from '../engine/shrink/try-run.ts';
@@ -43,7 +43,7 @@ export function shrinkInTest(
   let problem: string | null = null;
   const work = (): void => search(scenario, violation, time, known);
   try {
-    if (runtimeOf(scenario.system).isAsynchronous) guardingAllRuns(work);
+    if (traitsOf(scenario.system).isAsynchronous) guardingAllRuns(work);
     else work();
   } catch (error) {
     if (!(error instanceof TimeIsUp)) problem = error instanceof Error ? error.message : String(error);
@@ -68,7 +68,7 @@ function search(
   const onProgress = (): void => {
     if (spentMs() > ms) throw new TimeIsUp();
   };
-  const { isSlow, tracesRequests } = runtimeOf(scenario.system);
+  const { isSlow, tracesRequests } = traitsOf(scenario.system);
   const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
   const answer = shrinkRepro(scenario, run, finding, {
     eventsMax: isAsked ? thoroughEventsMax : isSlow ? standardEventsMax : protocolEventsMax,

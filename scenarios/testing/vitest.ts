@@ -11,16 +11,16 @@ import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
+import { traitsOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { buildIdentity } from '../engine/project/build-identity.ts';
 import { testLine } from '../engine/project/definition-line.ts';
 import { describeScenario } from '../engine/project/load-scenario.ts';
-import { orSayWhere } from '../engine/run/endless.ts';
+import { orSayWhere } from '../programs/runtime/endless.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
-import { runtimeOf } from '../engine/runtimes/runtime-of.ts';
 import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
@@ -109,7 +109,7 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
 
 /** Programs may loop for ever, and a test's own thread has nobody else who stops them. */
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
-  if (!runtimeOf(scenario.system).isAsynchronous) return runSeed(scenario, seed);
+  if (!traitsOf(scenario.system).isAsynchronous) return runSeed(scenario, seed);
   try {
     return orSayWhere((eachSecond) => runSeed(scenario, seed, { eachSecond }));
   } catch (error) {

@@ -14,11 +14,12 @@ import { onTestFinished } from 'vitest';
 import type { Observation } from '../../core/ports.ts';
 import type { Fault } from '../faults.ts';
 import type { Episode, WorldPlan } from '../plan.ts';
+import { inUtc } from '../platform/utc.ts';
 import { ProcessFailure } from '../runtime.ts';
 import { protocols } from '../servers/index.ts';
 import { World } from '../world.ts';
 import { CannotRun } from '../cannot-run.ts';
-import { inUtc, Kernel, machineCodec, takeRefusals, withPrograms } from './index.ts';
+import { Kernel, machineCodec, takeRefusals, withPrograms } from './index.ts';
 import type { Program } from './index.ts';
 
 /** The contents of files, by path. */

@@ -14,7 +14,6 @@ export type { Program, SetUpData, StandIn } from './program/program.ts';
 
 /* Run code that belongs to no program. */
 export { afterEvent, runWaiting } from './kernel/after-event.ts';
-export { inUtc } from './node/time/current-zone.ts';
 export { currentGuest, outside } from './program/current.ts';
 
 /* Check Node and the settings of a program before a run. */
@@ -29,7 +28,6 @@ export type { SeenNode } from './program/seen-node.ts';
 export { isBuiltInProgram, isOwnCode } from './checkout/own-code.ts';
 export { projectOf } from './checkout/project.ts';
 export { takeAsSpelled } from './checkout/spelling.ts';
-export { aliasFileFor } from './load/aliases.ts';
 export { isLoaded, keepVariables, kindOf, onCompiled } from './load/code.ts';
 export { countWith } from './load/counted.ts';
 export type { CountedScript, ScriptWatch } from './load/counted.ts';
@@ -47,11 +45,10 @@ export type { Watcher } from './load/watched.ts';
 export { proxyTargets } from './program/watch-proxies.ts';
 
 /* Explain an error of a program, and decide who is to blame. */
-export { adviceForCauses, isAssertion, withCauses } from './blame/advice.ts';
+export { adviceForCauses, isAssertion } from './blame/advice.ts';
 export { whyNotUp } from './kernel/why-not-up.ts';
 export { watchingVariables } from './node/process/environment.ts';
 export { blameSimulatorFor } from './blame/causes.ts';
-export { formatError, valuesOf } from './blame/failure.ts';
 export {
   caughtRefusals,
   internalError,

@@ -1,21 +1,16 @@
 /** Which faults of the plan were in force, and whom they parted. */
-import { hostName } from '../../../properties/run/hosts.ts';
 import { behindEnd, type RecordedFault, type RunRecord } from '../../../properties/run/run-record.ts';
-import { faultEntries } from '../../story/programs/log/faults.ts';
 import { parts } from '../lanes/node-order.ts';
 import type { FaultSpan } from '../run-page.ts';
 
 export function faultSpans(record: RunRecord): FaultSpan[] {
-  const labels = labelsOf(record);
-  return record.faults.map((fault, i) => {
-    const label = labels.get(`${fault.seq} ${fault.episode ?? i}`);
+  return record.faults.map((fault) => {
     const { fault: name, hosts, fromUs } = fault;
     const cut = fault.cut ?? [];
     const sides = sidesOf(cut, record);
     const toUs = Math.min(fault.toUs, behindEnd(record));
     return {
       fault: name,
-      ...(label !== undefined && { label }),
       hosts,
       sides,
       fromUs,
@@ -24,17 +19,6 @@ export function faultSpans(record: RunRecord): FaultSpan[] {
       lost: sides === null ? null : lost(record, fault, sides),
     };
   });
-}
-
-/** The sentences that stories of programs have for faults, by event and episode. */
-function labelsOf(record: RunRecord): ReadonlyMap<string, string> {
-  const entries = record.ofPrograms === true ? faultEntries(record) : [];
-  return new Map(
-    entries.flatMap(({ seq, host, text, fault }) => {
-      const label = host === null ? text : `${hostName(host, record)} ${text}`;
-      return fault === undefined ? [] : [[`${seq} ${fault.episode}`, label] as const];
-    }),
-  );
 }
 
 /**

@@ -33,7 +33,6 @@ import { lockLanes } from './lock-lanes.ts';
 import { logTable } from './log-table.ts';
 import { operationTable, wholeName } from './operation-table.ts';
 import { sourcesOf, type PageSources } from './page-sources.ts';
-import { serviceWork } from './service-work.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
 export interface RunPageInput {
@@ -65,7 +64,6 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
   const storyEvents = sources.storySteps.map((step) => (step < 0 ? -1 : drawn.placeOf[step]!));
   const { timeline, known } = timelineOf(sources, drawn, slice, storyEvents);
   const { finding, about, story, explanation, goOn, isolation, linearizability, whatIf } = input;
-  const services = serviceWork(input.record, story);
   return {
     kind: 'run',
     schema: runPageSchemaVersion,
@@ -80,7 +78,6 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
     storyEvents,
     timeline,
     linearizability,
-    ...(services !== null && { services }),
     whatIf,
   };
 }

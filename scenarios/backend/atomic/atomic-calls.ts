@@ -1,8 +1,8 @@
 /** `atomicCalls()`: finds races and half-done requests, with the application as its own model. */
 import type { Property } from '../../../properties/property.ts';
-import type { Planner } from '../../engine/author/experiments.ts';
+import type { Planner } from '../../programs/schedule/experiments.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { Steerer } from '../../engine/run/steerer.ts';
+import type { Steerer } from '../../programs/runtime/steerer.ts';
 import { halfDoneExceptions } from '../production/suspicions.ts';
 import { trialExperiment } from './experiment.ts';
 import { tryFixes } from './fixes/try-fixes.ts';

@@ -1,10 +1,10 @@
 /** The trials of a scenario as an experiment for the seeds. */
 import { isDeepStrictEqual } from 'node:util';
 import { addCounters } from '../../../reports/result/counters.ts';
-import type { Experiment, PlanContext } from '../../engine/author/experiments.ts';
+import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Scenario, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { Turn } from '../../engine/schedule/deal.ts';
+import type { Turn } from '../../programs/schedule/deal.ts';
 import { handOver } from './hand-over.ts';
 import type { Settings, SurveyOptions } from './plan/options.ts';
 import type { Survey } from './requests/operations.ts';

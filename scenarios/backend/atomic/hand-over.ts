@@ -1,10 +1,12 @@
 /** Turns a finding into what a colleague can run: a script for real servers, or the plan of a test. */
 import type { Finding } from '../../../properties/finding.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import type { PlanContext } from '../../engine/author/experiments.ts';
-import type { HandedOver, HandOver, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { runSeed, runSteered } from '../../engine/run/run-seed.ts';
-import { inPhase } from '../../engine/schedule/phases.ts';
+import type { HandedOver, HandOver } from '../../programs/extensions.ts';
+import { runSteered } from '../../programs/runtime/run-programs.ts';
+import type { PlanContext } from '../../programs/schedule/experiments.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { inPhase } from '../../engine/run/phases.ts';
 import { requestsIn } from './plan/trial.ts';
 import type { Survey } from './requests/operations.ts';
 import { furtherRequestsOf } from './script/further-requests.ts';

@@ -1,9 +1,9 @@
 /** A workload that asks the running application for its routes, fields, logins and roles. */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
-import { showOperations } from '../../engine/schedule/phases.ts';
-import { calls } from '../services/calls.ts';
-import { lazyWorkload } from '../services/lazy-workload.ts';
+import { showOperations } from '../../engine/run/phases.ts';
+import { calls } from '../../programs/services/calls.ts';
+import { lazyWorkload } from '../../programs/services/lazy-workload.ts';
 import { laterRoutesOf } from './later.ts';
 import { learnRoutes } from './learn.ts';
 import { drawsOf } from './load.ts';

@@ -1,7 +1,8 @@
 /** The first search has a limit, so that trials begin soon. Later seeds search for the other writes. */
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
-import type { Learner, Workload } from '../../engine/author/scenario.ts';
+import type { Workload } from '../../engine/author/scenario.ts';
+import type { Learner } from '../../programs/extensions.ts';
 import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
 import type { Learnt } from './outcomes.ts';

@@ -2,7 +2,8 @@
 import assert from 'node:assert';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { discovered, inMacrotask, mongodb, scenario, services, smtp } from '../../index.ts';
-import { editsIn } from '../services/linked-calls.ts';
+import { preparationOf } from '../../programs/runtime/around-plan.ts';
+import { editsIn } from '../../programs/services/linked-calls.ts';
 import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
 import type { Learnt } from './outcomes.ts';
@@ -37,7 +38,7 @@ export async function learningOf(
   );
   const world = scenario({ name: 'club', process, workload: discovered(), properties: [] });
   const learnt = await inMacrotask(() => {
-    world.system.runtime?.prepare?.();
+    preparationOf(world.system).ensure();
     return learnRoutes(world, choices);
   });
   assert(learnt.hasStarted, 'the program listens');

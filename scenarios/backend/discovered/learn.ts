@@ -1,7 +1,8 @@
 /** Learns the routes of a program, and which requests of them work. */
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Learner, System } from '../../engine/author/scenario.ts';
-import { learn } from '../../engine/run/learning.ts';
+import type { System } from '../../engine/author/scenario.ts';
+import type { Learner } from '../../programs/extensions.ts';
+import { learn } from '../../programs/schedule/learning.ts';
 import type { Lab, Script } from '../atomic/world/lab.ts';
 import { baseOf, programOf, spareReplicas, withHost } from './entrance.ts';
 import { checkPatterns, fieldsGivenFor, isWanted, type Choices } from './options.ts';

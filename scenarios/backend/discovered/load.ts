@@ -1,10 +1,10 @@
 /** Makes the calls of a load from the walk. Each sends one route, after the requests that this one needs. */
 import { least } from 'd3-array';
 import { groupBy } from '../../../properties/map-entries.ts';
-import type { CallContext, CallFields } from '../services/calls.ts';
-import { isAside, type ChainCall, type ChainStep } from '../services/linked-calls.ts';
-import { withNeeded } from '../services/references.ts';
-import { fillIn } from '../services/response-values.ts';
+import type { CallContext, CallFields } from '../../programs/services/calls.ts';
+import { isAside, type ChainCall, type ChainStep } from '../../programs/services/linked-calls.ts';
+import { withNeeded } from '../../programs/services/references.ts';
+import { fillIn } from '../../programs/services/response-values.ts';
 import type { MadeUp } from './play/call-log.ts';
 import { valueOf } from './play/fresh.ts';
 import type { WalkCall } from './rehearsal.ts';

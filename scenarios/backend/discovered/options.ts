@@ -4,7 +4,7 @@ import type { Json } from '../../../core/observe-requests.ts';
 import { patternOf } from '../../../properties/patterns.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { CallsOptions } from '../services/calls.ts';
+import type { CallsOptions } from '../../programs/services/calls.ts';
 import type { Field, Route } from './play/recipe.ts';
 
 /** Options of `discovered()`. A route is named as `POST /links/{id}`. */

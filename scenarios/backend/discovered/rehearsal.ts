@@ -1,6 +1,6 @@
 /** Makes the walk: each route that the search knows, by two users, on the unwatched program. */
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { showProgress } from '../../engine/schedule/phases.ts';
+import { showProgress } from '../../engine/run/phases.ts';
 import type { Script } from '../atomic/world/lab.ts';
 import type { Call, Planned, Sent } from './play/call-log.ts';
 import type { Numbers } from './play/fresh.ts';

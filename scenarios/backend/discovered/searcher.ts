@@ -5,7 +5,7 @@
  */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { System } from '../../engine/author/scenario.ts';
-import { inPhase } from '../../engine/schedule/phases.ts';
+import { inPhase } from '../../engine/run/phases.ts';
 import type { Lab, Script } from '../atomic/world/lab.ts';
 import { compareUnwatched, type Resend } from './disturbance.ts';
 import { CallLog } from './play/call-log.ts';

@@ -2,8 +2,8 @@
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
-import type { Operations } from '../../engine/schedule/phases.ts';
-import { editsIn } from '../services/linked-calls.ts';
+import type { Operations } from '../../engine/run/phases.ts';
+import { editsIn } from '../../programs/services/linked-calls.ts';
 import type { Learnt, Refusal } from './outcomes.ts';
 
 const ERRORS_MAX = 4;

@@ -1,11 +1,11 @@
 /** Runs a script beside the system, in a world without faults. */
 import type { Property } from '../../../properties/property.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { scenario } from '../../engine/author/define.ts';
+import { scenario } from '../../programs/scenario.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
-import { listening } from '../../engine/run/listening.ts';
-import { runSteered } from '../../engine/run/run-seed.ts';
-import type { Steerer } from '../../engine/run/steerer.ts';
+import { listening } from '../../programs/runtime/listening.ts';
+import { runSteered } from '../../programs/runtime/run-programs.ts';
+import type { Steerer } from '../../programs/runtime/steerer.ts';
 import { quietPlan } from '../atomic/plan/task.ts';
 import { Hosts } from '../atomic/world/hosts.ts';
 import { Lab, type Script } from '../atomic/world/lab.ts';

@@ -1,5 +1,5 @@
 /** Points the variables of an application at the hosts of the scenario. */
-import type { Variables } from './env-files.ts';
+import type { Variables } from '../../programs/project/env-files.ts';
 import { schemeOf, serverAmong, serverOfUrl, signsOf } from './server-kinds.ts';
 import { commandWords, type Server } from './servers.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the command that runs a project's API tests, whose requests `record` can keep. */
 import type { Manifest } from './manifest.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 
 const maxFiles = 500;
 const testFile = /((^|\/)(__)?(tests?|spec|e2e)(__)?\/.*|[.-](test|spec|e2e))\.[cm]?[jt]s$/;

@@ -4,7 +4,7 @@
  */
 import type { ServerOptions } from '../../../sim/servers/index.ts';
 import type { Copy } from './dockerfile.ts';
-import type { Variables } from './env-files.ts';
+import type { Variables } from '../../programs/project/env-files.ts';
 import type { PackageManager } from './manifest.ts';
 import type { StartCandidate } from './read-app.ts';
 import type { ServerKind } from './server-kinds.ts';

@@ -2,11 +2,11 @@
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
 import { packagesOf, readManifest } from './manifest.ts';
-import { Project } from './project.ts';
+import { Project } from '../../programs/project/project.ts';
 import { serverKinds } from './server-kinds.ts';
 import { findStarts, startScripts } from './start-command.ts';
 import { StepFinder } from './steps.ts';
-import { findWorkspace, type Member, type Workspace } from './workspace.ts';
+import { findWorkspace, type Member, type Workspace } from '../../programs/project/workspace.ts';
 
 const framework =
   /^(express|fastify|koa|hono|restify|polka|h3|elysia|graphql-yoga|socket\.io|@(hapi\/hapi|nestjs\/core|adonisjs\/core|apollo\/server|feathersjs\/feathers|grpc\/grpc-js))$/;

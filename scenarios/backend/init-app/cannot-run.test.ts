@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { whyCannotRun } from './cannot-run.ts';
 import { folderWith, needing, type Files } from './project.test-support.ts';
-import { Project } from './project.ts';
+import { Project } from '../../programs/project/project.ts';
 import { readProject } from './read-app.ts';
 
 function why(manifest: object, files: Files) {

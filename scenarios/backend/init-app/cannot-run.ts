@@ -1,6 +1,6 @@
 /** Tells from the files alone that an application cannot run, so that nobody waits for its tries. */
 import type { Signs } from '../../../sim/servers/index.ts';
-import type { Variables } from './env-files.ts';
+import type { Variables } from '../../programs/project/env-files.ts';
 import { packagesOf } from './manifest.ts';
 import type { Reading } from './read-app.ts';
 import { isDatabase, otherDatabases, serverKinds, signsOf } from './server-kinds.ts';

@@ -1,9 +1,9 @@
 /** Chooses among the compose files of a project, and among their services. */
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
-import type { ValueOf } from './compose-file.ts';
-import { readCompose, type Container } from './compose.ts';
-import type { Project } from './project.ts';
+import type { ValueOf } from '../../programs/project/compose-file.ts';
+import { readCompose, type Container } from '../../programs/project/compose.ts';
+import type { Project } from '../../programs/project/project.ts';
 import { serverOfContainer, unsupportedContainer } from './server-kinds.ts';
 
 /** The most parts that the path of a candidate has. */

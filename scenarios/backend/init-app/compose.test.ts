@@ -1,7 +1,7 @@
 /** The expected values are those of `docker compose config` 5.5, and of the Dockerfile reference. */
 import { describe, expect, test } from 'vitest';
-import { readCompose } from './compose.ts';
-import { Project } from './project.ts';
+import { readCompose } from '../../programs/project/compose.ts';
+import { Project } from '../../programs/project/project.ts';
 import { appOf, envOf, folderWith, needing, type Files } from './project.test-support.ts';
 
 function containersOf(files: Files, paths = Object.keys(files).filter((path) => path.endsWith('.yaml'))) {

@@ -1,6 +1,6 @@
 /** Decides how the application reads its `.env`, for which the example stands in. */
-import type { Container } from './compose.ts';
-import type { Grammar } from './env-files.ts';
+import type { Container } from '../../programs/project/compose.ts';
+import type { Grammar } from '../../programs/project/env-files.ts';
 import { packagesOf, type Manifest } from './manifest.ts';
 import type { Sources } from './sources.ts';
 

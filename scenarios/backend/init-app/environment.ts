@@ -2,7 +2,7 @@
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { isAddress, local, pointAtHosts, urlOf, urlParts, type Self } from './addresses.ts';
 import type { Guess } from './app.ts';
-import { merged, type Variables } from './env-files.ts';
+import { merged, type Variables } from '../../programs/project/env-files.ts';
 import type { Secrets } from './secrets.ts';
 import { serverOfUrl, serverOfVariable } from './server-kinds.ts';
 import type { Server } from './servers.ts';

@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib';
 import { globExpression } from '../../engine/project/glob.ts';
 import { isSecret, looksRandom } from '../../engine/secrets/signs.ts';
 import { local, urlParts } from './addresses.ts';
-import type { Variables } from './env-files.ts';
+import type { Variables } from '../../programs/project/env-files.ts';
 import { madeUp, madeUpAccount, madeUpKey } from './made-up.ts';
 import { schemeOf, serverOfUrl, serverOfVariable, signsOf } from './server-kinds.ts';
 

@@ -2,7 +2,7 @@
 import { zoneNamed } from '../../../sim/guest/index.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { isAddress, local } from './addresses.ts';
-import { merged, type Variables } from './env-files.ts';
+import { merged, type Variables } from '../../programs/project/env-files.ts';
 import { hasForm } from './forms.ts';
 import { isNext, type Programs } from './programs.ts';
 import { serverAmong, serverOfUrl, serverOfVariable, signsOf } from './server-kinds.ts';

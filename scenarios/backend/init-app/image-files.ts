@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import type { Copy } from './dockerfile.ts';
 import { quote } from './literals.ts';
 import type { Programs } from './programs.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 
 export const imageFile = 'image-files.cjs';
 

@@ -2,14 +2,14 @@
 import { pointAtHosts, type Self } from './addresses.ts';
 import type { AppProgram, Forwarded, Guess } from './app.ts';
 import type { Copy } from './dockerfile.ts';
-import { merged, type Variables } from './env-files.ts';
+import { merged, type Variables } from '../../programs/project/env-files.ts';
 import { environmentOf, type Environment } from './environment.ts';
 import { namedByCode } from './given-variables.ts';
 import { imageFile, renamedSettings } from './image-files.ts';
 import { forwardedPorts, localhostFile } from './localhost.ts';
 import { packagesOf } from './manifest.ts';
 import { fileOfTool, plainTool, sourceOf } from './program-files.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 import type { Reading } from './read-app.ts';
 import { likelyPort } from './routes.ts';
 import { Secrets } from './secrets.ts';

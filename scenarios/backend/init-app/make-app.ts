@@ -1,17 +1,17 @@
 /** Decides what the scenario of one guess has. */
 import { posix } from 'node:path';
-import { projectNode } from '../../engine/project/project-node.ts';
+import { projectNode } from '../../programs/project/project-node.ts';
 import { findStandIns, isUsed } from './addons.ts';
 import { apiTestCommand } from './api-tests.ts';
 import type { App, AppProgram, Guess } from './app.ts';
-import { merged } from './env-files.ts';
+import { merged } from '../../programs/project/env-files.ts';
 import { Launcher } from './launcher.ts';
 import { mailboxOf, mailerFile, mailerPackage } from './mailer.ts';
 import { installed, packageManagerOf, type Manifest } from './manifest.ts';
 import { setUpCandidates } from './migrations.ts';
 import * as notes from './notes.ts';
 import { isNext, type Programs } from './programs.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 import type { Reading } from './read-app.ts';
 import { checkedPath } from './routes.ts';
 import { isDatabase, unsupportedContainer } from './server-kinds.ts';

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
 import type { SetUpPart } from './app.ts';
-import type { Container } from './compose.ts';
+import type { Container } from '../../programs/project/compose.ts';
 import { applying, isMigration, isSeed, undoing } from './job-kinds.ts';
 import { looseSeeds } from './loose-seeds.ts';
 import { plainTool, fileOfTool } from './program-files.ts';

@@ -1,12 +1,12 @@
 /** Says what an application may need and its scenario lacks, and what to do. */
 import { posix } from 'node:path';
-import type { Container } from './compose.ts';
-import type { Variables } from './env-files.ts';
+import type { Container } from '../../programs/project/compose.ts';
+import type { Variables } from '../../programs/project/env-files.ts';
 import { quote } from './literals.ts';
 import type { Manifest } from './manifest.ts';
 import { findOpenApiFile } from './open-api-file.ts';
 import type { Programs } from './programs.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 import {
   externalApi,
   imageName,

@@ -1,5 +1,5 @@
 /** Finds an OpenAPI document among the files of a project, by its content. */
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 
 const maxFiles = 500;
 const version = /(?:^|[{,])\s{0,9}["']?(?:openapi|swagger)["']?[ \t]*:\s*["']?[23]/m;

@@ -1,9 +1,9 @@
 /** Decides which services of the compose file are the application. */
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
-import type { Container } from './compose.ts';
+import type { Container } from '../../programs/project/compose.ts';
 import { workspaceName, type Manifest } from './manifest.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 import { imageName, serverKinds, serverOfContainer, sideTool, unsupportedContainer } from './server-kinds.ts';
 
 const usualWord = /^(app|api|web|server|backend)$/;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { folderWith, type Files } from '../../../sim/guest/harness.test-support.ts';
 import { readManifest } from './manifest.ts';
 import { prismaNeeds, type PrismaNeeds } from './prisma.ts';
-import { Project } from './project.ts';
+import { Project } from '../../programs/project/project.ts';
 
 const schema = `
 generator client {

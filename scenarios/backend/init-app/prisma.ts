@@ -8,9 +8,9 @@ import {
   providerIn,
   schemaEngineFor,
   settingIn,
-} from '../services/prisma-schema.ts';
+} from '../../programs/services/prisma-schema.ts';
 import { installedFor, type Manifest } from './manifest.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 
 export interface PrismaNeeds {
   /** Candidates for the option `schema` of `postgres()`, the best first. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { onDocument } from './notes.ts';
 import { appIn, appOf, folderWith, needing, type Files } from './project.test-support.ts';
-import { Project } from './project.ts';
+import { Project } from '../../programs/project/project.ts';
 
 describe('the program that serves', () => {
   const sources = { 'src/web.ts': '', 'src/tracing.ts': '', 'src/main.ts': '' };

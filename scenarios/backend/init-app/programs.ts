@@ -1,7 +1,7 @@
 /** Finds the programs of an application: the one that serves, and its workers. */
-import type { CommandLine, Container } from './compose.ts';
+import type { CommandLine, Container } from '../../programs/project/compose.ts';
 import { findDockerfile, findSharedDockerfile, noImage, readDockerfile, type Image } from './dockerfile.ts';
-import { merged } from './env-files.ts';
+import { merged } from '../../programs/project/env-files.ts';
 import { undoing } from './job-kinds.ts';
 import { ownContainers } from './own-containers.ts';
 import { simpleCommands } from './shell.ts';

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { App } from './app.ts';
 import { firstGuess, makeApp } from './make-app.ts';
-import { Project } from './project.ts';
+import { Project } from '../../programs/project/project.ts';
 import { readProject, type Choices } from './read-app.ts';
 
 export type Files = { readonly [path: string]: string | Buffer };

@@ -1,16 +1,17 @@
 /** Reads a project. Its files give only candidates, and the tries choose among them. */
 import { isEnvFile } from '../../../sim/platform/env-files.ts';
 import { chooseCompose } from './choose-compose.ts';
-import type { Container } from './compose.ts';
-import type { Grammar, Variables } from './env-files.ts';
-import { committedVariables, exampleFile, merged, parsed, privateFiles, readEnvFile } from './env-files.ts';
+import type { Container } from '../../programs/project/compose.ts';
+import type { Grammar, Variables } from '../../programs/project/env-files.ts';
+import { merged, parsed, readEnvFile } from '../../programs/project/env-files.ts';
+import { committedVariables, exampleFile, privateFiles } from './env-choice.ts';
 import { grammarOfEnv } from './env-loader.ts';
 import { ofSameFiles, ofSameForm, switchForm, withMadeUpAddresses } from './forms.ts';
 import { givenVariables } from './given-variables.ts';
 import { readManifest, type Manifest } from './manifest.ts';
 import { prismaNeeds } from './prisma.ts';
 import { findPrograms, type Programs } from './programs.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 import { Sources } from './sources.ts';
 import { StepFinder } from './steps.ts';
 

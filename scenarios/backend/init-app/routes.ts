@@ -1,6 +1,6 @@
 /** Finds the port of an application, and the path of its health check. */
-import type { CommandLine } from './compose.ts';
-import type { Variables } from './env-files.ts';
+import type { CommandLine } from '../../programs/project/compose.ts';
+import type { Variables } from '../../programs/project/env-files.ts';
 import type { Programs } from './programs.ts';
 import { optionIn } from './shell.ts';
 

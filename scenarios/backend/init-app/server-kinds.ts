@@ -1,7 +1,7 @@
 /** How images, packages, addresses and names of variables tell which server is meant. */
 import type { Detection, Signs } from '../../../sim/servers/index.ts';
 import { definitions } from '../../../sim/servers/index.ts';
-import type { Container } from './compose.ts';
+import type { Container } from '../../programs/project/compose.ts';
 
 /** A built-in server that `init app` can find. */
 export interface ServerKind extends Detection {

@@ -1,7 +1,7 @@
 /** Finds the servers that an application needs. */
 import type { Guess } from './app.ts';
-import type { Container } from './compose.ts';
-import { merged } from './env-files.ts';
+import type { Container } from '../../programs/project/compose.ts';
+import { merged } from '../../programs/project/env-files.ts';
 import { usesMailer } from './mailer.ts';
 import { packagesOf } from './manifest.ts';
 import type { Reading } from './read-app.ts';

@@ -1,5 +1,5 @@
 /** Hints from the text of the application's source files. A hint may be missing, so none is required. */
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 
 const maxFiles = 5_000;
 const maxCharacters = 30_000_000;

@@ -1,10 +1,10 @@
 /** Lists the commands that may start the application. */
 import { InputError } from '../../engine/input/input-error.ts';
-import type { CommandLine } from './compose.ts';
+import type { CommandLine } from '../../programs/project/compose.ts';
 import { isMigration, isSeed, nativeTool } from './job-kinds.ts';
 import type { Manifest } from './manifest.ts';
 import { fileOfTool, sourceOf } from './program-files.ts';
-import type { Project } from './project.ts';
+import type { Project } from '../../programs/project/project.ts';
 import type { Sources } from './sources.ts';
 import type { Step, StepFinder } from './steps.ts';
 

@@ -1,7 +1,7 @@
 /** How a container is stopped: with which signal, and how long before SIGKILL. */
 import { signals } from '../../../sim/guest/index.ts';
-import { GRACE_MAX_MS, stopSignals } from '../services/service.ts';
-import type { Container } from './compose.ts';
+import { GRACE_MAX_MS, stopSignals } from '../../programs/services/service.ts';
+import type { Container } from '../../programs/project/compose.ts';
 import type { Image } from './dockerfile.ts';
 
 export interface Stopping {

@@ -2,9 +2,9 @@ import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { backendsOf, isApplication, memberNamed } from './backends.ts';
-import { Project } from './project.ts';
+import { Project } from '../../programs/project/project.ts';
 import { appIn, folderWith, needing, type Files } from './project.test-support.ts';
-import { findWorkspace } from './workspace.ts';
+import { findWorkspace } from '../../programs/project/workspace.ts';
 
 const member = (name: string, scripts: object, ...packages: string[]) =>
   JSON.stringify({ name: `@shop/${name}`, scripts, ...needing(...packages) });

@@ -1,5 +1,5 @@
 /** Names the schema of a field, so that fields of other names can share their values. */
-import type { Limits } from '../services/same-values.ts';
+import type { Limits } from '../../programs/services/same-values.ts';
 import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
 
 /** Many unrelated texts have such a format. */

@@ -2,14 +2,15 @@
 import type { Finding } from '../../../properties/finding.ts';
 import { NOT_READY } from '../../../reports/result/tally.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { scenario } from '../../engine/author/define.ts';
-import type { Learner, PlannedOperation, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { learn } from '../../engine/run/learning.ts';
+import { scenario } from '../../programs/scenario.ts';
+import type { PlannedOperation, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { Learner } from '../../programs/extensions.ts';
+import { learn } from '../../programs/schedule/learning.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { RESTART_MS } from '../../engine/run/start/deaths.ts';
-import { StartWatch } from '../../engine/run/start/start-watch.ts';
-import { failedStart, neverReady } from '../services/failed-start.ts';
-import { DOWNLOAD } from '../services/http-calls.ts';
+import { RESTART_MS } from '../../programs/start/deaths.ts';
+import { StartWatch } from '../../programs/start/start-watch.ts';
+import { failedStart, neverReady } from '../../programs/services/failed-start.ts';
+import { DOWNLOAD } from '../../programs/services/http-calls.ts';
 import { ApiDocument, refuse } from './document.ts';
 
 const SEED = 1;

@@ -1,7 +1,7 @@
 /** Draws the request of one call of a route. */
-import type { HttpCall } from '../services/http-calls.ts';
-import { ownersOf } from '../services/known-values.ts';
-import { inQuery, type Pair } from '../services/query-styles.ts';
+import type { HttpCall } from '../../programs/services/http-calls.ts';
+import { ownersOf } from '../../programs/services/known-values.ts';
+import { inQuery, type Pair } from '../../programs/services/query-styles.ts';
 import type { ApiDocument } from './document.ts';
 import { sentParameters, type Route } from './routes.ts';
 import type { DrawContext } from './values.ts';

@@ -1,5 +1,5 @@
 /** The routes of a document, in one form for OpenAPI 2 and 3. */
-import type { QueryStyle } from '../services/query-styles.ts';
+import type { QueryStyle } from '../../programs/services/query-styles.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { isPart, listOf } from './document.ts';
 import { kindOf } from './kinds.ts';

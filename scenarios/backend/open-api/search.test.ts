@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { functionOf } from '../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../properties/services/calls.ts';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

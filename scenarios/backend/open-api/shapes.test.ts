@@ -1,6 +1,6 @@
 /** The search makes each kind of request work that a document can describe. */
 import { expect, test } from 'vitest';
-import { functionOf } from '../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../properties/services/calls.ts';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { atomicCalls, openApi, scenario, services } from '../../index.ts';

@@ -2,7 +2,7 @@
 import type { Words } from '../../../sim/distributions.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { Part } from './document.ts';
-import { matching } from '../services/patterns.ts';
+import { matching } from '../../programs/services/patterns.ts';
 
 /** The same in all calls, so that a login fits an earlier sign-up. It passes the usual rules. */
 const PASSWORD = 'Storm9Glass!pw';

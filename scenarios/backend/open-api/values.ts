@@ -3,12 +3,12 @@
  * requests differ in style: with or without optional fields, and with or without the examples.
  */
 import type { Words } from '../../../sim/distributions.ts';
-import type { CallContext } from '../services/calls.ts';
-import type { Known } from '../services/known-values.ts';
-import { keysOf } from '../services/known-values.ts';
-import { singular } from '../services/response-values.ts';
-import { isReceiver, type Limits } from '../services/same-values.ts';
-import { FILE } from '../services/uploads.ts';
+import type { CallContext } from '../../programs/services/calls.ts';
+import type { Known } from '../../programs/services/known-values.ts';
+import { keysOf } from '../../programs/services/known-values.ts';
+import { singular } from '../../programs/services/response-values.ts';
+import { isReceiver, type Limits } from '../../programs/services/same-values.ts';
+import { FILE } from '../../programs/services/uploads.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { fieldsToSend } from './fields.ts';

@@ -1,16 +1,16 @@
 /** Makes a run with given faults, and lists the requests that follow each of them. */
 import assert from 'node:assert';
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
-import { factsOfRequest } from '../../../properties/data/facts.ts';
+import { factsOfRequest } from '../../../properties/requests/facts.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import { functionOf } from '../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../properties/services/calls.ts';
 import { runsUserCode } from '../../../properties/services/service-at.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
-import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { learn } from '../../engine/run/learning.ts';
-import { listening } from '../../engine/run/listening.ts';
-import { stepsOf } from '../../engine/run/request-triggers.ts';
+import { learn } from '../../programs/schedule/learning.ts';
+import { listening } from '../../programs/runtime/listening.ts';
+import { stepsOf } from '../../programs/runtime/request-triggers.ts';
 import { planWithFaults, runUnjudged } from './baseline-run.ts';
 import type { Draft } from './pairs.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { faultEntries } from '../../../reports/story/programs/log/faults.ts';
+import { faultEntries } from '../../../reports/programs/log/faults.ts';
 import type { Handlers, Nemesis, Service } from '../../index.ts';
 import {
   atEnd,

@@ -1,8 +1,8 @@
 /** Lists the calls of a baseline run, and finds the functions that work on the same data. */
 import { group } from 'd3-array';
-import { requestsOf, type Request } from '../../../properties/run/requests.ts';
+import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { Calls, type EndedCall } from '../../../properties/services/health/calls.ts';
+import { Calls, type EndedCall } from '../../../properties/services/calls.ts';
 import { notesOf, replayNotes } from './notes-of-run.ts';
 
 export interface BaselineCall extends Pick<EndedCall, 'id' | 'name' | 'fromUs' | 'toUs' | 'result'> {

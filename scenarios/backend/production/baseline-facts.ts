@@ -4,10 +4,10 @@ import { group, max } from 'd3-array';
 import { idOfCall } from '../../../core/text/causes.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
 import type { Rotation } from '../../../properties/property.ts';
-import { requestsOf } from '../../../properties/run/requests.ts';
+import { requestsOf } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { Calls, functionOf } from '../../../properties/services/health/calls.ts';
-import { rotationsIn } from '../../../properties/services/health/rotations.ts';
+import { Calls, functionOf } from '../../../properties/services/calls.ts';
+import { rotationsIn } from '../../../properties/services/rotations.ts';
 import { learnHabits, type Habits, type Observed } from '../../../properties/suspicions/habits.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { baselineCallsOf, type BaselineCalls } from './baseline-calls.ts';
@@ -15,7 +15,7 @@ import { baselineStepsOf, type BaselineStep } from './baseline-steps.ts';
 import { idleLimitsOf } from './idle-gaps.ts';
 import { eventOf, notesOf, replayNotes, type PlacedNote } from './notes-of-run.ts';
 import { usualWorkOf } from './usual-work.ts';
-import type { Operations } from '../../engine/schedule/phases.ts';
+import type { Operations } from '../../engine/run/phases.ts';
 import { shownCall } from '../../../core/text/call-names.ts';
 
 export interface BaselineFacts {

@@ -6,10 +6,10 @@ import { sum } from 'd3-array';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { functionOf } from '../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../properties/services/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { earliestUs } from '../../../sim/targets.ts';
-import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type {
   ClientPlan,
   PlannedOperation,
@@ -17,15 +17,15 @@ import type {
   ScenarioPlan,
   Workload,
 } from '../../engine/author/scenario.ts';
-import { learn, type Lesson } from '../../engine/run/learning.ts';
+import { learn, type Lesson } from '../../programs/schedule/learning.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { longerLoad } from './longer-load.ts';
 import type { Draft } from './pairs.ts';
-import { showOperations, showProgress } from '../../engine/schedule/phases.ts';
+import { showOperations, showProgress } from '../../engine/run/phases.ts';
 import { factsOf, type BaselineFacts } from './baseline-facts.ts';
-import { steererOf } from '../../engine/run/steerer.ts';
+import { steererOf } from '../../programs/runtime/steerer.ts';
 
 export const BASELINE_SEED = 1;
 /** Enough calls to see each function several times. */

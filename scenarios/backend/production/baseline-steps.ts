@@ -2,13 +2,13 @@
 import assert from 'node:assert';
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
-import { requestsOf, type Request } from '../../../properties/run/requests.ts';
+import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
 import { fileAndLine } from '../../../reports/story/step.ts';
 import { wordsOfStep } from '../../../sim/request-match.ts';
 import type { System } from '../../engine/author/scenario.ts';
-import { stepsOf } from '../../engine/run/request-triggers.ts';
+import { stepsOf } from '../../programs/runtime/request-triggers.ts';
 import { notesOf } from './notes-of-run.ts';
 
 export interface BaselineStep {

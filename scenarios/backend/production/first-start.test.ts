@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { syntaxNames } from '../../../sim/guest/load/transform.ts';
 import type { WrittenSpec } from '../../engine/author/scenario.ts';
-import { startingFirst } from '../../engine/run/start/first-start.ts';
+import { startingFirst } from '../../programs/start/first-start.ts';
 import {
   atomicCalls,
   calls,

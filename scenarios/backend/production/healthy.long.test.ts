@@ -12,7 +12,7 @@ import {
   silentConnections,
   stub,
 } from '../../index.ts';
-import { folderWith } from '../../engine/run/files.test-support.ts';
+import { folderWith } from '../../programs/files.test-support.ts';
 import { ignoring } from '../../engine/run/ignoring.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';

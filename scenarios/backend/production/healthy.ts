@@ -1,17 +1,17 @@
 /** The checks that need no knowledge of the programs. */
 import { inspect } from 'node:util';
 import type { Property } from '../../../properties/property.ts';
-import { backgroundResumes } from '../../../properties/services/health/background-resumes.ts';
-import { callsEnd } from '../../../properties/services/health/calls-end.ts';
-import { callsRecover } from '../../../properties/services/health/calls-recover.ts';
-import { drains } from '../../../properties/services/health/drains.ts';
-import { handlersEnd } from '../../../properties/services/health/handlers-end.ts';
-import { loggedErrors } from '../../../properties/services/health/logged-errors.ts';
-import { noCrashes } from '../../../properties/services/health/no-crashes.ts';
-import { noErrors } from '../../../properties/services/health/no-errors.ts';
-import { noLeaks } from '../../../properties/services/health/no-leaks.ts';
-import { replicasUsed } from '../../../properties/services/health/replicas-used.ts';
-import { stopsInTime } from '../../../properties/services/health/stops-in-time.ts';
+import { backgroundResumes } from '../../../properties/health/background-resumes.ts';
+import { callsEnd } from '../../../properties/health/calls-end.ts';
+import { callsRecover } from '../../../properties/health/calls-recover.ts';
+import { drains } from '../../../properties/health/drains.ts';
+import { handlersEnd } from '../../../properties/health/handlers-end.ts';
+import { loggedErrors } from '../../../properties/health/logged-errors.ts';
+import { noCrashes } from '../../../properties/health/no-crashes.ts';
+import { noErrors } from '../../../properties/health/no-errors.ts';
+import { noLeaks } from '../../../properties/health/no-leaks.ts';
+import { replicasUsed } from '../../../properties/health/replicas-used.ts';
+import { stopsInTime } from '../../../properties/health/stops-in-time.ts';
 import { lostUpdates } from '../../../properties/services/lost-updates.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

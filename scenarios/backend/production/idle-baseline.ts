@@ -1,5 +1,5 @@
 /** Marks the plans of a scenario in whose baseline run no call succeeds. A campaign then ends early. */
-import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { baselineOf, baselinePlanOf } from './baseline-run.ts';
 

@@ -2,13 +2,13 @@
 import assert from 'node:assert';
 import { group, sum } from 'd3-array';
 import type { Baseline } from '../../../properties/baseline.ts';
-import { functionOf } from '../../../properties/services/health/calls.ts';
-import { ROUNDS } from '../../../properties/services/health/growth.ts';
-import { TRIES_MAX } from '../../../properties/services/health/streaks.ts';
-import type { Experiment, PlanContext, Planner } from '../../engine/author/experiments.ts';
+import { functionOf } from '../../../properties/services/calls.ts';
+import { ROUNDS } from '../../../properties/services/growth.ts';
+import { TRIES_MAX } from '../../../properties/services/streaks.ts';
+import type { Experiment, PlanContext, Planner } from '../../programs/schedule/experiments.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Afterwards, PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
-import { SEED_EVENTS } from '../../engine/schedule/deal.ts';
+import { SEED_EVENTS } from '../../programs/schedule/deal.ts';
 import { baselineOf } from './baseline-run.ts';
 import { markedIfIdle } from './idle-baseline.ts';
 import { furtherCalls, longerLoad } from './longer-load.ts';

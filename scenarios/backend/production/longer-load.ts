@@ -1,9 +1,9 @@
 /** More calls of a client than its plan has. */
-import { inUtc } from '../../../sim/guest/index.ts';
+import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { drawCallOf } from '../services/single-calls.ts';
+import { drawCallOf } from '../../programs/services/single-calls.ts';
 
 /** A workload is drawn for twice the time, at most so often. */
 const DOUBLINGS_MAX = 9;

@@ -9,7 +9,7 @@ import { crash } from '../../../sim/nemesis/crashes.ts';
 import { lostAnswer } from '../../../sim/nemesis/answers.ts';
 import { fitsStep } from '../../../sim/request-match.ts';
 import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
-import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import { aftermathsOf, type Aftermath, type Answered } from './aftermaths.ts';
 import type { BaselineStep } from './baseline-steps.ts';
 import { episodeOf, timeOf, type Draft, type Pair, type Reach } from './pairs.ts';

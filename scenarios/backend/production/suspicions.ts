@@ -5,13 +5,13 @@ import { findAmplified } from '../../../properties/suspicions/amplified.ts';
 import { CallLog } from '../../../properties/suspicions/call-log.ts';
 import type { Habits } from '../../../properties/suspicions/habits.ts';
 import { findHalfDone, isAnyHalfDone } from '../../../properties/suspicions/half-done.ts';
-import type { Found, SuspicionRules } from '../../../properties/suspicion-rules.ts';
-import { reporter } from '../../../properties/suspicion-rules.ts';
+import type { Found, SuspicionRules } from '../../../properties/health/suspicion-rules.ts';
+import { reporter } from '../../../properties/health/suspicion-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { Planner } from '../../engine/author/experiments.ts';
+import type { PlanReader } from '../../programs/runtime/checked-run.ts';
+import type { Planner } from '../../programs/schedule/experiments.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { PlanReader } from '../../engine/run/properties-for.ts';
 import { baselineOf } from './baseline-run.ts';
 
 export type { SuspicionRules };
@@ -145,7 +145,8 @@ function propertyOf(
     ...unlearnt,
     rules,
     amendPlan: (plan, context) => ({ ...plan, habits: baselineOf(context).habits }),
-    forPlan: ({ habits }) => (habits === undefined ? unlearnt : { ...unlearnt, watch: watchWith(habits) }),
+    forPlan: ({ habits }) =>
+      habits === undefined ? unlearnt : { ...unlearnt, watch: watchWith(habits as Habits) },
   };
 }
 

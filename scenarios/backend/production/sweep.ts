@@ -4,9 +4,9 @@
  */
 import assert from 'node:assert';
 import type { DrawContext, ServiceFacts } from '../../../sim/faults.ts';
-import type { PlanContext } from '../../engine/author/experiments.ts';
+import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { Turn } from '../../engine/schedule/deal.ts';
+import type { Turn } from '../../programs/schedule/deal.ts';
 import type { BaselineCalls } from './baseline-calls.ts';
 import type { BaselineFacts } from './baseline-facts.ts';
 import { BASELINE_SEED, baselineOf } from './baseline-run.ts';

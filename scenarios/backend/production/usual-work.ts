@@ -3,12 +3,12 @@ import assert from 'node:assert';
 import { group, pairs } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { ProgramsPlan } from '../../../properties/property.ts';
-import { requestsOf, wholeText, type Request } from '../../../properties/run/requests.ts';
+import { requestsOf, wholeText, type Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { Activity, keyOf, requestName, type WorkName } from '../../../properties/services/health/activity.ts';
+import { Activity, keyOf, requestName, type WorkName } from '../../../properties/services/activity.ts';
 import type { BackgroundWork, Baseline } from '../../../properties/baseline.ts';
-import { ErrorLog } from '../../../properties/services/health/error-log.ts';
-import { isStarting } from '../../../properties/services/health/weather.ts';
+import { ErrorLog } from '../../../properties/services/error-log.ts';
+import { isStarting } from '../../../properties/health/weather.ts';
 import { runsUserCode, serviceNameAt } from '../../../properties/services/service-at.ts';
 import { eventOf, notesOf, replayNotes, type PlacedNote } from './notes-of-run.ts';
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { streamOf } from '../../../sim/random.ts';
-import type { Message } from '../services/journeys/fields.ts';
+import type { Message } from '../../programs/services/journeys/fields.ts';
 import { cleaned, withoutChosenVariables } from './clean.ts';
 import { DryRun } from './dry-run.ts';
 import { entry } from './entry.test-support.ts';

@@ -1,7 +1,7 @@
 /** Finds the credentials in a recorded request or response. */
 import { secrecyOf, isPassword } from '../../engine/secrets/secrecy.ts';
 import { keyPrefix, pair } from '../../engine/secrets/signs.ts';
-import { readingsOf } from '../services/journeys/encodings.ts';
+import { readingsOf } from '../../programs/services/journeys/encodings.ts';
 import {
   fieldsOf,
   isJsonInBase64,
@@ -9,9 +9,9 @@ import {
   withFields,
   type Field,
   type Message,
-} from '../services/journeys/fields.ts';
-import { secretsInTexts, textsOf } from '../services/journeys/in-texts.ts';
-import { variableOf } from '../services/signing.ts';
+} from '../../programs/services/journeys/fields.ts';
+import { secretsInTexts, textsOf } from '../../programs/services/journeys/in-texts.ts';
+import { variableOf } from '../../programs/services/signing.ts';
 import { argumentsOf } from './operations.ts';
 
 /** Such a field has the meaning of the one that holds it: `password: { new: … }`. */

@@ -4,17 +4,17 @@
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Words } from '../../../sim/distributions.ts';
-import type { Field } from '../services/journeys/fields.ts';
-import { givenFieldsOf } from '../services/journeys/in-texts.ts';
-import type { Fresh } from '../services/journeys/journey.ts';
+import type { Field } from '../../programs/services/journeys/fields.ts';
+import { givenFieldsOf } from '../../programs/services/journeys/in-texts.ts';
+import type { Fresh } from '../../programs/services/journeys/journey.ts';
 import {
   lackOf,
   liveRequest,
   mismatchOf,
   type LiveResponse,
   type Mismatch,
-} from '../services/journeys/replay-step.ts';
-import { NOT_SENT, type DryRunRequest } from '../services/journeys/send-journey.ts';
+} from '../../programs/services/journeys/replay-step.ts';
+import { NOT_SENT, type DryRunRequest } from '../../programs/services/journeys/send-journey.ts';
 import { freshValue, type Chosen } from './fresh.ts';
 import { journeysOf, mayLack, nameOfJourney, type Journey } from './journeys.ts';
 import {

@@ -4,8 +4,8 @@ import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import { isPassword } from '../../engine/secrets/secrecy.ts';
 import { keyPrefix, looksRandom } from '../../engine/secrets/signs.ts';
-import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { fieldKey } from '../services/journeys/journey.ts';
+import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';
+import { fieldKey } from '../../programs/services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
 import { creates, hasSucceeded, isLogin, methodOf, operationName, writes } from './operations.ts';
 

@@ -2,7 +2,7 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { fieldsOf } from '../services/journeys/fields.ts';
+import { fieldsOf } from '../../programs/services/journeys/fields.ts';
 import { entry } from './entry.test-support.ts';
 import { checkLevels, exchangesOf } from './har.ts';
 import { selected } from './select.ts';

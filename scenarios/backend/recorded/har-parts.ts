@@ -2,7 +2,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
-import type { Header, Message } from '../services/journeys/fields.ts';
+import type { Header, Message } from '../../programs/services/journeys/fields.ts';
 
 /** These headers belong to one connection, or to the cache of one browser. */
 const ownHeader =

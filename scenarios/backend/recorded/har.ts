@@ -7,7 +7,7 @@ import { exact } from '../../../reports/words/figures.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
-import { isTooDeep, LEVELS_MAX, type Message } from '../services/journeys/fields.ts';
+import { isTooDeep, LEVELS_MAX, type Message } from '../../programs/services/journeys/fields.ts';
 import { requestOf, requestParts, responseOf, responseParts, text } from './har-parts.ts';
 
 /** The traffic that no replay can send. */

@@ -2,9 +2,9 @@
 import { madeAt } from '../../../properties/map-entries.ts';
 import { secrecyOf, isIdName } from '../../engine/secrets/secrecy.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
-import { ValueSearch } from '../services/journeys/encodings.ts';
-import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
-import { textsOf, valuesIn } from '../services/journeys/in-texts.ts';
+import { ValueSearch } from '../../programs/services/journeys/encodings.ts';
+import { fieldsOf, type Field, type Message } from '../../programs/services/journeys/fields.ts';
+import { textsOf, valuesIn } from '../../programs/services/journeys/in-texts.ts';
 import type { Cleaned } from './clean.ts';
 import type { Exchange } from './har.ts';
 import { loginsIn } from './logins.ts';

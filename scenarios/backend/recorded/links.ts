@@ -2,10 +2,10 @@
 import { group, sort } from 'd3-array';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
-import { ValueSearch } from '../services/journeys/encodings.ts';
-import { fieldsOf, withFields, type Field } from '../services/journeys/fields.ts';
-import { givenFieldsOf, valuesIn } from '../services/journeys/in-texts.ts';
-import { fieldKey, IN_TEXT, type Link } from '../services/journeys/journey.ts';
+import { ValueSearch } from '../../programs/services/journeys/encodings.ts';
+import { fieldsOf, withFields, type Field } from '../../programs/services/journeys/fields.ts';
+import { givenFieldsOf, valuesIn } from '../../programs/services/journeys/in-texts.ts';
+import { fieldKey, IN_TEXT, type Link } from '../../programs/services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
 import { argumentsOf, creates, operationName, resultTypeOf } from './operations.ts';
 import { isId, likeness, ownerNames, thingsIn, type Thing } from './things.ts';

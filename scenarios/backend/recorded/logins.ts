@@ -1,7 +1,7 @@
 /** Finds passwords by their use, in any language: the free text of a login that does not name the account. */
 import { isIdName, isPassword } from '../../engine/secrets/secrecy.ts';
-import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { variableOf } from '../services/signing.ts';
+import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';
+import { variableOf } from '../../programs/services/signing.ts';
 import { withCredentials, hasNameAmong, credentialsIn } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { isLogin, methodOf } from './operations.ts';

@@ -1,8 +1,8 @@
 /** Says what a recorded request is: its name, and whether it reads, writes or logs in. */
 import { operationOf as graphQlOperationOf } from '../../../sim/wire/graphql.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
-import { fieldsOf, parsed } from '../services/journeys/fields.ts';
-import { firstError, type JourneyCall } from '../services/journeys/journey.ts';
+import { fieldsOf, parsed } from '../../programs/services/journeys/fields.ts';
+import { firstError, type JourneyCall } from '../../programs/services/journeys/journey.ts';
 import type { Exchange } from './har.ts';
 
 type Sent = Pick<Exchange, 'method' | 'request'>;

@@ -3,7 +3,7 @@ import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { fieldsOf, withFields } from '../services/journeys/fields.ts';
+import { fieldsOf, withFields } from '../../programs/services/journeys/fields.ts';
 import { cleaned } from './clean.ts';
 import { entry } from './entry.test-support.ts';
 import { exchangesOf, harText, readHar } from './har.ts';

@@ -3,15 +3,21 @@ import { inspect } from 'node:util';
 import { sum } from 'd3-array';
 import type { Counters } from '../../../reports/result/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { Learner, System, Workload } from '../../engine/author/scenario.ts';
+import type { System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
-import { showOperations } from '../../engine/schedule/phases.ts';
-import { fileOfCaller } from '../services/caller-folder.ts';
-import { calls, type CallContext, type CallFields, type CallsOptions } from '../services/calls.ts';
-import type { JourneyCall } from '../services/journeys/journey.ts';
-import { lazyWorkload } from '../services/lazy-workload.ts';
-import { withComputedHeaders, type HeadersOption } from '../services/signing.ts';
+import { showOperations } from '../../engine/run/phases.ts';
+import type { Learner } from '../../programs/extensions.ts';
+import { fileOfCaller } from '../../programs/services/caller-folder.ts';
+import {
+  calls,
+  type CallContext,
+  type CallFields,
+  type CallsOptions,
+} from '../../programs/services/calls.ts';
+import type { JourneyCall } from '../../programs/services/journeys/journey.ts';
+import { lazyWorkload } from '../../programs/services/lazy-workload.ts';
+import { withComputedHeaders, type HeadersOption } from '../../programs/services/signing.ts';
 import { cleaned, withoutChosenVariables, type Cleaned } from './clean.ts';
 import { variablesIn } from './credentials.ts';
 import { freshValue } from './fresh.ts';

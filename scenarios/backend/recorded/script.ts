@@ -1,7 +1,7 @@
 /** The steps of a recording, with the guesses about them that a dry run may correct. */
 import { group } from 'd3-array';
-import { fieldsOf } from '../services/journeys/fields.ts';
-import { fieldKey, type JourneyStep, type Link } from '../services/journeys/journey.ts';
+import { fieldsOf } from '../../programs/services/journeys/fields.ts';
+import { fieldKey, type JourneyStep, type Link } from '../../programs/services/journeys/journey.ts';
 import type { Chosen } from './fresh.ts';
 import type { Step } from './steps.ts';
 

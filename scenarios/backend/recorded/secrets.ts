@@ -1,9 +1,9 @@
 /** Lists the secrets of a whole recording, and decides where each has come from. */
 import { isPassword, isCardNumber } from '../../engine/secrets/secrecy.ts';
-import { ValueSearch } from '../services/journeys/encodings.ts';
-import { fieldsOf, type Field } from '../services/journeys/fields.ts';
-import { givenFieldsOf } from '../services/journeys/in-texts.ts';
-import { SIGN_HEADER } from '../services/signing.ts';
+import { ValueSearch } from '../../programs/services/journeys/encodings.ts';
+import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';
+import { givenFieldsOf } from '../../programs/services/journeys/in-texts.ts';
+import { SIGN_HEADER } from '../../programs/services/signing.ts';
 import { credentialsIn, withCredentials } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import type { Logins } from './logins.ts';

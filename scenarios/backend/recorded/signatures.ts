@@ -1,8 +1,8 @@
 /** Finds out how a recorded request was signed, and puts instructions in place of its signature. */
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
-import type { Header } from '../services/journeys/fields.ts';
-import { SIGN_HEADER, type Signature } from '../services/signing.ts';
+import type { Header } from '../../programs/services/journeys/fields.ts';
+import { SIGN_HEADER, type Signature } from '../../programs/services/signing.ts';
 import { credentialsIn, variableName } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { hasSucceeded } from './operations.ts';

@@ -1,6 +1,6 @@
 /** Turns the requests of a recording into steps, which know what they take from earlier ones. */
 import { isPassword } from '../../engine/secrets/secrecy.ts';
-import { fieldsOf, type Field, type Message } from '../services/journeys/fields.ts';
+import { fieldsOf, type Field, type Message } from '../../programs/services/journeys/fields.ts';
 import {
   firstError,
   fieldKey,
@@ -8,7 +8,7 @@ import {
   redirectOf,
   refusesInBody,
   type JourneyStep,
-} from '../services/journeys/journey.ts';
+} from '../../programs/services/journeys/journey.ts';
 import { chosenValues, settingsOf, type Chosen } from './fresh.ts';
 import type { Exchange } from './har.ts';
 import { linksOf, type GuessedLink, type Links } from './links.ts';

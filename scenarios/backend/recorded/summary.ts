@@ -3,8 +3,8 @@ import { basename } from 'node:path';
 import { group } from 'd3-array';
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
-import type { JourneyStep } from '../services/journeys/journey.ts';
-import { signaturesOf, variableOf } from '../services/signing.ts';
+import type { JourneyStep } from '../../programs/services/journeys/journey.ts';
+import { signaturesOf, variableOf } from '../../programs/services/signing.ts';
 import { variablesIn } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { operationName } from './operations.ts';
@@ -12,7 +12,7 @@ import { signatureName } from './signatures.ts';
 import type { Form } from './script.ts';
 import type { Step } from './steps.ts';
 import type { Verdict } from './dry-run.ts';
-import type { Operations } from '../../engine/schedule/phases.ts';
+import type { Operations } from '../../engine/run/phases.ts';
 
 /** One warning for each step that has failed. @param variables by their placeholders */
 export function lossesOf(

@@ -2,8 +2,8 @@
  * Says which thing a short id belongs to, from the names around it. In a new database the first row of each
  * table has the id 1, so the value says nothing.
  */
-import type { Field } from '../services/journeys/fields.ts';
-import { singular, thingNamesIn } from '../services/response-values.ts';
+import type { Field } from '../../programs/services/journeys/fields.ts';
+import { singular, thingNamesIn } from '../../programs/services/response-values.ts';
 
 /** The words of a thing, such as `['order', 'line']`. The last one is the noun. */
 export type Thing = readonly string[];

@@ -3,7 +3,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { columns, wrap } from '../../../reports/words/figures.ts';
-import { describeSources } from '../../engine/campaign/campaign.ts';
+import { describeSources } from '../../engine/campaign/describe-sources.ts';
 import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import { knownFile } from '../../engine/findings/known-names.ts';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
 import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
 import { hanging, label } from '../../../reports/words/figures.ts';
-import type { CampaignOptions } from '../../engine/campaign/campaign.ts';
+import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { Known } from '../../engine/findings/former-entries.ts';
 import type { KnownFinding } from '../../engine/findings/known-file.ts';

@@ -1,5 +1,5 @@
 /** Prints a line for each new finding of programs as soon as it is confirmed. */
-import type { FoundViolation } from '../../engine/campaign/campaign.ts';
+import type { FoundViolation } from '../../engine/campaign/campaign-options.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioDescription } from '../../engine/project/scenario-ref.ts';
 import { identityOf } from '../../engine/sources/identity.ts';

@@ -4,9 +4,10 @@ import { newFindingsOf, type ListedFailure, type ListedFinding } from '../../../
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
-import { orLost, unexpected, type CampaignOptions } from '../../engine/campaign/campaign.ts';
+import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
 import { cpuBudget } from '../../engine/campaign/cpu-budget.ts';
 import { tuneEngine } from '../../engine/campaign/engine.ts';
+import { orLost, unexpected } from '../../engine/campaign/replies.ts';
 import { acquireWorker, WorkerLost, type RunWorker } from '../../engine/campaign/worker-thread.ts';
 import { keepLastRun } from '../../engine/findings/last-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';

@@ -8,9 +8,11 @@ import { formatReplay, replayAnswer } from '../../../reports/terminal/replay-ans
 import { formatEnd, formatScenario, formatViolations } from '../../../reports/terminal/terminal.ts';
 import { replayCommand } from '../../../reports/words/commands.ts';
 import { columns, wrap } from '../../../reports/words/figures.ts';
-import { defaultWatchdogMs, describeSources, runCampaign } from '../../engine/campaign/campaign.ts';
+import { runCampaign } from '../../engine/campaign/campaign.ts';
+import { describeSources } from '../../engine/campaign/describe-sources.ts';
 import { tuneEngine } from '../../engine/campaign/engine.ts';
 import { replayFacts, replayRun } from '../../engine/campaign/replay-run.ts';
+import { defaultWatchdogMs } from '../../engine/campaign/replies.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';

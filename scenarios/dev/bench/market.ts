@@ -1,10 +1,10 @@
 /** The mended market, as the sections `trials` and `campaign` run it. */
 import { resolve } from 'node:path';
-import { postgres } from '../../backend/servers/postgres.ts';
-import { redis } from '../../backend/servers/redis.ts';
-import { calls, type CallContext } from '../../backend/services/calls.ts';
-import { services } from '../../backend/services/services.ts';
-import { scenario } from '../../engine/author/define.ts';
+import { postgres } from '../../programs/servers/postgres.ts';
+import { redis } from '../../programs/servers/redis.ts';
+import { calls, type CallContext } from '../../programs/services/calls.ts';
+import { services } from '../../programs/services/services.ts';
+import { scenario } from '../../programs/scenario.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../engine/author/define.ts';
+import { scenario } from '../../programs/scenario.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';
 import primaryBackup, { noLostWrite } from './primary-backup.ts';

@@ -7,7 +7,7 @@
 import type { Ports, Process } from '../../../core/ports.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { property } from '../../../properties/fold.ts';
-import { scenario } from '../../engine/author/define.ts';
+import { scenario } from '../../programs/scenario.ts';
 import type { ClientProcess, Done, System } from '../../engine/author/scenario.ts';
 
 type Message =

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { plainCodec } from '../../../sim/digest.ts';
-import { scenario } from '../../engine/author/define.ts';
+import { scenario } from '../../programs/scenario.ts';
 import type { Codec, Scenario } from '../../index.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';

@@ -1,23 +1,20 @@
 /** `scenario()` checks what an author wrote and fills in the defaults. */
 import { nearest } from '../../../core/text/nearest.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
-import { addCounters } from '../../../reports/result/counters.ts';
 import { delayTable } from '../../../sim/distributions.ts';
-import { inUtc } from '../../../sim/guest/index.ts';
 import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
+import { inUtc } from '../../../sim/platform/utc.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
 import { drawPlan } from './draw-plan.ts';
-import { Experiments, experimentsBehind } from './experiments.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
-import type { Range, Scenario, ScenarioPlan, ScenarioSpec, System, WrittenSpec } from './scenario.ts';
+import { traitsOf } from './runtime-of.ts';
+import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan } from './settle-plan.ts';
-import { mixedOf } from './fault-mix.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -27,7 +24,6 @@ const LONGEST_MS = 86_400_000;
  * functions have ended.
  */
 const JUDGED_MS = 60_000;
-const USUAL_DURATION_MS = 20_000;
 const fields: NamesOf<ScenarioSpec> = {
   name: true,
   summary: true,
@@ -104,7 +100,7 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
         : 'Write workload: mix({ put: 1, get: 1 }), or { draw: (context) => … } with your own draw().',
     );
   }
-  const { tracesRequests } = runtimeOf((process as Partial<System> | undefined) ?? {});
+  const { tracesRequests } = traitsOf((process as Partial<System> | undefined) ?? {});
   const some = tracesRequests
     ? "...healthy(), atEnd('everyOrderIsPaidOnce')"
     : "...raftSafety, linearizable('register')";
@@ -174,34 +170,12 @@ function shown(value: unknown): string {
   return `{ ${Object.keys(value).join(', ')} }`;
 }
 
-/** A system of services need not say how long its runs are. */
-function withUsualDuration(written: WrittenSpec): ScenarioSpec {
-  const isUsual = written.durationMs === undefined && (written.process as Partial<System>)?.services;
-  return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
-}
-
-function withGeneratedWorkload(spec: ScenarioSpec, learnt: NonNullable<Scenario['learnt']>): ScenarioSpec {
-  if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
-  const plain = spec.process.client ?? spec.process.emptyClient;
-  const { forClients = [] } = spec.workload;
-  // Such a client is no longer the system's own, so what its runs have learnt is not cached on disk.
-  const client: System['client'] =
-    plain === undefined || forClients.length === 0
-      ? plain
-      : (ports, configuration, ...rest) =>
-          plain(ports, { ...(configuration as object), forClients }, ...rest);
-  const system = client === undefined ? spec.process : { ...spec.process, client };
-  return { ...spec, process: system, workload: spec.workload.forSystem({ name: spec.name, system, learnt }) };
-}
-
 /**
  * Checks a scenario and fills in the defaults.
  * @returns a scenario whose `plan(seed)` draws everything that is decided before a run starts
  * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
  */
-export function scenario(written: WrittenSpec): Scenario {
-  const learnt: Scenario['learnt'] = new Map();
-  const spec = withGeneratedWorkload(withUsualDuration(written), learnt);
+export function scenario(spec: ScenarioSpec): Scenario {
   const name = spec.name;
   if (typeof name !== 'string' || !/^[A-Za-z0-9][A-Za-z0-9/-]*$/.test(name)) {
     throw new ScenarioError(
@@ -297,14 +271,9 @@ export function scenario(written: WrittenSpec): Scenario {
     network,
     fsync: spec.fsync,
     rhoPpm,
-    driftPpm: spec.rhoPpm ?? runtimeOf(system).conditions.driftPpm,
+    driftPpm: spec.rhoPpm ?? traitsOf(system).conditions.driftPpm,
   };
-  const drawn = (seed: number): ScenarioPlan =>
-    settlingPlan(
-      inUtc(() => drawPlan(source, seed)),
-      properties,
-    );
-  const defined: Scenario = {
+  return {
     name,
     summary: spec.summary ?? '',
     minSeeds,
@@ -314,32 +283,12 @@ export function scenario(written: WrittenSpec): Scenario {
     properties,
     faults,
     spec,
-    mixed: mixedOf(nemeses),
     reach,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
-    workload: spec.workload,
-    learnt,
-    lastSeed: () => experiments.lastSeed(),
-    seedsOfTrials: () => experiments.seedsOfTrials(),
-    relatedFunctions: (called) => experiments.relatedFunctions(called),
-    handOver: (asked) => experiments.handOver(asked),
-    usualPlan: () => experiments.usualPlan(),
-    selecting: {
-      usages: (watch) => experiments.usages(watch),
-      schema: () => experiments.schema(),
-      pairs: (only) => experiments.pairs(only),
-      narrow: (plan, seed, only) => experiments.narrow(plan, seed, only),
-    },
     plan(seed) {
-      const plan = experiments.planOf(seed);
-      const counters = spec.workload?.counters;
-      return counters === undefined
-        ? plan
-        : { ...plan, counters: { ...addCounters(counters, plan.counters) } };
+      const drawn = inUtc(() => drawPlan(source, seed));
+      return settlingPlan(drawn, properties);
     },
   };
-  const experiments = new Experiments([...nemeses, ...properties], { scenario: defined, drawn });
-  experimentsBehind.set(defined.plan, experiments);
-  return defined;
 }

@@ -20,11 +20,11 @@ import type { DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
 import { streamOf, type Stream } from '../../../sim/random.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
 import { missingSelector } from './missing-selector.ts';
+import { traitsOf } from './runtime-of.ts';
 import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 
@@ -237,7 +237,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
   if (quorumUs > 0 && quorum.length < servers + clients) {
     episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
   }
-  const { conditions } = runtimeOf(system);
+  const { conditions } = traitsOf(system);
   const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
   const plans: ClientPlan[] = [];
   for (let client = 0; client < clients; client += 1) {

@@ -18,13 +18,13 @@ import type {
 import { streamOf } from '../../../sim/random.ts';
 import { MATCHED, REQUEST } from '../../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { isAtEnd } from './at-end.ts';
 import { missingSelector } from './missing-selector.ts';
 import { checkNames } from './check-names.ts';
 import { drawClocks } from './conditions.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
+import { traitsOf } from './runtime-of.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
 import { usualPlanOf } from './plan-parts.ts';
@@ -257,7 +257,7 @@ class Exactly {
         const random = streamOf(seed, 'plan/phases');
         episodes.push(cutOffRest(episodes.length + 1, phases, hosts, phases.quorum, random));
       }
-      const clocks = drawClocks(hosts, 0, runtimeOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
+      const clocks = drawClocks(hosts, 0, traitsOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
         (clock, host): ClockPlan => ({
           ...clock,
           driftPpm: drifts.find(([drifting]) => drifting === host)?.[1] ?? 0,
@@ -276,7 +276,7 @@ class Exactly {
           ...(usual.tcpVersion !== undefined && { tcpVersion: usual.tcpVersion }),
           disk: {
             fsync: this.#run.fsync ?? fsync,
-            ...runtimeOf(system).conditions.disk,
+            ...traitsOf(system).conditions.disk,
             ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
           },
           clocks,

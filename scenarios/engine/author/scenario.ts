@@ -1,22 +1,18 @@
 /**
- * The types of a scenario: its system, load, faults and properties. `scenario()` in define.ts checks and
- * completes what an author wrote.
+ * The types of a scenario and of its plans. An author writes a `ScenarioSpec`: a `System` of processes, a
+ * `Workload` for its clients, faults and properties. `scenario()` in define.ts turns that into a `Scenario`,
+ * whose `plan(seed)` returns a `ScenarioPlan`: all that is decided before a run begins, as plain data.
  */
 import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
-import type { Finding } from '../../../properties/finding.ts';
 import type { Property, Rotation } from '../../../properties/property.ts';
-import type { Habits } from '../../../properties/suspicions/habits.ts';
-import type { Counters } from '../../../reports/result/counters.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
-import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import type { Reach } from './reach.ts';
-import type { Selecting } from './selection.ts';
-import type { Mixed } from './fault-mix.ts';
+import type { RuntimeHolder } from './runtime-of.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
 export type Range = number | readonly [min: number, max: number];
@@ -64,21 +60,12 @@ export interface ClientProcess extends Process {
 }
 
 /** The processes on the hosts. `C` is the configuration that is drawn for each seed: plain data. */
-export interface System<C = unknown> {
+export interface System<C = unknown> extends RuntimeHolder {
   readonly name: string;
-  /**
-   * Sets up and cleans up around each of its runs. Default: that of synchronous processes.
-   * @internal
-   */
-  readonly runtime?: SystemRuntime;
-  /** @deprecated To wrap a system of `services()`, spread it: `{ ...system, name }`. */
-  readonly runsPrograms?: boolean;
   /** The packages whose native addons its programs may load. With any, a seed may have several hashes. */
   readonly addons?: readonly string[];
   /** The real folders from which the places of its programs are named. @internal */
   readonly folders?: readonly string[];
-  /** The user's files that the jobs of its set-up have read. Empty before the first run. @internal */
-  readonly filesOfSetUp?: () => readonly string[];
   /** Number of servers, if the system needs an exact one. */
   readonly servers?: number;
   /** Names of the functions that its clients have, if known before a run. */
@@ -109,8 +96,6 @@ export interface System<C = unknown> {
     ask: Ask,
     groups: readonly Group[],
   ): ClientProcess;
-  /** Takes the place of `client` for a workload that needs no module of the user. @internal */
-  readonly emptyClient?: System<C>['client'];
   /** Without a codec, messages are hashed as plain data and cannot be sent as bytes. */
   readonly codec?: Codec;
   /**
@@ -185,43 +170,10 @@ export interface Afterwards {
   readonly baseline?: Baseline | undefined;
 }
 
-/** The parts of a scenario that `learn()` needs. */
-export type Learner = Pick<Scenario, 'name' | 'system' | 'learnt'>;
-
 /** Draws the operations of one client. */
 export interface Workload {
   /** Client functions that the operations call by name. */
   readonly functions?: readonly string[];
-  /** A generated workload may have to ask the system. It needs no module of the user. @internal */
-  forSystem?(learner: Learner): Workload;
-  /** Nothing uses these two. Test doubles that were written for 0.6.0 may have them. @internal */
-  drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
-  /** @internal */
-  readonly routes?: readonly string[];
-  /** Searches for calls of `documented` that work. `atomicCalls()` runs it, and knows its type. @internal */
-  readonly searchRoutes?: (...given: never[]) => unknown;
-  /** What its documents say of each route, as plain data. Known after the first draw. @internal */
-  readonly documented?: readonly { readonly name: string }[] | undefined;
-  /** Calls that are known to work in this order. Known after the first draw. @internal */
-  readonly walk?: readonly { readonly client: number; readonly op: unknown }[] | undefined;
-  /**
-   * Set if a longer search may find further calls. They get so many seeds of trials. The walk that it finds
-   * has the earlier calls, too. Known after the first draw. @internal
-   */
-  readonly later?: { readonly seeds: number; find(): Pick<Workload, 'walk' | 'counters'> } | undefined;
-  /** Settings for its clients, which a plan cannot hold. @internal */
-  readonly forClients?: readonly object[];
-  /** What a generated workload says of itself in the summary. Known after the first draw. @internal */
-  readonly counters?: Counters | undefined;
-  /**
-   * Each call makes many requests, and the same ones each time. So a few calls show all that a function does.
-   * Known after the first draw. @internal
-   */
-  readonly hasLongCalls?: boolean | undefined;
-  /** Only for journeys: the requests of one call of each. Known after the first draw. @internal */
-  readonly requestsPerRound?: number | undefined;
-  /** The titles of the edits of accounts that the calls of a finding in a load need. @internal */
-  editsFor?(finding: Finding, plan: ScenarioPlan): readonly string[];
   draw(context: {
     readonly client: number;
     readonly clients: number;
@@ -284,22 +236,14 @@ export interface ScenarioSpec {
 /** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
 export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & { readonly durationMs?: number };
 
-/** Asks for a file that shows a finding of a trial to others. */
-export interface HandOver {
-  readonly format: 'script' | 'vitest';
-  readonly finding: { readonly message: string; readonly subject?: string | undefined };
-  readonly seed: number;
-  /** That of its repro. A warning has none. */
-  readonly plan?: ScenarioPlan | undefined;
+/**
+ * A mix of faults chooses among many classes, and not every class has an effect on every system. @internal
+ */
+export interface Mixed {
+  readonly mixes: readonly object[];
+  /** The ids of the classes that only mixes draw. Coverage does not require them. */
+  readonly optional: readonly string[];
 }
-
-export type HandedOver =
-  /** `lookAt`: the places of values in the file that may be secrets. */
-  | { readonly script: string; readonly lookAt?: readonly string[] }
-  /** The plan of a test, and whether that fails as the code is. */
-  | { readonly plan: ScenarioPlan; readonly fails: boolean; readonly lookAt?: readonly string[] }
-  /** Why there is no such file, as the rest of a sentence. */
-  | { readonly why: string };
 
 /** A checked and complete scenario. Only `scenario()` makes one. */
 export interface Scenario {
@@ -319,26 +263,8 @@ export interface Scenario {
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */
   readonly rhoPpm: number;
-  /** @internal */
-  readonly workload?: Workload | undefined;
-  /**
-   * Seeds 1 to this one try each kind of experiment and each pair. 0: the scenario has no pairs. @internal
-   */
-  lastSeed?(): number;
-  /** Those among them that try races. @internal */
-  seedsOfTrials?(): readonly number[];
-  /** For `run --changed`. @internal */
-  readonly selecting?: Selecting;
   /** A plan with a load, whatever seed 1 tries. @internal */
   usualPlan?(): ScenarioPlan;
-  /** The functions that use the same data as this one, as far as a baseline run has shown. @internal */
-  relatedFunctions?(name: string): readonly string[];
-  /** Undefined: the scenario makes no trials. @internal */
-  handOver?(asked: HandOver): HandedOver | undefined;
-  /** @deprecated Nothing reads it. Test doubles for release 0.5.0 may have it. @internal */
-  readonly baselineRuns?: Map<string, unknown>;
-  /** The results of `learn()` in this thread, by name. @internal */
-  readonly learnt?: Map<string, { readonly pass: number; readonly value: unknown }>;
   /**
    * Returns the whole plan of a seed: always the same for the same seed. With `production()`, `healthy()` or
    * `atomicCalls()` it first learns what that seed needs. That takes runs, so do not call it inside a
@@ -356,8 +282,6 @@ export interface ScenarioPlan {
   readonly clients: readonly ClientPlan[];
   /** The clients go through these together, until the healing. @internal */
   readonly stages?: readonly LoadStage[];
-  /** The calls are picked from so many that this seed draws for each client. @internal */
-  readonly pickedFrom?: { readonly seed: number; readonly calls: readonly number[] };
   /** Functions that the first client calls after all faults are healed and all calls have ended. */
   readonly atEnd?: readonly string[];
   /** Findings with one of these texts do not end the run. */
@@ -371,18 +295,12 @@ export interface ScenarioPlan {
     readonly past: readonly string[];
     /** If set, the plan has only calls of these, after the first ones. */ readonly functions?: readonly string[];
   };
-  /** The suspicions have learnt these habits from the baseline run. @internal */
-  readonly habits?: Habits;
+  /** Plain data that the checks of programs have learnt from a run without faults. @internal */
+  readonly habits?: object;
   /** The refusals that the survey has met at its start, although all went well. @internal */
   readonly harmlessRefusals?: readonly string[];
   /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */
   readonly trials?: object;
-  /** Counts that the run begins with. A repro does not keep them. @internal */
-  readonly counters?: Counters;
-  /** As `Scenario.lastSeed`, if planning this seed has shown it. A repro does not keep it. @internal */
-  readonly lastSeed?: number | undefined;
-  /** Its campaign tries only some experiments. A repro does not keep it. @internal */
-  readonly isPartial?: true;
   /** No call has succeeded in the baseline run. A repro does not keep it. @internal */
   readonly isBaselineIdle?: true;
   /** Outcomes of single messages. A repro keeps them beside its plan. */

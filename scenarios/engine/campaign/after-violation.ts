@@ -1,4 +1,5 @@
 /** A worker needs these only after a violation. They share most of their code. */
-export { explainRun } from '../explain/explain-run.ts';
+export { runWhatIf } from '../replay/what-if.ts';
 export { exactTest } from '../shrink/exact-test.ts';
+export { tryOtherSeeds } from '../shrink/other-seeds.ts';
 export { shrinkRepro } from '../shrink/shrink-repro.ts';

@@ -1,6 +1,6 @@
 /** Runs a repro with other seeds in a worker. What is known is kept, whatever ends it. */
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
-import { orLost, unexpected } from './campaign.ts';
+import { orLost, unexpected } from './replies.ts';
 import type { FoundRun } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
 

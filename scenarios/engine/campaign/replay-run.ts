@@ -15,7 +15,8 @@ import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { TraceLine } from '../replay/trace-lines.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import { lifelessResult, orLost, resultUpTo, unexpected } from './campaign.ts';
+import { lifelessResult, resultUpTo } from './lost-run.ts';
+import { orLost, unexpected } from './replies.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
 

@@ -5,7 +5,6 @@
  */
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
-import type { Explained } from '../../../reports/story/explanation.ts';
 import type { Search } from '../../../reports/terminal/smaller-run.ts';
 import { isWhole } from '../../../reports/words/shrunk-words.ts';
 import { InputError } from '../input/input-error.ts';
@@ -14,13 +13,11 @@ import type { FoundIn, ShrunkRun } from '../replay/shrunk-repro.ts';
 import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
-import { loadingFactor, orLost, unexpected } from './campaign.ts';
 import { cpuBudget } from './cpu-budget.ts';
-import { explainShrunk } from './explain-violation.ts';
+import { loadingFactor, orLost, unexpected } from './replies.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 import { newFindingsOf } from '../../../reports/result/findings.ts';
-import { withSeeks } from '../run/seeking-plan.ts';
 
 export interface ShrinkKindsOptions {
   /** The scenarios of the campaign by name. */
@@ -40,10 +37,16 @@ export interface ShrinkKindsOptions {
   readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
   /** The most runs of the experiments on each. Undefined: a number that suits the size of its run. */
   readonly experiments?: number | undefined;
-  /** Called before each of these runs. */
-  readonly onKnown?: (kind: ViolationKind, known: Explained) => void;
+  /** Makes the experiments on a shrunk run, and returns it with what they have shown. */
+  readonly explain?: (shrunk: ShrunkRun, of: Explaining) => Promise<ShrunkRun>;
   /** Writes the repro of a shrunk run, and returns its path. */
   readonly keep: (repro: Repro, found: FoundIn) => string;
+}
+
+export interface Explaining {
+  readonly kind: ViolationKind;
+  readonly ref: ScenarioRef;
+  readonly end: AbortSignal;
 }
 
 /** Many findings would each get too little time. So a search may take this share of what is left. */
@@ -101,15 +104,8 @@ export async function shrinkKinds(
       lanes,
       async (task) => {
         const shrunk = smallest.get(task)!;
-        const { refs, experiments: runsMax, watchdogMs, onKnown } = options;
-        const ref = refs.get(task.scenario.about.name)!;
-        const asked = {
-          ref,
-          runsMax,
-          watchdogMs,
-          onKnown: (known: Explained) => onKnown?.(task.kind, known),
-        };
-        const explained = await explainShrunk(shrunk, asked, acquire, end);
+        const ref = options.refs.get(task.scenario.about.name)!;
+        const explained = (await options.explain?.(shrunk, { kind: task.kind, ref, end })) ?? shrunk;
         if (explained !== shrunk) addSmallest(task, explained, options);
       },
     );
@@ -145,7 +141,7 @@ async function shrinkKind(
   const ref = refs.get(scenario.about.name)!;
   const planner = acquire();
   const planned = await orLost(
-    planner.ask({ type: 'plan', ref, seed: told.seed }, watchdogMs * loadingFactor),
+    planner.ask({ type: 'plan', ref, seed: told.seed, seeks: told.seeks }, watchdogMs * loadingFactor),
   );
   // The violation is still told, as it was found.
   if (planned instanceof WorkerLost) return { search: { ended: 'lost' } };
@@ -154,11 +150,7 @@ async function shrinkKind(
   const outcome = await shrinkViolation(
     {
       ref,
-      pinned: {
-        plan: withSeeks(planned.plan, told.seeks),
-        decisions: [],
-        resolutions: [],
-      },
+      pinned: { plan: planned.plan, decisions: [], resolutions: [] },
       found: told.finding,
       eventsMax: standardEventsMax,
       cpuMs,

@@ -2,11 +2,11 @@
  * Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever
  * happens to the worker.
  */
-import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { StoryCalls } from '../../../reports/story/step.ts';
 import type { SeedCount } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
-import { loadingFactor, orLost, unexpected } from './campaign.ts';
 import { askOtherSeeds } from './other-seeds.ts';
+import { loadingFactor, orLost, unexpected } from './replies.ts';
 import type { FoundRun } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 

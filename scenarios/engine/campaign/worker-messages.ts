@@ -2,18 +2,14 @@
  * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
  * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
-import type { Fixes } from '../../../properties/data/fixes.ts';
 import type { Finding, WarningLines } from '../../../properties/finding.ts';
 import type { RecordedOperation } from '../../../properties/history/history.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { BusiestFunction } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/story/explanation.ts';
-import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { StoryCalls } from '../../../reports/story/step.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
-import type { HandedOver, HandOver, ScenarioPlan } from '../author/scenario.ts';
-import type { Changes } from '../changed/git.ts';
-import type { OldSchema } from '../changed/old-schema.ts';
-import type { Asked, Selected } from '../changed/select.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explored, Violating } from '../explore/explorer.ts';
 import type { FoundSchedule } from '../explore/search.ts';
@@ -22,9 +18,8 @@ import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenar
 import type { ExactTest } from '../replay/exact-test-text.ts';
 import type { ExportFormat } from '../replay/export-run.ts';
 import type { PageRequest } from '../replay/page-of-run.ts';
-import type { PrintPoint } from '../replay/print/print-point.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
-import type { TraceLine } from '../replay/trace-lines.ts';
+import type { PrintPoint, TraceLine } from '../replay/trace-lines.ts';
 import type { WhatIfOutcome, WhatIfQuestion, WhatIfRun, WhatIfSubject } from '../replay/what-if.ts';
 import type { DataPattern } from '../run/dump-data.ts';
 import type { SeedResult } from '../run/run-contract.ts';
@@ -32,7 +27,7 @@ import type { FoundViolation } from '../run/same-violation.ts';
 import type { LedTo } from '../run/what-led-to.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
-import type { Status } from '../schedule/phases.ts';
+import type { Status } from '../run/phases.ts';
 
 /** The operations of clients in a run. */
 export interface RecordedHistory {
@@ -55,7 +50,18 @@ export interface FoundRun {
   readonly found: FoundViolation;
 }
 
-export type Request =
+/**
+ * The messages of each layer. Lower layers add theirs to this interface, beside the jobs that answer them.
+ */
+export interface Messages {
+  readonly testbed: { readonly request: TestbedRequest; readonly reply: TestbedReply };
+}
+
+export type Request = Messages[keyof Messages]['request'];
+export type Reply = Messages[keyof Messages]['reply'];
+
+/** The jobs of programs answer `last-seed` and `place-warnings`, which a campaign sends for them. */
+type TestbedRequest =
   | { readonly type: 'describe'; readonly sources: readonly Source[] }
   /**
    * Without a story. `verify`: run the seed twice more in lockstep. `locate`: report each event, to find one
@@ -69,21 +75,10 @@ export type Request =
       /** Lets the run go on past its findings, if the scenario's properties ask for that. */
       readonly mayGoOn?: boolean;
       readonly locate?: boolean;
-      /** Count which code runs. */
+      /** Count which code of programs runs. */
       readonly coverage?: boolean;
     }
-  /** The coverage that was counted since the last such request. `isLast`: also stop counting. */
-  | { readonly type: 'take-coverage'; readonly isLast: boolean }
   | { readonly type: 'last-seed'; readonly ref: ScenarioRef }
-  /** Find out what these changes select. */
-  | ({ readonly type: 'select' } & Asked)
-  /** Run the set-up of a scenario in `copy`, which has the files from before these changes. */
-  | {
-      readonly type: 'old-schema';
-      readonly ref: ScenarioRef;
-      readonly copy: string;
-      readonly changes: Changes;
-    }
   /** Run a seed again, and find the lines of its warnings. */
   | {
       readonly type: 'place-warnings';
@@ -104,8 +99,10 @@ export type Request =
       readonly type: 'plan';
       readonly ref: ScenarioRef;
       readonly seed: number;
-      /** Asks for `shownPlan`. */
+      /** Asks for the plan that a replay shows. It differs if the seed's findings have runs of their own. */
       readonly isShown?: boolean;
+      /** Asks for the plan of the run that ends at one of the seed's findings. */
+      readonly seeks?: ScenarioPlan['seeks'];
     }
   /** With `trace`, events come in `traced` messages before the answer. */
   | {
@@ -142,17 +139,12 @@ export type Request =
       /** The operations of clients that its story is about, if it has been told. */
       readonly calls?: StoryCalls | undefined;
     })
-  /** Explains the violation by runs with one change each. A `known` message comes before each run. */
-  | (FoundRun & { readonly type: 'experiment'; readonly runsMax: number | undefined })
-  /** Tries the fixes of a race. */
-  | (Omit<FoundRun, 'found'> & { readonly type: 'try-fixes'; readonly seed: number; readonly fixes: Fixes })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
   | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
   /**
    * Write the run as a test that shows this violation. `eventsMax`: of all runs that look for a simple form.
    */
   | (FoundRun & { readonly type: 'write-test'; readonly eventsMax: number })
-  | { readonly type: 'hand-over'; readonly ref: ScenarioRef; readonly asked: HandOver }
   /** Runs schedules of a small world. Without any, it completes the bounds. */
   | {
       readonly type: 'explore';
@@ -174,9 +166,7 @@ export type Request =
       readonly run: WhatIfRun;
     };
 
-export type Reply =
-  /** Bytes, because masks for secrets would move the positions in source texts. */
-  | { readonly type: 'coverage'; readonly taken: Uint8Array; readonly cpuMs: number }
+type TestbedReply =
   | { readonly type: 'described'; readonly scenarios: readonly ScenarioDescription[] }
   /** `plan`: only after a violation or a suspicion. `difference`: between two runs in lockstep, in words. */
   | {
@@ -200,8 +190,6 @@ export type Reply =
       readonly uncalled?: readonly string[] | undefined;
     }
   | { readonly type: 'last-seed'; readonly seed: number; readonly ofTrials: readonly number[] }
-  | ({ readonly type: 'selected' } & Pick<Selected, 'selection'> & Pick<ScenarioRef, 'only'>)
-  | { readonly type: 'old-schema'; readonly schema: OldSchema | null }
   /** The seed has no selected experiment. */
   | { readonly type: 'skipped' }
   | { readonly type: 'warnings-placed'; readonly places: readonly WarningLines[] }
@@ -210,12 +198,9 @@ export type Reply =
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }
   | { readonly type: 'answered'; readonly outcome: WhatIfOutcome }
   | { readonly type: 'shrunk'; readonly outcome: ShrinkAnswer }
-  | { readonly type: 'experimented'; readonly explained: Explained | null }
-  | { readonly type: 'tried-fixes'; readonly fixes: Fixes }
   | { readonly type: 'tried-seeds'; readonly tried: OtherSeeds }
   /** `test`: null if no test shows the violation. `rule`: what must hold, as a sentence. */
   | { readonly type: 'test-written'; readonly test: ExactTest | null; readonly rule: string }
-  | { readonly type: 'handed-over'; readonly handedOver: HandedOver }
   | { readonly type: 'planned'; readonly plan: ScenarioPlan; readonly seedEpoch: number }
   /** Bad input: a file that does not load. */
   | { readonly type: 'refused'; readonly problem: InputProblem }

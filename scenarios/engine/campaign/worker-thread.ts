@@ -240,5 +240,5 @@ function isPart(message: Reply | Part | ThreadState): message is Part {
 }
 
 function entry(): string {
-  return import.meta.url.endsWith('.ts') ? './worker.ts' : './worker.js';
+  return import.meta.url.endsWith('.ts') ? '../../worker/main.ts' : '../../worker/main.js';
 }

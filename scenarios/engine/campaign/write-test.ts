@@ -1,6 +1,6 @@
 /** Asks a worker for a test of a shrunk run. */
 import { exactTestText } from '../replay/exact-test-text.ts';
-import { unexpected } from './campaign.ts';
+import { unexpected } from './replies.ts';
 import type { FoundRun } from './worker-messages.ts';
 import type { AcquireWorker } from './worker-thread.ts';
 

@@ -1,7 +1,7 @@
 import { checkNames } from '../author/check-names.ts';
+import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 
 /** The bounds limit the schedules that an exploration covers. */
 export interface Bounds {
@@ -38,7 +38,7 @@ const most: Bounds = {
 export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Bounds {
   const { system, nodes } = scenario;
   const name = `exploring "${scenario.name}"`;
-  if (runtimeOf(system).isAsynchronous)
+  if (traitsOf(system).isAsynchronous)
     throw new ScenarioError(
       `${name}: it runs programs, whose single steps cannot be ordered.`,
       `npx stormglass run ${scenario.name}, or explore a system of synchronous processes.`,

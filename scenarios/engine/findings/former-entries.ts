@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { namesTypeScript } from '../../../properties/data/former-lines.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Identity } from '../../../reports/result/tally.ts';
-import { describeSources } from '../campaign/campaign.ts';
+import { describeSources } from '../campaign/describe-sources.ts';
 import { replayRun, type Replayed } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { ScenarioTally } from '../../../reports/result/tally.ts';
 import { replayCommand } from '../../../reports/words/commands.ts';
-import { unexpected } from '../campaign/campaign.ts';
+import { unexpected } from '../campaign/replies.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { reportName, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { aliasFileFor } from '../../../sim/guest/index.ts';
+import { createPathsMatcher, getTsconfig } from 'get-tsconfig';
 
 /** Returns the exports of a TypeScript file. Writes no cache to disk. */
 export async function importTypeScript(file: string): Promise<unknown> {
@@ -11,10 +11,22 @@ export async function importTypeScript(file: string): Promise<unknown> {
   const jiti = createJiti(import.meta.url, {
     fsCache: false,
     nativeModules: ['stormglass'],
-    tsconfigPaths: aliasFileFor(dirname(file)) ?? false,
+    tsconfigPaths: aliasFileFor(dirname(file)),
     ...ownModules(),
   });
   return jiti.import(pathToFileURL(file).href);
+}
+
+/**
+ * The nearest `tsconfig.json`, if it has path aliases. A file that uses none also loads if that is broken.
+ */
+function aliasFileFor(folder: string): string | false {
+  try {
+    const config = getTsconfig(folder);
+    return config !== null && createPathsMatcher(config) !== null && config.path;
+  } catch {
+    return false;
+  }
 }
 
 /**

@@ -1,52 +1,22 @@
 /**
- * Loads scenarios: from the catalogue, from a file (`--scenario FILE`), or from the files of
- * `stormglass.config`. It runs inside workers, so that a file that never finishes loading can be stopped.
+ * Loads the scenarios of a user's file, which `--scenario` or `stormglass.config` names. It runs inside
+ * workers, so that a file that never finishes loading can be stopped.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { conflictLine } from '../../../core/text/merge-conflict.ts';
-import { columns, wrap } from '../../../reports/words/figures.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
 import { shownPath } from '../input/shown-path.ts';
-import { plantedId, serveName, sourceOf } from './scenario-ref.ts';
-import type { ScenarioDescription, ScenarioDetails, ScenarioRef, Source } from './scenario-ref.ts';
-import { splitName } from './variation.ts';
+import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
 
 const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
 
 export interface LoadedScenario {
   readonly ref: ScenarioRef;
   readonly scenario: Scenario;
-}
-
-/**
- * Loads the scenarios of a source, in order.
- * @throws InputError SCENARIO_FILE_NOT_FOUND, SCENARIO_FILE_KIND, SCENARIO_FILE_THREW, SCENARIO_FILE_EMPTY
- */
-export async function loadSource(source: Source): Promise<LoadedScenario[]> {
-  return source.from === 'catalogue' ? loadCatalogue(source.names) : loadFile(source.file);
-}
-
-/**
- * Loads the scenario of a reference.
- * @throws InputError as `loadSource`, and SCENARIO_GONE if it is no longer there
- */
-export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
-  const all = await loadSource(sourceOf(ref));
-  const found =
-    all.find((s) => s.ref.name === ref.name && s.ref.exportName === ref.exportName) ??
-    all.find((s) => s.ref.name === ref.name);
-  if (found !== undefined) return found.scenario;
-  const where = ref.from === 'catalogue' ? 'the catalogue' : shownPath(ref.file);
-  throw new InputError('SCENARIO_GONE', `there is no scenario "${ref.name}" in ${where} any more.`, [
-    ref.from === 'catalogue'
-      ? 'try: npx stormglass list'
-      : 'try: … --scenario FILE, with the file that defines it now',
-  ]);
 }
 
 /** Describes a scenario without running it. */
@@ -84,79 +54,10 @@ function detailsOf({ nodes, clients, spec, properties, faults }: Scenario): Scen
   };
 }
 
-async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScenario[]> {
-  const all = await loadBuiltIn(names.map((name) => splitName(name).base));
-  for (const name of new Set(names)) {
-    const { base } = splitName(name);
-    const original = all.find(({ ref }) => ref.name === base);
-    if (original !== undefined && name !== base) all.push(await loadVaried(original, name));
-  }
-  return all;
-}
-
-/** @throws InputError BAD_VARIATION */
-async function loadVaried({ ref, scenario }: LoadedScenario, name: string): Promise<LoadedScenario> {
-  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
-  const { variedScenario } = await import('../../raft/catalogue/varied.ts');
-  try {
-    return { ref: { ...ref, name }, scenario: variedScenario(scenario, splitName(name).variation) };
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
-    throw new InputError('BAD_VARIATION', error.message, wrap(`try: ${error.next}`, columns - 2));
-  }
-}
-
-async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> {
-  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
-  const { catalogue } = await import('../../raft/catalogue/index.ts');
-  const all = catalogue.map<LoadedScenario>((entry) => ({
-    ref: {
-      from: 'catalogue',
-      name: entry.name,
-      file: withinPackage(entry.file),
-      exportName: entry.exportName,
-    },
-    scenario: entry.scenario,
-  }));
-  if (names.includes(serveName)) all.push(await (serve ??= loadServe()));
-  const ids = new Set(names.flatMap((name) => plantedId(name) ?? []));
-  return ids.size === 0 ? all : [...all, ...(await loadPlanted([...ids]))];
-}
-
-/** Leaves out unknown ids, because a scenario of the user may have such a name. */
-async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
-  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
-  const { findBug, plantedScenario } = await import('../../raft/bugs/planted-scenario.ts');
-  const file = 'scenarios/raft/bugs/planted-scenario.js';
-  return ids
-    .filter((id) => findBug(id) !== undefined)
-    .map(plantedScenario)
-    .map((scenario) => ({
-      ref: { from: 'catalogue', name: scenario.name, file, exportName: 'default' },
-      scenario,
-    }));
-}
-
-/** Like a scenario of a module, it is made once in each thread, and keeps its baseline run. */
-let serve: Promise<LoadedScenario> | undefined;
-
-async function loadServe(): Promise<LoadedScenario> {
-  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
-  const { serveScenario } = await import('../../serve/scenario.ts');
-  const file = 'scenarios/serve/scenario.js';
-  return {
-    ref: { from: 'catalogue', name: serveName, file, exportName: 'default' },
-    scenario: serveScenario(),
-  };
-}
-
-/** The path of a module within the package, which is the same on every machine. */
-function withinPackage(url: string): string {
-  const root = new URL('../../..', import.meta.url).href;
-  return url.startsWith(root) ? url.slice(root.length) : url;
-}
-
-async function loadFile(file: string): Promise<LoadedScenario[]> {
+/**
+ * @throws InputError SCENARIO_FILE_NOT_FOUND, SCENARIO_FILE_KIND, SCENARIO_FILE_THREW, SCENARIO_FILE_EMPTY
+ */
+export async function loadFile(file: string): Promise<LoadedScenario[]> {
   const exports = await importFile(file, 'SCENARIO_FILE', 'scenario file');
   const loaded: LoadedScenario[] = [];
   // For CommonJS in TypeScript, `default` exists but is not enumerable.

@@ -8,11 +8,11 @@ import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run
 import { placesOf } from '../../../reports/result/places.ts';
 import type { Story } from '../../../reports/story/step.ts';
 import { buildStory } from '../../../reports/story/story.ts';
+import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { codeExcerpts } from '../sources/code-excerpts.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { placedHistory } from './placed-history.ts';
@@ -59,11 +59,14 @@ export interface MadePage {
   readonly whatIf?: WhatIfQuestion;
 }
 
-/** Makes the page, except for parts that need more runs. */
-export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
+/**
+ * Makes the page, except for parts that need more runs.
+ * @param tell makes the timeline of a finding that has none yet
+ */
+export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildStory): MadePage {
   const { scenario, plan, pinned, result, record } = run;
   const finding = findingToShow(result, request);
-  const story = finding === null ? [] : storyOf(run, finding);
+  const story = finding === null ? [] : storyOf(run, finding, tell);
   const [open] = result.undecided;
   const property = finding?.property ?? open?.property;
   const rule = scenario.properties.find(({ id }) => id === property)?.sentence ?? null;
@@ -93,7 +96,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;
-  const triesCalm = runtimeOf(scenario.system).isAsynchronous;
+  const triesCalm = traitsOf(scenario.system).isAsynchronous;
   const facts = {
     plan,
     result: reported,
@@ -106,10 +109,8 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
   return { page, whatIf: askWhatIf(facts) };
 }
 
-function storyOf({ result, record }: RecordedRun, finding: Finding): Story {
-  return finding === result.findings[0] && result.story !== undefined
-    ? result.story
-    : buildStory(record, finding);
+function storyOf({ result, record }: RecordedRun, finding: Finding, tell: typeof buildStory): Story {
+  return finding === result.findings[0] && result.story !== undefined ? result.story : tell(record, finding);
 }
 
 /** The history of clients, judged again in a run that goes to its end. */

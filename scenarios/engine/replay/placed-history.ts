@@ -27,8 +27,9 @@ import { routed } from '../../../properties/per-group.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { PlacedHistory, PlacedOperation } from '../../../reports/page/run-page.ts';
+import { STATES_MAX } from '../run/checkers.ts';
 import type { RunOptions } from '../run/run-contract.ts';
-import { runSeed, STATES_MAX } from '../run/run-seed.ts';
+import { runSeed } from '../run/run-seed.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 
 /** Most operations that a page contains for one order, and for the smaller history. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { allJobs } from '../../worker/prepare.ts';
 import { scenario } from '../author/define.ts';
 import { misfit } from './repro-fit.ts';
 import { replica } from '../../raft/replica/replica-system.ts';
@@ -55,7 +56,7 @@ describe('a repro', () => {
     const service = new WorkerService(
       new Int32Array(8),
       () => {},
-      async () => crashDuringFsync,
+      allJobs({ load: async () => crashDuringFsync }),
     );
     const ref = { from: 'catalogue', name: 'crash-during-fsync', file: '', exportName: 'default' } as const;
     const pinned = world({ clocks: [] });

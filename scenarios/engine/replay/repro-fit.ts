@@ -6,7 +6,7 @@ import type { Decision, Episode, Resolution, WorldPlan } from '../../../sim/plan
 import { selectorOf } from '../../../sim/targets.ts';
 import { missingSelector } from '../author/missing-selector.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
-import { steererOf } from '../run/steerer.ts';
+import { InputError } from '../input/input-error.ts';
 
 export interface Pinned {
   readonly plan: ScenarioPlan;
@@ -22,8 +22,6 @@ export function misfit(scenario: Scenario, { plan, decisions, resolutions }: Pin
   if (world.servers > most) {
     return `it has ${world.servers} servers; the system "${scenario.system.name}" runs at most ${most}`;
   }
-  if (plan.trials !== undefined && steererOf(scenario) === undefined)
-    return 'it is a trial of atomicCalls(), which the scenario no longer has';
   if (world.clocks.length < hosts) return `it has ${world.clocks.length} clocks for ${hosts} hosts`;
   if (clients.length < world.clients) return `it has ${clients.length} loads for ${world.clients} clients`;
   if (world.clients > 0 && scenario.system.client === undefined) {
@@ -84,4 +82,12 @@ function misfitOf({ id, fault, target, when }: Episode, scenario: Scenario, worl
     return `its episode ${id} waits for an observation without a kind`;
   }
   return null;
+}
+
+/** @throws InputError BAD_REPRO if the scenario can no longer run this plan, for the reason `wrong` */
+export function checkFit(scenario: Scenario, pinned: Pinned, wrong = misfit(scenario, pinned)): void {
+  if (wrong === null) return;
+  throw new InputError('BAD_REPRO', `the repro does not fit the scenario "${scenario.name}": ${wrong}.`, [
+    `try: npx stormglass run ${scenario.name} --seed ${pinned.plan.world.seed} (draws a new plan)`,
+  ]);
 }

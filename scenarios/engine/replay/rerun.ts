@@ -4,8 +4,6 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { ServerOverrides } from '../../../sim/servers/index.ts';
-import { withOverrides } from '../../../sim/servers/index.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
@@ -17,7 +15,6 @@ export interface RunInputs extends Pick<
   'decisions' | 'resolutions' | 'heldBack' | 'reseedAt' | 'untilUs'
 > {
   readonly plan: ScenarioPlan;
-  readonly answersWell?: NonNullable<ServerOverrides['answersWell']>;
 }
 
 export type Rerun =
@@ -30,14 +27,13 @@ export type Rerun =
 /** @param watchers only look on, and change nothing in the run */
 export function rerun(
   scenario: Scenario,
-  { answersWell, ...inputs }: RunInputs,
+  inputs: RunInputs,
   isSought: (finding: Finding) => boolean,
   watchers: Pick<RunOptions, 'recorder' | 'listener' | 'onProgress' | 'onSend'>,
 ): Rerun {
   const options = { ...inputs, ...watchers, tellStory: false };
-  const run = (): SeedResult => runSeed(scenario, inputs.plan.world.seed, options);
   try {
-    return judged(answersWell === undefined ? run() : withOverrides({ answersWell }, run), isSought);
+    return judged(runSeed(scenario, inputs.plan.world.seed, options), isSought);
   } catch (error) {
     if (error instanceof CannotRun) return { verdict: 'refused', error };
     throw error;

@@ -1,67 +1,66 @@
-/** The clients of a world: their load, their calls after the healing, and the `atEnd` functions. */
+/** The clients of a world: their load, and the `atEnd` functions. */
 import type { Ports, Process } from '../../../core/ports.ts';
 import { supervisorOf, type Fleet } from '../../../sim/supervisor.ts';
 import type { World } from '../../../sim/world.ts';
-import type { ScenarioPlan, System } from '../author/scenario.ts';
+import type { Ask, ClientProcess } from '../author/scenario.ts';
 import { OPEN_CALLS_US, settlesFromUs } from '../author/settle-plan.ts';
-import { AfterwardsDriver, type Caller } from './afterwards.ts';
 import { BOOT_US, FinalCalls } from './final-calls.ts';
-import { Load } from './load-driver.ts';
-import { LoadStages } from './load-stages.ts';
-import type { SteeredWorld } from './steerer.ts';
+import { Load, type StageGate } from './load-driver.ts';
+import type { Run } from './system-runtime.ts';
+import { whereThrown } from './thrown.ts';
+
+/** The parts of a client's boot that make a call. */
+export interface Caller {
+  readonly ports: Ports;
+  readonly client: ClientProcess;
+  readonly ask: Ask;
+}
 
 export class Clients {
   readonly finalCalls: FinalCalls | null;
-  readonly afterwards: AfterwardsDriver | null;
-  readonly stages: LoadStages | null;
-  readonly #system: System;
-  readonly #plan: ScenarioPlan;
+  readonly #run: Run;
   readonly #world: () => World;
-  readonly #steered: SteeredWorld | null;
   readonly #loads: readonly Load[];
   /** From then on, clients begin no planned call. Infinity: the plan does not settle. */
   readonly #closedAtUs: number;
   #fleet: Fleet | undefined;
 
-  constructor(system: System, plan: ScenarioPlan, world: () => World, steered: SteeredWorld | null) {
+  /** @param gateOf holds the load of a client back, if the plan has stages */
+  constructor(run: Run, world: () => World, gateOf?: (client: number) => StageGate | undefined) {
+    const { plan } = run;
     const closedAtUs = settlesFromUs(plan) ?? Infinity;
     const settles = closedAtUs !== Infinity;
     const isClosed = (): boolean => settles && world().nowUs >= closedAtUs;
-    this.#system = system;
-    this.#plan = plan;
+    this.#run = run;
     this.#world = world;
-    this.#steered = steered;
     this.#closedAtUs = closedAtUs;
-    this.stages = plan.stages === undefined ? null : new LoadStages(plan.stages, plan, world);
     this.#loads = plan.clients.map(
-      (client, i) => new Load(client, i, plan.world.clients, isClosed, this.stages?.gateOf(i)),
+      (client, i) => new Load(client, i, plan.world.clients, isClosed, gateOf?.(i)),
     );
-    this.afterwards = settles
-      ? AfterwardsDriver.of(system, plan, closedAtUs + BOOT_US, () => world().nowUs)
-      : null;
     const loadIsOver = settles ? (): boolean => this.loadIsOver : null;
+    const framesOf = (error: unknown): readonly string[] => this.framesOf(error);
     this.finalCalls =
-      plan.atEnd === undefined ? null : new FinalCalls(plan.atEnd, plan, this.#loads, world, loadIsOver);
+      plan.atEnd === undefined
+        ? null
+        : new FinalCalls(plan.atEnd, plan, this.#loads, world, loadIsOver, framesOf);
   }
 
   /** Never in a plan that does not settle. Calls that hang are not waited for, but a deployment is. */
   get loadIsOver(): boolean {
     const sinceUs = this.#world().nowUs - this.#closedAtUs;
-    if (sinceUs < BOOT_US || this.afterwards?.isOver === false || this.#fleet?.isDeploying === true)
-      return false;
+    if (sinceUs < BOOT_US || this.#fleet?.isDeploying === true) return false;
     return sinceUs >= OPEN_CALLS_US || !this.#loads.some((load) => load.isBusy);
   }
 
   /** Call it at each boot of any host, before its process is made. */
   meet(ports: Ports): void {
     this.#fleet = supervisorOf(ports)?.fleet;
-    this.afterwards?.include(ports);
   }
 
   /** The process of a client's boot. */
   boot(ports: Ports): Process {
-    const { configuration, groups = [], world } = this.#plan;
-    const system = this.#system;
+    const { configuration, groups = [], world } = this.#run.plan;
+    const { system } = this.#run.scenario;
     const load = this.#loads[ports.node - world.servers];
     if (load === undefined) throw new Error(`the plan has no load for host ${ports.node}`);
     let caller!: Caller;
@@ -70,9 +69,18 @@ export class Clients {
       caller = { ports, ask, client: system.client(ports, configuration, done, waits, ask, groups) };
       return caller.client;
     });
-    const driven =
-      this.#steered?.drive(caller, loaded) ?? this.afterwards?.drivenBy(caller, loaded) ?? loaded;
+    const driven = this.drive(caller, loaded);
     const judges = this.finalCalls !== null && ports.node === world.servers;
     return judges ? this.finalCalls.drivenBy(ports, caller.client, driven) : driven;
+  }
+
+  /** A subclass may wrap the process of a client, to make calls that the plan does not list. */
+  protected drive(_caller: Caller, process: Process): Process {
+    return process;
+  }
+
+  /** The stack frames of an error that an `atEnd` function has thrown. */
+  protected framesOf(error: unknown): readonly string[] {
+    return whereThrown(error);
   }
 }

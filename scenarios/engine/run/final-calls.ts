@@ -7,13 +7,13 @@
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { formatError, realStack, valuesOf } from '../../../sim/guest/index.ts';
+import { formatError } from '../../../core/text/errors.ts';
+import { valuesOf } from '../../../core/text/errors.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { World } from '../../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
-import { FINAL_CALLS_TIMER } from '../runtimes/load-timer.ts';
+import { FINAL_CALLS_TIMER } from './load-timer.ts';
 import type { Load } from './load-driver.ts';
-import { whereThrown } from './thrown.ts';
 
 /** How often to check whether the clients are done. */
 const LOOK_US = 50_000;
@@ -40,6 +40,7 @@ export class FinalCalls {
   readonly #latestUs: number;
   readonly #endUs: number;
   readonly #loadIsOver: (() => boolean) | null;
+  readonly #framesOf: (error: unknown) => readonly string[];
   haveEnded = false;
 
   /** @param loadIsOver null unless the plan settles */
@@ -49,7 +50,9 @@ export class FinalCalls {
     loads: readonly Load[],
     world: () => World,
     loadIsOver: (() => boolean) | null,
+    framesOf: (error: unknown) => readonly string[],
   ) {
+    this.#framesOf = framesOf;
     this.#loadIsOver = loadIsOver;
     const { weatherUs, quorumUs, allUs } = plan.world.phases;
     this.#names = names;
@@ -112,7 +115,10 @@ export class FinalCalls {
       const pauseUs = obstacle === undefined ? null : this.#pauseUs(tries, beganUs);
       if (pauseUs !== null) return again({ i, tries: tries + 1 }, pauseUs);
       const couldNotRun = obstacle === undefined ? {} : { couldNotRun: { tries, obstacle } };
-      const problem = error === null ? null : { ...problemOf(error, advice), ...couldNotRun };
+      const problem =
+        error === null
+          ? null
+          : { ...problemOf(error, [...this.#framesOf(error), ...advice]), ...couldNotRun };
       ports.emit({ kind: 'judged', name, problem });
       this.#call(ports, client, { i: i + 1, tries: 1 }, again);
     });
@@ -130,7 +136,7 @@ export class FinalCalls {
  * Assertion messages can be long: the first lines become the message, a comparison of long values goes below
  * it.
  */
-function problemOf(error: unknown, advice: readonly string[]): ObservationOf<'judged'>['problem'] {
+function problemOf(error: unknown, details: readonly string[]): ObservationOf<'judged'>['problem'] {
   const { message: text } = formatError(error);
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const isShort = lines.length <= 2;
@@ -138,7 +144,7 @@ function problemOf(error: unknown, advice: readonly string[]): ObservationOf<'ju
   const compared = comparedBy(error);
   return {
     message: (isShort ? lines.join(' ') : lines[0]!) || String(error),
-    details: [...(isShort ? [] : lines.slice(1, LINES_MAX)), ...whereThrown(error).map(realStack), ...advice],
+    details: [...(isShort ? [] : lines.slice(1, LINES_MAX)), ...details],
     ...(about !== undefined && { about }),
     ...(compared !== undefined && { compared }),
   };

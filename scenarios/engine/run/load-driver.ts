@@ -13,8 +13,7 @@ import { IdTable } from '../../../properties/history/id-table.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import { LastRead } from '../author/last-read.ts';
 import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
-import { LOAD_TIMER } from '../runtimes/load-timer.ts';
-import { AFTER_STAGES, type StageGate } from './load-stages.ts';
+import { LOAD_TIMER } from './load-timer.ts';
 import { Repeats } from './repeats.ts';
 
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
@@ -27,6 +26,21 @@ const ID_SPAN = 1_000_000;
 const FIRST_ASKED = 500_001;
 /** While a deployment or the start keeps clients quiet, they look this often whether they may go on. */
 const QUIET_US = 50_000;
+
+/** The stage of calls that name none. It begins with the healing. */
+export const AFTER_STAGES = Infinity;
+
+/** What the load of one client asks of the stages. */
+export interface StageGate {
+  /** Whether the stage needs no further call of this client. */
+  isDone(stage: number): boolean;
+  /** The client has finished all earlier stages. */
+  reach(stage: number): void;
+  isOpen(stage: number): boolean;
+  /** Call it just before each call of the stage. */
+  call(stage: number): void;
+  untilNextLookUs(stage: number): number;
+}
 
 /** The id of the planned operation of a client at this position. */
 export function plannedId(client: number, position: number): number {

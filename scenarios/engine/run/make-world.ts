@@ -1,142 +1,86 @@
 /** Builds the world of a plan: its processes, the load of its clients, its faults and its listeners. */
 import type { Envelope, Observation } from '../../../core/observe.ts';
-import type { Ports, Process } from '../../../core/ports.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { selectorOf } from '../../../sim/targets.ts';
-import { World } from '../../../sim/world.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
-import { leakDetector } from '../runtimes/leak-detector.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { World, type WorldSpec } from '../../../sim/world.ts';
 import { Clients } from './clients.ts';
 import { Revival } from './ignoring.ts';
-import { requestTriggers } from './request-triggers.ts';
-import type { RunOptions } from './run-contract.ts';
-import type { RunRecorder } from './run-recorder.ts';
-import { steererOf } from './steerer.ts';
+import { leakDetector } from './leak-detector.ts';
+import type { Run } from './system-runtime.ts';
 
-type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
+export type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
 
-/** A world, and how far its clients are. */
-export interface MadeWorld {
+/** A world, and the clients that work through the plan's operations in it. */
+export interface Simulation {
   readonly world: World;
   readonly clients: Clients;
 }
 
-export function makeWorld(...parts: Parameters<typeof makeWorldAndLoad>): World {
-  return makeWorldAndLoad(...parts).world;
+export function makeWorld(run: Run, observe: Observe): Simulation {
+  const clients = new Clients(run, () => world);
+  const revival = run.plan.ignore === undefined ? null : new Revival(() => world);
+  const world: World = new World(worldSpecOf(run, clients, observe, revival));
+  return { world, clients };
 }
 
-export function makeWorldAndLoad(
-  scenario: Scenario,
-  plan: ScenarioPlan,
-  options: RunOptions,
+/** @param revival starts a process again that has thrown, if the run goes on past such a violation */
+export function worldSpecOf(
+  { scenario, plan, options }: Run,
+  clients: Clients,
   observe: Observe,
-  recorder: RunRecorder | undefined = options.recorder,
-  onEvent: RunOptions['onEvent'] = options.onEvent,
-): MadeWorld {
+  revival: Revival | null,
+): WorldSpec {
   const { system } = scenario;
+  const { recorder } = options;
   const groups = plan.groups ?? [];
-  const steered = plan.trials === undefined ? null : steererOf(scenario)!.steer(scenario, plan, () => world);
-  if (steered !== null) {
-    steered.isRecorded = recorder !== undefined;
-    options.onSteered?.(steered);
-  }
-  const clients = new Clients(system, plan, () => world, steered);
-  const { afterwards, stages } = clients;
-  const mayGoOn = plan.ignore !== undefined || plan.seeks !== undefined || options.goesOn === true;
-  const revival = mayGoOn ? new Revival() : null;
-  const factory = (ports: Ports): Process => {
-    clients.meet(ports);
-    return ports.node < plan.world.servers
-      ? system.process(ports, plan.configuration, groups)
-      : clients.boot(ports);
-  };
-  // Selectors read every observation, which only pays if an episode uses them.
-  const selectors = plan.world.episodes.some((episode) => selectorOf(episode.target) !== null)
-    ? system.selectors?.(groups)
-    : undefined;
+  // Selectors find the target of a fault such as "crash the leader". They read every observation, which only
+  // pays if an episode uses them.
+  const isAimed = plan.world.episodes.some(({ target }) => selectorOf(target) !== null);
+  const selectors = isAimed ? system.selectors?.(groups) : undefined;
   const listener = recorder ?? options.scout;
-  const { onObservation } = options;
-  const watch: Observe =
-    listener === undefined &&
-    onObservation === undefined &&
-    afterwards === null &&
-    stages === null &&
-    revival === null &&
-    steered === null
-      ? observe
-      : (observation, envelope, kind) => {
-          listener?.observe(observation, envelope);
-          onObservation?.(observation, envelope);
-          afterwards?.observe(observation, envelope);
-          stages?.observe(observation, envelope);
-          revival?.observe(observation, envelope);
-          steered?.hear(observation, envelope);
-          observe(observation, envelope, kind);
-        };
-  const { observer } = runtimeOf(system);
-  const onSend = options.onSend && observer(options.onSend);
-  const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
-  const triggers = requestTriggers(system, plan, () => world);
-  const world: World = new World({
+  return {
     plan: plan.world,
-    factory,
+    factory(ports) {
+      clients.meet(ports);
+      const isServer = ports.node < plan.world.servers;
+      return isServer ? system.process(ports, plan.configuration, groups) : clients.boot(ports);
+    },
     codec: system.codec ?? plainCodec,
     faults: scenario.faults,
     runtime: leakDetector,
     scout: options.scout,
-    onBegin:
-      revival === null
-        ? options.onEntering
-        : (...event) => {
-            revival.look(world);
-            options.onEntering?.(...event);
-          },
-    ...(selectors === undefined ? {} : { selectors }),
-    observe: observer(
-      selectors === undefined
-        ? watch
-        : (observation, envelope, kind) => {
-            selectors.observe(observation, envelope, kind);
-            watch(observation, envelope, kind);
-          },
-    ),
+    selectors,
     decisions: [...(plan.decisions ?? []), ...(options.decisions ?? [])],
     heldBack: options.heldBack,
-    ...(options.resolutions === undefined ? {} : { resolutions: options.resolutions }),
-    ...(options.reseedAt === undefined ? {} : { reseedAt: options.reseedAt }),
-    ...(recorder === undefined
-      ? { onEvent, onSend }
-      : {
-          onEvent: (event, delivered) => {
-            recorder.event(event, delivered);
-            onEvent?.(event, delivered);
+    resolutions: options.resolutions,
+    reseedAt: options.reseedAt,
+    observe:
+      (selectors ?? listener ?? options.onObservation ?? revival) === null
+        ? observe
+        : (observation, envelope, kind) => {
+            selectors?.observe(observation, envelope, kind);
+            listener?.observe(observation, envelope);
+            options.onObservation?.(observation, envelope);
+            revival?.observe(observation, envelope);
+            observe(observation, envelope, kind);
           },
-          onSend: (sent) => {
-            recorder.sent(sent);
-            onSend?.(sent);
-          },
-        }),
-    probe: steered?.probe,
-    detail: steered?.probe ?? recorder,
-    isTold: recorder !== undefined || steered?.isTold === true,
-    ...((recorder !== undefined ||
-      hearsNotes ||
-      triggers !== null ||
-      afterwards !== null ||
-      stages !== null ||
-      steered !== null) && {
-      onNote: observer((observation, envelope) => {
-        recorder?.observe(observation, envelope);
-        triggers?.(observation, envelope);
-        afterwards?.observe(observation, envelope);
-        stages?.observe(observation, envelope);
-        steered?.hear(observation, envelope);
-        if (hearsNotes) observe(observation, envelope, observation.kind);
-      }),
-    }),
-  });
-  // A script that has nothing to do ends its world before any program starts.
-  steered?.probe.look();
-  return { world, clients };
+    onBegin: both<[seq: number, atUs: number, host: number]>(revival?.look, options.onEntering),
+    onEvent: both(recorder?.event.bind(recorder), options.onEvent),
+    onSend: both(recorder?.sent.bind(recorder), options.onSend),
+    detail: recorder,
+    isTold: recorder !== undefined,
+    onNote: recorder?.observe.bind(recorder),
+  };
+}
+
+/** Undefined if neither listens, because then the world does not even make the arguments. */
+function both<A extends unknown[]>(
+  first: ((...args: A) => void) | undefined,
+  second: ((...args: A) => void) | undefined,
+): ((...args: A) => void) | undefined {
+  if (first === undefined || second === undefined) return first ?? second;
+  return (...args) => {
+    first(...args);
+    second(...args);
+  };
 }

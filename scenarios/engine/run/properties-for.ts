@@ -1,5 +1,4 @@
 /** Decides which properties judge a run. One whose assumption the plan breaks is switched off. */
-import { processAlive } from '../../../properties/process-alive.ts';
 import type { Assumption, Property } from '../../../properties/property.ts';
 import { driftOf } from '../../../sim/nemesis/clocks.ts';
 import { type Episode, type WorldPlan } from '../../../sim/plan.ts';
@@ -8,9 +7,7 @@ import { isMinority } from '../author/draw-plan.ts';
 import { startOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
-import type { RunOptions } from './run-contract.ts';
-import type { StoppedPlan } from './start/stopped-plan.ts';
-import { steererOf } from './steerer.ts';
+import type { Run } from './system-runtime.ts';
 
 /** Whether the plan keeps every clock within ρ. */
 function driftStaysWithin(plan: WorldPlan, rhoPpm: number): boolean {
@@ -52,29 +49,23 @@ function damageStaysWithin(scenario: Scenario, { world: plan, groups }: Scenario
   );
 }
 
-/** A property that judges by something in the plan. */
-export interface PlanReader {
-  forPlan(plan: ScenarioPlan): Property;
-}
-
-function readsPlan(property: Property): property is Property & PlanReader {
-  return 'forPlan' in property;
+export interface ChosenProperties {
+  readonly on: readonly Property[];
+  /** The ids of those that cannot check this run. */
+  readonly off: readonly string[];
 }
 
 /** Separates the properties that apply to this plan from those whose assumptions it violates. */
 export function propertiesFor(
-  scenario: Scenario,
-  plan: StoppedPlan,
-  options: RunOptions,
-): { readonly on: readonly Property[]; readonly off: readonly string[] } {
-  if (plan.isUnjudged === true) return { on: [], off: scenario.properties.map(({ id }) => id) };
-  if (plan.trials !== undefined) return propertiesForTrials(scenario);
+  { scenario, plan, options }: Run,
+  all: readonly Property[] = scenario.properties,
+): ChosenProperties {
   const broken = new Set<Assumption>();
   if (!driftStaysWithin(plan.world, scenario.rhoPpm)) broken.add('drift<=rho');
   if (!damageStaysWithin(scenario, plan)) broken.add('damage<=f');
   const on: Property[] = [];
   const off: string[] = [];
-  for (const property of scenario.properties.map((one) => (readsPlan(one) ? one.forPlan(plan) : one))) {
+  for (const property of all) {
     // Plans of old repros may not name the function.
     const isAsked = !isAtEnd(property) || plan.atEnd?.includes(property.calls) === true;
     const judgesHistory = property.id.startsWith('linearizable-');
@@ -85,12 +76,6 @@ export function propertiesFor(
       on.push(!isCut || judgesHistory ? property : withoutEnd(property, off));
   }
   return { on, off };
-}
-
-/** Trials put data back and have no load, so other properties cannot judge them. */
-function propertiesForTrials(scenario: Scenario): ReturnType<typeof propertiesFor> {
-  const on = [steererOf(scenario)!, processAlive];
-  return { on, off: scenario.properties.filter((one) => !on.includes(one)).map(({ id }) => id) };
 }
 
 /**

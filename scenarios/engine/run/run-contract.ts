@@ -1,19 +1,16 @@
 /** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
 import type { FileDigests } from '../../../reports/terminal/replay-answer.ts';
-import type { Refusal } from '../../../sim/guest/index.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { CountData, EventData, SeedOutcome } from '../../../reports/result/tally.ts';
 import type { Scout } from '../../../sim/explore/steered-order.ts';
 import type { HeldBack } from '../../../sim/held-back.ts';
 import type { HostView } from '../../../sim/inspect.ts';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Decision, Resolution } from '../../../sim/plan.ts';
 import type { DeliveredMessage, ReseedAt, SentMessage } from '../../../sim/world.ts';
 import type { DataPattern, FoundData } from './dump-data.ts';
 import type { RunRecorder } from './run-recorder.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
-import type { SteeredWorld } from './steerer.ts';
 
 /** All options are optional. By default the plan is drawn from the seed, and the run is judged. */
 export interface RunOptions {
@@ -59,14 +56,8 @@ export interface RunOptions {
   readonly listener?: Handlers;
   /** Records the run with its causality. Costs time and memory. */
   readonly recorder?: RunRecorder;
-  /** Gets the record from which the timeline of a violation is made. @internal */
-  readonly onStoryRecord?: (record: RunRecord) => void;
   /** Looks at a run that follows a schedule, and receives its observations. @internal */
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
-  /** Gets the script of a steered world. @internal */
-  readonly onSteered?: (steered: SteeredWorld) => void;
-  /** Gets the result so far of a seed that has a new finding, and has not ended. @internal */
-  readonly onFinding?: (soFar: SeedResult) => void;
   /** Stop after this event, and do not judge the history. */
   readonly until?: number;
   /** With `until`: hosts whose state is returned. */
@@ -75,8 +66,6 @@ export interface RunOptions {
   readonly dumpData?: readonly DataPattern[] | undefined;
   /** With `until`: called right before that event is handled. */
   readonly onBeforeLast?: () => void;
-  /** Go on past findings, and return the first of each kind, each with a plan that ends at it. @internal */
-  readonly goesOn?: boolean;
   /** Judge the history after the run (linearizability); default true. */
   readonly judgeHistory?: boolean;
 }
@@ -109,8 +98,6 @@ export interface SeedResult extends SeedOutcome {
   readonly wentPast?: readonly string[];
   /** Set for a run that may get a repro, and for a replay. @internal */
   readonly files?: FileDigests;
-  /** The programs used these features, which are not simulated. @internal */
-  readonly refusals?: readonly Refusal[];
 }
 
 /** A run with one finding. Its plan is the repro of that. */

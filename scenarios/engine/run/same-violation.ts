@@ -1,4 +1,8 @@
 /** Decides whether two runs show the same violation. */
+import type { Finding } from '../../../properties/finding.ts';
+import type { Scenario, System } from '../author/scenario.ts';
+import { idOf } from '../sources/identity.ts';
+import { SourceFiles } from '../sources/source-files.ts';
 
 /** Two violations are the same if these data of their findings agree. The sentences may differ. */
 export interface Sought {
@@ -55,4 +59,17 @@ export function isSameViolation({ property, rule, frame = '', id }: Sought, soug
     (sought.rule === undefined || rule === sought.rule) &&
     (sought.frame === undefined || [frame, withoutPlace(frame)].includes(sought.frame))
   );
+}
+
+const sources = new WeakMap<System, SourceFiles>();
+
+export function sourcesOf(system: System): SourceFiles {
+  const known = sources.get(system) ?? new SourceFiles(system.folders);
+  sources.set(system, known);
+  return known;
+}
+
+/** Gives a finding its id, which stays the same in other seeds. */
+export function withId({ name, system }: Scenario, finding: Finding): Finding {
+  return { ...finding, id: finding.id ?? idOf(name, finding, sourcesOf(system)) };
 }

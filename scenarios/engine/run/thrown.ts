@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { isError } from '../../../core/text/realms.ts';
 import type { ThrownError } from '../../../properties/property.ts';
-import { valuesOf } from '../../../sim/guest/index.ts';
+import { valuesOf } from '../../../core/text/errors.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { inSource, packageUrl } from '../input/source-place.ts';
 

@@ -2,13 +2,13 @@
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
+import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
-import type { SystemRuntime } from '../runtimes/system-runtime.ts';
-import { aroundPlan } from './around-plan.ts';
-import { makeWorldAndLoad } from './make-world.ts';
+import { isolated } from './leak-detector.ts';
+import { makeWorld } from './make-world.ts';
 import type { RunOptions } from './run-contract.ts';
+import type { Run } from './system-runtime.ts';
 
 /**
  * Whether two worlds of a seed did the same, event by event; else the first event that differs. `divergence`
@@ -37,42 +37,43 @@ export function verifyRun(
   events?: number,
 ): Verification {
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
-  const settles = settlesFromUs(plan) !== null;
-  let twin: World | null = null;
-  const make = (): World => {
+  const run = { scenario, seed: plan.world.seed, plan, options: choices };
+  const twins = { onProgress, judged, events };
+  return (
+    runtimeOf(scenario.system)?.verify(run, twins) ?? isolated(() => compareTwins(run, twins, makeWorld))
+  );
+}
+
+/** The last three parameters of `verifyRun`. */
+export interface Twins {
+  readonly onProgress: ((virtualUs: number) => void) | undefined;
+  readonly judged: string | null;
+  readonly events: number | undefined;
+}
+
+/** @param compare makes two worlds, and returns their first difference */
+export function compareTwins(
+  run: Run,
+  { onProgress, judged, events }: Twins,
+  build: typeof makeWorld,
+  compare = (make: () => World): Divergence | null => lockstep(make, make, onProgress),
+): Verification {
+  const settles = settlesFromUs(run.plan) !== null;
+  let twin!: World;
+  const divergence = compare(() => {
     const onEntering = (seq: number): void => {
       // `onProgress` comes only every few thousand events, which may take longer than one event may.
       heartbeat();
       if (settles && (events === undefined ? clients.loadIsOver : seq >= events)) world.stop();
     };
-    const { world, clients } = makeWorldAndLoad(scenario, plan, { ...choices, onEntering }, () => {});
-    return (twin = world);
-  };
-  const runtime = runtimeOf(scenario.system);
-  const divergence = aroundPlan(scenario, plan, () => {
-    const found = lockstep(make, make, onProgress);
-    // Two worlds at once disturb one another if they leave state in the thread. One after the other, they do
-    // not.
-    return found !== null && runtime.reset() ? oneByOne(runtime, make) : found;
-  });
-  if (divergence !== null) return { same: false, message: divergence.message, divergence };
-  const { hash } = twin as unknown as World;
-  if (judged === null || judged === hash) return { same: true };
-  const message = `the first run in this worker had hash ${judged}, two later runs had ${hash}: the code keeps state outside its processes.`;
-  return { same: false, message, divergence: null };
-}
-
-/** Runs two worlds, and compares how they end. */
-function oneByOne(runtime: SystemRuntime, make: () => World): Divergence | null {
-  const [first, second] = [1, 2].map(() => {
-    const world = make();
-    while (world.step());
-    runtime.reset();
+    const { world, clients } = build({ ...run, options: { ...run.options, onEntering } }, () => {});
+    twin = world;
     return world;
   });
-  if (first!.agreesWith(second!)) return null;
-  const message = 'Two runs of the seed ended differently.';
-  return { seq: Math.min(first!.events, second!.events), a: null, b: null, message };
+  if (divergence !== null) return { same: false, message: divergence.message, divergence };
+  if (judged === null || judged === twin.hash) return { same: true };
+  const message = `the first run in this worker had hash ${judged}, two later runs had ${twin.hash}: the code keeps state outside its processes.`;
+  return { same: false, message, divergence: null };
 }
 
 /** `verifyRun` for the plan of a seed. */

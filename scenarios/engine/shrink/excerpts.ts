@@ -8,9 +8,9 @@
 import { sum } from 'd3-array';
 import type { Episode } from '../../../sim/plan.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
+import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { endingAfter, violationUs } from './cut.ts';
 import * as smaller from './smaller-plans.ts';
 import type { BegunOperation } from './smaller-plans.ts';
@@ -34,7 +34,7 @@ interface Span {
 /** A long run of programs, whose violation came while its faults went on. */
 export function isLong({ system }: Scenario, shown: Shown): boolean {
   const { run, result } = shown;
-  if (!runtimeOf(system).isSlow || run.plan.stages !== undefined) return false;
+  if (!traitsOf(system).isSlow || run.plan.stages !== undefined) return false;
   return result.events >= LONG_EVENTS && faultsOf(run.plan).length > 0 && violationUs(shown) !== null;
 }
 

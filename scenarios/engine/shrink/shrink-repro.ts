@@ -1,6 +1,7 @@
 /** Shrinks the run of a repro, after checking that it still shows its violation. */
-import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { StoryCalls } from '../../../reports/story/step.ts';
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
+import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { SeedResult } from '../run/run-contract.ts';
@@ -8,7 +9,6 @@ import { explainSeed, runSeed } from '../run/run-seed.ts';
 import type { FoundViolation } from '../run/same-violation.ts';
 import { recordedSought, soughtOf } from '../run/same-violation.ts';
 import { verifyRun } from '../run/verify-run.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { isLong, needsStory } from './excerpts.ts';
 import { runSize } from './run-size.ts';
 import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
@@ -57,8 +57,8 @@ export function shrinkRepro(
   { eventsMax, isNew, calls, isLate, onSmaller, onProgress }: ShrinkReproOptions,
 ): ShrinkAnswer {
   const { seed } = run.plan.world;
-  const runtime = runtimeOf(scenario.system);
-  const isTrusted = isNew === true && runtime.isSlow;
+  const traits = traitsOf(scenario.system);
+  const isTrusted = isNew === true && traits.isSlow;
   const difference = (one: Pinned): ShrinkAnswer | null => {
     const same = isTrusted ? ({ same: true } as const) : verifyRun(scenario, one, onProgress);
     return same.same ? null : { answer: 'nondeterministic', message: same.message };
@@ -74,7 +74,7 @@ export function shrinkRepro(
   const sought = soughtOf(shown.finding);
   const before = runSize(shown);
   const needed = (): StoryCalls | undefined =>
-    runtime.tracesRequests && eventsMax > 0 && needsStory(scenario, shown)
+    traits.tracesRequests && eventsMax > 0 && needsStory(scenario, shown)
       ? explainSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
       : undefined;
   const shrunk = shrinkRun(scenario, sought, shown, {

@@ -7,14 +7,14 @@
  *
  * Work is limited by events, not by time, so that the result is the same on every machine.
  */
-import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { StoryCalls } from '../../../reports/story/step.ts';
 import { calmNetwork } from '../author/exactly.ts';
 import { faultsOf, leastOf, startOf, withWorld } from '../author/plan-parts.ts';
+import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { withoutHost, withPhases } from '../replay/reduce.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { Sought } from '../run/same-violation.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { aimedKills } from './aimed-kill.ts';
 import { cutAtViolation, judgesLast } from './cut.ts';
 import { searchExcerpts } from './excerpt-search.ts';
@@ -124,7 +124,7 @@ class Shrinking {
   run(): Shrunk {
     const hasStages = this.#plan.stages !== undefined;
     if (hasStages) this.#fewerStages();
-    const { isSlow } = runtimeOf(this.#scenario.system);
+    const { isSlow } = traitsOf(this.#scenario.system);
     if (isSlow && !hasStages) this.#cut();
     const { run, result } = this.#best;
     if (!isSlow || result.resolutions.length > 0) {
@@ -233,7 +233,7 @@ class Shrinking {
 
   /** Steps that are repeated propose the same runs again, and those of ordinary programs take long. */
   #wasTried(run: Pinned): boolean {
-    if (!runtimeOf(this.#scenario.system).isSlow) return false;
+    if (!traitsOf(this.#scenario.system).isSlow) return false;
     const text = JSON.stringify(run);
     if (this.#tried.has(text)) return true;
     this.#tried.add(text);

@@ -1,4 +1,4 @@
-/** Smaller plans for a run whose load has stages (`../run/load-stages.ts`). */
+/** Smaller plans for a run whose load has stages (`../../programs/load/load-stages.ts`). */
 import { withWorld } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';

@@ -2,6 +2,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { SentMessage } from '../../../sim/world.ts';
+import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';
@@ -9,7 +10,6 @@ import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import type { Sought } from '../run/same-violation.ts';
 import { isSameViolation, soughtOf } from '../run/same-violation.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { ServerTraffic } from './busiest-server.ts';
 
 /** Setting up a world costs as much as this many events. */
@@ -56,7 +56,7 @@ export function tryRun(
   run: Pinned,
   onProgress: () => void,
 ): Shown | Held {
-  if (runtimeOf(scenario.system).isSlow) return judged(scenario, sought, run, onProgress);
+  if (traitsOf(scenario.system).isSlow) return judged(scenario, sought, run, onProgress);
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes
   // first.
   const tried = judged(watching(scenario, sought.property), sought, run, onProgress);
@@ -95,7 +95,7 @@ function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () 
   const again = rerun(scenario, { plan, decisions, resolutions }, isSought, {
     listener,
     onProgress,
-    ...(runtimeOf(scenario.system).isSlow && { onSend }),
+    ...(traitsOf(scenario.system).isSlow && { onSend }),
   });
   if (again.verdict === 'refused') {
     throwUnlessUnsupported(again.error);

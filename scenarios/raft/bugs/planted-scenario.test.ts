@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { loadRef, loadSource } from '../../engine/project/load-scenario.ts';
 import { scenarioImport } from '../../engine/replay/vitest-text.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
+import { loadRef, loadSource } from '../../worker/load.ts';
 import { bugs } from './all.ts';
 import { catalogued } from './catch.ts';
 import { plantedScenario } from './planted-scenario.ts';

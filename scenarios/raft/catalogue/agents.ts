@@ -1,5 +1,6 @@
 /** Watches, listings, ephemeral keys and elections among clients. */
-import { agentProperties, deadlineNotLate, lockProperties, raftSafety } from '../../../properties/index.ts';
+import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { agentProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';

@@ -1,15 +1,11 @@
 /**
  * Locks, barriers and sessions together: what a restart, a limit or the end of a session does to all of them.
  */
-import {
-  barrierProperties,
-  barrierWithSessionsOf,
-  deadlineNotLate,
-  limitsExact,
-  linearizable,
-  lockProperties,
-  raftSafety,
-} from '../../../properties/index.ts';
+import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
+import { barrierWithSessionsOf } from '../../../properties/history/linearizability/models/barrier.ts';
+import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
+import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';

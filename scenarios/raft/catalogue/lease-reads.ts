@@ -2,9 +2,10 @@
  * Reads that leaders answer from their leases, without a message. They are right as long as no clock drifts
  * more than the bound.
  */
-import { linearizable, raftSafety, register } from '../../../properties/index.ts';
-import type { RegisterOp } from '../../../properties/index.ts';
+import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
+import { register, type RegisterOp } from '../../../properties/history/linearizability/models/register.ts';
 import type { Property } from '../../../properties/property.ts';
+import { raftSafety } from '../../../properties/raft/groups.ts';
 import { driftingClocks } from '../../../sim/nemesis/clocks.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { slowLinks } from '../../../sim/nemesis/links.ts';

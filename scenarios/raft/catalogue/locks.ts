@@ -1,5 +1,7 @@
 /** Locks: queues, leases, stale holders, and the sessions that they depend on. */
-import { deadlineNotLate, limitsExact, lockProperties } from '../../../properties/index.ts';
+import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
+import { lockProperties } from '../../../properties/raft/groups.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { driftingClocks, jumpingWallClocks } from '../../../sim/nemesis/clocks.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';

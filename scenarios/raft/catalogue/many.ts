@@ -1,11 +1,11 @@
 /** Many servers in one group, and many groups on the same servers. */
+import { raftSafety } from '../../../properties/raft/groups.ts';
 import { crashes, majorityRestarts, minorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
 import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { duplicatingLinks, lossyLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
-import { raftSafety } from '../../../properties/index.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { scenario } from '../../engine/author/define.ts';

@@ -1,9 +1,10 @@
 /** Groups whose members change while clients work and servers fail. */
+import { changeAnswers } from '../../../properties/raft/change-answers.ts';
+import { configurationOrder } from '../../../properties/raft/configuration-order.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
-import { changeAnswers, configurationOrder } from '../../../properties/index.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { inTurn, mix } from '../../engine/author/workload.ts';

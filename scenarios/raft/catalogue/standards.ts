@@ -1,21 +1,17 @@
 /** Shared by the scenarios of the catalogue: properties, phases of healing, and defaults. */
 import { builtInMerges, defaultConflicts } from '../../../core/machine/siblings/strategies.ts';
-import {
-  anyRegister,
-  barrierProperties,
-  barrierWithSessionsOf,
-  causality,
-  deadlineNotLate,
-  linearizable,
-  lockProperties,
-  limitsExact,
-  lockWithSessionsOf,
-  mergeLaws,
-  progress,
-  raftSafety,
-  siblings,
-} from '../../../properties/index.ts';
+import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
+import { anyRegister } from '../../../properties/history/linearizability/models/any-register.ts';
+import { barrierWithSessionsOf } from '../../../properties/history/linearizability/models/barrier.ts';
+import { lockWithSessionsOf } from '../../../properties/history/linearizability/models/lock.ts';
+import { siblings } from '../../../properties/history/linearizability/models/siblings.ts';
+import { progress } from '../../../properties/progress.ts';
 import type { Property } from '../../../properties/property.ts';
+import { causality } from '../../../properties/raft/coordination/causality.ts';
+import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
+import { mergeLaws } from '../../../properties/raft/coordination/merge-laws.ts';
+import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';

@@ -1,4 +1,5 @@
 /** Says what a user can do about an error of a program, as sentences and steps. */
+import { withCauses } from '../../../core/text/errors.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { missingOf } from '../load/resolve.ts';
@@ -24,8 +25,6 @@ export interface Situation {
   readonly compilerHints?: readonly string[];
 }
 
-const CAUSES_MAX = 4;
-
 export function adviceFor(error: unknown, ending: Ending, situation: Situation): readonly string[] {
   const { hosts, lastLines, setbacks, isListening } = situation;
   const forCauses = adviceForCauses(error, hosts);
@@ -42,19 +41,6 @@ export function adviceFor(error: unknown, ending: Ending, situation: Situation):
     ...(situation.compilerHints ?? []),
   ];
   return lines.filter((line, i) => line.startsWith(' ') || lines.indexOf(line) === i);
-}
-
-/** An error, its cause, the cause of that, and so on. */
-export function withCauses(error: unknown): readonly unknown[] {
-  const all: unknown[] = [];
-  for (let one = error; one !== undefined && all.length <= CAUSES_MAX; one = causeOf(one)) all.push(one);
-  return all;
-}
-
-function causeOf(error: unknown): unknown {
-  if (!isError(error)) return undefined;
-  const { errors } = error as Partial<AggregateError>;
-  return Array.isArray(errors) && errors.length > 0 ? errors[0] : error.cause;
 }
 
 export function isAssertion(error: unknown): boolean {

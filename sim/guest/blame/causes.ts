@@ -1,5 +1,6 @@
 /** Finds out whether the simulator has caused an error of a program. */
 import { readFileSync } from 'node:fs';
+import { withCauses } from '../../../core/text/errors.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import { isBuiltInProgram, isOwnCode } from '../checkout/own-code.ts';
@@ -11,7 +12,6 @@ import { adviceForAddon, adviceForBrokenAddon } from '../node/addons/permission.
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 import { seenBy } from '../program/seen-node.ts';
-import { withCauses } from './advice.ts';
 import { causeInCompilerOptions } from './compiler-options.ts';
 import { causeInLoader } from './loader.ts';
 import { missingName } from './missing-names.ts';

@@ -1,7 +1,7 @@
 /**
  * The errors of the current run for which the simulator is to blame. A program may catch such an error, and
  * go wrong because of it: a handler answers with status 500, and a check fails. So a run that fails after one
- * may get no verdict (scenarios/engine/run/refusals.ts).
+ * may get no verdict (scenarios/programs/runtime/refusals.ts).
  */
 import { CannotRun } from '../../cannot-run.ts';
 import { currentGuest } from '../program/current.ts';

@@ -31,11 +31,6 @@ export function formatAlias(parent: string, specifier: string): string | null {
   return isByBase ? null : `${path} looks for ${specifier} at ${first}, where there is no such file.`;
 }
 
-/** The `tsconfig.json` whose aliases apply in this folder; null: none has any. */
-export function aliasFileFor(folder: string): string | null {
-  return aliasesOf(configIn(folder))?.config.path ?? null;
-}
-
 /** Two files of one folder find the same modules if this is the same for them. */
 export function aliasKeyOf(parent: string): string {
   const config = configOfTool(parent);

@@ -1,10 +1,7 @@
 /** Why a program has ended, with advice. `blame/failure.ts` makes it. */
+import type { NamedValues } from '../../../core/text/errors.ts';
 import type { HowFailed } from '../../runtime.ts';
 import { ProcessFailure } from '../../runtime.ts';
-
-export interface NamedValues {
-  readonly [name: string]: string | number;
-}
 
 /** Thrown by the kernel. The program's own error may be any value, and belongs to the program. */
 export class ProgramFailure extends ProcessFailure {

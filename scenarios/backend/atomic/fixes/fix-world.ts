@@ -1,7 +1,7 @@
 /** The script of a world that has a fix, or that shows what happens without one. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
-import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../../properties/services/calls.ts';
 import type { Change } from '../kinds/race/fix-candidates.ts';
 import type { Settings } from '../plan/options.ts';
 import { keyOfTrial, type PlannedCall } from '../plan/trial.ts';

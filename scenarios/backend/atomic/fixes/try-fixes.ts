@@ -4,7 +4,7 @@ import type { Fix, Fixes } from '../../../../properties/data/fixes.ts';
 import { cut } from '../../../../properties/data/trial-report.ts';
 import { withOverrides } from '../../../../sim/servers/index.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
-import type { FixesToTry } from '../../../engine/run/steerer.ts';
+import type { FixesToTry } from '../../../programs/runtime/steerer.ts';
 import type { Change } from '../kinds/race/fix-candidates.ts';
 import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';

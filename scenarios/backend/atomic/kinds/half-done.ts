@@ -8,7 +8,7 @@ import { causedSteps, type Outcome, type StepName } from '../../../../properties
 import { isFinishedByRepeat } from '../../../../properties/atomic/repeats.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { isWrite, namesOfSteps } from '../../../../properties/atomic/steps.ts';
-import { isJourney } from '../../services/journeys/journey.ts';
+import { isJourney } from '../../../programs/services/journeys/journey.ts';
 import type { Case, PlannedCall, Request, Trial } from '../plan/trial.ts';
 import { isBefore, keyOfPosition } from '../plan/trial.ts';
 import { textsOf } from '../requests/fields.ts';

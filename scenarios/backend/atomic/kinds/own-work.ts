@@ -15,7 +15,7 @@ import {
 import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Row } from '../../../../properties/atomic/table.ts';
-import { wholeText } from '../../../../properties/run/requests.ts';
+import { wholeText } from '../../../../properties/requests/requests.ts';
 import type { Case, Request, Trial } from '../plan/trial.ts';
 import { textsOf } from '../requests/fields.ts';
 import * as cases from '../search/cases.ts';

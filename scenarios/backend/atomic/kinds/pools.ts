@@ -1,7 +1,7 @@
 /** Requests that hold one connection of a pool and ask for another must not use up that pool. */
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
-import { isCallbackOf, isOwn, isSameFunction, type Frame } from '../../../../properties/data/plumbing.ts';
+import { isCallbackOf, isOwn, isSameFunction, type Frame } from '../../../../properties/requests/plumbing.ts';
 import { WINNER, type Case, type Request, type Trial } from '../plan/trial.ts';
 import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';

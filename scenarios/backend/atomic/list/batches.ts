@@ -3,7 +3,7 @@
  * each subject gets its most promising trial. Then each gets all its cases.
  */
 import { sum } from 'd3-array';
-import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
+import { SEED_EVENTS } from '../../../programs/schedule/deal.ts';
 import { trialKinds } from '../kinds/index.ts';
 import type { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';

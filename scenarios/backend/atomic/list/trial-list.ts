@@ -1,9 +1,9 @@
 /** The trials of one survey, in batches for the seeds. */
 import type { Counters } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
-import type { Only } from '../../../engine/author/selection.ts';
-import { SEED_EVENTS, type Turn } from '../../../engine/schedule/deal.ts';
-import { inPhase, showOperations } from '../../../engine/schedule/phases.ts';
+import type { Only } from '../../../programs/schedule/selection.ts';
+import { SEED_EVENTS, type Turn } from '../../../programs/schedule/deal.ts';
+import { inPhase, showOperations } from '../../../engine/run/phases.ts';
 import { counterOf, COUNTERS } from '../kinds/index.ts';
 import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';

@@ -1,8 +1,8 @@
 /** For `run --changed`: which functions and tables the parties of trials use. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
-import type { Actor, Mark, Usage } from '../../../engine/author/selection.ts';
-import { ANY_TABLE, functionsOf } from '../../../engine/author/selection.ts';
-import { REST, START } from '../../../engine/changed/work.ts';
+import type { Actor, Mark, Usage } from '../../../programs/schedule/selection.ts';
+import { ANY_TABLE, functionsOf } from '../../../programs/schedule/selection.ts';
+import { REST, START } from '../../changed/work.ts';
 import type { Operation, ScheduledJob, Survey, Timer } from '../requests/operations.ts';
 import { hasWorked } from '../requests/operations.ts';
 import { keyOfPosition, type Subject } from '../plan/trial.ts';

@@ -3,9 +3,9 @@ import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import type { Users } from '../../../../properties/atomic/findings.ts';
-import { mayNameUser, mayOnlyEnd } from '../../../../properties/data/name-hints.ts';
+import { mayNameUser, mayOnlyEnd } from '../../../../properties/requests/name-hints.ts';
 import { graphQlOperationsIn } from '../../../../sim/wire/graphql.ts';
-import { singular } from '../../services/response-values.ts';
+import { singular } from '../../../programs/services/response-values.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
 import { bodyFormatOf } from './bodies.ts';
 

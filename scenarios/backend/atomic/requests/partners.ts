@@ -1,6 +1,6 @@
 /** Chooses second requests whose arguments meet those of a first one. */
 import assert from 'node:assert';
-import { mayIdentify, mayRemove } from '../../../../properties/data/name-hints.ts';
+import { mayIdentify, mayRemove } from '../../../../properties/requests/name-hints.ts';
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
 import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { areNamedAlike, fieldsOf, labelOf, USER, withFields, type Fields, type Value } from './fields.ts';

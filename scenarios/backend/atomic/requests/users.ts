@@ -1,7 +1,7 @@
 /** Tells which values belong to which user of the walk. So a request can change sides, or log in again. */
 import { least } from 'd3-array';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
-import { mayIdentify, mayLogIn, mayNameAccount } from '../../../../properties/data/name-hints.ts';
+import { mayIdentify, mayLogIn, mayNameAccount } from '../../../../properties/requests/name-hints.ts';
 import { addAt, madeAt } from '../../../../properties/map-entries.ts';
 import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { fieldsOf, USER, withFields, type Value } from './fields.ts';

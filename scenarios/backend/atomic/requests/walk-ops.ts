@@ -1,6 +1,6 @@
 /** The calls of a walk by their places, and which of them need which. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import { withNeeded } from '../../services/references.ts';
+import { withNeeded } from '../../../programs/services/references.ts';
 import type { PlannedCall } from '../plan/trial.ts';
 
 export type Ops = ReadonlyMap<number, Op>;

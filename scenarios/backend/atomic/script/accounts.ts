@@ -2,8 +2,8 @@
  * A script can neither edit a database nor read a mail. So it asks for each account that the walk has made in
  * such a way, and begins with its login.
  */
-import { editsIn, isAside, isSharedEdit } from '../../services/linked-calls.ts';
-import { referencesIn } from '../../services/references.ts';
+import { editsIn, isAside, isSharedEdit } from '../../../programs/services/linked-calls.ts';
+import { referencesIn } from '../../../programs/services/references.ts';
 import { neededBy, type Op, type Ops } from '../requests/walk-ops.ts';
 
 /** Its numbers are places in the whole walk. */

@@ -4,7 +4,7 @@ import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
 import { wholeResponse } from '../../../../sim/wire/whole-response.ts';
-import { isResending } from '../../services/resend.ts';
+import { isResending } from '../../../programs/services/resend.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
 import { routeOf } from '../requests/fields.ts';
 import type { Lab } from '../world/lab.ts';

@@ -4,7 +4,7 @@ import { isPassword, secrecyOf, type Secrecy } from '../../../engine/secrets/sec
 import { hasNameAmong, credentialsIn } from '../../recorded/credentials.ts';
 import { loginsIn } from '../../recorded/logins.ts';
 import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
-import type { Message } from '../../services/journeys/fields.ts';
+import type { Message } from '../../../programs/services/journeys/fields.ts';
 import type { Exchange } from './exchanges.ts';
 import type { FoundValue } from './request-values.ts';
 import type { Response } from './parts/values.mjs';

@@ -1,5 +1,5 @@
 /** A login may expire when the clocks move. */
-import type { Resent } from '../../services/resend.ts';
+import type { Resent } from '../../../programs/services/resend.ts';
 import type { Request } from '../plan/trial.ts';
 import { withNewTokens, type Login } from '../requests/users.ts';
 import type { Lab, Script } from '../world/lab.ts';

@@ -2,7 +2,7 @@
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background } from '../../../../properties/atomic/roles.ts';
-import { mayNameUser } from '../../../../properties/data/name-hints.ts';
+import { mayNameUser } from '../../../../properties/requests/name-hints.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { timeless } from '../../../../properties/suspicions/writes.ts';
 import type { HeaderRoles } from '../plan/trial.ts';

@@ -2,17 +2,17 @@
  * Learns what `atomicCalls()` must know of a scenario. Each pass through the list has a walk of its own, with
  * a fixed seed. So each worker and each shard gets the same list.
  */
-import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../../properties/services/calls.ts';
 import type { Counters } from '../../../../reports/result/counters.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { SchemaLine } from '../../../../sim/store.ts';
-import type { PlanContext } from '../../../engine/author/experiments.ts';
+import { runSteered } from '../../../programs/runtime/run-programs.ts';
+import type { PlanContext } from '../../../programs/schedule/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import type { Watch } from '../../../engine/author/selection.ts';
-import { learn, learnAgain, type Lesson } from '../../../engine/run/learning.ts';
-import { probesIn } from '../../../engine/run/refusals.ts';
-import { runSteered } from '../../../engine/run/run-seed.ts';
-import type { SteeredRun } from '../../../engine/run/steerer.ts';
+import type { Watch } from '../../../programs/schedule/selection.ts';
+import { learn, learnAgain, type Lesson } from '../../../programs/schedule/learning.ts';
+import { probesIn } from '../../../programs/runtime/refusals.ts';
+import type { SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { LeftOutLog, type LeftOutEntry } from '../plan/caps.ts';
 import type { SurveyOptions } from '../plan/options.ts';
 import { quietPlan, withTask, type Task } from '../plan/task.ts';

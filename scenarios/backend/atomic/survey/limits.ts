@@ -3,7 +3,7 @@ import { common } from '../../../../properties/atomic/areas.ts';
 import { itemsOf } from '../../../../properties/atomic/items.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { isTime } from '../../../../properties/atomic/tokens.ts';
-import { showProgress } from '../../../engine/schedule/phases.ts';
+import { showProgress } from '../../../engine/run/phases.ts';
 import type { LeftOutLog, LeftOutEntry } from '../plan/caps.ts';
 import { type Request, keyOfPosition, type Start } from '../plan/trial.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';

@@ -3,7 +3,7 @@
  * early, and all other worlds make only those calls.
  */
 import { groupBy } from '../../../../properties/map-entries.ts';
-import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../../properties/services/calls.ts';
 import type { PlannedCall } from '../plan/trial.ts';
 
 const REQUESTS_LEAST = 80;

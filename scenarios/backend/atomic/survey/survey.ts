@@ -17,8 +17,8 @@ import {
   type Step,
 } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { beginWork, REST } from '../../../engine/changed/work.ts';
-import { showProgress } from '../../../engine/schedule/phases.ts';
+import { beginWork, REST } from '../../changed/work.ts';
+import { showProgress } from '../../../engine/run/phases.ts';
 import type { LeftOutEntry } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import type { PlannedCall, Request } from '../plan/trial.ts';

@@ -2,7 +2,7 @@
 import { areasIn, namesOfSteps, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';
-import { showProgress } from '../../../engine/schedule/phases.ts';
+import { showProgress } from '../../../engine/run/phases.ts';
 import type { Slots } from '../plan/trial.ts';
 import type { Timer } from '../requests/operations.ts';
 import type { Lab, Script } from '../world/lab.ts';

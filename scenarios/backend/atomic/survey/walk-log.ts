@@ -2,12 +2,12 @@
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
-import { functionOf } from '../../../../properties/services/health/calls.ts';
-import { beginWork } from '../../../engine/changed/work.ts';
+import { functionOf } from '../../../../properties/services/calls.ts';
+import { beginWork } from '../../changed/work.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
-import { isJourney } from '../../services/journeys/journey.ts';
-import { isAside } from '../../services/linked-calls.ts';
-import { wordsOf } from '../../services/needed-calls.ts';
+import { isJourney } from '../../../programs/services/journeys/journey.ts';
+import { isAside } from '../../../programs/services/linked-calls.ts';
+import { wordsOf } from '../requests/needed-calls.ts';
 import { keyOfPosition, type HeaderRoles, type Position, type Request } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, routeOf, USER } from '../requests/fields.ts';
 import type { Instance } from '../requests/operations.ts';

@@ -2,7 +2,7 @@
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun } from '../../../engine/run/run-contract.ts';
-import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
+import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Asking, Judge, Verdict } from '../search/kind.ts';
 import { taskOf, withTask, type TaskOf } from '../plan/task.ts';

@@ -1,7 +1,7 @@
 /** Judges the one trial of a repro. */
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
-import type { RunSteered, SteeredRun } from '../../../engine/run/steerer.ts';
+import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
 import { ID, withTask, type TaskOf, type WorkingRoute } from '../plan/task.ts';
 import type { Subject, Trial } from '../plan/trial.ts';

@@ -2,8 +2,8 @@
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { namesOfSteps } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
-import { showProgress } from '../../../engine/schedule/phases.ts';
-import type { TracedCall } from '../../services/needed-calls.ts';
+import { showProgress } from '../../../engine/run/phases.ts';
+import type { TracedCall } from '../requests/needed-calls.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
 import type { TaskOf } from '../plan/task.ts';
 import type { Case, PlannedCall, Subject, Trial } from '../plan/trial.ts';

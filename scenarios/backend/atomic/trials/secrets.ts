@@ -4,7 +4,7 @@ import { isPlainWords } from '../../../engine/secrets/parts.ts';
 import { credentialsIn, variableName } from '../../recorded/credentials.ts';
 import { loginsIn } from '../../recorded/logins.ts';
 import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
-import type { Field } from '../../services/journeys/fields.ts';
+import type { Field } from '../../../programs/services/journeys/fields.ts';
 import type { Request } from '../plan/trial.ts';
 
 /** A value of an env file gets the name of its variable later. */

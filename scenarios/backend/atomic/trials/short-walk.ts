@@ -1,8 +1,8 @@
 /** Leaves out the calls of the walk that a trial does not depend on. */
 import { causedSteps, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
-import { neededCalls, type TracedCall } from '../../services/needed-calls.ts';
-import { referencesIn } from '../../services/references.ts';
+import { neededCalls, type TracedCall } from '../requests/needed-calls.ts';
+import { referencesIn } from '../../../programs/services/references.ts';
 import type { Case, PlannedCall } from '../plan/trial.ts';
 import type { Gate } from '../world/gate.ts';
 import type { Walked } from '../world/walk.ts';

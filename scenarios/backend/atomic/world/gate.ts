@@ -3,12 +3,12 @@
  * has a state of the system before each of them.
  */
 import { looksGenerated } from '../../../../properties/atomic/tokens.ts';
-import { namedIdsIn } from '../../../../properties/data/name-hints.ts';
+import { namedIdsIn } from '../../../../properties/requests/name-hints.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
-import { wordsOf } from '../../services/needed-calls.ts';
-import { isResending } from '../../services/resend.ts';
+import { wordsOf } from '../requests/needed-calls.ts';
+import { isResending } from '../../../programs/services/resend.ts';
 import type { HttpRequest, Link } from '../plan/trial.ts';
 import type { SeenId } from '../requests/operations.ts';
 import type { Hosts } from './hosts.ts';

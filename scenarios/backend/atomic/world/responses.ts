@@ -1,7 +1,7 @@
 /** Decides what a response has told its caller. */
 import type { Response } from '../../../../properties/atomic/outcome.ts';
-import { errorResult, listedError, saysNo } from '../../services/graphql-errors.ts';
-import type { Resent } from '../../services/resend.ts';
+import { errorResult, listedError, saysNo } from '../../../programs/services/graphql-errors.ts';
+import type { Resent } from '../../../programs/services/resend.ts';
 import { isGraphQl } from '../requests/fields.ts';
 import type { Call } from './lab.ts';
 import type { Request } from '../plan/trial.ts';

@@ -1,6 +1,6 @@
 /** Brings a world into the state in which a trial starts. */
 import type { Background } from '../../../../properties/atomic/roles.ts';
-import { wordsOf } from '../../services/needed-calls.ts';
+import { wordsOf } from '../requests/needed-calls.ts';
 import type { Case, Link, PlannedCall, Position, Request } from '../plan/trial.ts';
 import { isBefore, keyOfPosition } from '../plan/trial.ts';
 import type { SeenId } from '../requests/operations.ts';

@@ -11,7 +11,7 @@ import type {
 import { type Background, type Sent, isEmptyPoll, ownerOf } from '../../../../properties/atomic/roles.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Fault } from '../../../../sim/faults.ts';
-import type { Resend } from '../../services/resend.ts';
+import type { Resend } from '../../../programs/services/resend.ts';
 import type { Hosts } from './hosts.ts';
 import type { Call, Lab, Script } from './lab.ts';
 import { responseOf } from './responses.ts';

@@ -6,15 +6,15 @@ import { shuffler } from 'd3-array';
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
-import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../../properties/services/calls.ts';
 import { streamOf } from '../../../../sim/random.ts';
-import { showProgress } from '../../../engine/schedule/phases.ts';
+import { showProgress } from '../../../engine/run/phases.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { longerLoad } from '../../production/longer-load.ts';
-import type { HttpResponse } from '../../services/http-calls.ts';
+import type { HttpResponse } from '../../../programs/services/http-calls.ts';
 import type { Lab, Script } from './lab.ts';
 import { isBefore, type HttpRequest, type PlannedCall, type Position } from '../plan/trial.ts';
-import { withValues } from '../../services/references.ts';
+import { withValues } from '../../../programs/services/references.ts';
 
 /** A request of the walk, or a call that has sent none. */
 export interface Walked {

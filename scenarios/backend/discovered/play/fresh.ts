@@ -1,8 +1,8 @@
 /** Makes up values. Texts differ from each other, so that each can be found again in statements and rows. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { streamOf } from '../../../../sim/random.ts';
-import { matching } from '../../services/patterns.ts';
-import { FILE } from '../../services/uploads.ts';
+import { matching } from '../../../programs/services/patterns.ts';
+import { FILE } from '../../../programs/services/uploads.ts';
 import type { Format, Shape } from '../watch/observed.ts';
 import type { Fresh } from './recipe.ts';
 

@@ -1,8 +1,8 @@
 /** Finds where a client has seen a stored value, so that a request names it as a real client could. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import type { EditCall } from '../../services/linked-calls.ts';
-import type { Reference } from '../../services/references.ts';
-import { valueAt } from '../../services/response-values.ts';
+import type { EditCall } from '../../../programs/services/linked-calls.ts';
+import type { Reference } from '../../../programs/services/references.ts';
+import { valueAt } from '../../../programs/services/response-values.ts';
 import type { Call } from './call-log.ts';
 import type { Catalog } from './catalog.ts';
 import {

@@ -1,6 +1,6 @@
 /** The search learns how to make a working request of each route. All of that is plain data. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import type { QueryStyle } from '../../services/query-styles.ts';
+import type { QueryStyle } from '../../../programs/services/query-styles.ts';
 import type { Place, SeenRoute, Shape } from '../watch/observed.ts';
 
 export interface Route extends SeenRoute {

@@ -1,8 +1,8 @@
 /** Puts the planned values of a request together. */
-import type { HttpCall, Joined } from '../../services/http-calls.ts';
-import { LOGIN_VALUES, type LoginValuesCall } from '../../services/linked-calls.ts';
-import { inQuery } from '../../services/query-styles.ts';
-import type { Reference } from '../../services/references.ts';
+import type { HttpCall, Joined } from '../../../programs/services/http-calls.ts';
+import { LOGIN_VALUES, type LoginValuesCall } from '../../../programs/services/linked-calls.ts';
+import { inQuery } from '../../../programs/services/query-styles.ts';
+import type { Reference } from '../../../programs/services/references.ts';
 import type { Place } from '../watch/observed.ts';
 import type { Call, Planned } from './call-log.ts';
 import type { Carrier, Recipe, Route } from './recipe.ts';

@@ -1,8 +1,8 @@
 /** Chooses the first value for a field. Only here do names count, and only for what is tried first. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
-import { wordsInName } from '../../services/known-values.ts';
-import { LOGIN_VALUES } from '../../services/linked-calls.ts';
-import { singular } from '../../services/response-values.ts';
+import { wordsInName } from '../../../programs/services/known-values.ts';
+import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';
+import { singular } from '../../../programs/services/response-values.ts';
 import type { Catalog, Column } from '../play/catalog.ts';
 import { isOpaque, plainName, tableOf } from '../play/cells.ts';
 import { isNumber } from '../play/player.ts';

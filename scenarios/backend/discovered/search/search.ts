@@ -1,7 +1,7 @@
 /** The search as a whole: it gives each route its turns, and keeps what works in the book. */
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
-import { showProgress } from '../../../engine/schedule/phases.ts';
+import { showProgress } from '../../../engine/run/phases.ts';
 import type { Script } from '../../atomic/world/lab.ts';
 import { isSafe, type Book, type Field, type Route } from '../play/recipe.ts';
 import type { Attempt, Attempter } from './attempt.ts';

@@ -1,7 +1,7 @@
 /** Tries a login, and changes the variables that may keep it from working. */
-import type { SeenLogin } from '../../try-start/contract.ts';
+import type { SeenLogin } from '../../../programs/try-start/contract.ts';
 import { isAddress } from '../addresses.ts';
-import type { Variables } from '../env-files.ts';
+import type { Variables } from '../../../programs/project/env-files.ts';
 import { durationForm } from '../forms.ts';
 import type { Reading } from '../read-app.ts';
 import { serverOfVariable } from '../server-kinds.ts';

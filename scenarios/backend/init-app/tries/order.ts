@@ -1,6 +1,6 @@
 /** Turns an `App` into the order for one try. It must mean the same as the text of the scenario. */
 import { join } from 'node:path';
-import type { TriedProgram, TryOrder } from '../../try-start/contract.ts';
+import type { TriedProgram, TryOrder } from '../../../programs/try-start/contract.ts';
 import type { App, AppProgram } from '../app.ts';
 import type { Reading } from '../read-app.ts';
 import { stubFile } from '../stubs.ts';

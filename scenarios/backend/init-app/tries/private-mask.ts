@@ -2,10 +2,11 @@
 import { SecretFinder } from '../../../engine/secrets/finder.ts';
 import { formsIn } from '../../../engine/secrets/forms.ts';
 import { maskOf, withMasks } from '../../../engine/secrets/mask.ts';
-import type { TryResult } from '../../try-start/contract.ts';
+import type { TryResult } from '../../../programs/try-start/contract.ts';
 import { local, urlParts } from '../addresses.ts';
-import { parsed, privateFiles } from '../env-files.ts';
-import type { Project } from '../project.ts';
+import { parsed } from '../../../programs/project/env-files.ts';
+import type { Project } from '../../../programs/project/project.ts';
+import { privateFiles } from '../env-choice.ts';
 
 export function maskFor(project: Project): (text: string) => string {
   const files = privateFiles(project).map((file) => [file, project.read(file)] as const);

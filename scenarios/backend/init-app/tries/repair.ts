@@ -2,7 +2,7 @@
 import { workingAddons } from '../addons.ts';
 import { urlParts } from '../addresses.ts';
 import type { Guess } from '../app.ts';
-import type { Variables } from '../env-files.ts';
+import type { Variables } from '../../../programs/project/env-files.ts';
 import { localhostFile } from '../localhost.ts';
 import { serverKinds, signsOf } from '../server-kinds.ts';
 import type { Tried } from './tried.ts';

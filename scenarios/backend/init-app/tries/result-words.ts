@@ -1,6 +1,6 @@
 /** The last lines of `init app`: what the best try has seen, or its error and the line to edit. */
 import { counted } from '../../../../reports/words/figures.ts';
-import type { SeenLogin } from '../../try-start/contract.ts';
+import type { SeenLogin } from '../../../programs/try-start/contract.ts';
 import { urlParts } from '../addresses.ts';
 import { key } from '../literals.ts';
 import { kindHolding, notSimulated, signsOf } from '../server-kinds.ts';

@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll } from 'vitest';
 import { packageUrl } from '../../../engine/input/source-place.ts';
-import { TryThread } from '../../try-start/try-thread.ts';
+import { TryThread } from '../../../programs/try-start/try-thread.ts';
 import { appFiles } from '../app-files.ts';
 import { firstGuess } from '../make-app.ts';
 import { folderWith, type Files } from '../project.test-support.ts';
-import { Project } from '../project.ts';
+import { Project } from '../../../programs/project/project.ts';
 import { readProject } from '../read-app.ts';
 import { failureOf, successOf } from './result-words.ts';
 import { search } from './search.ts';
-import { Tries } from './tries.ts';
+import { Tries, triesEntry } from './tries.ts';
 
 export const listen = "require('node:http').createServer((_, response) => response.end()).listen(3000);";
 export const pool = "const db = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });";
@@ -25,7 +25,7 @@ export function querying(sql: string): string {
 }
 
 export function searching(packages = (): string => fileURLToPath(new URL('node_modules', packageUrl))) {
-  const thread = new TryThread();
+  const thread = new TryThread(triesEntry);
   afterAll(() => thread.stop());
   return async (files: Files, manifest: object = {}, addons: readonly string[] = []) => {
     const folder = folderWith(files, manifest);

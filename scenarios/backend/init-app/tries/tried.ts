@@ -1,6 +1,6 @@
 /** Says how far a try has come. */
-import { causeIn } from '../../services/failed-start.ts';
-import type { SeenProgram, TryResult } from '../../try-start/contract.ts';
+import { causeIn } from '../../../programs/services/failed-start.ts';
+import type { SeenProgram, TryResult } from '../../../programs/try-start/contract.ts';
 import type { App, Guess } from '../app.ts';
 import { isDatabase, kindHolding, serverKinds } from '../server-kinds.ts';
 

@@ -1,12 +1,16 @@
 /** Runs the tries of one command, within its budget. */
-import type { LoginOrder, SeenLogin, TryResult } from '../../try-start/contract.ts';
-import { usedSeconds, type TryThread } from '../../try-start/try-thread.ts';
+import { packageUrl } from '../../../engine/input/source-place.ts';
+import type { LoginOrder, SeenLogin, TryResult } from '../../../programs/try-start/contract.ts';
+import { usedSeconds, type TryThread } from '../../../programs/try-start/try-thread.ts';
 import type { App, Guess } from '../app.ts';
 import { makeApp } from '../make-app.ts';
 import type { Reading } from '../read-app.ts';
 import { orderOf } from './order.ts';
 import { maskedResult, maskFor } from './private-mask.ts';
 import type { Tried } from './tried.ts';
+
+/** The file of the thread that makes the tries. */
+export const triesEntry = new URL('dist/scenarios/backend/init-app/tries/worker.js', packageUrl);
 
 /** Times are processor times, so that a busy machine writes the same scenario. */
 export const budget = { tries: 40, seconds: 420, secondsPerTry: 180, secondsPerLogin: 60 } as const;

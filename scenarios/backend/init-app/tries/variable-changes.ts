@@ -1,6 +1,6 @@
 /** Finds the variables that a failure points to. */
 import { isAddress, urlParts } from '../addresses.ts';
-import type { Variables } from '../env-files.ts';
+import type { Variables } from '../../../programs/project/env-files.ts';
 import type { Reading } from '../read-app.ts';
 import { serverOfVariable } from '../server-kinds.ts';
 import * as seen from './tried.ts';

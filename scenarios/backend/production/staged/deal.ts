@@ -7,7 +7,7 @@ import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
 import { baselineCallsUpTo, leadTo } from './needed-calls.ts';
 import type { BaselineFacts } from '../baseline-facts.ts';
-import { SEED_EVENTS } from '../../../engine/schedule/deal.ts';
+import { SEED_EVENTS } from '../../../programs/schedule/deal.ts';
 
 /** What one run tries, in the order of these fields. */
 export interface StagedRun {

@@ -1,10 +1,10 @@
 /** Turns stages into a plan. The workload gives each call its arguments. */
 import assert from 'node:assert';
 import { group, mean, rollup, sum } from 'd3-array';
-import { functionOf } from '../../../../properties/services/health/calls.ts';
+import { functionOf } from '../../../../properties/services/calls.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
-import { LOOK_US } from '../../../engine/run/load-stages.ts';
+import { LOOK_US } from '../../../programs/load/load-stages.ts';
 import { furtherCalls, longerLoad } from '../longer-load.ts';
 import { MEAN_PAUSE_US, type Wanted } from './needed-calls.ts';
 import type { StageDraft } from './stages.ts';

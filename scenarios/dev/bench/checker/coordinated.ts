@@ -6,7 +6,7 @@ import { HistoryRecorder } from '../../../../properties/history/history.ts';
 import { checkLinearizable, modelNamed } from '../../../../properties/index.ts';
 import type { Operation } from '../../../../properties/index.ts';
 import type { Property } from '../../../../properties/property.ts';
-import { scenario } from '../../../engine/author/define.ts';
+import { scenario } from '../../../programs/scenario.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../../../engine/author/last-read.ts';
 import { lockTurns } from '../../../raft/replica/lock-workload.ts';
 import { replica } from '../../../raft/replica/replica-system.ts';

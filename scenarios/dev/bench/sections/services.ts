@@ -1,11 +1,11 @@
 /** Ordinary programs in a simulated world. The programs themselves take most of the time. */
 import { crashes } from '../../../../sim/nemesis/crashes.ts';
 import { partitions } from '../../../../sim/nemesis/partitions.ts';
-import { scenario } from '../../../engine/author/define.ts';
+import { scenario } from '../../../programs/scenario.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
-import { calls } from '../../../backend/services/calls.ts';
-import { services } from '../../../backend/services/services.ts';
+import { calls } from '../../../programs/services/calls.ts';
+import { services } from '../../../programs/services/services.ts';
 import { heapFlags, runManyWorlds } from '../live-heap.ts';
 import { runSeeds, violationsOf } from '../pass.ts';
 import { figure, repeated, sized } from '../section.ts';

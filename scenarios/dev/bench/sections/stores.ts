@@ -1,9 +1,9 @@
 /** The cost of a trial in each store, which must follow what changed and not what is stored. */
 import type { World } from '../../../../sim/world.ts';
-import { aroundPlan } from '../../../engine/run/around-plan.ts';
+import { aroundPlan } from '../../../programs/runtime/around-plan.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
-import { makeWorld } from '../../../engine/run/make-world.ts';
 import { mongodb, postgres, redis, scenario, services } from '../../../index.ts';
+import { makeProgramWorld } from '../../../programs/runtime/program-world.ts';
 import { breathe, figure, sized } from '../section.ts';
 import type { Figure, Measured, Measuring } from '../section.ts';
 
@@ -57,10 +57,10 @@ function samplesOf(kind: Kind, rows: number, measuring: Measuring): Sample[] {
     properties: [],
     process: services({ store: servers[kind](), writer }, { from: FOLDER }),
   });
-  const plan = defined.plan(1);
-  return aroundPlan(defined, plan, () => {
+  const run = { scenario: defined, seed: 1, plan: defined.plan(1), options: {} };
+  return aroundPlan(run, () => {
     let isDone = false;
-    const world = makeWorld(defined, plan, {}, (observation) => {
+    const { world } = makeProgramWorld(run, (observation) => {
       isDone ||= observation.kind === 'printed' && observation.text === 'done';
     });
     const write = (): void => {

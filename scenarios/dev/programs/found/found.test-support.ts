@@ -1,7 +1,7 @@
 import { storySentence } from '../../../../reports/story/step.ts';
 import { formatViolation } from '../../../../reports/terminal/why.ts';
 import { style } from '../../../../reports/words/style.ts';
-import { explainRun } from '../../../engine/explain/explain-run.ts';
+import { explainRun } from '../../../programs/explain/explain-run.ts';
 import type { Scenario } from '../../../index.ts';
 import { inMacrotask, runSeed } from '../../../index.ts';
 import { shrunkViolation } from '../../../engine/replay/shrunk-repro.ts';

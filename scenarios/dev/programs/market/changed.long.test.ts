@@ -5,7 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import type { RunDocument } from '../../../../reports/result/result.ts';
 import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
 import { installPackage, program, runNode } from '../../../cli/installed-package.test-support.ts';
-import { commit } from '../../../engine/changed/repository.test-support.ts';
+import { commit } from '../../../backend/changed/repository.test-support.ts';
 
 let folder: string;
 const original = (name: string): string => readFileSync(join(import.meta.dirname, name), 'utf8');

@@ -5,14 +5,14 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { compareVersions, runningVersion } from '../../../../sim/platform/node-version.ts';
-import { scenario } from '../../../engine/author/define.ts';
+import { scenario } from '../../../programs/scenario.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import type { RunOptions, SeedResult } from '../../../engine/run/run-contract.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
-import { postgres } from '../../../backend/servers/postgres.ts';
-import { redis } from '../../../backend/servers/redis.ts';
-import { services } from '../../../backend/services/services.ts';
+import { postgres } from '../../../programs/servers/postgres.ts';
+import { redis } from '../../../programs/servers/redis.ts';
+import { services } from '../../../programs/services/services.ts';
 import { atFixedPath } from './fixed-path.ts';
 
 type Services = Parameters<typeof services>[0];

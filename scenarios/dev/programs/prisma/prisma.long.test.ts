@@ -8,8 +8,8 @@ import { longTestMs } from '../../../../build/time-limits.ts';
 import { runHosts, type Run, type RunOptions } from '../../../../sim/guest/harness.test-support.ts';
 import { crash } from '../../../../sim/nemesis/crashes.ts';
 import { database } from '../../../../sim/servers/postgres/testing/database.test-support.ts';
-import { readSchema } from '../../../backend/servers/postgres-schema.ts';
-import { schemaEngineFor } from '../../../backend/services/prisma-schema.ts';
+import { readSchema } from '../../../programs/servers/postgres-schema.ts';
+import { schemaEngineFor } from '../../../programs/services/prisma-schema.ts';
 
 const models = readFileSync(join(import.meta.dirname, 'models.prisma'), 'utf8');
 const usual = 'provider = "prisma-client-js"';

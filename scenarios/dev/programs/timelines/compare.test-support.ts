@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../properties/finding.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { logOf } from '../../../../reports/story/programs/log/log.ts';
-import { joinAnswers } from '../../../../reports/story/programs/join.ts';
-import { foldAlike, foldRepeats } from '../../../../reports/story/programs/fold.ts';
-import { stepOf } from '../../../../reports/story/programs/steps.ts';
+import { logOf } from '../../../../reports/programs/log/log.ts';
+import { joinAnswers } from '../../../../reports/programs/join.ts';
+import { foldAlike, foldRepeats } from '../../../../reports/programs/fold.ts';
+import { stepOf } from '../../../../reports/programs/steps.ts';
 import type { Story } from '../../../../reports/story/step.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';

@@ -5,9 +5,9 @@ import { causedSteps, type Outcome, type OwnedStep } from '../../../../../proper
 import type { Race } from '../../../../../properties/atomic/race.ts';
 import { racingSteps } from '../../../../../properties/atomic/racing-steps.ts';
 import { areasIn, isInsert, isWrite, type Step } from '../../../../../properties/atomic/steps.ts';
-import { decidingLines } from '../../../../../properties/data/deciding-lines.ts';
+import { decidingLines } from '../../../../../properties/requests/deciding-lines.ts';
 import type { Fix, Fixes } from '../../../../../properties/data/fixes.ts';
-import { Plumbing } from '../../../../../properties/data/plumbing.ts';
+import { Plumbing } from '../../../../../properties/requests/plumbing.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { serviceAt } from '../../../../../properties/services/service-at.ts';
 import {

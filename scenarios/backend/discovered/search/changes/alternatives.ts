@@ -1,5 +1,5 @@
 /** Tries the other requests that a shape allows. The program may refuse the first one for its state. */
-import { FILE, UPLOADS } from '../../../services/uploads.ts';
+import { FILE, UPLOADS } from '../../../../programs/services/uploads.ts';
 import { withFields } from '../../play/recipe.ts';
 import type { Place } from '../../watch/observed.ts';
 import type { Attempt } from '../attempt.ts';

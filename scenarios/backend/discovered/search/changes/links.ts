@@ -1,7 +1,7 @@
 /** Gives a field the value of a row, or of an earlier result. */
 import { common } from '../../../../../properties/atomic/areas.ts';
 import { areasIn } from '../../../../../properties/atomic/steps.ts';
-import { singular } from '../../../services/response-values.ts';
+import { singular } from '../../../../programs/services/response-values.ts';
 import type { Column } from '../../play/catalog.ts';
 import { fieldOf, isDistinct, isOpaque, isSame, leavesIn, plainName, type Leaf } from '../../play/cells.ts';
 import { isNumber } from '../../play/player.ts';

@@ -1,7 +1,7 @@
 /** Sends a request as another kind of user: a known one, or one that a request or an edit makes. */
 import type { Json } from '../../../../../core/observe-requests.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
-import { isSharedEdit } from '../../../services/linked-calls.ts';
+import { isSharedEdit } from '../../../../programs/services/linked-calls.ts';
 import type { Catalog, Column } from '../../play/catalog.ts';
 import { cellsOfRow, fieldOf, isSame, tableOf, type Cell } from '../../play/cells.ts';
 import type { Book, Edit, Field, Role, Source, Step } from '../../play/recipe.ts';

@@ -1,0 +1,50 @@
+/** The checks of `healthy()` share these parts. */
+import type { Property, WatchContext } from '../property.ts';
+import { patternOf } from '../patterns.ts';
+import { serviceNameAt } from '../services/service-at.ts';
+
+export interface Exceptions {
+  /** `*` stands for any text. */
+  readonly except?: readonly string[] | undefined;
+}
+
+export const healthCheck = {
+  family: 'health',
+  assumes: [],
+  needs: 'virtual-time',
+  acrossGroups: true,
+  hearsNotes: true,
+  goesOn: true,
+} as const satisfies Partial<Property>;
+
+/** @returns whether one of the names is excepted */
+export function exceptedBy({ except = [] }: Exceptions): (...names: readonly string[]) => boolean {
+  const patterns = except.map(patternOf);
+  return (...names) => patterns.some((pattern) => names.some((name) => pattern.test(name)));
+}
+
+/** The last details of a finding. @param option of `healthy()` */
+export function howToAllow(option: string, name: string): readonly string[] {
+  const quoted = name.replaceAll(/['\\]/g, '\\$&');
+  return [
+    `to allow it: healthy({ ${option}: { except: ['${quoted}'] } })`,
+    `to switch the check off: healthy({ ${option}: false })`,
+  ];
+}
+
+export function serviceOf({ programs }: WatchContext, host: number): string {
+  return serviceNameAt(programs?.services ?? [], host);
+}
+
+/**
+ * Counts what a check has judged, so that reports never say "held" of one that had nothing to judge.
+ * @param things in the plural. @returns add 0 at the end of a run that no violation has cut short
+ */
+export function judgedBy(context: WatchContext, id: string, things: string): (by: 0 | 1) => void {
+  return (by) => context.count('judged', `${id} ${things}`, by);
+}
+
+/** `120 s` */
+export function wholeSeconds(us: number): string {
+  return `${Math.round(us / 1_000_000)} s`;
+}

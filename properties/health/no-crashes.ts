@@ -1,0 +1,113 @@
+/** Finds crashes that a restart hides. Without a restart, `process-alive` reports them. */
+import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import { evidence, side, type Violation } from '../finding.ts';
+import { judgedCount } from '../judged.ts';
+import { entryOf } from '../process-alive.ts';
+import type { Handlers, OwnHandler, Property, WatchContext } from '../property.ts';
+import { reporter, type Found, type SuspicionRules } from './suspicion-rules.ts';
+import { namesOf } from '../words.ts';
+import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
+import { FailedStarts, type FailedStart } from './failed-starts.ts';
+import { neverUp } from './never-up.ts';
+
+type Death = ObservationOf<'exited'> | ObservationOf<'workerDied'>;
+
+/**
+ * Exceptions are services, errors (`Error: no route*`), or lines (`shop.ts:14`).
+ * @param startRules for the warning of a server that dies before it listens; false: there is none
+ */
+export function noCrashes(options: Exceptions, startRules: SuspicionRules | false = {}): Property {
+  const isExcepted = exceptedBy(options);
+  return {
+    ...healthCheck,
+    id: 'no-crashes',
+    sentence: 'No program dies of an uncaught error, also if it is restarted.',
+    watch(context) {
+      const judged = judgedCount(context, 'starts of programs');
+      const exits = neverUp(context, isExcepted);
+      const starts = new FailedStarts(context, {
+        cameUp: (start) =>
+          startRules !== false && reporter(context, 'starts', startRules)(cameUp(context, start)),
+        neverUp: ({ violation, count }) =>
+          context.fail({
+            ...violation,
+            observed: side(
+              'it never came up',
+              `It died before it listened${count === 1 ? '' : `, ${count} times in a row`}.`,
+            ),
+          }),
+      });
+      const judge = (o: Death, e: Envelope): void => {
+        const violation = crashOf(context, o, e, isExcepted);
+        if (violation === null) return;
+        if (o.kind === 'exited' && starts.isStarting(e.node)) starts.died(e.node, e.at, violation);
+        else context.fail(violation);
+      };
+      const started = (): void => {
+        judged.count += 1;
+      };
+      const died: Handlers = { exited: (o, e) => o.restarts === true && judge(o, e), workerDied: judge };
+      return {
+        on: inTurn(exits.on, died, starts.on, { started }),
+        end(e) {
+          exits.end(e);
+          starts.end();
+        },
+      };
+    },
+  };
+}
+
+/** Null: it is excepted, or the program has ended on purpose. */
+function crashOf(
+  context: WatchContext,
+  o: Death,
+  e: Envelope,
+  isExcepted: (...names: readonly string[]) => boolean,
+): Violation | null {
+  if (o.error === undefined) return null;
+  const { name, message, place, details } = o.error;
+  const host = namesOf(context)(e.node);
+  const service = serviceOf(context, e.node);
+  const isRejection = o.how === 'unhandled-rejection';
+  // The message of a rejection names its error.
+  const error = isRejection ? message : `${name}: ${message}`;
+  if (isExcepted(service, error, place)) return null;
+  const of = isRejection ? 'an unhandled rejection' : 'an uncaught error';
+  return {
+    rule: o.how ?? 'threw',
+    topic: service,
+    ...entryOf(context, e.node),
+    message: `${o.kind === 'workerDied' ? `A worker of ${host}` : host} died of ${of}: ${error}`,
+    expected: side('no crash', 'A program handles its errors, or exits on purpose.'),
+    observed: side('it died', 'Even if it is restarted, all work that it had begun is cut off.'),
+    evidence: [evidence(o, e, `died of ${error}`)],
+    details: [...details, ...howToAllow('crashes', place || service)],
+  };
+}
+
+function cameUp(context: WatchContext, { node, violation, count }: FailedStart): Found {
+  const times = count === 1 ? '' : ` ${count} times`;
+  return {
+    subject: serviceOf(context, node),
+    names: [],
+    violation: {
+      ...violation,
+      rule: 'failed-start',
+      message: `${namesOf(context)(node)} failed to start${times}, and came up after a restart. Before it listened, it ${violation.evidence![0]!.text}`,
+      expected: side('it starts', 'A server may wait for its dependencies, or leave that to its supervisor.'),
+      observed: side('it was restarted', 'It had taken no request.'),
+      details: violation.details!.filter((line) => line.startsWith('at ')),
+    },
+  };
+}
+
+/** Each observation goes to all handlers of its kind, in this order. */
+function inTurn(...all: readonly Handlers[]): Handlers {
+  const kinds = new Set(all.flatMap((on) => Object.keys(on)));
+  const handlerOf =
+    (kind: string): OwnHandler =>
+    (o, e) =>
+      all.forEach((on) => on[kind]?.(o, e));
+  return Object.fromEntries([...kinds].map((kind) => [kind, handlerOf(kind)]));
+}

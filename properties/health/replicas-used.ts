@@ -1,0 +1,48 @@
+/** Suspects a sender that never takes a replica back after the faults are over. */
+import { side } from '../finding.ts';
+import { judgedCount } from '../judged.ts';
+import type { Property } from '../property.ts';
+import { reporter, type SuspicionRules } from './suspicion-rules.ts';
+import { namesOf } from '../words.ts';
+import { healthCheck, wholeSeconds } from './check.ts';
+import { Rotations, type Spread } from '../services/rotations.ts';
+
+const REQUESTS_LEAST = 20;
+
+/** The texts of the rules name services with replicas. */
+export function replicasUsed(rules: SuspicionRules, withinUs: number): Property {
+  return {
+    ...healthCheck,
+    id: 'replicas-used',
+    sentence: 'Once the faults are over, a sender that uses replicas in turn uses all of them again.',
+    settleMs: 0,
+    watch(context) {
+      const judged = judgedCount(context, 'senders that use replicas in turn');
+      const rotations = new Rotations(context.programs ?? { services: [], rotations: [] });
+      const hostName = namesOf(context);
+      const suspect = reporter(context, 'replicas', rules);
+      const report = ({ sender: node, service, sinceUs, lastUs: at, requests, left }: Spread): void => {
+        const names = [...left].map(hostName).join(', ');
+        const sent = `sent ${requests} requests to ${service} in ${wholeSeconds(at - sinceUs)}, and none to ${names}`;
+        const violation = {
+          rule: 'left-out',
+          message: `${hostName(node)} never uses ${names} again. After the faults were over, it ${sent}.`,
+          expected: side('all replicas get requests', 'Without faults, it uses them in turn.'),
+          observed: side(`${names} got none`, 'It may keep an old address, or take a replica for dead.'),
+          evidence: [{ at, node, text: `had ${sent}` }],
+        };
+        suspect({ subject: service, names: [], violation });
+      };
+      return {
+        on: rotations.on,
+        end() {
+          judged.count += rotations.count;
+          for (const spread of rotations.uneven) {
+            const isLong = spread.requests >= REQUESTS_LEAST && spread.lastUs - spread.sinceUs >= withinUs;
+            if (isLong) report(spread);
+          }
+        },
+      };
+    },
+  };
+}

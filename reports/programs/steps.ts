@@ -1,0 +1,63 @@
+/** Turns rows of a log into the steps of a story. */
+import { bySubprocess } from '../../core/text/subprocess.ts';
+import { oneLine } from '../words/observation-words.ts';
+import { programSentenceMax, type StoryRule, type StoryStep } from '../story/step.ts';
+import { ellipsized } from '../words/visible-text.ts';
+import type { EntryKind } from './log/entry.ts';
+import type { Line } from './log/line.ts';
+import type { Row } from './rows.ts';
+
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** Letters for strands, by their keys. Empty if there is nothing to tell apart. */
+export type Letters = ReadonlyMap<string, string>;
+
+const ruleOf: { readonly [K in EntryKind]: StoryRule } = {
+  fault: 'fault',
+  host: 'host',
+  call: 'operation',
+  result: 'operation',
+  request: 'object',
+  answer: 'object',
+  data: 'message',
+  connection: 'message',
+  error: 'host',
+  printed: 'object',
+  note: 'object',
+  timer: 'host',
+  detail: 'host',
+  expiry: 'object',
+  check: 'object',
+};
+
+export function lettersFor(lines: readonly Line[]): Letters {
+  const keys = new Set(
+    lines.flatMap(({ strand }) => (strand === null || strand.kind === 'check' ? [] : [strand.key])),
+  );
+  return new Map(
+    keys.size < 2 ? [] : [...keys].slice(0, ALPHABET.length).map((key, i) => [key, ALPHABET[i]!]),
+  );
+}
+
+export function stepOf(row: Row, number: number, letters: Letters): StoryStep {
+  const { seq, at, host, kind, place, within, wrapper, folded, strand, peer, isEvidence } = row;
+  const text = ellipsized(
+    oneLine(bySubprocess(row.subprocess, row.text)).replaceAll(/\s+/g, ' ').trim(),
+    programSentenceMax,
+  );
+  const letter = letters.get(strand?.key ?? '');
+  const isMessage = peer !== undefined && peer !== host && row.sentIn !== undefined;
+  return {
+    number,
+    seq,
+    at,
+    node: host,
+    text: folded === undefined ? text : `${text.replace(/\.$/, '')}. ${folded}`,
+    rule: isEvidence === true ? 'conflict' : ruleOf[kind],
+    ...(letter !== undefined && { strand: letter }),
+    ...(place !== undefined && place !== '' && { place }),
+    ...(within !== undefined && { within }),
+    ...(wrapper !== undefined && { wrapper }),
+    ...(isMessage && { message: { from: peer, label: 'request', seq: row.sentIn } }),
+  };
+}

@@ -1,0 +1,99 @@
+/** The jobs of a worker that knows all layers. Those that are not here are the jobs of programs. */
+import { serialize } from 'node:v8';
+import type { Fixes } from '../../properties/data/fixes.ts';
+import { onCompiled } from '../../sim/guest/index.ts';
+import type { Read } from '../../sim/platform/real-reads.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
+import { tuneForPrograms } from '../engine/campaign/engine.ts';
+import type { FoundRun, Request } from '../engine/campaign/worker-messages.ts';
+import type { Work, WorkerTools } from '../engine/campaign/worker-service.ts';
+import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
+import { checkFit, type Pinned } from '../engine/replay/repro-fit.ts';
+import { ignoring } from '../engine/run/ignoring.ts';
+import { narrowed } from './changed/narrowed.ts';
+import type { HandedOver, HandOver } from '../programs/extensions.ts';
+import { programJob } from '../programs/jobs/jobs.ts';
+import { runSteered } from '../programs/runtime/run-programs.ts';
+import { steererOf, type RunSteered } from '../programs/runtime/steerer.ts';
+import { startCaching } from '../programs/schedule/learning.ts';
+import { startingFirst } from '../programs/start/first-start.ts';
+import type { Changes } from './changed/git.ts';
+import { enterCopy, oldSchemaOf, type OldSchema } from './changed/old-schema.ts';
+import { select, type Asked, type Selected } from './changed/select.ts';
+
+declare module '../engine/campaign/worker-messages.ts' {
+  interface Messages {
+    readonly backends: { readonly request: BackendRequest; readonly reply: BackendReply };
+  }
+}
+
+type BackendRequest =
+  /** Find out what these changes select. */
+  | ({ readonly type: 'select' } & Asked)
+  /** Run the set-up of a scenario in `copy`, which has the files from before these changes. */
+  | {
+      readonly type: 'old-schema';
+      readonly ref: ScenarioRef;
+      readonly copy: string;
+      readonly changes: Changes;
+    }
+  /** Tries the fixes of a race. */
+  | (Omit<FoundRun, 'found'> & { readonly type: 'try-fixes'; readonly seed: number; readonly fixes: Fixes })
+  | { readonly type: 'hand-over'; readonly ref: ScenarioRef; readonly asked: HandOver };
+
+type BackendReply =
+  | ({ readonly type: 'selected' } & Pick<Selected, 'selection'> & Pick<ScenarioRef, 'only'>)
+  | { readonly type: 'old-schema'; readonly schema: OldSchema | null }
+  | { readonly type: 'tried-fixes'; readonly fixes: Fixes }
+  | { readonly type: 'handed-over'; readonly handedOver: HandedOver };
+
+/** Call it once in a worker thread, before a scenario loads. @param reads all that the thread has read */
+export function setUpWorker(reads: () => readonly Read[]): void {
+  // Sources have no hash that tells their version.
+  startCaching({ reads, mayStore: !import.meta.url.endsWith('.ts') });
+  onCompiled(tuneForPrograms);
+}
+
+export async function backendJob(
+  request: Exclude<Request, { type: 'describe' }>,
+  load: (ref: ScenarioRef) => Promise<Scenario>,
+  worker: WorkerTools,
+): Promise<Work> {
+  if (request.type === 'take-coverage')
+    return (await import('../programs/coverage/count-code.ts')).taking(request.isLast);
+  if (request.type === 'old-schema') enterCopy(request.copy, request.changes);
+  const { only, ignore } = request.ref;
+  const scenario = ignoring(narrowed(startingFirst(await load(request.ref)), only), ignore);
+  if ('pinned' in request && request.pinned !== null) checkTrialFit(scenario, request.pinned);
+  switch (request.type) {
+    case 'select':
+      return () => {
+        const { selection, only: tried } = select(scenario, request);
+        return { type: 'selected', selection, only: tried === null ? undefined : serialize(tried) };
+      };
+    case 'old-schema':
+      return () => ({ type: 'old-schema', schema: oldSchemaOf(scenario, request.copy, request.changes) });
+    case 'try-fixes':
+      return () => {
+        const { pinned, seed, fixes } = request;
+        const run: RunSteered = (plan) => runSteered(scenario, seed, plan, { onProgress: worker.beat });
+        const tried = steererOf(scenario)?.tryFixes?.(scenario, { fixes, plan: pinned.plan, seed, run });
+        return { type: 'tried-fixes', fixes: tried ?? fixes };
+      };
+    case 'hand-over': {
+      const { asked } = request;
+      if (asked.plan !== undefined)
+        checkTrialFit(scenario, { plan: asked.plan, decisions: [], resolutions: [] });
+      const none = { why: 'the scenario no longer has atomicCalls()' };
+      return () => ({ type: 'handed-over', handedOver: scenario.handOver?.(asked) ?? none });
+    }
+    default:
+      return programJob(request, scenario, worker);
+  }
+}
+
+/** @throws InputError BAD_REPRO if the scenario can no longer run this plan */
+function checkTrialFit(scenario: Scenario, pinned: Pinned): void {
+  if (pinned.plan.trials === undefined || steererOf(scenario) !== undefined) checkFit(scenario, pinned);
+  else checkFit(scenario, pinned, 'it is a trial of atomicCalls(), which the scenario no longer has');
+}

@@ -1,0 +1,47 @@
+/** What the command line makes of `discovered()`. The tests of the search stand beside it. */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { serverWith, signUp, storing, tokenLogin } from '../../backend/discovered/programs.test-support.ts';
+import { projectOf, RUN } from './discovered.test-support.ts';
+import { runCommand } from '../installed-package.test-support.ts';
+
+test('an unknown framework is refused, and the next step names `record`', async () => {
+  const folder = projectOf("require('node:http').createServer((_, res) => res.end()).listen(3000);");
+  const { code, out, err } = await runCommand(folder, RUN);
+  expect(out + err).toContain('discovered() does not know the framework of http://api:3000');
+  expect(out + err).toContain('npx stormglass record');
+  expect(code).toBe(2);
+});
+
+test('the exit code is 4 if only the sign-up and the login work', async () => {
+  const closed = "app.post('/boats', member, (req, res) => refuse(res, 409, 'Closed for the winter'));";
+  const { code, out, err } = await runCommand(projectOf(serverWith(tokenLogin + signUp + closed)), RUN);
+  const text = (out + err).replace(/\s+/g, ' ');
+  expect(text).toContain('POST /boats: 409 Closed for the winter');
+  expect(text).toContain('its only write does not work, apart from sign-up and login');
+  expect(text).not.toMatch(/not called|No failure so far/);
+  expect(code).toBe(4);
+});
+
+test('a seed has one hash with and without the cache, and a 500 from a guess fails no run', async () => {
+  // All tests share the cache. This name shows which entry is ours.
+  const path = `/notes-${crypto.randomUUID()}`;
+  const fragile = "(req, res, next) => (Array.isArray(req.body.tags) ? next() : refuse(res, 500, 'Oops'))";
+  const folder = projectOf(serverWith(tokenLogin + signUp + storing(path, 'member', fragile)));
+  const cache = join(folder, 'node_modules/.cache/stormglass');
+  const campaign = async () => {
+    const { code, out, err } = await runCommand(folder, [...RUN, '--verbose']);
+    expect(out + err).toContain('3 of 3 writes work');
+    expect(out + err).toContain('answered a guess with a 5xx');
+    const entries = readdirSync(cache)
+      .map((name) => join(cache, name))
+      .filter((file) => /^run-[\w-]+$/.test(basename(file)) && gunzipSync(readFileSync(file)).includes(path));
+    const writtenMs = entries.map((file) => statSync(file).mtimeMs);
+    return { code, hash: /hash\s+(\w+)/.exec(out)![1], writtenMs };
+  };
+  const first = await campaign();
+  expect(first).toMatchObject({ code: 0, writtenMs: [expect.any(Number)] });
+  expect(await campaign()).toEqual(first);
+});

@@ -1,0 +1,115 @@
+/**
+ * Repeats seeds for the reports: a violation that they show needs its timeline, and a warning its line of
+ * code. Workers do that before they take the next task, so that the first violation is shown early.
+ */
+import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
+import { failureIn, orLost } from './replies.ts';
+import type { Task } from './tasks.ts';
+import type { Totals } from './totals.ts';
+import { addPlaces, unplacedWarnings } from './warning-places.ts';
+import type { Reply, Request } from './worker-messages.ts';
+import { WorkerLost, type RunWorker } from './worker-thread.ts';
+
+/** A violation without a timeline, or a seed whose warnings have no lines. */
+interface FollowUp {
+  readonly task: Task;
+  readonly kind?: ViolationKind;
+}
+
+export class FollowUps {
+  readonly #options: CampaignOptions;
+  readonly #watch: CampaignWatch;
+  readonly #totals: Totals;
+  readonly #stories: FollowUp[] = [];
+  readonly #warnings: FollowUp[] = [];
+  /** The first violation, while it waits for its timeline. Undefined: there is none yet. Null: it has one. */
+  #first: ViolationKind | null | undefined;
+  /** Scenarios that have ended meanwhile. */
+  readonly #ended: ScenarioTally[] = [];
+
+  constructor(options: CampaignOptions, watch: CampaignWatch, totals: Totals) {
+    this.#options = options;
+    this.#watch = watch;
+    this.#totals = totals;
+  }
+
+  get isEmpty(): boolean {
+    return this.#stories.length + this.#warnings.length === 0;
+  }
+
+  /** Call it when a result was added. Seeds are added in order, so no later one takes the place of this. */
+  addFor(task: Task, { findings, runs }: SeedResult): void {
+    const tally = this.#totals.of(task.scenario);
+    for (const kind of tally.kinds.filter(({ told }) => told.seed === task.seed)) {
+      const at = findings.indexOf(kind.told.finding);
+      const own = runs?.[at];
+      // A trial tells all in its details, and a run that has ended tells only its first finding.
+      if (own === undefined ? at !== 0 : own.plan.trials !== undefined || own.isEndless === true) continue;
+      if (own !== undefined) kind.told = { ...kind.told, seeks: own.plan.seeks, inForce: own.result.inForce };
+      this.#stories.push({ task, kind });
+      if (this.#first === undefined) this.#first = kind;
+    }
+    if (unplacedWarnings(tally, task.seed).length > 0) this.#warnings.push({ task });
+  }
+
+  /** Announces the end of a scenario, but not before the timeline of an earlier violation. */
+  endScenario(tally: ScenarioTally): void {
+    if (this.#first == null) this.#watch.onScenario?.(tally);
+    else this.#ended.push(tally);
+  }
+
+  /** Returns false if the worker was lost. The finding then stays as it is. */
+  async makeNext(worker: RunWorker): Promise<boolean> {
+    const { task, kind } = (this.#stories.shift() ?? this.#warnings.shift())!;
+    if (kind === undefined) return this.#placeWarnings(worker, task);
+    const hasStory = await this.#addStory(worker, task, kind);
+    if (kind === this.#first) {
+      if (hasStory) this.#watch.onFirstStory?.(kind);
+      this.#first = null;
+      for (const ended of this.#ended.splice(0)) this.#watch.onScenario?.(ended);
+    }
+    return hasStory;
+  }
+
+  async #addStory(worker: RunWorker, task: Task, kind: ViolationKind): Promise<boolean> {
+    const { seed, finding, seeks } = kind.told;
+    // The test of isolation takes less time in the smallest run.
+    const findIsolation = this.#options.willShrink !== true;
+    const { ref } = task.description;
+    const reply = await this.#ask(worker, task, {
+      type: 'tell-seed',
+      ref,
+      seed,
+      finding,
+      findIsolation,
+      seeks,
+    });
+    if (reply instanceof WorkerLost) return false;
+    if (reply.type === 'seed-told') addLedTo(this.#totals.of(task.scenario), kind, reply.ledTo);
+    else this.#totals.fail(task.scenario, seed, failureIn(reply));
+    this.#watch.onFinding?.(task.scenario, kind.told, true);
+    return true;
+  }
+
+  async #placeWarnings(worker: RunWorker, task: Task): Promise<boolean> {
+    const {
+      scenario,
+      seed,
+      description: { ref },
+    } = task;
+    const tally = this.#totals.of(scenario);
+    const kinds = unplacedWarnings(tally, seed);
+    const warnings = kinds.map(({ finding }) => finding);
+    const reply = await this.#ask(worker, task, { type: 'place-warnings', ref, seed, warnings });
+    if (reply instanceof WorkerLost) return false;
+    if (reply.type === 'warnings-placed') addPlaces(tally, kinds, reply.places);
+    else this.#totals.fail(scenario, seed, failureIn(reply));
+    return true;
+  }
+
+  #ask(worker: RunWorker, { scenario }: Task, request: Request): Promise<Reply | WorkerLost> {
+    return orLost(worker.ask(request, this.#options.watchdogMs, statusTo(this.#watch, scenario)));
+  }
+}

@@ -1,0 +1,123 @@
+/** A worker's part of `replay`: makes the run, and whatever the request asks for besides its result. */
+import { recordInto } from '../../../properties/history/history-handlers.ts';
+import { HistoryRecorder } from '../../../properties/history/history.ts';
+import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { isBuiltIn } from '../../../properties/history/linearizability/models-by-name.ts';
+import { planLengthUs } from '../../../sim/plan.ts';
+import { isAtEnd } from '../author/at-end.ts';
+import { seedEpoch } from '../author/draw-plan.ts';
+import type { Scenario } from '../author/scenario.ts';
+import { exportRun } from '../replay/export-run.ts';
+import type { pageOfRun } from '../replay/page-of-run.ts';
+import { TraceLines, type TraceLine } from '../replay/trace-lines.ts';
+import type { RunOptions, SeedResult } from '../run/run-contract.ts';
+import { explainSeed, runSeed } from '../run/run-seed.ts';
+import type { Run } from '../run/system-runtime.ts';
+import { recorderOf } from '../run/what-led-to.ts';
+import type { Reply, Request } from './worker-messages.ts';
+import type { WorkerTools } from './worker-service.ts';
+
+/** Events in one message of a trace. Sending them one by one would cost more than the run. */
+const eventsPerBatch = 512;
+/** Each story of a suspicion costs a run. */
+const suspicionsToldMax = 5;
+
+/** The defaults of the optional fields suit synchronous processes. */
+export interface Replaying {
+  readonly makePage: typeof pageOfRun | undefined;
+  readonly lines?: TraceLines;
+  readonly run?: typeof runSeed;
+  /** Makes the record after the run, which then needs no recorder. */
+  readonly recordAfter?:
+    | ((options: RunOptions & Pick<Run, 'plan'>, result: SeedResult) => RunRecord)
+    | undefined;
+}
+
+export function replayJob(
+  request: Request & { type: 'replay' },
+  scenario: Scenario,
+  worker: WorkerTools,
+  how: Replaying,
+): Reply & { type: 'ran' } {
+  const { ref, seed, pinned, page } = request;
+  const { lines = new TraceLines(), run = runSeed, recordAfter } = how;
+  let batch: TraceLine[] = [];
+  const flush = (): void => {
+    if (batch.length > 0) worker.send({ type: 'traced', events: batch });
+    batch = [];
+  };
+  const plan = pinned?.plan ?? scenario.plan(seed);
+  const recorder = request.history === true || page !== undefined ? new HistoryRecorder() : null;
+  const recordsAll = request.exports !== undefined || page !== undefined;
+  const runRecorder = recordsAll && recordAfter === undefined ? recorderOf(scenario, plan) : undefined;
+  const options: RunOptions = {
+    ...pinned,
+    ...(runRecorder !== undefined && { recorder: runRecorder }),
+    ...(recorder !== null && { listener: recordInto(recorder, (plan.groups?.length ?? 0) > 1) }),
+    ...(request.until !== undefined && { until: request.until }),
+    ...(request.dump !== undefined && { dump: request.dump }),
+    dumpData: request.dumpData,
+    ...(worker.onBeforeLast !== undefined && { onBeforeLast: worker.onBeforeLast }),
+    onProgress: (us) => {
+      worker.beat(us);
+      flush();
+    },
+    ...(request.locate === true && { onEntering: worker.onEntering }),
+    ...(request.trace && {
+      onObservation: (observation, { node }) => lines.observed(observation, node),
+      onSend: (sent) => lines.sent(sent),
+      onEvent: (event, delivered) => {
+        batch.push(...lines.linesOf(event, delivered));
+        if (batch.length >= eventsPerBatch) flush();
+      },
+    }),
+  };
+  const ran = run(scenario, seed, { ...options, tellStory: !request.trace });
+  const [finding] = ran.findings;
+  // The run for the story is not traced.
+  const needsStory = request.trace && finding !== undefined;
+  const told = needsStory ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
+  const result =
+    told.hash === request.explained?.hash ? { ...told, ...request.explained, hash: told.hash } : told;
+  worker.beginReports();
+  flush();
+  const record =
+    recordAfter?.({ ...pinned, plan, onProgress: worker.beat }, result) ??
+    runRecorder?.record(scenario.name, seed, plan.world);
+  const exported = (request.exports ?? []).map(
+    (format) => [format, exportRun(format, record!, result.findings[0] ?? null)] as const,
+  );
+  const isWhole = result.virtualUs >= planLengthUs(plan.world) && plan.groups === undefined;
+  const history = isWhole ? (recorder ?? undefined) : undefined;
+  const recorded = { scenario, ref, seed, pinned, plan, result, history, onProgress: worker.beat };
+  const made = page && how.makePage?.({ ...recorded, record: record! }, page);
+  return {
+    type: 'ran',
+    result,
+    plan,
+    seedEpoch,
+    difference: null,
+    // The warnings of a seed's trials come from other runs.
+    suspected: result.suspicions
+      ?.slice(0, result.runs === undefined ? suspicionsToldMax : 0)
+      .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
+    uncalled: scenario.properties
+      .filter(isAtEnd)
+      .map(({ id }) => id)
+      .filter((id) => result.switchedOff.includes(id)),
+    ...made,
+    ...(record !== undefined && { exports: Object.fromEntries(exported) }),
+    ...(recorder !== null &&
+      request.history === true && {
+        history: {
+          operations: recorder.history(),
+          sessionEnds: recorder.sessionEnds(),
+          judgedBy: scenario.properties.filter(isLinearizability).map(({ model }) => ({
+            name: model.name,
+            builtIn: isBuiltIn(model),
+          })),
+        },
+      }),
+  };
+}

@@ -1,0 +1,159 @@
+/**
+ * All that listens to the observations of one run: the properties, which stop the world at the first
+ * violation, and the counters for coverage and measurements. At the end they make the run's result.
+ */
+import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import { perGroup, routed } from '../../../properties/per-group.ts';
+import type { Handlers } from '../../../properties/property.ts';
+import { Watchers } from '../../../properties/watchers.ts';
+import type { FaultData } from '../../../reports/result/tally.ts';
+import { streamOf } from '../../../sim/random.ts';
+import type { World, WorldStats } from '../../../sim/world.ts';
+import type { RunFacts } from '../../../properties/watchers.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { findData } from './dump-data.ts';
+import { noteCounter } from './note-counter.ts';
+import type { ChosenProperties } from './properties-for.ts';
+import type { SeedResult } from './run-contract.ts';
+import { RunMeasures } from './run-measures.ts';
+import { countsOf, faultsAround, Tally } from './run-tally.ts';
+import type { Run } from './system-runtime.ts';
+import { describeThrown } from './thrown.ts';
+import { happenedAtUs } from './what-led-to.ts';
+
+/** Most states that a linearizability search visits: about two seconds. */
+export const STATES_MAX = 8_000_000;
+/** About one in this many seeds searches although it has a witness, which tests the checker itself. */
+const SEARCH_EVERY = 16;
+
+export class Checkers {
+  readonly properties: ChosenProperties;
+  /** Passes each observation to the properties and counters that listen to its kind. */
+  readonly watchers: Watchers;
+  readonly tally: Tally;
+  readonly #run: Run;
+  readonly #measures = new RunMeasures();
+  readonly #reach: Record<string, number>;
+  readonly #startedAt = performance.now();
+  #judgeMs = 0;
+  /** Null while the world is built, when its processes already emit observations. */
+  #world: World | null = null;
+
+  /** @param facts what a runtime tells the properties besides the plan */
+  constructor(run: Run, properties: ChosenProperties, facts: Partial<RunFacts> = {}) {
+    const { scenario, plan, options } = run;
+    this.#run = run;
+    this.properties = properties;
+    this.tally = new Tally(plan.world.clients > 0 ? plan.world.servers : 0);
+    const reaches = countReaches(scenario, plan, () => this.#world!.stats);
+    this.#reach = reaches.reach;
+    this.watchers = new Watchers(
+      plan.groups === undefined ? properties.on : properties.on.map(perGroup),
+      { ...this.#factsOf(run), ...facts },
+      () => this.#world?.stop(),
+    );
+    this.watchers.alsoShow([
+      this.tally.on,
+      this.#measures.on(plan.groups),
+      options.listener ?? {},
+      ...reaches.handlers,
+      noteCounter(this.watchers.counters.count).on,
+    ]);
+  }
+
+  readonly observe = (observation: Observation, envelope: Envelope, kind: string): void =>
+    this.watchers.observe(observation, envelope, kind);
+
+  /** From now on, a violation stops this world. */
+  watch(world: World): void {
+    this.#world = world;
+    if (this.watchers.findings.length > 0) world.stop();
+  }
+
+  /** Checks what only the whole run shows, such as whether its history is linearizable. */
+  end({ nowUs: at, events: seq }: World): void {
+    const from = performance.now();
+    if (this.watchers.findings.length === 0) this.watchers.end({ at, node: 0, group: 0, boot: 0, seq });
+    this.#judgeMs = performance.now() - from;
+  }
+
+  faultsAround(finding: Finding): FaultData[] {
+    return faultsAround(this.tally.inForce, happenedAtUs(finding));
+  }
+
+  /** @param findings those that stand, if a runtime has reviewed them */
+  resultOf(world: World, findings: readonly Finding[] = this.watchers.findings): SeedResult {
+    const { scenario, seed, options } = this.#run;
+    const { watchers } = this;
+    const faults = byFault(scenario, world.fired);
+    const suspicions = [...watchers.suspicions.values()];
+    const counters = watchers.counters.taken();
+    return {
+      scenario: scenario.name,
+      seed,
+      hash: world.hash,
+      checkpoints: world.checkpoints,
+      events: world.events,
+      virtualUs: world.nowUs,
+      elapsedMs: performance.now() - this.#startedAt,
+      judgeMs: this.#judgeMs,
+      findings,
+      ...(suspicions.length > 0 && { suspicions }),
+      ...(counters !== undefined && { counters }),
+      undecided: watchers.undecided,
+      switchedOff: this.properties.off,
+      faults,
+      touched: byFault(scenario, world.touched),
+      reach: this.#reach,
+      counts: countsOf(world, watchers, this.tally, faults),
+      measures: this.#measures.taken(),
+      resolutions: world.resolutions,
+      inForce: findings[0] === undefined ? [] : this.faultsAround(findings[0]),
+      lastEvents: [],
+      ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
+      ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
+    };
+  }
+
+  #factsOf({ scenario, seed, plan, options }: Run): RunFacts {
+    const { servers, clients, hostNames } = plan.world;
+    return {
+      servers: [...Array(servers).keys()],
+      hosts: servers + clients,
+      firstClient: servers,
+      hostNames,
+      ...(plan.groups !== undefined && { groups: plan.groups }),
+      progressBoundUs: scenario.progressBoundUs,
+      rhoPpm: scenario.rhoPpm,
+      maxStates: STATES_MAX,
+      searchAnyway: streamOf(seed, 'judge/search').below(SEARCH_EVERY) === 0,
+      onProgress: () => options.onProgress?.(this.#world?.nowUs ?? 0),
+      thrown: () => describeThrown(this.#world?.thrown),
+      ignore: plan.ignore,
+    };
+  }
+}
+
+/** The count of each fault of the scenario, also of those that never happened. */
+function byFault({ faults }: Scenario, counts: Readonly<Record<string, number>>): Record<string, number> {
+  const all = Object.create(null) as Record<string, number>;
+  for (const { id } of faults) all[id] = counts[id] ?? 0;
+  return all;
+}
+
+/** @returns how often each reach has happened so far, and the handlers that count it */
+function countReaches(
+  scenario: Scenario,
+  { groups }: ScenarioPlan,
+  stats: () => WorldStats,
+): { readonly reach: Record<string, number>; readonly handlers: readonly Handlers[] } {
+  // No prototype, so that `__proto__` is an ordinary name.
+  const reach = Object.create(null) as Record<string, number>;
+  const handlers = scenario.reach.map((item) => {
+    reach[item.name] = 0;
+    const watch = (): Handlers => item.watch(() => void (reach[item.name]! += 1), stats).on as Handlers;
+    return groups !== undefined && item.acrossGroups !== true ? routed(groups, watch) : watch();
+  });
+  return { reach, handlers };
+}

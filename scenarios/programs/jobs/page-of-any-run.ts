@@ -1,0 +1,21 @@
+/** Collects the data for the page of a run, which may be one of programs. */
+import { logOf } from '../../../reports/programs/log/log.ts';
+import { withProgramParts } from '../../../reports/programs/page/program-page.ts';
+import { programStory } from '../../../reports/programs/program-story.ts';
+import { conflictOf } from '../../../reports/story/conflict.ts';
+import {
+  pageOfRun,
+  type MadePage,
+  type PageRequest,
+  type RecordedRun,
+} from '../../engine/replay/page-of-run.ts';
+
+export function pageOfAnyRun(run: RecordedRun, request: PageRequest): MadePage {
+  if (run.record.ofPrograms !== true) return pageOfRun(run, request);
+  const made = pageOfRun(run, request, (record, finding) =>
+    conflictOf(record, finding).length === 0
+      ? []
+      : programStory(record, logOf(record, finding), finding).story,
+  );
+  return { ...made, page: withProgramParts(made.page, run.record) };
+}

@@ -1,0 +1,41 @@
+/** Runs one seed of a campaign. For programs, that does more than `runSeed`. */
+import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
+import { experimentWords } from '../../../reports/words/experiment-words.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import { withId } from '../../engine/run/same-violation.ts';
+import { goesOn } from '../runtime/going-on.ts';
+import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { inPhase } from '../../engine/run/phases.ts';
+import { withFewerCalls } from './fewer-calls.ts';
+
+/** Each finding gets its id, and the counters say what there is to try. */
+export function runOfCampaign(
+  scenario: Scenario,
+  seed: number,
+  options: RunOptions,
+  mayGoOn: boolean,
+): SeedResult {
+  if (scenario.system.services === undefined) return runSeed(scenario, seed, options);
+  const { plan = scenario.plan(seed) } = options;
+  // Each trial of `atomicCalls()` has a world of its own.
+  const isGoingOn = mayGoOn && goesOn(scenario) && plan.trials === undefined;
+  // The walk of a few trials may end before it has called each function.
+  const functions = plan.isPartial === true ? [] : (scenario.workload?.functions ?? []);
+  const completed = (result: SeedResult): SeedResult => ({
+    ...result,
+    findings: result.findings.map((finding) => withId(scenario, finding)),
+    // The summary must also know of functions that no run has called.
+    counters: addCounters(result.counters, zeroCounts({ calls: functions.map((name) => `ok ${name}`) })),
+  });
+  const onFinding = (soFar: SeedResult): void => options.onFinding?.(completed(soFar));
+  const run = (): SeedResult => runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn, onFinding });
+  const result = inPhase('try', `seed ${seed}${kindIn(plan)}`, run);
+  if (isGoingOn && result.findings.length > 0) onFinding(result);
+  return completed(withFewerCalls(scenario, result, options));
+}
+
+function kindIn({ counters }: ScenarioPlan): string {
+  const [kind] = Object.entries(counters?.['experiments'] ?? {}).find(([, seeds]) => seeds > 0) ?? [];
+  return kind === undefined ? '' : `, ${experimentWords(kind)}`;
+}

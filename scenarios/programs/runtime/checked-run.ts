@@ -1,0 +1,138 @@
+/** Runs one world of programs and checks it. These are the steps of `runSeed`, with what programs add. */
+import type { Count, Counter } from '../../../properties/counters.ts';
+import { withEditLine } from '../../../properties/data/edit-line.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import { processAlive } from '../../../properties/process-alive.ts';
+import type { Property } from '../../../properties/property.ts';
+import { addCounters } from '../../../reports/result/counters.ts';
+import { digestsOfFiles, forgetFiles, takeRefusals } from '../../../sim/guest/index.ts';
+import { selectorOf } from '../../../sim/targets.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { Checkers } from '../../engine/run/checkers.ts';
+import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';
+import type { SeedResult } from '../../engine/run/run-contract.ts';
+import { runToEnd } from '../../engine/run/run-to-end.ts';
+import { withId } from '../../engine/run/same-violation.ts';
+import type { Run } from '../../engine/run/system-runtime.ts';
+import type { LedTo } from '../../engine/run/what-led-to.ts';
+import type { Mix } from '../schedule/fault-mix.ts';
+import { preparationOf } from './around-plan.ts';
+import { AllFindings, endingOf, seeking, type Ending } from './going-on.ts';
+import { LaterListener } from './later-listener.ts';
+import { countLongComputations } from './long-computations.ts';
+import { makeProgramWorld } from './program-world.ts';
+import { programsPlanOf } from '../programs-plan.ts';
+import { review, type Reviewed } from './review.ts';
+import { serviceCounters } from './service-counters.ts';
+import { steererOf } from './steerer.ts';
+
+/** Call it inside `aroundPlan`. @param explain returns what led to the first finding */
+export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): SeedResult {
+  const { scenario, plan, options } = run;
+  // Errors and files of an earlier world do not count.
+  takeRefusals();
+  forgetFiles();
+  const listener = options.listener && new LaterListener(options.listener);
+  const all = options.goesOn === true ? new AllFindings(scenario, endingAt) : null;
+  const wentPast = new Set<string>();
+  const checkers = new Checkers(
+    { ...run, options: { ...options, ...(listener && { listener: listener.on }) } },
+    propertiesOfPrograms(run),
+    {
+      programs: programsPlanOf(scenario.system, plan, scenario.faults),
+      goesPast:
+        all?.add ?? (plan.seeks && seeking(scenario, plan.seeks, (one) => wentPast.add(one.property))),
+    },
+  );
+  const { count } = checkers.watchers.counters;
+  const counters = countersOf(run, count);
+  checkers.watchers.alsoShow([all?.on ?? {}, ...counters.map(({ on }) => on)]);
+
+  const simulation = makeProgramWorld(run, checkers.observe);
+  const { world } = simulation;
+  world.betweenEvents = all?.look ?? null;
+  const stopTiming = countLongComputations(plan.world, count);
+  runToEnd(run, simulation, checkers);
+  stopTiming();
+
+  all?.look();
+  for (const property of all?.unchecked ?? []) count('unchecked', property);
+  const found =
+    all?.findings ?? checkers.watchers.findings.map((one) => (plan.seeks ? withId(scenario, one) : one));
+  for (const one of counters) one.end?.(world.nowUs, found.length > 0);
+  listener?.end();
+  const reviewed = review({ world, plan, findings: found, succeeded: checkers.tally.counts.ok, count });
+  const checked = completed(run, checkers.resultOf(world, reviewed.findings), reviewed);
+  const [first] = checked.findings;
+  const ledTo = first && explain?.(first);
+  // A trial gets its finding later, and a replay is compared with its repro.
+  const mayHaveRepro = first !== undefined || plan.trials !== undefined || options.resolutions !== undefined;
+  const result = {
+    ...checked,
+    ...ledTo,
+    ...(mayHaveRepro && { files: digestsOfFiles() }),
+    ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
+  };
+  return all === null || first === undefined ? result : { ...result, runs: all.runsOf(plan, result) };
+
+  function endingAt(finding: Finding): Ending {
+    return endingOf(world, checkers.faultsAround(finding));
+  }
+}
+
+/** A property that judges by something in the plan. */
+export interface PlanReader {
+  forPlan(plan: ScenarioPlan): Property;
+}
+
+function readsPlan(property: Property): property is Property & PlanReader {
+  return 'forPlan' in property;
+}
+
+function propertiesOfPrograms(run: Run): ChosenProperties {
+  const { scenario, plan } = run;
+  const only = (on: readonly Property[]): ChosenProperties => ({
+    on,
+    off: scenario.properties.filter((one) => !on.includes(one)).map(({ id }) => id),
+  });
+  if (plan.isUnjudged === true) return only([]);
+  // Trials put data back and have no load, so other properties cannot judge them.
+  if (plan.trials !== undefined) return only([steererOf(scenario)!, processAlive]);
+  const all = scenario.properties.map((one) => (readsPlan(one) ? one.forPlan(plan) : one));
+  return propertiesFor(run, all);
+}
+
+/** Counts what is known before the run, and returns the counters for the rest. */
+function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
+  const { system, mixed } = scenario;
+  const hasTrials = plan.trials !== undefined;
+  const mixes = hasTrials ? [] : ((mixed?.mixes ?? []) as readonly Mix[]);
+  for (const name of system.addons ?? []) count('addons', name);
+  for (const text of preparationOf(system).warnings()) count('set-up-warnings', text);
+  // reports/result/unjudged.ts compares these roles with the notes.
+  const roles = plan.world.episodes.flatMap(({ target }) => selectorOf(target) ?? []);
+  if (system.services !== undefined) for (const role of roles) count('aimed-at', role);
+  return [
+    ...mixes.map((mix) => mix.counter(scenario, plan, count)),
+    ...serviceCounters(system.services, count, hasTrials),
+  ];
+}
+
+/** Adds to the engine's result what the plan and the review know. */
+function completed({ scenario, plan }: Run, result: SeedResult, reviewed: Reviewed): SeedResult {
+  const { undecided, unserved, refusals } = reviewed;
+  const withEdits = (one: Finding): Finding =>
+    withEditLine(one, scenario.workload?.editsFor?.(one, plan) ?? []);
+  const suspicions = result.suspicions?.map((one) => ({ ...one, finding: withEdits(one.finding) }));
+  return {
+    ...result,
+    findings: result.findings.map(withEdits),
+    undecided: [...result.undecided, ...undecided],
+    ...(suspicions && { suspicions }),
+    ...(plan.counters && { counters: addCounters(result.counters, plan.counters) }),
+    ...(plan.lastSeed !== undefined && { lastSeed: plan.lastSeed }),
+    ...(plan.isBaselineIdle && { isBaselineIdle: true }),
+    ...(unserved !== null && { unserved }),
+    ...(refusals.length > 0 && { refusals }),
+  };
+}

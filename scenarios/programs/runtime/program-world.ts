@@ -1,0 +1,103 @@
+/**
+ * Builds a world whose hosts run programs: that of the engine, with the notes of requests and with scripts.
+ */
+import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Ports, Process } from '../../../core/ports.ts';
+import { outside, realStack } from '../../../sim/guest/index.ts';
+import { World } from '../../../sim/world.ts';
+import { settlesFromUs } from '../../engine/author/settle-plan.ts';
+import { Clients, type Caller } from '../../engine/run/clients.ts';
+import { BOOT_US } from '../../engine/run/final-calls.ts';
+import { Revival } from '../../engine/run/ignoring.ts';
+import { worldSpecOf, type Observe, type Simulation } from '../../engine/run/make-world.ts';
+import type { Run } from '../../engine/run/system-runtime.ts';
+import { AfterwardsDriver } from '../load/afterwards.ts';
+import { LoadStages } from '../load/load-stages.ts';
+import { requestTriggers } from './request-triggers.ts';
+import { steererOf, type SteeredWorld } from './steerer.ts';
+
+export function makeProgramWorld(run: Run, observe: Observe): Simulation {
+  const { scenario, plan, options } = run;
+  const { recorder, onSend } = options;
+  const world = (): World => made;
+  const steered = plan.trials === undefined ? null : steererOf(scenario)!.steer(scenario, plan, world);
+  if (steered !== null) {
+    steered.isRecorded = recorder !== undefined;
+    options.onSteered?.(steered);
+  }
+  const stages = plan.stages === undefined ? null : new LoadStages(plan.stages, plan, world);
+  const clients = new ProgramClients(run, world, stages, steered);
+  const { afterwards } = clients;
+  const mayGoOn = plan.ignore !== undefined || plan.seeks !== undefined || options.goesOn === true;
+  const hear = (observation: Observation, envelope: Envelope): void => {
+    afterwards?.observe(observation, envelope);
+    stages?.observe(observation, envelope);
+    steered?.hear(observation, envelope);
+  };
+  const spec = worldSpecOf(
+    // `outside` keeps a listener from being taken for a part of the program whose event is running.
+    { ...run, options: { ...options, ...(onSend && { onSend: outside(onSend) }) } },
+    clients,
+    (observation, envelope, kind) => {
+      hear(observation, envelope);
+      observe(observation, envelope, kind);
+    },
+    mayGoOn ? new Revival(world) : null,
+  );
+  const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
+  const triggers = requestTriggers(scenario.system, plan, world);
+  const onNote = (observation: Observation, envelope: Envelope): void => {
+    recorder?.observe(observation, envelope);
+    triggers?.(observation, envelope);
+    hear(observation, envelope);
+    if (hearsNotes) observe(observation, envelope, observation.kind);
+  };
+  // Following requests costs time, so programs do it only if something listens.
+  const needsNotes = hearsNotes || (recorder ?? triggers ?? afterwards ?? stages ?? steered) !== null;
+  const made: World = new World({
+    ...spec,
+    observe: outside(spec.observe),
+    onNote: needsNotes ? outside(onNote) : undefined,
+    ...(steered && {
+      probe: steered.probe,
+      detail: steered.probe,
+      isTold: steered.isRecorded || steered.isTold,
+    }),
+  });
+  // A script that has nothing to do ends its world before any program starts.
+  steered?.probe.look();
+  return { world: made, clients };
+}
+
+/** Besides their load, these clients make the calls of a script, or those that follow the healing. */
+class ProgramClients extends Clients {
+  readonly afterwards: AfterwardsDriver | null;
+  readonly #steered: SteeredWorld | null;
+
+  constructor(run: Run, world: () => World, stages: LoadStages | null, steered: SteeredWorld | null) {
+    super(run, world, (client) => stages?.gateOf(client));
+    const closedAtUs = settlesFromUs(run.plan);
+    this.#steered = steered;
+    this.afterwards =
+      closedAtUs === null
+        ? null
+        : AfterwardsDriver.of(run.scenario.system, run.plan, closedAtUs + BOOT_US, () => world().nowUs);
+  }
+
+  override get loadIsOver(): boolean {
+    return this.afterwards?.isOver !== false && super.loadIsOver;
+  }
+
+  override meet(ports: Ports): void {
+    super.meet(ports);
+    this.afterwards?.include(ports);
+  }
+
+  protected override drive(caller: Caller, process: Process): Process {
+    return this.#steered?.drive(caller, process) ?? this.afterwards?.drivenBy(caller, process) ?? process;
+  }
+
+  protected override framesOf(error: unknown): readonly string[] {
+    return super.framesOf(error).map(realStack);
+  }
+}

@@ -1,0 +1,110 @@
+/** Runs one seed of programs. That takes several worlds if the plan has trials, or a refusal is in doubt. */
+import assert from 'node:assert';
+import type { Finding } from '../../../properties/finding.ts';
+import { textsIn } from '../../../properties/former-messages.ts';
+import { addCounters } from '../../../reports/result/counters.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
+import { explainSeed, runSeed } from '../../engine/run/run-seed.ts';
+import type { Run } from '../../engine/run/system-runtime.ts';
+import type { LedTo } from '../../engine/run/what-led-to.ts';
+import { aroundPlan } from './around-plan.ts';
+import { checkedRun } from './checked-run.ts';
+import { checkRefusals } from './refusals.ts';
+import { steererOf, type SteeredRun, type SteeredWorld } from './steerer.ts';
+import { explainPrograms, signsOfLife } from './timeline.ts';
+
+export function runPrograms(run: Run): SeedResult {
+  const { plan } = run;
+  const result = plan.trials === undefined ? runOnce(run) : runTrials(run);
+  if (plan.isUnjudged !== true) checkRefusalsOf(run, result);
+  return plan.unserved === undefined ? result : { ...result, unserved: plan.unserved };
+}
+
+function runOnce(run: Run): SeedResult {
+  const explain = (finding: Finding): LedTo => explainPrograms(run, finding);
+  return aroundPlan(run, () => checkedRun(run, run.options.tellStory === false ? undefined : explain));
+}
+
+function checkRefusalsOf({ scenario, plan, options }: Run, result: SeedResult): void {
+  const isWhole = options.until === undefined && options.untilUs === undefined;
+  const own = { ...signsOfLife(options), tellStory: false };
+  checkRefusals(scenario, result, isWhole, plan.harmlessRefusals ?? [], (other) =>
+    runOnce({ scenario, seed: other.world.seed, plan: other, options: own }),
+  );
+}
+
+/** Runs a plan with `trials` once, and leaves the judging to the caller. */
+export function runSteered(
+  scenario: Scenario,
+  seed: number,
+  plan: ScenarioPlan,
+  options: RunOptions,
+): SteeredRun {
+  const made: SteeredWorld[] = [];
+  const own = { ...options, tellStory: false, onSteered: (one: SteeredWorld) => made.push(one) };
+  const result = runOnce({ scenario, seed, plan, options: own });
+  const [steered] = made;
+  assert(steered !== undefined, 'a plan with trials has a steered world');
+  return { result, steered };
+}
+
+function runTrials(run: Run): SeedResult {
+  const { scenario, seed, plan, options } = run;
+  const startedAt = performance.now();
+  const first = runSteered(scenario, seed, plan, options);
+  if (options.until !== undefined) return first.result;
+  const refusals = [...(first.result.refusals ?? [])];
+  const completed = (judged: SeedResult): SeedResult => ({
+    ...withoutIgnored(judged, plan.ignore),
+    elapsedMs: performance.now() - startedAt,
+    ...(refusals.length > 0 && { refusals }),
+  });
+  const steerer = steererOf(scenario);
+  assert(steerer !== undefined, 'its world was steered');
+  const result = completed(
+    steerer.judge(scenario, plan, first, {
+      run(other) {
+        const further = runSteered(scenario, seed, other, signsOfLife(options));
+        refusals.push(...(further.result.refusals ?? []));
+        return further;
+      },
+      onFinding(judged) {
+        const soFar = completed(judged);
+        // A finding that may follow from a refusal must not be shown, not even for a moment.
+        checkRefusalsOf(run, soFar);
+        options.onFinding?.(soFar);
+      },
+    }),
+  );
+  const [finding] = result.findings;
+  if (finding === undefined || result.runs !== undefined || options.tellStory === false) return result;
+  return { ...result, ...explainSeed(scenario, seed, finding, { ...options, plan, findIsolation: false }) };
+}
+
+/**
+ * The plan that a replay of a seed shows. If its findings have runs of their own, that is the first of these.
+ */
+export function shownPlan(scenario: Scenario, seed: number, options: RunOptions = {}): ScenarioPlan {
+  const plan = scenario.plan(seed);
+  if (plan.trials === undefined) return plan;
+  return runSeed(scenario, seed, { ...options, plan }).runs?.[0]?.plan ?? plan;
+}
+
+/** Trials get their findings after their runs, so the checkers could not leave the ignored ones out. */
+function withoutIgnored(result: SeedResult, texts: readonly string[] = []): SeedResult {
+  if (texts.length === 0) return result;
+  const all = [...result.findings, ...(result.suspicions ?? []).map(({ finding }) => finding)];
+  const isKept = (finding: Finding): boolean => textsIn(finding, texts).length === 0;
+  const ignored = Object.fromEntries(
+    texts.map((text) => [text, all.filter((one) => textsIn(one, [text]).length > 0).length]),
+  );
+  const suspicions = result.suspicions?.filter(({ finding }) => isKept(finding));
+  return {
+    ...result,
+    findings: result.findings.filter(isKept),
+    suspicions: suspicions?.length === 0 ? undefined : suspicions,
+    ...(result.runs && { runs: result.runs.filter((run) => run.result.findings.every(isKept)) }),
+    counters: addCounters(result.counters, { ignored }),
+  };
+}

@@ -1,0 +1,59 @@
+/** The runtime of ordinary programs, which `services()` gives its system. */
+import { undoLatePatches } from '../../../sim/guest/index.ts';
+import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Traits } from '../../engine/author/runtime-of.ts';
+import { compareTwins } from '../../engine/run/verify-run.ts';
+import { aroundPlan, nothingToPrepare, type Preparation, type ProgramRuntime } from './around-plan.ts';
+import { makeProgramWorld } from './program-world.ts';
+import { runPrograms } from './run-programs.ts';
+import { explainPrograms } from './timeline.ts';
+
+/** Programs load their packages on each host, and handle an event in about a quarter of a millisecond. */
+const WORK_PER_HOST = 15_000;
+const WORK_PER_EVENT = 300;
+
+const traits: Traits = {
+  // The timeouts of programs are right in a data centre whose clocks follow NTP. Only faults may break what
+  // they rely on.
+  conditions: {
+    ratePpm: 100,
+    offsetUs: 2_000,
+    driftPpm: 1,
+    disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
+  },
+  isAsynchronous: true,
+  tracesRequests: true,
+  isSlow: true,
+  workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
+};
+
+export function programRuntime(preparation: Preparation = nothingToPrepare): ProgramRuntime {
+  return {
+    traits,
+    preparation,
+    run: runPrograms,
+    explain: (run, finding) => aroundPlan(run, () => explainPrograms(run, finding)),
+    verify: (run, twins) =>
+      aroundPlan(run, () =>
+        compareTwins(run, twins, makeProgramWorld, (make) => {
+          const found = lockstep(make, make, twins.onProgress);
+          // Two worlds at once disturb one another if their programs change built-in classes.
+          return found !== null && undoLatePatches().length > 0 ? oneByOne(make) : found;
+        }),
+      ),
+  };
+}
+
+/** Runs two worlds, and compares how they end. */
+function oneByOne(make: () => World): Divergence | null {
+  const [first, second] = [1, 2].map(() => {
+    const world = make();
+    while (world.step());
+    undoLatePatches();
+    return world;
+  });
+  if (first!.agreesWith(second!)) return null;
+  const message = 'Two runs of the seed ended differently.';
+  return { seq: Math.min(first!.events, second!.events), a: null, b: null, message };
+}

@@ -1,0 +1,77 @@
+/**
+ * The `scenario()` that the package exports. It adds to that of the engine what programs and backends need:
+ * workloads that ask the running system, and experiments that faults and properties offer (`schedule/`).
+ */
+import { addCounters } from '../../reports/result/counters.ts';
+import { scenario as plainScenario } from '../engine/author/define.ts';
+import type { Scenario, ScenarioSpec, System, WrittenSpec } from '../engine/author/scenario.ts';
+import './extensions.ts';
+import { programRuntime } from './runtime/runtime.ts';
+import { Experiments, experimentsBehind } from './schedule/experiments.ts';
+import { mixedOf } from './schedule/fault-mix.ts';
+
+const USUAL_DURATION_MS = 20_000;
+
+/**
+ * Checks a scenario and fills in the defaults.
+ * @returns a scenario whose `plan(seed)` draws everything that is decided before a run starts
+ * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
+ */
+export function scenario(written: WrittenSpec): Scenario {
+  const learnt: Scenario['learnt'] = new Map();
+  const spec = withGeneratedWorkload(withRuntime(withUsualDuration(written)), learnt);
+  const plain = plainScenario(spec);
+  const { faults = [], workload } = spec;
+  const defined: Scenario = {
+    ...plain,
+    mixed: mixedOf(faults),
+    workload,
+    learnt,
+    lastSeed: () => experiments.lastSeed(),
+    seedsOfTrials: () => experiments.seedsOfTrials(),
+    relatedFunctions: (called) => experiments.relatedFunctions(called),
+    handOver: (asked) => experiments.handOver(asked),
+    usualPlan: () => experiments.usualPlan(),
+    get selecting() {
+      return experiments;
+    },
+    plan(seed) {
+      const plan = experiments.planOf(seed);
+      const counters = workload?.counters;
+      return counters === undefined
+        ? plan
+        : { ...plan, counters: { ...addCounters(counters, plan.counters) } };
+    },
+  };
+  const planners = [...faults, ...plain.properties];
+  const experiments: Experiments = new Experiments(planners, { scenario: defined, drawn: plain.plan });
+  experimentsBehind.set(defined.plan, experiments);
+  return defined;
+}
+
+/** A system that was written for 0.2 or 0.3 may wrap the processes of `services()`, and say only that. */
+function withRuntime(spec: ScenarioSpec): ScenarioSpec {
+  const system = spec.process as System | undefined;
+  const lacksIt = system?.runsPrograms === true && system.runtime === undefined;
+  return lacksIt ? { ...spec, process: { ...system, runtime: programRuntime() } } : spec;
+}
+
+/** A system of services need not say how long its runs are. */
+function withUsualDuration(written: WrittenSpec): ScenarioSpec {
+  const isUsual = written.durationMs === undefined && (written.process as Partial<System>)?.services;
+  return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
+}
+
+function withGeneratedWorkload(spec: ScenarioSpec, learnt: NonNullable<Scenario['learnt']>): ScenarioSpec {
+  if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
+  const plain = spec.process.client ?? spec.process.emptyClient;
+  const { forClients = [] } = spec.workload;
+  // Such a client is no longer the system's own, so what its runs have learnt is not cached on disk.
+  const client: System['client'] =
+    plain === undefined || forClients.length === 0
+      ? plain
+      : (ports, configuration, ...rest) =>
+          plain(ports, { ...(configuration as object), forClients }, ...rest);
+  const system = client === undefined ? spec.process : { ...spec.process, client };
+  return { ...spec, process: system, workload: spec.workload.forSystem({ name: spec.name, system, learnt }) };
+}

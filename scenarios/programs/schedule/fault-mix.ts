@@ -1,0 +1,22 @@
+/**
+ * A mix chooses its faults for the system at hand. Not every class has an effect on every system, so coverage
+ * does not require them. The summary names those that had none.
+ */
+import type { Count, Counter } from '../../../properties/counters.ts';
+import type { Fault, Nemesis } from '../../../sim/faults.ts';
+import type { PlanContext, Planner } from './experiments.ts';
+import type { Mixed, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+
+export interface Mix extends Nemesis, Planner {
+  counter(scenario: Scenario, plan: ScenarioPlan, count: Count): Counter;
+  /** @deprecated Nothing calls it. Test doubles for release 0.5.0 may have it. */
+  lastTurn?(context: PlanContext): number;
+}
+
+export function mixedOf(items: readonly (Fault | Nemesis)[]): Mixed {
+  const idsOf = (item: Fault | Nemesis): readonly string[] =>
+    ('faults' in item ? item.faults : [item]).map(({ id }) => id);
+  const mixes = items.filter((item): item is Mix => 'counter' in item);
+  const required = items.filter((item) => !('counter' in item)).flatMap(idsOf);
+  return { mixes, optional: mixes.flatMap(idsOf).filter((id) => !required.includes(id)) };
+}

@@ -1,0 +1,183 @@
+/**
+ * Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on
+ * one or several simulated hosts. Programs connect to services by name.
+ */
+import { dirname, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
+import type { Program } from '../../../sim/guest/index.ts';
+import { Kernel, machineCodec, projectOf } from '../../../sim/guest/index.ts';
+import { ownWork } from '../../../sim/heartbeat.ts';
+import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import type { System } from '../../engine/author/scenario.ts';
+import { withSettings } from '../schedule/run-inputs.ts';
+import { programRuntime } from '../runtime/runtime.ts';
+import { inPhase } from '../../engine/run/phases.ts';
+import { noteGivenSecrets } from './given-secrets.ts';
+import { serviceWords } from '../../engine/secrets/parts.ts';
+import { callerFolder } from './caller-folder.ts';
+import { clientsOf } from './client-hosts.ts';
+import { hostsOf, knowing } from './hosts.ts';
+import { nodeOption } from './node-option.ts';
+import type { Service, SetupJob } from './service.ts';
+import { checkService, refuse } from './service.ts';
+import { setUpOf } from './set-up-order.ts';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+
+export type { Environment, Service, SetupJob } from './service.ts';
+import { notedSelectorNames, NotedSelectors } from './noted-selectors.ts';
+
+/** Options of `services()`. */
+export interface ServicesOptions {
+  /** The module whose exported functions the clients call. */
+  readonly client?: string;
+  /**
+   * An export of that module, which each client calls before its first call, with `{ client, attempt }`: its
+   * number from 0, and that of this login from 1. It may return `{ headers }` for the calls of `openApi()`.
+   */
+  readonly login?: string;
+  /**
+   * Jobs that run one after another before the seeds, with only the built-in servers up: migrations and seed
+   * data. Each run begins with the data that they have left in the databases. That data is cached.
+   */
+  readonly setup?: readonly (string | SetupJob)[];
+  /**
+   * Folder for relative paths, or a file in it (`import.meta.url`). Default: the folder of the file that
+   * calls `services()`.
+   */
+  readonly from?: string;
+  /**
+   * The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node.
+   * Default: 20.19.
+   */
+  readonly node?: number | string;
+  /**
+   * Programs, clients and jobs do not find `.env` and its kind, so no real secret reaches a run. Examples
+   * such as `.env.example` stay. Default: false.
+   */
+  readonly hideEnvFiles?: boolean;
+}
+
+/**
+ * A system of ordinary programs: `services({ shop: { run: './shop.ts', replicas: 3 } }, {
+ * client: './customer.ts' })`.
+ * @param given by name: the file of a program, or the program with its settings
+ * @throws ScenarioError for missing files and invalid names or numbers
+ */
+export function services(
+  given: { readonly [name: string]: string | Service },
+  options: ServicesOptions = {},
+): System {
+  checkNames('options of services()', options, {
+    client: true,
+    login: true,
+    setup: true,
+    from: true,
+    node: true,
+    hideEnvFiles: true,
+  });
+  const from = options.from === undefined ? callerFolder(services) : folderAt(options.from);
+  const { hideEnvFiles = false } = options;
+  if (typeof hideEnvFiles !== 'boolean')
+    refuse(`hideEnvFiles must be true or false; got ${inspect(hideEnvFiles)}`, 'Write hideEnvFiles: true.');
+  const node = nodeOption(options.node);
+  const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
+  const hosts = hostsOf(all, from, { node, hideEnvFiles });
+  const { programs, names } = hosts;
+  const kinds = programs.map(kindOf);
+  for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
+  noteGivenSecrets(programs);
+  const setUp = setUpOf(options.setup, hosts, from);
+  const replicated = programs.filter(({ name }) => all.every((service) => service.name !== name));
+  // Replicas that start at once may migrate what that job has migrated alone.
+  const serverJob = setUp?.serverJobOf(replicated);
+  const earlier =
+    serverJob === undefined ? null : setUpOf(options.setup?.slice(0, serverJob.index), hosts, from);
+  const prepare = (): void => {
+    prepareServers(kinds);
+    setUp?.ensure();
+    earlier?.ensure();
+  };
+  const system: System = {
+    name: 'services',
+    runtime: programRuntime({
+      ensure: prepare,
+      refusals: () => setUp?.refusals ?? [],
+      warnings: () => setUp?.warnings ?? [],
+    }),
+    runsPrograms: true,
+    addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
+    servers: programs.length,
+    hostNames: programs.map((program) => program.name),
+    services: all.map(({ name, run, versions = [], graceMs }) => {
+      const own = names.get(name)!;
+      const kind = kinds[own[0]!]!;
+      const fixed = hasFixedAddress(kind, kinds) && { hasFixedAddress: true };
+      const entry = kind === 'program' && { entry: inItsProject(programs[own[0]!]!.entry) };
+      const grace = graceMs !== undefined && { graceMs };
+      const inSetUp = serverJob?.entry === programs[own[0]!]!.entry && { isInSetUp: true };
+      return {
+        name,
+        hosts: own,
+        kind,
+        versions: [run, ...versions],
+        ...fixed,
+        ...entry,
+        ...grace,
+        ...inSetUp,
+      };
+    }),
+    folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],
+    filesOfSetUp: () => setUp?.files ?? [],
+    selectors: () => new NotedSelectors(),
+    selectorNames: notedSelectorNames,
+    codec: machineCodec(protocols),
+    process(ports, configuration) {
+      const program = configured(programs[ports.node]!, configuration);
+      const { isBeforeSetUp = false } = (configuration ?? {}) as { readonly isBeforeSetUp?: boolean };
+      const data = (isBeforeSetUp ? earlier : setUp)?.dataOf(program.name);
+      return new Kernel(ports, knowing(ports, { ...program, setUp: data }));
+    },
+    ...clientsOf(options, all, hosts, from),
+  };
+  return withSettings(system, () => {
+    prepare();
+    // `names` and `prepare` follow from the services, and the programs have the results of the functions.
+    return [
+      { ...options, from, setup: programs.map(({ name }) => setUp?.dataOf(name)?.id) },
+      all.map((service) => ({ ...service, env: null, replicaArgs: null })),
+      programs.map((program) => ({ ...program, names: null, prepare: null })),
+    ];
+  });
+}
+
+/** The kinds of servers that this thread has prepared. */
+const prepared = new Set<string>();
+
+/** It waits for the first run, because it may take seconds, and a scenario must load at once. */
+function prepareServers(kinds: readonly string[]): void {
+  for (const kind of kinds) {
+    const prepare = prepared.has(kind) ? undefined : definitionOf(kind)?.prepare;
+    if (prepare !== undefined) inPhase('set up', kind, () => ownWork(prepare));
+    prepared.add(kind);
+  }
+}
+
+/**
+ * The plan may restart the user's programs that have no `restartMs`. A script that has done its work, such as
+ * a migration, stays down.
+ */
+function configured(program: Program, configuration: unknown): Program {
+  const { restartMs } = (configuration ?? {}) as { readonly restartMs?: number };
+  if (restartMs === undefined || program.restartMs !== null || kindOf(program) !== 'program') return program;
+  return { ...program, restartMs, restartsOnlyOnFailure: true };
+}
+
+function inItsProject(entry: string): string {
+  return slashed(relative(projectOf(entry).real, entry));
+}
+
+function folderAt(from: string): string {
+  return from.startsWith('file:') ? dirname(fileURLToPath(from)) : resolve(from);
+}

@@ -1,0 +1,5 @@
+/** The entry of a worker thread. It records its reads before any other module can keep `node:fs`. */
+import { recordReads } from '../../sim/platform/real-reads.ts';
+
+const reads = recordReads({ stampsPackages: true });
+(await import('./port.ts')).answerRequests(reads);

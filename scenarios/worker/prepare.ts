@@ -1,0 +1,71 @@
+/**
+ * Joins the jobs of all layers. A scenario of the Raft catalogue gets those of the testbed, so its worker
+ * loads nothing else. A user's file imports the whole package anyway.
+ */
+import type { Read } from '../../sim/platform/real-reads.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
+import { testbedJob, testbedJobs } from '../engine/campaign/worker-jobs.ts';
+import type { Request } from '../engine/campaign/worker-messages.ts';
+import type { Prepare, Work } from '../engine/campaign/worker-service.ts';
+import { describeScenario, type LoadedScenario } from '../engine/project/load-scenario.ts';
+import { serveName, sourceOf, type ScenarioRef, type Source } from '../engine/project/scenario-ref.ts';
+import type * as Backend from '../backend/jobs.ts';
+import { checkFit } from '../engine/replay/repro-fit.ts';
+import { ignoring } from '../engine/run/ignoring.ts';
+import { loadRef, loadSource } from './load.ts';
+
+export interface JobOptions {
+  /** All that this thread has read of the disk. Without it, what programs learn is not cached. */
+  readonly reads?: () => readonly Read[];
+  /** Tests pass scenarios that are in no file. */
+  readonly load?: (ref: ScenarioRef) => Promise<Scenario>;
+}
+
+export function allJobs({ reads, load = loadRef }: JobOptions = {}): Prepare {
+  const loaded = new Map<string, Scenario>();
+  let backend: typeof Backend | undefined;
+  const lowerLayers = async (): Promise<typeof Backend> => {
+    if (backend !== undefined) return backend;
+    backend = await import('../backend/jobs.ts');
+    if (reads !== undefined) backend.setUpWorker(reads);
+    return backend;
+  };
+  return async (request, worker) => {
+    const loadOnce = async (ref: ScenarioRef): Promise<Scenario> => {
+      const key = `${ref.from}\n${ref.file}\n${ref.exportName}\n${ref.name}`;
+      const scenario = loaded.get(key) ?? (await load(ref));
+      loaded.set(key, scenario);
+      worker.beat();
+      return scenario;
+    };
+    if (request.type === 'describe') {
+      if (!request.sources.every(isOfRaft)) await lowerLayers();
+      return describing(request.sources);
+    }
+    if (!needsOnlyTestbed(request)) return (await lowerLayers()).backendJob(request, loadOnce, worker);
+    const scenario = ignoring(await loadOnce(request.ref), request.ref.ignore);
+    if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
+    return testbedJob(request, scenario, worker);
+  };
+}
+
+async function describing(sources: readonly Source[]): Promise<Work> {
+  const all: LoadedScenario[] = [];
+  for (const source of sources) all.push(...(await loadSource(source)));
+  return () => ({
+    type: 'described',
+    scenarios: all.map(({ ref, scenario }) => ({ ref, ...describeScenario(scenario) })),
+  });
+}
+
+function isOfRaft(source: Source): boolean {
+  return source.from === 'catalogue' && source.names?.includes(serveName) !== true;
+}
+
+/** Options such as `--coverage`, `--changed` and `--print` belong to the lower layers, for any scenario. */
+function needsOnlyTestbed(request: Request): request is Request & { ref: ScenarioRef } {
+  if (!('ref' in request) || !isOfRaft(sourceOf(request.ref)) || request.ref.only !== undefined) return false;
+  if (request.type === 'run') return request.coverage !== true;
+  if (request.type === 'replay') return request.print === undefined;
+  return testbedJobs.includes(request.type);
+}
