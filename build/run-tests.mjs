@@ -1,8 +1,14 @@
-/** Runs Vitest with its own flags and paths, and with the names of areas (`test-areas.mjs`). */
+/**
+ * Runs Vitest on the tier that the first argument names (`test-tiers.mjs`). The other arguments are Vitest's
+ * flags, paths, and names of areas (`test-areas.mjs`). A path or an area runs its files of both short tiers,
+ * so that nobody has to know which of the two has a file.
+ */
+import { resolve } from 'node:path';
 import { parseCLI } from 'vitest/node';
 import { filtersFor, testFiles } from './test-areas.mjs';
+import { tiers } from './test-tiers.mjs';
 
-const words = process.argv.slice(2);
+const [tier, ...words] = process.argv.slice(2);
 const files = testFiles();
 
 const filtersAmong = (count) => parseCLI(['vitest', 'run', ...words.slice(0, count)]).filter.length;
@@ -11,7 +17,9 @@ const isFilter = (at) => !words[at].startsWith('-') && filtersAmong(at + 1) > fi
 
 try {
   const expanded = words.flatMap((word, at) => (isFilter(at) ? filtersFor(word, files) : word));
-  process.argv.splice(2, words.length, 'run', ...expanded);
+  const ofTier = filtersAmong(words.length) > 0 ? [] : files.filter(tiers[tier]).map((file) => resolve(file));
+  const project = `--project=${tier === 'test:long' ? 'long' : '!long'}`;
+  process.argv.splice(2, Infinity, 'run', ...ofTier, project, ...expanded);
 } catch (error) {
   console.error(error.message);
   process.exit(2);

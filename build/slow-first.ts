@@ -2,7 +2,6 @@
 import { relative } from 'node:path';
 import { BaseSequencer } from 'vitest/node';
 import type { TestSpecification } from 'vitest/node';
-import { isQuick } from './test-areas.mjs';
 
 /** Each of these takes minutes. */
 const longestSweeps = /\/(backend\/(production|atomic)|dev\/(programs|golden)|raft)\/.*\.long\.test\.ts$/;
@@ -10,7 +9,9 @@ const longestSweeps = /\/(backend\/(production|atomic)|dev\/(programs|golden)|ra
 const isFirst = ({ moduleId }: TestSpecification): boolean => longestSweeps.test(moduleId);
 /** These files are short, so they fill the time in which the last slow ones end. */
 const isLast = ({ moduleId, project }: TestSpecification): boolean =>
-  isQuick(relative(project.config.root, moduleId).replaceAll('\\', '/'));
+  /^(core|sim|properties|reports)\/(?!host|guest|servers|history)/.test(
+    relative(project.config.root, moduleId).replaceAll('\\', '/'),
+  );
 
 export class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -1,6 +1,4 @@
 export const areas: { readonly [area: string]: readonly string[] };
-export const smokeTests: readonly string[];
 export function areasOf(file: string): string[];
-export function isQuick(file: string): boolean;
 export function testFiles(): string[];
 export function filtersFor(word: string, files: readonly string[]): string[];

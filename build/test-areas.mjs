@@ -17,20 +17,12 @@ export const areas = {
   pages: ['scenarios/engine/page'],
   engine: ['scenarios/engine', 'scenarios/testing', 'scenarios/worker'],
   programs: ['scenarios/programs'],
-  backend: ['scenarios/backend', 'scenarios/dev/programs'],
+  backend: ['scenarios/backend', 'scenarios/cli/backend', 'scenarios/dev/programs'],
   raft: ['scenarios/raft', 'scenarios/serve', 'scenarios/dev/corpus'],
   cli: ['scenarios/cli'],
   docs: ['scenarios/dev/documents', 'scenarios/dev/examples'],
   dev: ['scenarios/dev', 'build'],
 };
-
-/** These areas start no process, and need no build. */
-const quickAreas = ['core', 'world', 'checkers', 'reports'];
-/** With these, the quick tier also runs whole seeds: of the Raft, and of ordinary programs. */
-export const smokeTests = [
-  'scenarios/engine/run/run-seed.test.ts',
-  'scenarios/programs/services/requests.test.ts',
-];
 
 const isBelow = (file, folder) => file.startsWith(`${folder}/`);
 
@@ -42,11 +34,6 @@ export function areasOf(file) {
   const nearest = above.find((folder) => !above.some((other) => isBelow(other, folder)));
   return Object.keys(areas).filter((area) => areas[area].includes(nearest));
 }
-
-const isLong = (file) => file.endsWith('.long.test.ts');
-
-export const isQuick = (file) =>
-  !isLong(file) && (smokeTests.includes(file) || quickAreas.includes(areasOf(file)[0]));
 
 /** All test files, relative to the repository. */
 export function testFiles() {
@@ -62,7 +49,6 @@ export function testFiles() {
  * @throws RangeError if the word is neither an area nor a path
  */
 export function filtersFor(word, files) {
-  if (word === 'quick') return files.filter(isQuick);
   if (Object.hasOwn(areas, word)) return files.filter((file) => areasOf(file)[0] === word);
   const isPath = /[./\\]/.test(word) || files.some((file) => file.split(/[./]/).includes(word));
   if (isPath) return [word];

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { areas, areasOf, filtersFor, smokeTests, testFiles } from './test-areas.mjs';
+import { areas, areasOf, filtersFor, testFiles } from './test-areas.mjs';
 
 const files = testFiles();
 
@@ -11,15 +11,18 @@ test('every test file belongs to exactly one area', () => {
 
 test('every area has tests, and every path that is listed exists', () => {
   expect(Object.keys(areas).filter((area) => filtersFor(area, files).length === 0)).toEqual([]);
-  expect([...Object.values(areas).flat(), ...smokeTests].filter((path) => !existsSync(path))).toEqual([]);
+  expect(
+    Object.values(areas)
+      .flat()
+      .filter((path) => !existsSync(path)),
+  ).toEqual([]);
 });
 
 describe('a word of the command line', () => {
   const some = ['core/a.test.ts', 'core/a.long.test.ts', 'core/host/b.test.ts', 'core/hosts/c.test.ts'];
 
-  test('that names an area or the quick tier chooses its files', () => {
+  test('that names an area chooses its files', () => {
     expect(filtersFor('host', some)).toEqual(['core/host/b.test.ts']);
-    expect(filtersFor('quick', some)).toEqual(['core/a.test.ts', 'core/hosts/c.test.ts']);
   });
 
   test.each(['core/', 'core/a.test.ts:7', 'b.test', 'hosts'])('%s is left to Vitest', (path) => {

@@ -10,7 +10,7 @@ concurrency:
 env:
   TZ: Asia/Kolkata
 jobs:
-  # It answers in about a minute, and the longer jobs start only if it passes.
+  # It answers in a few minutes, and the longer jobs start only if it passes.
   quick:
     runs-on: ubuntu-latest
     timeout-minutes: 10
@@ -20,9 +20,9 @@ jobs:
         with:
           node-version: '20.19.0'
           cache: npm
-      # Without `prepare`, which would build.
-      - run: npm ci --ignore-scripts --no-audit --no-fund
-      - run: npm run test:quick
+      # This also builds.
+      - run: npm ci --no-audit --no-fund
+      - run: npm test
   test:
     needs: quick
     runs-on: ubuntu-latest

@@ -149,7 +149,8 @@ describe('the command line', () => {
 
 describe('errors', () => {
   /** Programs get Node's errors and those of their servers, which are not Stormglass's. */
-  const others = /\.test(-support)?\.ts$|^sim\/(guest|servers|wire|platform)\/|\/(programs|packages)\//;
+  const others =
+    /\.test(-support)?\.ts$|^sim\/(guest|servers|wire|platform)\/|\/dev\/(.*\/)?programs\/|\/packages\//;
   const source = ['core', 'sim', 'properties', 'reports', 'scenarios']
     .flatMap((top) =>
       readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map(
