@@ -2,13 +2,15 @@
  * Repeats seeds for the reports: a violation that they show needs its timeline, and a warning its line of
  * code. Workers do that before they take the next task, so that the first violation is shown early.
  */
+import { kindOfSuspicion, requestsIn, type WarningLines } from '../../../properties/finding.ts';
+import { placesOf } from '../../../reports/result/places.ts';
+import type { SuspicionKind } from '../../../reports/result/suspicions.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
 import { failureIn, orLost } from './replies.ts';
 import type { Task } from './tasks.ts';
 import type { Totals } from './totals.ts';
-import { addPlaces, unplacedWarnings } from './warning-places.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import { WorkerLost, type RunWorker } from './worker-thread.ts';
 
@@ -112,4 +114,28 @@ export class FollowUps {
   #ask(worker: RunWorker, { scenario }: Task, request: Request): Promise<Reply | WorkerLost> {
     return orLost(worker.ask(request, this.#options.watchdogMs, statusTo(this.#watch, scenario)));
   }
+}
+
+/** The warnings of this seed that no lower one has, and whose lines only stack traces can tell. */
+function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: number): readonly SuspicionKind[] {
+  return suspicions.filter(
+    (one) =>
+      one.seed === seed &&
+      one.finding.subject === undefined &&
+      placesOf(one).length === 0 &&
+      requestsIn(one.finding).length > 0,
+  );
+}
+
+/** @param places for each warning */
+function addPlaces(
+  tally: ScenarioTally,
+  warnings: readonly SuspicionKind[],
+  places: readonly WarningLines[],
+): void {
+  const kinds = warnings.map(kindOfSuspicion);
+  tally.suspicions = tally.suspicions?.map((warning) => ({
+    ...warning,
+    finding: { ...warning.finding, ...places[kinds.indexOf(kindOfSuspicion(warning))] },
+  }));
 }

@@ -1,23 +1,16 @@
 /** The jobs of a worker for scenarios of programs. Those that are not here are the testbed's. */
-import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Explained } from '../../../reports/story/explanation.ts';
-import { watchingTimers } from '../../../sim/guest/index.ts';
 import { seedEpoch } from '../../engine/author/draw-plan.ts';
-import { traitsOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { runJob, testbedJob } from '../../engine/campaign/worker-jobs.ts';
 import type { FoundRun, Reply, Request } from '../../engine/campaign/worker-messages.ts';
 import type { Work, WorkerTools } from '../../engine/campaign/worker-service.ts';
-import { TraceLines } from '../../engine/replay/trace-lines.ts';
 import { inPhase, onStatus } from '../../engine/run/phases.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
-import { runSeed } from '../../engine/run/run-seed.ts';
 import { shownPlan } from '../runtime/run-programs.ts';
 import { withSeeks } from '../runtime/seeking-plan.ts';
 import type { Sampler } from './busiest.ts';
 import { placeWarnings } from './place-warnings.ts';
-import { ProgramTrace } from './program-trace.ts';
-import { recordForPage } from './record-for-page.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
 
 declare module '../../engine/campaign/worker-messages.ts' {
@@ -68,7 +61,7 @@ export async function programJob(request: Request, scenario: Scenario, worker: W
         return { type: 'warnings-placed', places };
       };
     case 'replay':
-      return replay(request, scenario, worker);
+      return (await import('./replay.ts')).replayOfPrograms(request, scenario, worker);
     case 'experiment': {
       const { explainRun } = await import('../explain/explain-run.ts');
       const { pinned, found, runsMax } = request;
@@ -119,47 +112,4 @@ function sampled(sampler: Sampler, worker: WorkerTools, run: (tools: WorkerTools
     busiest = sampler.end();
   }
   return reply.type === 'ran' && busiest !== undefined ? { ...reply, busiest } : reply;
-}
-
-async function replay(
-  request: Request & { type: 'replay' },
-  scenario: Scenario,
-  worker: WorkerTools,
-): Promise<Work> {
-  const { replayJob } = await import('../../engine/campaign/replay-job.ts');
-  const makePage = request.page && (await import('./page-of-any-run.ts')).pageOfAnyRun;
-  const Printer = request.print && (await import('../print/printing.ts')).Printing;
-  return () => {
-    const { system } = scenario;
-    const { tracesRequests } = traitsOf(system);
-    const lines = tracesRequests && system.codec ? new ProgramTrace(system.codec) : new TraceLines();
-    const printing = Printer && new Printer(request.print ?? [], (text) => lines.value(text));
-    const { trials } = request.pinned?.plan ?? scenario.plan(request.seed);
-    // Only the verdict says where programs need stacks.
-    const recordsLater =
-      tracesRequests &&
-      request.page !== undefined &&
-      !request.trace &&
-      [request.exports, request.until, request.print, trials].every((one) => one === undefined);
-    let ofStory: RunRecord | undefined;
-    let notPrinted: readonly string[] | undefined;
-    const reply = replayJob(request, scenario, worker, {
-      makePage,
-      lines,
-      run(_, seed, options) {
-        const run = (): SeedResult =>
-          runSeed(scenario, seed, { ...options, onStoryRecord: (record) => (ofStory = record) });
-        const result =
-          request.trace && lines instanceof ProgramTrace
-            ? watchingTimers((timer) => lines.timerRan(timer), run)
-            : run();
-        notPrinted = printing?.end();
-        return result;
-      },
-      recordAfter: recordsLater
-        ? (options, result) => recordForPage(scenario, options, result, ofStory)
-        : undefined,
-    });
-    return { ...reply, ...(notPrinted !== undefined && { notPrinted }) };
-  };
 }

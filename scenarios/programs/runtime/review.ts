@@ -4,13 +4,15 @@ import type { Finding } from '../../../properties/finding.ts';
 import { errorKey } from '../../../reports/result/call-errors.ts';
 import type { SeedOutcome } from '../../../reports/result/tally.ts';
 import { caughtRefusals, takeRefusals, undoLatePatches } from '../../../sim/guest/index.ts';
-import type { World } from '../../../sim/world.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
+import { internalError } from '../../../sim/guest/index.ts';
+import { ProcessFailure } from '../../../sim/runtime.ts';
+import type { World } from '../../../sim/world.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
-import { checkBlame } from './blame.ts';
-import { doubtsOf } from './doubts.ts';
 import { soughtInVain, statesOf, whyUnserved, withDetails, withReason } from './unserved.ts';
 import { withValueInSentence } from './value-in-sentence.ts';
+
+const SHOWN_MAX = 3;
 
 export interface EndedRun {
   readonly world: World;
@@ -60,4 +62,32 @@ export function review({ world, plan, findings, succeeded, count }: EndedRun): R
     unserved,
     refusals,
   };
+}
+
+/**
+ * Tells a failure of the simulator from one of a program.
+ * @param thrown the last error that a host of the world threw. A kernel reports the errors of its programs as
+ *   `ProcessFailure`, so any other is its own
+ * @throws CannotRun if the run has no verdict
+ */
+function checkBlame(thrown: unknown): void {
+  if (thrown instanceof Error && !(thrown instanceof ProcessFailure))
+    throw Object.assign(internalError(`Stormglass failed: ${String(thrown)}`), { stack: thrown.stack });
+}
+
+/**
+ * A violation may be no mistake of the services, if one of their programs has disturbed the others.
+ * @param shared names of classes that a program changed for all hosts of the run
+ */
+function doubtsOf(
+  findings: readonly Finding[],
+  hosts: number,
+  shared: readonly string[],
+): SeedOutcome['undecided'] {
+  if (hosts === 1 || shared.length === 0) return [];
+  const what = shared.slice(0, SHOWN_MAX).join(', ') + (shared.length > SHOWN_MAX ? ' …' : '');
+  return findings.map(({ property, message }) => ({
+    property,
+    message: `a program changed ${what} while it ran, and all hosts of the run share that. So this may be no mistake of theirs: "${message}". Make the change while the program loads its modules: then only that program has it.`,
+  }));
 }
