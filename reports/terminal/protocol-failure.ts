@@ -1,4 +1,8 @@
-/** The failure of a protocol on one screen. `why.ts` has the long form, which `--verbose` prints. */
+/**
+ * Prints the failure of a protocol such as Raft on one screen: the message of the finding, its proof, the
+ * faults in force, the timeline, and the command that replays the run. If that is too long, lines of the
+ * proof and steps of the timeline are left out. `why.ts` has the long form, which `--verbose` prints.
+ */
 import type { ExplainedViolation } from '../result/tally.ts';
 import { storySentence, type StoryStep } from '../story/step.ts';
 import { sidesOf } from '../words/about-words.ts';
@@ -14,6 +18,33 @@ export const screenLines = 45;
 /** Details and steps give way, down to these. */
 const detailsMin = 6;
 const stepsMin = 4;
+
+/** @param room the lines that it may take. It takes more if its message and its conflict need them */
+export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
+  const { finding, story = [] } = violation;
+  if (story.length === 0) return formatViolation(violation, style);
+  const { details = [] } = finding;
+  // A timeline has one step for an event, and cuts long sentences.
+  const untold = finding.evidence.filter(({ text }) => !story.some((step) => step.text.includes(text)));
+  const proof = details.length > 0 ? details : evidenceLines(untold, violation).map((line) => line.slice(4));
+  const format = (proofMax: number, steps: readonly StoryStep[]): string[] => [
+    headLine(violation, style),
+    '',
+    ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
+    ...(proof.length === 0 ? [] : ['']),
+    ...someDetails(proof, proofMax).map((line) => `    ${line}`),
+    '',
+    ...facts(violation),
+    ...timeline(steps, violation),
+    '',
+    ...replayHere(violation),
+  ];
+  const excess = format(proof.length, story).length - room;
+  const proofMax = Math.max(detailsMin, proof.length - excess);
+  let steps = story;
+  while (steps.length > stepsMin && format(proofMax, steps).length > room) steps = withoutOne(steps);
+  return format(proofMax, steps);
+}
 
 /** A history keeps its marked operations, the last ones first, and the line that explains the marks. */
 function someDetails(details: readonly string[], max: number): readonly string[] {
@@ -64,31 +95,4 @@ function facts(violation: ExplainedViolation): string[] {
       `${shareOf(from)}${from.isSmallest ? '' : ' (may shrink further)'}`,
     ]);
   return rows.flatMap(([name, text]) => (text === '' ? [] : hanging(label(name), text)));
-}
-
-/** @param room the lines that it may take. It takes more if its message and its conflict need them */
-export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
-  const { finding, story = [] } = violation;
-  if (story.length === 0) return formatViolation(violation, style);
-  const { details = [] } = finding;
-  // A timeline has one step for an event, and cuts long sentences.
-  const untold = finding.evidence.filter(({ text }) => !story.some((step) => step.text.includes(text)));
-  const proof = details.length > 0 ? details : evidenceLines(untold, violation).map((line) => line.slice(4));
-  const format = (proofMax: number, steps: readonly StoryStep[]): string[] => [
-    headLine(violation, style),
-    '',
-    ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
-    ...(proof.length === 0 ? [] : ['']),
-    ...someDetails(proof, proofMax).map((line) => `    ${line}`),
-    '',
-    ...facts(violation),
-    ...timeline(steps, violation),
-    '',
-    ...replayHere(violation),
-  ];
-  const excess = format(proof.length, story).length - room;
-  const proofMax = Math.max(detailsMin, proof.length - excess);
-  let steps = story;
-  while (steps.length > stepsMin && format(proofMax, steps).length > room) steps = withoutOne(steps);
-  return format(proofMax, steps);
 }

@@ -2,6 +2,9 @@
  * Draws the plan of a seed: everything about a run that is decided before it starts. Each part draws from its
  * own random stream, so a change to one part (one more client, another fault) does not change the others.
  *
+ * A run has three phases: faults happen for `weatherUs`, a quorum is healed for `quorumUs`, and then all is
+ * healed for `allUs`.
+ *
  * | stream | decides |
  * |---|---|
  * | `plan/cluster` | servers, clients, message encoding |
@@ -53,6 +56,77 @@ export interface PlanSource {
 
 /** Default duration of an fsync: 0.1–1 ms, one in 200 up to 20 ms more. */
 const usualFsync: DelaySpec = { minUs: 100, maxUs: 1_000, tailPpm: 5_000, tailMaxUs: 20_000 };
+
+/**
+ * Draws the plan of a seed.
+ * @throws ScenarioError if a fault aims at a selector that the system does not have
+ */
+export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
+  const { system, weatherUs, quorumUs, allUs } = source;
+  const cluster = streamOf(seed, 'plan/cluster');
+  const servers = drawRange(source.nodes, cluster);
+  const clients = drawRange(source.clients, cluster);
+  // One seed in sixteen encodes its messages as bytes. That is slower, but it tests the codec.
+  const bytes = cluster.below(16) === 0;
+  const canTravel = system.codec?.encode !== undefined && system.codec.decode !== undefined;
+  const configuration = system.configure?.(streamOf(seed, 'plan/system'), servers) ?? null;
+  const groups = system.groups?.(streamOf(seed, 'plan/groups'), servers);
+  if (groups !== undefined) checkGroups(source.name, groups, servers);
+
+  // The atlas is the minority of servers whose disks may be damaged. An episode is one occurrence of a fault.
+  const atlas = drawAtlas(source, seed, servers, groups);
+  const episodes = drawEpisodes(source, seed, servers, clients, atlas);
+  // After the faults, only a quorum is healed at first, and it must make progress by itself.
+  const phases = streamOf(seed, 'plan/phases');
+  const quorum = drawQuorum(servers, groups, clients, atlas, phases);
+  if (quorumUs > 0 && quorum.length < servers + clients) {
+    episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
+  }
+
+  const { conditions } = traitsOf(system);
+  const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
+  const loads = drawLoads(source, seed, { servers, clients, ...(groups !== undefined && { groups }) });
+  return {
+    world: {
+      seed,
+      servers,
+      clients,
+      ...(system.hostNames !== undefined && {
+        hostNames: hostNamesOf(system.hostNames, servers, clients),
+      }),
+      wire: bytes && canTravel ? 'bytes' : 'structured',
+      network: drawNetwork(source.network, conditions, streamOf(seed, 'plan/network')),
+      ...(system.services !== undefined && { tcpVersion: 2 as const }),
+      disk: {
+        fsync: source.fsync ?? usualFsync,
+        ...conditions.disk,
+        ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
+      },
+      clocks: drawClocks(servers + clients, drift, conditions, streamOf(seed, 'plan/clocks')),
+      episodes,
+      phases: { weatherUs, quorumUs, allUs, quorum },
+      ...(atlas.length > 0 && { atlas }),
+    },
+    configuration,
+    ...(groups !== undefined && { groups }),
+    clients: loads,
+    ...(source.atEnd.length > 0 && { atEnd: source.atEnd }),
+  };
+}
+
+/** The operations of each client, and the pauses between them. */
+function drawLoads(
+  { workload, weatherUs, quorumUs, allUs, atEnd }: PlanSource,
+  seed: number,
+  cluster: { readonly servers: number; readonly clients: number; readonly groups?: readonly Group[] },
+): ClientPlan[] {
+  const totalUs = weatherUs + quorumUs + (atEnd.length > 0 ? 0 : allUs);
+  return Array.from({ length: cluster.clients }, (_, client) => {
+    const random = streamOf(seed, `plan/clients/${client}`);
+    const context = { ...cluster, client, weatherUs, totalUs, random, common: streamOf(seed, 'plan/load') };
+    return workload?.draw(context) ?? { mode: 'closed', operations: [] };
+  });
+}
 
 function drawOrder(servers: number, random: Stream): number[] {
   const order: number[] = [];
@@ -214,75 +288,4 @@ function checkGroups(name: string, groups: readonly Group[], servers: number): v
       );
     }
   }
-}
-
-/**
- * Draws the plan of a seed.
- * @throws ScenarioError if a fault aims at a selector that the system does not have
- */
-export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
-  const { system, weatherUs, quorumUs, allUs } = source;
-  const cluster = streamOf(seed, 'plan/cluster');
-  const servers = drawRange(source.nodes, cluster);
-  const clients = drawRange(source.clients, cluster);
-  const bytes = cluster.below(16) === 0;
-  const canTravel = system.codec?.encode !== undefined && system.codec.decode !== undefined;
-  const configuration = system.configure?.(streamOf(seed, 'plan/system'), servers) ?? null;
-  const groups = system.groups?.(streamOf(seed, 'plan/groups'), servers);
-  if (groups !== undefined) checkGroups(source.name, groups, servers);
-  const atlas = drawAtlas(source, seed, servers, groups);
-  const episodes = drawEpisodes(source, seed, servers, clients, atlas);
-  const phases = streamOf(seed, 'plan/phases');
-  const quorum = drawQuorum(servers, groups, clients, atlas, phases);
-  if (quorumUs > 0 && quorum.length < servers + clients) {
-    episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
-  }
-  const { conditions } = traitsOf(system);
-  const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
-  const plans: ClientPlan[] = [];
-  for (let client = 0; client < clients; client += 1) {
-    plans.push(
-      source.workload?.draw({
-        servers,
-        ...(groups !== undefined && { groups }),
-        client,
-        clients,
-        weatherUs,
-        totalUs: weatherUs + quorumUs + (source.atEnd.length > 0 ? 0 : allUs),
-        random: streamOf(seed, `plan/clients/${client}`),
-        common: streamOf(seed, 'plan/load'),
-      }) ?? { mode: 'closed', operations: [] },
-    );
-  }
-  return {
-    world: {
-      seed,
-      servers,
-      clients,
-      ...(system.hostNames !== undefined && {
-        hostNames: hostNamesOf(system.hostNames, servers, clients),
-      }),
-      wire: bytes && canTravel ? 'bytes' : 'structured',
-      network: drawNetwork(source.network, conditions, streamOf(seed, 'plan/network')),
-      ...(system.services !== undefined && { tcpVersion: 2 as const }),
-      disk: {
-        fsync: source.fsync ?? usualFsync,
-        ...conditions.disk,
-        ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
-      },
-      clocks: drawClocks(servers + clients, drift, conditions, streamOf(seed, 'plan/clocks')),
-      episodes,
-      phases: {
-        weatherUs,
-        quorumUs,
-        allUs,
-        quorum,
-      },
-      ...(atlas.length > 0 && { atlas }),
-    },
-    configuration,
-    ...(groups !== undefined && { groups }),
-    clients: plans,
-    ...(source.atEnd.length > 0 && { atEnd: source.atEnd }),
-  };
 }

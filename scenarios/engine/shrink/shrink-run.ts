@@ -102,7 +102,6 @@ class Shrinking {
   #eventsLeft: number;
   #runs = 0;
   #limit: ShrinkLimit | null;
-  /** From 0, only the same random numbers, to 1. */
   #patience = 0;
   /** Plans in a row that held, and how many end a step. */
   #failures = 0;
@@ -123,23 +122,17 @@ class Shrinking {
 
   run(): Shrunk {
     const hasStages = this.#plan.stages !== undefined;
-    if (hasStages) this.#fewerStages();
+    // A run of programs is slow, so it gets large cuts first. A run of Raft skips those steps.
     const { isSlow } = traitsOf(this.#scenario.system);
-    if (isSlow && !hasStages) this.#cut();
-    const { run, result } = this.#best;
-    if (!isSlow || result.resolutions.length > 0) {
-      const pin = (laterUs: number): boolean => {
-        const resolutions = result.resolutions.map((one) => ({ ...one, atUs: one.atUs + laterUs }));
-        return this.#try({ ...run, plan: smaller.plainFaults(run.plan, resolutions), resolutions: [] });
-      };
-      // A planned fault comes before the other events of its instant, a triggered one after its trigger.
-      if (!pin(0) && isSlow) pin(1);
-    }
+    if (hasStages) this.#fewerStages();
+    else if (isSlow) this.#cut();
+    this.#pinFaults(isSlow);
     this.#step(0, failuresMax, () => this.#fewerLaterCalls());
     // Without their stages, the calls have other ids than in the story.
     const triesFew = isSlow && (hasStages || !this.#needsStory || !this.#keepCallsOfStory());
     if (this.#isLong) this.#keepExcerpt();
     if (triesFew) this.#keepFewOperations();
+
     this.#repeat(0, failuresMax);
     if (triesFew) this.#keepFewOperations();
     if (isSlow) this.#fewerServices();
@@ -147,10 +140,27 @@ class Shrinking {
       this.#step(1, Infinity, () => this.#keepLastOperations());
       this.#repeat(0, failuresMax);
     }
+
+    // The run is short by now, so each smaller plan can be tried with more and more other seeds.
     this.#repeat(0.1, failuresMax);
     this.#repeat(1, Infinity);
     this.#step(0, Infinity, () => this.#calmMessages());
     return { shown: this.#best, isSmallest: this.#limit === null, limit: this.#limit, runs: this.#runs };
+  }
+
+  /**
+   * Replaces an aimed fault, such as "crash the leader after its election", by the host and the time that it
+   * hit. Otherwise it would hit something else in each smaller run.
+   */
+  #pinFaults(isSlow: boolean): void {
+    const { run, result } = this.#best;
+    if (isSlow && result.resolutions.length === 0) return;
+    const pin = (laterUs: number): boolean => {
+      const resolutions = result.resolutions.map((one) => ({ ...one, atUs: one.atUs + laterUs }));
+      return this.#try({ ...run, plan: smaller.plainFaults(run.plan, resolutions), resolutions: [] });
+    };
+    // A planned fault comes before the other events of its instant, a triggered one after its trigger.
+    if (!pin(0) && isSlow) pin(1);
   }
 
   /** Repeats all steps until none of them removes anything. */
@@ -167,6 +177,10 @@ class Shrinking {
     }
   }
 
+  /**
+   * @param patience from 0, which tries a smaller plan only with its own seed, to 1
+   * @param most the step gives up after so many plans in a row without the violation
+   */
   #step(patience: number, most: number, work: () => void): void {
     this.#patience = patience;
     this.#failuresMax = most;

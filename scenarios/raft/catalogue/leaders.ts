@@ -1,4 +1,11 @@
-/** A calm cluster, and leaders that crash or are cut off. */
+/**
+ * Three scenarios of the Raft core: a calm cluster, and leaders that crash or are cut off.
+ *
+ * A scenario gives ranges, such as `clients: [2, 5]`, and each seed draws its own values from them.
+ * `replicated()` adds what all of these share: three to five replicas, the properties of Raft, a check of
+ * linearizability, and time to heal. `reach` lists coverage goals: situations that some seed of a campaign
+ * must get into, because otherwise passing would prove little.
+ */
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
