@@ -24,7 +24,10 @@ import { happenedAtUs } from './what-led-to.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
-/** About one in this many seeds searches although it has a witness, which tests the checker itself. */
+/**
+ * The order of the Raft log usually proves a history linearizable. About one in this many seeds searches for
+ * an order all the same, which tests the checker itself.
+ */
 const SEARCH_EVERY = 16;
 
 export class Checkers {
@@ -37,7 +40,7 @@ export class Checkers {
   readonly #reach: Record<string, number>;
   readonly #startedAt = performance.now();
   #judgeMs = 0;
-  /** Null while the world is built, when its processes already emit observations. */
+  /** Null until `watch()`. The checkers come first, because the world needs their `observe`. */
   #world: World | null = null;
 
   /** @param facts what a runtime tells the properties besides the plan */

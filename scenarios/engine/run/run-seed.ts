@@ -26,15 +26,18 @@ import { whatLedTo, type LedTo } from './what-led-to.ts';
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
+  // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
   const runtime = runtimeOf(scenario.system);
   if (runtime !== undefined) return runtime.run(run);
 
+  // In `isolated`, the time zone is UTC, and a process that leaves a real timer or a promise behind fails.
   return isolated(() => {
     const checkers = new Checkers(run, propertiesFor(run));
     const simulation = makeWorld(run, checkers.observe);
     runToEnd(run, simulation, checkers);
     const result = checkers.resultOf(simulation.world);
 
+    // A campaign asks for timelines later, and only for the violations that it shows.
     const [violation] = result.findings;
     if (violation === undefined || options.tellStory === false) return result;
     return { ...result, ...whatLedTo(run, violation) };
@@ -42,8 +45,7 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
 }
 
 /**
- * Runs a seed again, and returns what led to its violation. A campaign asks for that only for the violations
- * that its reports show.
+ * Runs a seed again, and returns what led to its violation.
  * @param finding the first one of `runSeed`
  */
 export function explainSeed(

@@ -5,7 +5,8 @@
  * Without an operation, later messages have other fates, so a smaller plan is also tried with other random
  * numbers. At first only the original ones are tried, because runs are long then.
  *
- * Work is limited by events, not by time, so that the result is the same on every machine.
+ * Work is limited by events, which gives the same result on every machine. A command may also limit the
+ * processor time (`--shrink-time`). If that ends the search, the result depends on the machine.
  */
 import type { StoryCalls } from '../../../reports/story/step.ts';
 import { calmNetwork } from '../author/exactly.ts';
@@ -35,7 +36,7 @@ import { workOf } from './work.ts';
  */
 const patienceLeast = 10_000;
 const patienceMost = 300_000;
-/** With little patience, a step ends after this many plans in a row that hold. */
+/** With little patience, a step ends after this many plans in a row that pass. */
 const failuresMax = 24;
 /** From this many operations on, a few of the last ones are tried before each is judged. */
 const manyOperations = 32;
@@ -103,7 +104,7 @@ class Shrinking {
   #runs = 0;
   #limit: ShrinkLimit | null;
   #patience = 0;
-  /** Plans in a row that held, and how many end a step. */
+  /** Plans in a row that passed, and how many end a step. */
   #failures = 0;
   #failuresMax = 0;
 
@@ -313,7 +314,7 @@ class Shrinking {
     fewest(likely ?? all, keeps);
   }
 
-  /** Runs that hold are much shorter without rounds. */
+  /** Runs that pass are much shorter without rounds. */
   #fewerLaterCalls(): void {
     const names = later.laterFunctions(this.#plan);
     if (names.length === 0) return;

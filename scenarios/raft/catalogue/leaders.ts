@@ -2,9 +2,9 @@
  * Three scenarios of the Raft core: a calm cluster, and leaders that crash or are cut off.
  *
  * A scenario gives ranges, such as `clients: [2, 5]`, and each seed draws its own values from them.
- * `replicated()` adds what all of these share: three to five replicas, the properties of Raft, a check of
- * linearizability, and time to heal. `reach` lists coverage goals: situations that some seed of a campaign
- * must get into, because otherwise passing would prove little.
+ * `replicated()` adds what all of these share: three to five replicas, the properties of Raft, and checks of
+ * linearizability and of progress after the faults are healed. `reach` lists coverage goals. A campaign of 50
+ * seeds or more fails if none of them gets into such a situation, because then passing would prove little.
  */
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { slowLinks } from '../../../sim/nemesis/links.ts';
@@ -36,6 +36,7 @@ export const leaders: readonly Scenario[] = [
     durationMs: 12_000,
     workload: mix({ put: 4, get: 4, cas: 1 }),
     faults: [
+      // Four in ten crashes hit the leader, and four a leader that was just elected. The others hit any server.
       crashes({ everyMs: [300, 1_500], downMs: [100, 1_200], leader: 0.4, aimedAtElection: 0.4, power: 0.5 }),
     ],
     reach: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered', 'operation-unknown'],
