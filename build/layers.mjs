@@ -36,6 +36,7 @@ export const entries = [
   'scenarios/cli/inspect.ts',
   'scenarios/cli/init.ts',
   'scenarios/cli/list-all.ts',
+  'scenarios/cli/vary.ts',
   'scenarios/cli/findings/emit-finding.ts',
   // Benchmarks and fixtures.
   'scenarios/dev',
@@ -49,12 +50,12 @@ export function layerOf(file) {
   return Object.keys(lowerLayers).find((layer) => isIn(file, lowerLayers[layer])) ?? 'testbed';
 }
 
-/** The entries of the package export all layers, so no layer may import them. */
-const packageEntries = ['scenarios/index.ts', 'properties/index.ts'];
+/** These import all layers, so they would be a way around the rule. */
+const ofAllLayers = ['scenarios/index.ts', 'properties/index.ts', 'scenarios/testing', 'scenarios/worker'];
 
 /** The paths that a file of this layer must not import, not even for types. */
 export function forbiddenFor(layer) {
   const { programs, backends } = lowerLayers;
-  const lower = { testbed: [...programs, ...backends], programs: backends, backends: [] }[layer];
-  return lower === undefined ? [] : [...lower, ...packageEntries];
+  const belowPrograms = [...backends, ...ofAllLayers];
+  return { testbed: [...programs, ...belowPrograms], programs: belowPrograms }[layer] ?? [];
 }

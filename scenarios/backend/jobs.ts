@@ -1,8 +1,10 @@
 /** The jobs of a worker that knows all layers. Those that are not here are the jobs of programs. */
 import { serialize } from 'node:v8';
 import type { Fixes } from '../../properties/data/fixes.ts';
+import { CannotRun } from '../../sim/cannot-run.ts';
 import { onCompiled } from '../../sim/guest/index.ts';
 import type { Read } from '../../sim/platform/real-reads.ts';
+import { runtimeOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { tuneForPrograms } from '../engine/campaign/engine.ts';
 import type { FoundRun, Request } from '../engine/campaign/worker-messages.ts';
@@ -13,8 +15,8 @@ import { ignoring } from '../engine/run/ignoring.ts';
 import { narrowed } from './changed/narrowed.ts';
 import type { HandedOver, HandOver } from '../programs/extensions.ts';
 import { programJob } from '../programs/jobs/jobs.ts';
-import { runSteered } from '../programs/runtime/run-programs.ts';
-import { steererOf, type RunSteered } from '../programs/runtime/steerer.ts';
+import { runPrograms, runSteered } from '../programs/runtime/run-programs.ts';
+import { misfitOfTrial, steererOf, type RunSteered } from '../programs/runtime/steerer.ts';
 import { startCaching } from '../programs/schedule/learning.ts';
 import { startingFirst } from '../programs/start/first-start.ts';
 import type { Changes } from './changed/git.ts';
@@ -58,13 +60,15 @@ export async function backendJob(
   request: Exclude<Request, { type: 'describe' }>,
   load: (ref: ScenarioRef) => Promise<Scenario>,
   worker: WorkerTools,
-): Promise<Work> {
+): Promise<Work | undefined> {
   if (request.type === 'take-coverage')
     return (await import('../programs/coverage/count-code.ts')).taking(request.isLast);
   if (request.type === 'old-schema') enterCopy(request.copy, request.changes);
   const { only, ignore } = request.ref;
   const scenario = ignoring(narrowed(startingFirst(await load(request.ref)), only), ignore);
-  if ('pinned' in request && request.pinned !== null) checkTrialFit(scenario, request.pinned);
+  const pinned = 'pinned' in request ? request.pinned : null;
+  if (pinned !== null) checkFit(scenario, pinned, misfitOfTrial);
+  checkInstallation(scenario, pinned);
   switch (request.type) {
     case 'select':
       return () => {
@@ -75,15 +79,20 @@ export async function backendJob(
       return () => ({ type: 'old-schema', schema: oldSchemaOf(scenario, request.copy, request.changes) });
     case 'try-fixes':
       return () => {
-        const { pinned, seed, fixes } = request;
+        const { seed, fixes } = request;
         const run: RunSteered = (plan) => runSteered(scenario, seed, plan, { onProgress: worker.beat });
-        const tried = steererOf(scenario)?.tryFixes?.(scenario, { fixes, plan: pinned.plan, seed, run });
+        const tried = steererOf(scenario)?.tryFixes?.(scenario, {
+          fixes,
+          plan: request.pinned.plan,
+          seed,
+          run,
+        });
         return { type: 'tried-fixes', fixes: tried ?? fixes };
       };
     case 'hand-over': {
       const { asked } = request;
       if (asked.plan !== undefined)
-        checkTrialFit(scenario, { plan: asked.plan, decisions: [], resolutions: [] });
+        checkFit(scenario, { plan: asked.plan, decisions: [], resolutions: [] }, misfitOfTrial);
       const none = { why: 'the scenario no longer has atomicCalls()' };
       return () => ({ type: 'handed-over', handedOver: scenario.handOver?.(asked) ?? none });
     }
@@ -92,8 +101,17 @@ export async function backendJob(
   }
 }
 
-/** @throws InputError BAD_REPRO if the scenario can no longer run this plan */
-function checkTrialFit(scenario: Scenario, pinned: Pinned): void {
-  if (pinned.plan.trials === undefined || steererOf(scenario) !== undefined) checkFit(scenario, pinned);
-  else checkFit(scenario, pinned, 'it is a trial of atomicCalls(), which the scenario no longer has');
+/**
+ * The jobs and the trials of `atomicCalls()` share much that is no public interface.
+ * @throws CannotRun if the scenario imports another installation than the command
+ */
+function checkInstallation(scenario: Scenario, pinned: Pinned | null): void {
+  const runtime = runtimeOf(scenario.system);
+  const hasTrials = pinned === null ? steererOf(scenario) !== undefined : pinned.plan.trials !== undefined;
+  if (!hasTrials || runtime === undefined || runtime.run === runPrograms) return;
+  throw new CannotRun(
+    'UNSUPPORTED',
+    'atomicCalls() comes from another installation of Stormglass than the one that runs it.',
+    'Run npx stormglass in the project of the scenario.',
+  );
 }

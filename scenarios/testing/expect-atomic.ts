@@ -2,12 +2,12 @@
 import type { MaskedSecret } from '../../reports/result/repro.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
-import { misfit } from '../engine/replay/repro-fit.ts';
 import { orSayWhere } from '../programs/runtime/endless.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { masked, maskedError } from '../engine/secrets/mask.ts';
 import { restored } from '../engine/secrets/stored.ts';
+import { misfitOfTrial } from '../programs/runtime/steerer.ts';
 
 interface Stored {
   readonly plan: ScenarioPlan;
@@ -30,7 +30,7 @@ export async function expectAtomic(scenario: Scenario, trial: string): Promise<v
 
 async function runTrial(scenario: Scenario, stored: Stored): Promise<void> {
   const plan = restored(stored.plan, stored.masks);
-  const wrong = misfit(scenario, { plan, decisions: [], resolutions: [] });
+  const wrong = misfitOfTrial(scenario, { plan, decisions: [], resolutions: [] });
   if (wrong !== null) throw new Error(`The trial does not fit the scenario "${scenario.name}": ${wrong}.`);
   const { findings, undecided } = masked(
     await inMacrotask(() =>

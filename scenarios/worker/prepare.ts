@@ -2,11 +2,12 @@
  * Joins the jobs of all layers. A scenario of the Raft catalogue gets those of the testbed, so its worker
  * loads nothing else. A user's file imports the whole package anyway.
  */
+import assert from 'node:assert';
 import type { Read } from '../../sim/platform/real-reads.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
-import { testbedJob, testbedJobs } from '../engine/campaign/worker-jobs.ts';
+import { testbedJob } from '../engine/campaign/worker-jobs.ts';
 import type { Request } from '../engine/campaign/worker-messages.ts';
-import type { Prepare, Work } from '../engine/campaign/worker-service.ts';
+import type { Prepare, Work, WorkerTools } from '../engine/campaign/worker-service.ts';
 import { describeScenario, type LoadedScenario } from '../engine/project/load-scenario.ts';
 import { serveName, sourceOf, type ScenarioRef, type Source } from '../engine/project/scenario-ref.ts';
 import type * as Backend from '../backend/jobs.ts';
@@ -24,9 +25,9 @@ export interface JobOptions {
 export function allJobs({ reads, load = loadRef }: JobOptions = {}): Prepare {
   const loaded = new Map<string, Scenario>();
   let backend: typeof Backend | undefined;
-  const lowerLayers = async (): Promise<typeof Backend> => {
+  const lowerLayers = async (worker: WorkerTools): Promise<typeof Backend> => {
     if (backend !== undefined) return backend;
-    backend = await import('../backend/jobs.ts');
+    backend = await worker.loading(() => import('../backend/jobs.ts'));
     if (reads !== undefined) backend.setUpWorker(reads);
     return backend;
   };
@@ -39,13 +40,18 @@ export function allJobs({ reads, load = loadRef }: JobOptions = {}): Prepare {
       return scenario;
     };
     if (request.type === 'describe') {
-      if (!request.sources.every(isOfRaft)) await lowerLayers();
+      if (!request.sources.every(isOfRaft)) await lowerLayers(worker);
       return describing(request.sources);
     }
-    if (!needsOnlyTestbed(request)) return (await lowerLayers()).backendJob(request, loadOnce, worker);
-    const scenario = ignoring(await loadOnce(request.ref), request.ref.ignore);
-    if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
-    return testbedJob(request, scenario, worker);
+    if (mayNeedOnlyTestbed(request)) {
+      const scenario = ignoring(await loadOnce(request.ref), request.ref.ignore);
+      if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
+      const work = await testbedJob(request, scenario, worker);
+      if (work !== undefined) return work;
+    }
+    const work = await (await lowerLayers(worker)).backendJob(request, loadOnce, worker);
+    assert(work !== undefined, 'some layer has a job for each request');
+    return work;
   };
 }
 
@@ -63,9 +69,8 @@ function isOfRaft(source: Source): boolean {
 }
 
 /** Options such as `--coverage`, `--changed` and `--print` belong to the lower layers, for any scenario. */
-function needsOnlyTestbed(request: Request): request is Request & { ref: ScenarioRef } {
+function mayNeedOnlyTestbed(request: Request): request is Request & { ref: ScenarioRef } {
   if (!('ref' in request) || !isOfRaft(sourceOf(request.ref)) || request.ref.only !== undefined) return false;
   if (request.type === 'run') return request.coverage !== true;
-  if (request.type === 'replay') return request.print === undefined;
-  return testbedJobs.includes(request.type);
+  return request.type !== 'replay' || request.print === undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Recognizes an object of another copy of this package, which `instanceof` does not. The command line makes
- * the world, and a scenario may import its programs from another installation.
+ * Recognizes an object of another copy of this package, which `instanceof` does not. The command line may
+ * make the world for a scenario that imports another installation.
  */
 export const BRAND: unique symbol = Symbol.for('stormglass.brand');
 

@@ -1,6 +1,4 @@
 /** Gives the world of each task its script. */
-import { CannotRun } from '../../../sim/cannot-run.ts';
-import { Steering } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { runFixTask, type FixTask } from './fixes/fix-world.ts';
@@ -62,13 +60,6 @@ function skipsTime(task: WholeTask): boolean {
 
 /** After an obstacle, the result is what the script has set so far. */
 function* guarded(lab: Lab, task: Task, settings: Settings): Script<unknown> {
-  // Steering is no public interface, so another installation may steer in another way.
-  if (!(lab.steering instanceof Steering))
-    throw new CannotRun(
-      'UNSUPPORTED',
-      'atomicCalls() comes from another installation of Stormglass than the one that runs it.',
-      'Run npx stormglass in the project of the scenario.',
-    );
   try {
     return yield* scriptOf(lab, task as WholeTask, settings);
   } catch (error) {

@@ -12,13 +12,12 @@ import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import type { Work, WorkerTools } from './worker-service.ts';
 
-/** The types of the requests that `testbedJob` answers. */
-export const testbedJobs: readonly Request['type'][] = [
-  ...(['plan', 'run', 'tell-seed', 'replay', 'shrink'] as const),
-  ...(['other-seeds', 'write-test', 'explore', 'explain', 'what-if'] as const),
-];
-
-export async function testbedJob(request: Request, scenario: Scenario, worker: WorkerTools): Promise<Work> {
+/** Undefined if the request is for a lower layer. */
+export async function testbedJob(
+  request: Request,
+  scenario: Scenario,
+  worker: WorkerTools,
+): Promise<Work | undefined> {
   const onProgress = worker.beat;
   switch (request.type) {
     case 'plan':
@@ -80,7 +79,7 @@ export async function testbedJob(request: Request, scenario: Scenario, worker: W
       return () => ({ type: 'answered', outcome: runWhatIf(scenario, subject, run, onProgress) });
     }
     default:
-      throw new Error(`the testbed has no job "${request.type}"`);
+      return undefined;
   }
 }
 

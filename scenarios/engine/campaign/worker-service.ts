@@ -23,6 +23,8 @@ export interface WorkerTools {
   readonly beginReports: () => void;
   /** Reports an event before it is handled, so that the main thread can name one that never ends. */
   readonly onEntering: (seq: number, atUs: number, host: number) => void;
+  /** Waits for modules of Stormglass. That time must not count against a limit of the user's code. */
+  readonly loading: <T>(modules: () => Promise<T>) => Promise<T>;
   /** Called right before the last event of a replay with `until`. */
   readonly onBeforeLast: (() => void) | undefined;
 }
@@ -70,6 +72,13 @@ export class WorkerService implements WorkerTools {
   readonly beat = (virtualUs = 0): void => {
     Atomics.add(this.#life, heartbeats.beats, 1);
     Atomics.store(this.#life, heartbeats.virtualMs, Math.floor(virtualUs / 1000));
+  };
+
+  readonly loading = async <T>(modules: () => Promise<T>): Promise<T> => {
+    Atomics.store(this.#life, heartbeats.ownWork, 1);
+    const loaded = await modules().finally(() => Atomics.store(this.#life, heartbeats.ownWork, 0));
+    this.beat();
+    return loaded;
   };
 
   readonly beginReports = (): void => void Atomics.store(this.#life, heartbeats.reporting, 1);

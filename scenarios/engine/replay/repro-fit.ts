@@ -84,8 +84,9 @@ function misfitOf({ id, fault, target, when }: Episode, scenario: Scenario, worl
   return null;
 }
 
-/** @throws InputError BAD_REPRO if the scenario can no longer run this plan, for the reason `wrong` */
-export function checkFit(scenario: Scenario, pinned: Pinned, wrong = misfit(scenario, pinned)): void {
+/** @throws InputError BAD_REPRO if the scenario can no longer run this plan */
+export function checkFit(scenario: Scenario, pinned: Pinned, misfitOf = misfit): void {
+  const wrong = misfitOf(scenario, pinned);
   if (wrong === null) return;
   throw new InputError('BAD_REPRO', `the repro does not fit the scenario "${scenario.name}": ${wrong}.`, [
     `try: npx stormglass run ${scenario.name} --seed ${pinned.plan.world.seed} (draws a new plan)`,

@@ -38,23 +38,25 @@ export function verifyRun(
 ): Verification {
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
-  const twins = { onProgress, judged, events };
+  const twins = { onProgress, judged, events, heartbeat };
   return (
     runtimeOf(scenario.system)?.verify(run, twins) ?? isolated(() => compareTwins(run, twins, makeWorld))
   );
 }
 
-/** The last three parameters of `verifyRun`. */
+/** Parameters of `verifyRun`. */
 export interface Twins {
   readonly onProgress: ((virtualUs: number) => void) | undefined;
   readonly judged: string | null;
   readonly events: number | undefined;
+  /** A runtime may come from another installation, whose own heartbeat reaches no worker. */
+  readonly heartbeat: () => void;
 }
 
 /** @param compare makes two worlds, and returns their first difference */
 export function compareTwins(
   run: Run,
-  { onProgress, judged, events }: Twins,
+  { onProgress, judged, events, heartbeat }: Twins,
   build: typeof makeWorld,
   compare = (make: () => World): Divergence | null => lockstep(make, make, onProgress),
 ): Verification {

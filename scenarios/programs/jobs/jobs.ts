@@ -30,7 +30,11 @@ type ProgramReply =
   | { readonly type: 'coverage'; readonly taken: Uint8Array; readonly cpuMs: number }
   | { readonly type: 'experimented'; readonly explained: Explained | null };
 
-export async function programJob(request: Request, scenario: Scenario, worker: WorkerTools): Promise<Work> {
+export async function programJob(
+  request: Request,
+  scenario: Scenario,
+  worker: WorkerTools,
+): Promise<Work | undefined> {
   const onProgress = worker.beat;
   switch (request.type) {
     case 'plan':

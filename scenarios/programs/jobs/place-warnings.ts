@@ -5,15 +5,14 @@ import { isOwn, Plumbing, type Sent } from '../../../properties/requests/plumbin
 import { requestsIn, type Finding, type WarningLines } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
+import { runtimeOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
-import { aroundPlan } from '../runtime/around-plan.ts';
+import type { ProgramRuntime } from '../runtime/around-plan.ts';
 import { goesOn } from '../runtime/going-on.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
-import { makeProgramWorld } from '../runtime/program-world.ts';
 
 /** Stack traces are slow. They begin so long before a step, which also shows what is plumbing. */
 const BEFORE_US = 3_000_000;
-const ignore = (): void => {};
 
 /** @returns for each, the lines of the last request that proves it */
 export function placeWarnings(
@@ -24,9 +23,9 @@ export function placeWarnings(
   const plan = scenario.plan(seed);
   const times = warnings.flatMap(requestsIn).map(({ at }) => at);
   const recorder = recorderOf(scenario, plan);
-  aroundPlan({ scenario, plan }, () => {
-    const options = { goesOn: goesOn(scenario), recorder };
-    const { world } = makeProgramWorld({ scenario, seed, plan, options }, ignore);
+  const run = { scenario, seed, plan, options: { goesOn: goesOn(scenario), recorder } };
+  // Only programs make requests, so only their warnings come here.
+  (runtimeOf(scenario.system) as ProgramRuntime).withWorld(run, (world) => {
     const untilUs = Math.max(...times) + BEFORE_US;
     do {
       heartbeat();

@@ -5,6 +5,7 @@ import type { Refusal } from '../../../sim/guest/index.ts';
 import { collectGarbage } from '../../../sim/guest/index.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { protocols, withServers } from '../../../sim/servers/index.ts';
+import { World } from '../../../sim/world.ts';
 import { runtimeOf } from '../../engine/author/runtime-of.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Run, SystemRuntime } from '../../engine/run/system-runtime.ts';
@@ -30,6 +31,8 @@ export const nothingToPrepare: Preparation = { ensure() {}, refusals: () => [], 
 
 export interface ProgramRuntime extends SystemRuntime {
   readonly preparation: Preparation;
+  /** Makes a world without checkers. A job calls this, because the system may be of another installation. */
+  withWorld(run: Run, work: (world: World) => void): void;
 }
 
 export function preparationOf(system: System): Preparation {

@@ -33,6 +33,7 @@ export function programRuntime(preparation: Preparation = nothingToPrepare): Pro
     traits,
     preparation,
     run: runPrograms,
+    withWorld: (run, work) => aroundPlan(run, () => work(makeProgramWorld(run, () => {}).world)),
     explain: (run, finding) => aroundPlan(run, () => explainPrograms(run, finding)),
     verify: (run, twins) =>
       aroundPlan(run, () =>

@@ -9,6 +9,7 @@ import type { Property } from '../../../properties/property.ts';
 import type { Probe } from '../../../sim/steering.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import { misfit, type Pinned } from '../../engine/replay/repro-fit.ts';
 import type { Caller } from '../../engine/run/clients.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 
@@ -57,4 +58,12 @@ export type RunSteered = (plan: ScenarioPlan) => SteeredRun;
 
 export function steererOf({ properties }: Pick<Scenario, 'properties'>): (Property & Steerer) | undefined {
   return properties.find((one): one is Property & Steerer => 'steer' in one);
+}
+
+/** As `misfit`, for a plan that may have trials. */
+export function misfitOfTrial(scenario: Scenario, pinned: Pinned): string | null {
+  const lacksSteerer = pinned.plan.trials !== undefined && steererOf(scenario) === undefined;
+  return lacksSteerer
+    ? 'it is a trial of atomicCalls(), which the scenario no longer has'
+    : misfit(scenario, pinned);
 }

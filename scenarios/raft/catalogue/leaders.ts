@@ -36,7 +36,7 @@ export const leaders: readonly Scenario[] = [
     durationMs: 12_000,
     workload: mix({ put: 4, get: 4, cas: 1 }),
     faults: [
-      // Four in ten crashes hit the leader, and four a leader that was just elected. The others hit any server.
+      // Of ten crashes, four hit the leader, four a leader that was just elected, and two any server.
       crashes({ everyMs: [300, 1_500], downMs: [100, 1_200], leader: 0.4, aimedAtElection: 0.4, power: 0.5 }),
     ],
     reach: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered', 'operation-unknown'],
