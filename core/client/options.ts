@@ -78,7 +78,6 @@ export function withDefaults({
     );
   }
   return {
-    ...who,
     attemptTimeoutUs,
     giveUpUs,
     sessionTtlUs,
@@ -87,5 +86,7 @@ export function withDefaults({
     retryMinUs,
     retryMaxUs,
     following,
+    // After a leading spread, V8 would give each such object a shape of its own, and read all of them slowly.
+    ...who,
   };
 }

@@ -139,7 +139,9 @@ export function membersOfList(list: readonly number[]): Members {
   const [incoming = [], outgoing = [], learners = [], voted = incoming, [low = 0, high = 0] = [], text = []] =
     parts;
   const hosts = String.fromCodePoint(...text);
-  return { incoming, outgoing, learners, voted, since: high * twoTo32 + low, hosts };
+  // `ByteReader.u53` says why small numbers are treated apart.
+  const since = high === 0 ? low : high * twoTo32 + low;
+  return { incoming, outgoing, learners, voted, since, hosts };
 }
 
 /** The log entry that makes them the members. */

@@ -29,11 +29,14 @@ export function snapshotName(index: number): string {
 
 /** The numbers in the names with this prefix, ascending. */
 function numbersAfter(prefix: string, names: readonly string[]): number[] {
-  return names
-    .filter((name) => name.startsWith(prefix) && !name.endsWith(asideEnding))
-    .map((name) => Number(name.slice(prefix.length)))
-    .filter((number) => Number.isSafeInteger(number))
-    .sort((a, b) => a - b);
+  // With `map`, V8 would store the numbers, and every field that they reach, as floating point.
+  const numbers: number[] = [];
+  for (const name of names) {
+    const number = Number(name.slice(prefix.length));
+    if (name.startsWith(prefix) && !name.endsWith(asideEnding) && Number.isSafeInteger(number))
+      numbers.push(number);
+  }
+  return numbers.sort((a, b) => a - b);
 }
 
 export function segmentsAmong(names: readonly string[]): readonly number[] {
