@@ -35,7 +35,7 @@ export class Slices {
   }
 
   /** When the next slice is due; `never` if all jobs are done. */
-  get dueUs(): number {
+  dueUs(): number {
     return this.#jobs.length > 0 ? this.#earliestUs : never;
   }
 

@@ -20,16 +20,18 @@ export interface StreamState {
 }
 
 export class Stream implements Random {
-  private generator: ReturnType<typeof xor128>;
+  private generator!: ReturnType<typeof xor128>;
+  /** The generator's `int32`. Every message takes six draws, so it is not looked up each time. */
+  private next!: () => number;
 
   /** @param state not all words zero. Use `streamOf` for a stream by name, and `save` to keep a state */
   constructor(state: StreamState) {
-    this.generator = xor128('', { state });
+    this.restart(state);
   }
 
   /** A signed 32-bit integer. */
   int32(): number {
-    return this.generator.int32();
+    return this.next();
   }
 
   /** An unsigned 32-bit integer. */
@@ -57,6 +59,7 @@ export class Stream implements Random {
   /** Continues from another state. */
   restart(state: StreamState): void {
     this.generator = xor128('', { state });
+    this.next = this.generator.int32;
   }
 }
 

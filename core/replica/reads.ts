@@ -42,7 +42,7 @@ export class Reads {
   }
 
   /** Whether `answer` has anything to look at. */
-  get areDue(): boolean {
+  areDue(): boolean {
     return this.#toApply.length > 0 || this.#parts.raft.readsEnded;
   }
 

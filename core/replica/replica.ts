@@ -120,7 +120,8 @@ export class Replica implements Process {
     const replies = this.#replies;
     const applier = this.#applier;
     const rules = options.rules ?? raftRules;
-    const limits = { ...operatorLimits, ...options.limits };
+    // A spread gives its results different shapes over time, and V8 would compile all their readers again.
+    const limits = Object.assign({}, operatorLimits, options.limits);
     const decode = (body: Uint8Array): unknown => applier.machine.decode(body);
     const { wal, recovered } = Wal.open(
       ports.disk,
@@ -154,14 +155,14 @@ export class Replica implements Process {
       id: ports.node,
       boot: ports.boot,
       configuration: members,
-      timings: { ...operatorTimings, ...options.timings },
+      timings: Object.assign({}, operatorTimings, options.timings),
       limits,
       rules,
       ...(options.leaseReads === true && { leaseRhoPpm: options.rhoPpm ?? defaultRhoPpm }),
       packing: logPacking(this.#slices.bytes, decode),
       random: ports.random,
       observe: (observation: Observation) => ports.emit(observation),
-      recovered: { ...recovered, snapshot: snapshot && { ...snapshot, sum: crc32c(snapshot.machine) } },
+      recovered: { ...recovered, snapshot: snapshot && withSum(snapshot) },
     };
     const raft = new RaftNode(ports.clock.monotonicUs(), raftOptions, options.hosts);
     const parts = { ports, rules, limits, raft, wal, slices: this.#slices, applier, replies };
@@ -332,16 +333,17 @@ export class Replica implements Process {
     if (this.#emittedMembers !== null) this.#emitMembers();
     if (this.#applier.applied < raft.commitIndex) this.#backlog.applySlice(now);
     // This code runs after every input, and usually no part has work. These checks cost less than the calls.
-    if (this.#reads.areDue) this.#reads.answer(now);
-    if (this.#watches.areDue) this.#watches.answer(now);
+    // The larger ones are methods, because V8 inlines getters last, when this function has no room left.
+    if (this.#reads.areDue()) this.#reads.answer(now);
+    if (this.#watches.areDue()) this.#watches.answer(now);
     if (this.#transfers.isAsked) this.#transfers.answer();
     if (this.#changes.isAsked) this.#changes.answer();
     this.#changes.announce();
-    const snapshotsWork = this.#snapshots.haveWork;
+    const snapshotsWork = this.#snapshots.haveWork();
     if (snapshotsWork) this.#snapshots.attend();
     if (snapshotsWork || raft.writePending || raft.repairing) this.#writeLog();
     raft.outbox.drain(this.#ports.transport);
-    const deadline = Math.min(this.#nextDeadline(now), this.#slices.dueUs);
+    const deadline = Math.min(this.#nextDeadline(now), this.#slices.dueUs());
     if (deadline !== this.#armedAt) {
       this.#armedAt = deadline;
       if (deadline === never) this.#ports.timers.cancel(raftTimer);
@@ -479,6 +481,11 @@ export class Replica implements Process {
       reads: this.#reads.pending,
     };
   }
+}
+
+/** After a spread, V8 would give each snapshot a shape of its own, and compile its readers again. */
+function withSum({ index, term, voters, machine }: Snapshot): Snapshot {
+  return { index, term, voters, machine, sum: crc32c(machine) };
 }
 
 function diskFailed({ code, message }: DiskError): CoreError {

@@ -57,24 +57,24 @@ export class Snapshots {
     this.#last = parts.applier.applied;
   }
 
-  /** The size of the newest durable snapshot. */
-  get #bytes(): number {
+  /** The size of the newest durable snapshot. It is no getter, because Node 20 calls private ones slowly. */
+  #bytes(): number {
     return this.#parts.raft.snapshot?.machine.length ?? 0;
   }
 
   #limitLog(): void {
-    const limit = logLimit(this.#options, this.#bytes);
+    const limit = logLimit(this.#options, this.#bytes());
     this.#parts.raft.limitLog(limit);
     this.#nearlyFull = ((limit - this.#parts.limits.reservedEntries) * 3) >>> 2;
   }
 
   /** Entries kept in the log before a snapshot. */
-  get #kept(): number {
+  #kept(): number {
     const kept = this.#options.entriesKeptBehindSnapshot ?? operatorLimits.entriesKeptBehindSnapshot;
     return Math.min(kept, this.#nearlyFull >>> 1);
   }
 
-  get #isBusy(): boolean {
+  #isBusy(): boolean {
     return this.#preparing !== null || this.#saving !== null;
   }
 
@@ -86,12 +86,12 @@ export class Snapshots {
     const { raft, wal } = this.#parts;
     if (wal.busy || this.#compactTo > raft.base) return;
     this.takeIfDue();
-    if (!this.#isBusy && raft.snapshot !== null) this.#compactTo = raft.snapshot.index - this.#kept;
+    if (!this.#isBusy() && raft.snapshot !== null) this.#compactTo = raft.snapshot.index - this.#kept();
   }
 
   /** Called after entries were applied. */
   takeIfDue(): void {
-    if (this.#isBusy || this.#received !== null || !this.#isDue()) return;
+    if (this.#isBusy() || this.#received !== null || !this.#isDue()) return;
     const { ports, slices } = this.#parts;
     if (!slices.start(this.#take())) ports.emit({ kind: 'snapshotBegun', index: this.#last });
   }
@@ -106,7 +106,7 @@ export class Snapshots {
     const nearlyFull = this.#nearlyFull;
     const needsRoom =
       raft.lastIndex - raft.base >= nearlyFull && since.entries >= Math.max(1, nearlyFull >>> 3);
-    if (!needsRoom && !intervalIsOver(this.#options, since, this.#bytes)) return false;
+    if (!needsRoom && !intervalIsOver(this.#options, since, this.#bytes())) return false;
     // A new member does not know the others before it has the entry that made it one. A snapshot must name
     // them.
     return isKnown(raft.membersAt(applier.applied));
@@ -128,7 +128,7 @@ export class Snapshots {
     const term = raft.termAt(index);
     const voters = listOfMembers(rules.membersInSnapshot(raft.membersAt(index), raft.members));
     const bytes = takesSlices(machine)
-      ? yield* machine.snapshotInSlices(slices.bytes, this.#bytes)
+      ? yield* machine.snapshotInSlices(slices.bytes, this.#bytes())
       : machine.snapshot();
     const sum = yield* sumInSlices(bytes, slices.bytes);
     this.#preparing = null;
@@ -142,7 +142,7 @@ export class Snapshots {
   }
 
   /** Whether `attend` or `replaceLog` may have anything to do. */
-  get haveWork(): boolean {
+  haveWork(): boolean {
     return this.#received !== null || this.#compactTo > 0 || this.#parts.raft.snapshotsWait;
   }
 
@@ -151,12 +151,12 @@ export class Snapshots {
    */
   attend(): void {
     const { raft, slices } = this.#parts;
-    if (raft.takeSnapshotBegun() && !this.#isBusy && this.#received === null)
+    if (raft.takeSnapshotBegun() && !this.#isBusy() && this.#received === null)
       slices.start(this.#check(raft.snapshot!));
     const request = raft.takeInstallRequest();
     if (request !== null) this.#received = { snapshot: request, state: 'waiting', file: '' };
     const received = this.#received;
-    if (received?.state !== 'waiting' || this.#isBusy) return;
+    if (received?.state !== 'waiting' || this.#isBusy()) return;
     received.state = 'saving';
     received.file = this.#save(received.snapshot, 'install');
   }
@@ -186,7 +186,7 @@ export class Snapshots {
     else {
       raft.step(now, { kind: 'snapshotTaken', snapshot });
       this.#limitLog();
-      this.#compactTo = Math.min(index - this.#kept, this.#neededAfter(snapshot));
+      this.#compactTo = Math.min(index - this.#kept(), this.#neededAfter(snapshot));
       ports.emit({ kind: 'snapshotTaken', index, term, digest, file });
     }
   }

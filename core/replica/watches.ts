@@ -67,7 +67,7 @@ export class Watches {
   }
 
   /** Whether `answer` has anything to look at. */
-  get areDue(): boolean {
+  areDue(): boolean {
     return this.#parked.length > 0 && this.#parts.applier.history.added !== this.#checkedAdded;
   }
 
@@ -75,7 +75,7 @@ export class Watches {
   answer(now: number): void {
     const { applied, history } = this.#parts.applier;
     while (this.#parked.length > 0 && this.#parked[0]!.atUs + parkedUs <= now) this.#parked.shift();
-    if (this.areDue) {
+    if (this.areDue()) {
       const isWhole = this.#rules.reachesBack(history.from, this.#checkedIndex);
       const latest = history.after(this.#checkedIndex);
       // After a gap the watches stay silent. Their next polls find out whether another replica has the

@@ -38,6 +38,7 @@ export class CancelledWaits {
   }
 
   wake(nowUs: number): void {
+    if (this.#due.size === 0) return;
     for (const [id, atUs] of [...this.#due]) {
       if (nowUs < atUs) continue;
       this.#due.delete(id);
