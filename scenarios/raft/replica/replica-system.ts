@@ -6,6 +6,7 @@
  * an old entry and the first one of a new leader are sent separately. With a snapshot every few entries, a
  * run of seconds has many snapshots. With few pending proposals, a burst reaches the limit.
  */
+import { BytePool } from '../../../core/byte-pool.ts';
 import {
   Client,
   type ClientConfig,
@@ -17,12 +18,12 @@ import {
 } from '../../../core/client/client.ts';
 import type { HeldLock } from '../../../core/client/held-lock.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
-import { replicaCodec } from '../../../core/codec.ts';
+import { replicaCodec, writeFrame } from '../../../core/codec.ts';
 import { limits, sessionTtl } from '../../../core/errors.ts';
 import { ownLevel } from '../../../core/level.ts';
 import type { Operation } from '../../../core/machine/operations.ts';
 import type { Outcome } from '../../../core/observe.ts';
-import type { Ports, Process, Random } from '../../../core/ports.ts';
+import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { oneOf } from '../../../sim/distributions.ts';
@@ -435,6 +436,10 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   }
 }
 
+const frames = new BytePool();
+/** Frames share blocks, as on a real host, because an ArrayBuffer for each costs more than encoding it. */
+const pooledCodec: Codec = { ...replicaCodec, encode: (message) => frames.copyOf(writeFrame(message)) };
+
 export interface ReplicaSystem extends System<ReplicaConfiguration> {
   /**
    * Returns the same system with these parts replaced, to plant a bug. Its seeds draw the same configuration.
@@ -465,7 +470,7 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
       configuration.resource === true && ports.node === ports.servers.length
         ? new FencedResource(ports, done)
         : new ReplicaClient(ports, configuration, done, waits, ask, parts),
-    codec: replicaCodec,
+    codec: pooledCodec,
     rotsAtOnce: 'snapshot-',
     selectors: () => new CoordinationSelectors(),
     planted: (replaced) => replica(draws, replaced),
