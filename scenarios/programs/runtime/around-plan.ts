@@ -5,7 +5,7 @@ import type { Refusal } from '../../../sim/guest/index.ts';
 import { collectGarbage } from '../../../sim/guest/index.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { protocols, withServers } from '../../../sim/servers/index.ts';
-import { World } from '../../../sim/world.ts';
+import type { World } from '../../../sim/world.ts';
 import { runtimeOf } from '../../engine/author/runtime-of.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Run, SystemRuntime } from '../../engine/run/system-runtime.ts';
