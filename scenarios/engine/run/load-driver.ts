@@ -136,13 +136,15 @@ export class Load {
         this.#repeats ??= new Repeats(() => ports.timers.set(LOAD_TIMER, ports.clock.monotonicUs()));
         this.#repeats.ask(which, onRepeated);
       },
+      // With `driven.drain = () => …`, V8 would create the function in the old generation, where it keeps the
+      // whole world alive until the next full collection.
+      ...(client.synced && {
+        synced: (token: number, error: DiskError | null) => client.synced?.(token, error),
+      }),
+      ...(client.killed && { killed: () => client.killed?.() }),
+      ...(client.drain && { drain: () => client.drain?.() }),
+      ...(client.describe && { describe: () => client.describe?.() }),
     };
-    if (client.synced !== undefined) {
-      driven.synced = (token: number, error: DiskError | null) => client.synced?.(token, error);
-    }
-    if (client.killed !== undefined) driven.killed = () => client.killed?.();
-    if (client.drain !== undefined) driven.drain = () => client.drain?.();
-    if (client.describe !== undefined) driven.describe = () => client.describe?.();
     // Faults on connections act on both ends.
     return 'networkStack' in client ? Object.assign(driven, { networkStack: client.networkStack }) : driven;
   }
