@@ -5,7 +5,7 @@ import { afterAll } from 'vitest';
 
 /** The folder is inside the package, so that programs can import npm packages. */
 export function folderWith(files: { readonly [name: string]: string }): string {
-  const cache = join(import.meta.dirname, '../../../node_modules/.cache');
+  const cache = join(import.meta.dirname, '../../node_modules/.cache');
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'programs-'));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);

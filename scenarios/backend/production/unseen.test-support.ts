@@ -1,7 +1,6 @@
 /** A shop whose mistakes no client sees, each with its mended twin. */
-import { calls, crashes, healthy, scenario, services } from '../../index.ts';
+import { calls, crashes, healthy, inMacrotask, runSeed, scenario, services } from '../../index.ts';
 import type { HealthyOptions, Scenario, ScenarioSpec } from '../../index.ts';
-import { run } from './healthy.test-support.ts';
 import { programsIn } from './programs.test-support.ts';
 
 export const from = programsIn({
@@ -78,7 +77,7 @@ export function shop(way: string, { options, service, ...more }: Setting = outag
 
 /** The violations and warnings of a run: `✗ handlers-end never-ends`, `? logged-errors goes-on`. */
 export async function verdictOf(world: Scenario): Promise<string> {
-  const { findings, suspicions = [] } = await run(world);
+  const { findings, suspicions = [] } = await inMacrotask(() => runSeed(world, 2, { tellStory: false }));
   return [
     ...findings.map(({ property, rule }) => `✗ ${property} ${rule}`),
     ...suspicions.map(({ finding: { property, rule } }) => `? ${property} ${rule}`),
