@@ -4,8 +4,9 @@ import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { AtomicCallsOptions, Scenario, ScenarioSpec } from '../../index.ts';
 import { atomicCalls, calls, pauses, redis, scenario, services, stub } from '../../index.ts';
+import { programsIn } from '../production/programs.test-support.ts';
 
-const files = {
+const from = programsIn({
   'shop.mjs': `import { createServer } from 'node:http';
     import { Redis } from 'ioredis';
     const redis = new Redis('redis://redis');
@@ -46,10 +47,9 @@ const files = {
         `export const ${name} = async ({ id }) => (await fetch('http://shop/${name}/' + id, { method: 'POST' })).text();`,
     )
     .join('\n'),
-};
+});
 
 function shop(name: string, options?: AtomicCallsOptions, more: Partial<ScenarioSpec> = {}): Scenario {
-  const from = projectWith(files);
   const hosts = {
     redis: redis(),
     bank: stub(`${from}/bank.mjs`),

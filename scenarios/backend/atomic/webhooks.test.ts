@@ -41,6 +41,8 @@ const files = {
       const { id, owner } = JSON.parse(raw || '{}');
       const end = (status, data = {}) => response.writeHead(status).end(JSON.stringify(data));
       if (request.url === '/setup') {
+        // A balance that nobody reads would not count.
+        await redis.get('balance');
         const id = randomUUID();
         return (await redis.set('owner', id, 'NX')) ? end(200, { id }) : end(409);
       }
@@ -50,7 +52,6 @@ const files = {
       if (!isSigned || Math.abs(Date.now() / 1000 - time) > 5 || owner !== (await redis.get('owner'))) return end(400);
       if (request.url === '/careful') await redis.eval(credit, 1, 'event:' + id);
       else await redis.incrby('balance', 5);
-      await redis.get('balance');
       end(200);
     }).listen(80);`,
 };
@@ -61,6 +62,7 @@ test('only the webhook that credits an event twice is found', async () => {
   const shop = scenario({
     name: 'shop',
     clients: 2,
+    durationMs: 1_000,
     process: services({ redis: redis(), api }, { from }),
     workload: combined(
       recorded(`${from}/a.har`),

@@ -88,24 +88,13 @@ function* findLimit(lab: Lab, roles: Roles, wanted: Wanted, saved: SavedData): S
     yield* restore(lab, saved);
     let climbed = yield* climb(lab, ladder);
     const far = climbed.end === 'gave up' ? yield* probeLimit(lab, ladder, saved) : null;
-    const isInReach =
-      far !== null && far <= lab.leftOut.most('toLimit', Math.max(1, operation.steps / STEPS_PER_REQUEST));
-    if (isInReach) {
+    const tooFar = far === null ? null : outOfReach(name, far, operation.steps, lab.leftOut);
+    if (far !== null && tooFar === null) {
       const { request } = wanted.sample;
       yield* restore(lab, saved);
       climbed = yield* climb(lab, { ...ladder, requests: [request, ...repeatsOf(request, operation, far)] });
     }
-    if (climbed.end === 'gave up')
-      leftOut.push(
-        far === null || isInReach
-          ? gaveUp(name, climbed.done)
-          : {
-              subject: name,
-              reason: `it is refused after ${far} more requests, and no trial has gone to that limit`,
-              cap: 'toLimit',
-              isGuess: true,
-            },
-      );
+    if (climbed.end === 'gave up') leftOut.push(tooFar ?? gaveUp(name, climbed.done));
     if (climbed.end !== 'limit') continue;
     const sample = sampleAtLimit(wanted.sample, climbed);
     yield* restore(lab, saved);
@@ -116,6 +105,13 @@ function* findLimit(lab: Lab, roles: Roles, wanted: Wanted, saved: SavedData): S
     return { name, sample: usesMemory ? null : sample, usesMemory, leftOut };
   }
   return { name, sample: null, usesMemory: false, leftOut };
+}
+
+/** The warning about a limit that is `far` requests away. Null: the search may send that many. */
+export function outOfReach(name: string, far: number, steps: number, caps: LeftOutLog): LeftOutEntry | null {
+  if (far <= caps.most('toLimit', Math.max(1, steps / STEPS_PER_REQUEST))) return null;
+  const reason = `it is refused after ${far} more requests, and no trial has gone to that limit`;
+  return { subject: name, reason, cap: 'toLimit', isGuess: true };
 }
 
 export function gaveUp(subject: string, done: readonly Request[]): LeftOutEntry {
