@@ -2,12 +2,14 @@ import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counters.ts';
 import { pairLines } from '../../../reports/terminal/sweep-lines.ts';
 import { streamOf } from '../../../sim/random.ts';
-import type { ProductionOptions } from '../../index.ts';
+import type { ProductionOptions, ScenarioSpec } from '../../index.ts';
 import {
   atEnd,
+  atomicCalls,
   calls,
   damage,
   fullDisks,
+  healthy,
   inMacrotask,
   lateAnswers,
   lostAnswers,
@@ -168,17 +170,33 @@ test('damage hits only a named service', () => {
   expect(new Set(targets.flatMap((target) => ('hosts' in target ? target.hosts : [])))).toEqual(new Set([2]));
 });
 
-test('wrong options and systems are refused', () => {
+test('wrong options are refused', () => {
   expect(() => production({ without: ['deploy' as never] })).toThrow(
     /it takes a list of: sweep, deployments/,
   );
-  const raft = scenario({
-    name: 'raft',
-    nodes: 3,
-    durationMs: 100,
-    process: replica(),
-    faults: production(),
-    properties: [],
-  });
-  expect(() => raft.plan(1)).toThrow('production() is for programs');
+});
+
+test('a synchronous system is refused by production(), atomicCalls() and healthy()', () => {
+  const raft = (more: Partial<ScenarioSpec>) =>
+    scenario({ name: 'raft', nodes: 3, durationMs: 100, process: replica(), properties: [], ...more });
+  const refusal = (name: string, message: string, next: string) =>
+    expect.objectContaining({ name, code: 'BAD_SCENARIO', message, next });
+  const ofProperty = (subject: string) =>
+    refusal(
+      'ScenarioError',
+      `scenario "raft": ${subject} judges the requests of programs, and this system runs none.`,
+      'Write process: services({ … }), or leave out this property.',
+    );
+  // The first two are refused when a seed is planned, and the last when the scenario is defined.
+  const withFaults = raft({ faults: production() });
+  expect(() => withFaults.plan(1)).toThrow(
+    refusal(
+      'BadFaultError',
+      'production() is for programs, and the system "replica" runs none.',
+      'process: services({ … })',
+    ),
+  );
+  const withTrials = raft({ properties: [atomicCalls()] });
+  expect(() => withTrials.plan(1)).toThrow(ofProperty('atomicCalls()'));
+  expect(() => raft({ properties: healthy() })).toThrow(ofProperty('the property calls-end'));
 });
