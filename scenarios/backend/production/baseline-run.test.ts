@@ -39,6 +39,9 @@ function world(hosts: Parameters<typeof services>[0], more: Partial<ScenarioSpec
   });
 }
 
+/** Two tests share its baseline run. */
+const usual = world({ shop: './shop.mjs' });
+
 const countersOf = async (one: Scenario) =>
   (await inMacrotask(() => runSeed(one, 2, { untilUs: 1 }))).counters!;
 const pairsOf = async (one: Scenario) => Object.keys((await countersOf(one))['pairs'] ?? {});
@@ -56,7 +59,7 @@ test('a program that exits until its dependency is up still has its steps', asyn
 });
 
 test('a scenario that ignores a finding still counts its pairs', async () => {
-  expect(await pairsOf(ignoring(world({ shop: './shop.mjs' }), ['known']))).toHaveLength(3);
+  expect(await pairsOf(ignoring(usual, ['known']))).toHaveLength(3);
 });
 
 test('a rare function has its steps', async () => {
@@ -75,7 +78,6 @@ test('a client with a socket of its own repeats no call, and the summary says th
   expect(unsweptLines(unswept, { counters: { calls: { 'ok shout': 1 } } })).toEqual([
     ['warning', expect.stringContaining('the fault sweep knows no step of shout()')],
   ]);
-  const usual = world({ shop: './shop.mjs' });
   expect((await episodesOf(usual)).map(({ fault }) => fault)).toContain('double-call');
   expect(await countersOf(usual)).not.toHaveProperty('unswept');
 });

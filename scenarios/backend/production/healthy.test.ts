@@ -2,10 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { deployments, healthy, lostUpdates, type HealthyOptions } from '../../index.ts';
 import { found, outage, run, shop, short, type Shop } from './healthy.test-support.ts';
+import { sharingBaseline } from './shared-baseline.test-support.ts';
+
+/** Until the bank is down, these shops all do the same. */
+const beforeOutage = sharingBaseline();
+
+test.each([
+  ['hangs', 'slow', 'calls-end never-ends'],
+  ['stuck', 'breaker', 'calls-recover never-works-again'],
+])('after an outage, %s is found, and %s holds', async (way, mended, expected) => {
+  expect(await found(beforeOutage(shop(way, outage)))).toBe(expected);
+  expect(await found(beforeOutage(shop(mended, outage)))).toBe('');
+});
 
 test.each<[string, string, Shop, number, string]>([
-  ['hangs', 'slow', outage, 2, 'calls-end never-ends'],
-  ['stuck', 'breaker', outage, 2, 'calls-recover never-works-again'],
   ['buggy', 'warming', {}, 2, 'no-errors server-error'],
   ['intervals', 'polls', short, 1, 'no-leaks timers'],
   ['listeners', 'unsubscribes', short, 1, 'no-leaks listeners'],
@@ -29,13 +39,14 @@ describe('programs that end', () => {
 
   test('a program must end within its grace time', async () => {
     const faults = [deployments({ only: 'shop', everyMs: 2_000 })];
-    expect((await run(shop('plain', { faults }))).findings).toMatchObject([
+    const withBaseline = sharingBaseline();
+    expect((await run(withBaseline(shop('plain', { faults })))).findings).toMatchObject([
       {
         rule: 'outlasts-grace',
         message: expect.stringMatching(/kept alive by an interval set at \S*shop.mjs:\d+\.$/),
       },
     ]);
-    expect(await found(shop('plain', { faults, env: { CLEARS: 'yes' } }))).toBe('');
+    expect(await found(withBaseline(shop('plain', { faults, env: { CLEARS: 'yes' } })))).toBe('');
   });
 });
 

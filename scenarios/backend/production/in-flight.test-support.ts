@@ -28,12 +28,16 @@ const from = programsIn({
     }`,
 });
 
-export function run(env: { [name: string]: string }, faults: NonNullable<ScenarioSpec['faults']>) {
+export function run(
+  env: { [name: string]: string },
+  faults: NonNullable<ScenarioSpec['faults']>,
+  durationMs = 12_000,
+) {
   const hosts = { front: balancer({ to: 'shop' }), shop: { run: './shop.mjs', env }, bank: './bank.mjs' };
   const world = scenario({
     name: 'in-flight',
     clients: 1,
-    durationMs: 12_000,
+    durationMs,
     process: services(hosts, { client: './client.mjs', from }),
     workload: calls({ order: {} }, { thinkMs: 100 }),
     faults,

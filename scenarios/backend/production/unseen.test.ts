@@ -1,6 +1,7 @@
 /** The checks that look at services, and not at what their clients see. The long test has more. */
 import { expect, test } from 'vitest';
 import { inMacrotask, runSeed } from '../../index.ts';
+import { sharingBaseline } from './shared-baseline.test-support.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';
 
 test('a handler that hangs is a violation with its line, although its client has a timeout', async () => {
@@ -17,8 +18,12 @@ test('a handler that hangs is a violation with its line, although its client has
 test.each([
   ['gives-up', outage, ''],
   ['complains', {}, '? logged-errors without-fault'],
-  ['stops-polling', outage, '? background-resumes stopped'],
-  ['polls', outage, ''],
 ])('%s', async (way, setting, expected) => {
   expect(await verdictOf(shop(way, setting))).toBe(expected);
+});
+
+test('a loop that stops polling after an outage gets a warning, and one that goes on holds', async () => {
+  const withBaseline = sharingBaseline();
+  expect(await verdictOf(withBaseline(shop('stops-polling')))).toBe('? background-resumes stopped');
+  expect(await verdictOf(withBaseline(shop('polls')))).toBe('');
 });

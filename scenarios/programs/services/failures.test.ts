@@ -263,7 +263,9 @@ test.each([
       properties: [],
       process: services({ shop: './loops.mjs' }, { from }),
     });
-    const run = () => orSayWhere((eachSecond) => runSeed(world, 1, { eachSecond }), 1_000);
+    // A run that ends before the loop loads all code, so that only the loop can use up the short patience.
+    await inMacrotask(() => runSeed(world, 1, { untilUs: 10_000 }));
+    const run = () => orSayWhere((eachSecond) => runSeed(world, 1, { eachSecond }), 250);
     const text = `it loops for ever, or its promises have no end.\n  at spin (${from}/loops.mjs:2)\nLook for a loop`;
     await expect(inMacrotask(run)).rejects.toThrow(text);
   } finally {

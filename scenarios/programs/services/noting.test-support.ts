@@ -2,18 +2,27 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { transformSync } from 'esbuild';
 import { onTestFinished } from 'vitest';
 import type { Property, Scenario, SeedResult, WrittenSpec } from '../../index.ts';
 import { calls, inMacrotask, runSeed, scenario, services } from '../../index.ts';
 
+const notes = readFileSync(join(import.meta.dirname, '../../../sim/notes.ts'), 'utf8');
+/** The simulator would compile `notes.ts` again in each folder, but it loads CommonJS as it is. */
+const compiledNotes = transformSync(notes, { loader: 'ts', format: 'cjs', platform: 'node' }).code;
+
 /** The head takes no line of its own. */
-export const head = `import { record, sometimes } from './notes.ts'; import { setTimeout as sleep } from 'node:timers/promises'; `;
+export const head = `import { record, sometimes } from './notes.cjs'; import { setTimeout as sleep } from 'node:timers/promises'; `;
 
 export function folderWithNotes(files: { readonly [name: string]: string }): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'notes-')));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const notes = readFileSync(join(import.meta.dirname, '../../../sim/notes.ts'), 'utf8');
-  const all = { 'package.json': '{ "type": "module" }', 'notes.ts': notes, ...files };
+  const all = {
+    'package.json': '{ "type": "module" }',
+    'notes.ts': notes,
+    'notes.cjs': compiledNotes,
+    ...files,
+  };
   for (const [name, text] of Object.entries(all)) writeFileSync(join(folder, name), text);
   return folder;
 }

@@ -1,6 +1,7 @@
 /** Options for what differs between platforms. Each finds a mistake that the default does not. */
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { sharingBaseline } from '../../backend/production/shared-baseline.test-support.ts';
 import type { BalancerOptions, Service } from '../../index.ts';
 import { balancer, calls, deployments, healthy, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
@@ -23,6 +24,9 @@ interface Platform {
   readonly isDeployed?: boolean;
 }
 
+/** The shops that are deployed differ only in how they stop. */
+const withBaseline = sharingBaseline();
+
 async function run(text: string, { front, shop, isDeployed = true }: Platform) {
   const process = services(
     { front: balancer({ to: 'shop', ...front }), shop: { run: './shop.mjs', replicas: 2, ...shop } },
@@ -37,6 +41,7 @@ async function run(text: string, { front, shop, isDeployed = true }: Platform) {
     faults: isDeployed ? [deployments({ everyMs: 1_000 })] : [],
     properties: isDeployed ? healthy({ leaks: false }) : [],
   });
+  if (isDeployed) withBaseline(world);
   return observedRun(world, 1, await inMacrotask(() => world.plan(1)));
 }
 

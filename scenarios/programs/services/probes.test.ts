@@ -1,6 +1,7 @@
 /** A program may try a feature at its start, and do well without it. Its bugs are still found. */
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { withFewCalls } from '../../backend/atomic/few-calls.test-support.ts';
 import { makeRepro } from '../../engine/replay/repro-file.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -83,7 +84,7 @@ test('a refusal that a job of the set-up has caught counts in the runs', async (
   expect(await outcomeOf(broken, {}, ofServer)).toMatch(/^UNSUPPORTED redis answered: ERR COMMAND/);
 });
 
-/** Two requests at once may both get the seat. */
+/** Two requests at once may both get the same seat. Few seats keep the search for a limit short. */
 const seats = (atStart: string, atRequest = ''): string => `${atStart}
   const ask = (line) => new Promise((resolve) => {
     const socket = require('net').connect(6379, 'redis', () => socket.write(line + '\\r\\n'));
@@ -93,18 +94,23 @@ const seats = (atStart: string, atRequest = ''): string => `${atStart}
   require('http').createServer(async (_, response) => {
     ${atRequest}
     const taken = Number((await ask('GET seats')).split('\\n')[1]);
-    await ask('SET seats ' + (taken + 1));
+    if (taken < 3) await ask('SET seats ' + (taken + 1));
     response.end(String(++last));
   }).listen(80);`;
 
+const trials = (): Partial<ScenarioSpec> => ({
+  faults: [],
+  workload: withFewCalls(calls({ take: {} })),
+  properties: [atomicCalls()],
+});
+
 test('the survey of atomicCalls() tells a probe from a feature that requests need', async () => {
-  const trials = { faults: [], properties: [atomicCalls()] };
-  expect(await outcomeOf(seats(ofNode), trials)).toMatch(/^Two requests GET \/ at once/);
-  expect(await outcomeOf(seats('', ofNode), trials)).toMatch(/^UNSUPPORTED /);
+  expect(await outcomeOf(seats(ofNode), trials())).toMatch(/^Two requests GET \/ at once/);
+  expect(await outcomeOf(seats('', ofNode), trials())).toMatch(/^UNSUPPORTED /);
 });
 
 test('the repro of a trial knows the probes, because a run with the usual load may fail', async () => {
-  const world = worldOf(seats(ofNode), { faults: [], properties: [atomicCalls()] });
+  const world = worldOf(seats(ofNode), trials());
   const { plan, result } = (await inMacrotask(() => runSeed(world, 1))).runs![0]!;
   const ref = { from: 'catalogue', name: 'probes', file: '', exportName: '' } as const;
   expect(makeRepro(ref, result, plan, 0, true).plan.harmlessRefusals).toHaveLength(1);

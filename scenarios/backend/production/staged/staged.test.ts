@@ -4,7 +4,7 @@ import { shrinkRepro } from '../../../engine/shrink/shrink-repro.ts';
 import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../../index.ts';
 import { programsIn } from '../programs.test-support.ts';
 
-const names = ['a', 'b', 'c', 'd', 'e', 'f', 'sell', 'restock', 'register'];
+const names = ['a', 'b', 'c', 'sell', 'restock', 'register'];
 const from = programsIn({
   'bank.mjs': `import { createServer } from 'node:http';
     createServer((_, response) => response.end()).listen(80);`,
@@ -23,9 +23,6 @@ const from = programsIn({
       },
       b: () => put('/b'),
       c: () => (process.env.STUCK && failed === 'c' ? Promise.reject(new Error('stuck')) : put('/c')),
-      d: () => put('/d'),
-      e: () => put('/e'),
-      f: () => put('/f'),
     };
     createServer((request, response) => {
       const name = request.url.slice(1);
@@ -49,7 +46,7 @@ const shopWith = (env: Record<string, string>) =>
   scenario({
     name: 'many-steps',
     clients: 2,
-    durationMs: 6_000,
+    durationMs: 4_000,
     process: services(
       { bank: './bank.mjs', shop: { run: './shop.mjs', env } },
       { from, client: './client.mjs' },
@@ -115,14 +112,14 @@ test('a frequent step loses so many responses that a leak uses up its pool', asy
 
 test('a fault whose step does not come in its stage never comes', async () => {
   const plan = shop.plan(2);
-  const stage = plan.stages!.findLastIndex(({ faults }) => faults?.length === 1);
-  const first = plan.stages!.findIndex(({ faults }) => faults?.length === 1);
-  const [[id], [later]] = [plan.stages![first]!.faults!, plan.stages![stage]!.faults!];
-  const { when } = plan.world.episodes.find((one) => one.id === later)!;
+  const [id] = plan.stages!.find(({ faults }) => faults?.length === 1)!.faults!;
+  // The stage of the first fault does not call c, but a stage soon after it does.
+  const { id: later, when } = plan.world.episodes.find((one) => JSON.stringify(one.when).includes('PUT /c'))!;
   const episodes = plan.world.episodes.map((one) => (one.id === id ? { ...one, when } : one));
   const changed = { ...plan, world: { ...plan.world, episodes } };
-  const { resolutions } = await inMacrotask(() => runSeed(shop, 2, { plan: changed }));
-  const hasCome = (episode?: number) => resolutions.find((one) => one.episode === episode)!.hosts.length > 0;
+  const { resolutions } = await inMacrotask(() => runSeed(shop, 2, { plan: changed, untilUs: 15_000_000 }));
+  const hasCome = (episode?: number) =>
+    resolutions.some((one) => one.episode === episode && one.hosts.length > 0);
   expect([hasCome(id), hasCome(later)]).toEqual([false, true]);
 });
 
