@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runDocument } from '../../reports/result/result.ts';
 import { freePorts } from '../dev/bench/host/free-ports.ts';
-import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
+import { installPackage, program, runCommand, runNode, runWarm } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 import { layOut } from './own-scenarios.test-support.ts';
 
@@ -17,13 +17,13 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
+const stormglass = (...words: readonly string[]): Promise<Ran> => runWarm(folder, words);
 /** Runs the command in a process of its own, as users do. */
 const started = (...words: readonly string[]): Ran => runNode(folder, [program, ...words]);
 
 describe('list', () => {
   test('prints the scenarios as text or as one document', async () => {
-    expect(started('list').out).toContain('leader-crash');
+    expect((await stormglass('list')).out).toContain('leader-crash');
     const document = JSON.parse((await stormglass('list', '--json')).out) as {
       scenarios: { name: string }[];
     };
@@ -182,7 +182,7 @@ describe('a repro whose scenario no longer exists', () => {
 
 describe('bugs', () => {
   test('tells after how many seeds a planted bug is caught, as text and as one document', async () => {
-    const { code, out, err } = started('bugs', 'truncate-on-match', '--json');
+    const { code, out, err } = await stormglass('bugs', 'truncate-on-match', '--json');
     expect(err).toContain('Every bug is caught in every range, and the same seeds pass without it.');
     const { hunts } = JSON.parse(out) as { hunts: { bug: string; caught: { property: string } | null }[] };
     expect(hunts).toHaveLength(3);
@@ -339,4 +339,20 @@ describe('bad input is one clear line with the next step, and exit code 2', () =
     expect(out).toBe('');
     expect(code).toBe(2);
   });
+});
+
+test('runWarm keeps the worker of the last command, and runCommand does not', async () => {
+  writeFileSync(
+    join(folder, 'counts.mjs'),
+    `import { appendFileSync } from 'node:fs';
+    appendFileSync('loads', 'x');
+    export { default } from './own/holds.mjs';`,
+  );
+  const loadsAfter = async (run: typeof runCommand): Promise<number> => {
+    await run(folder, ['list', '--scenario', 'counts.mjs']);
+    return readFileSync(join(folder, 'loads')).length;
+  };
+  expect([await loadsAfter(runWarm), await loadsAfter(runWarm), await loadsAfter(runCommand)]).toEqual([
+    1, 1, 2,
+  ]);
 });

@@ -64,7 +64,20 @@ let commands = 0;
  * what depends on the process: signals, standard input, or a file that Node has already loaded and that
  * changed since.
  */
-export async function runCommand(folder: string, words: readonly string[]): Promise<Ran> {
+export function runCommand(folder: string, words: readonly string[]): Promise<Ran> {
+  return runInTurn(folder, words, false);
+}
+
+/**
+ * Like `runCommand`, but consecutive calls in one folder also share their worker thread, which saves about
+ * two seconds for each command that runs programs. The worker remembers the scenarios and programs that it
+ * has loaded, and what it has learnt about them. So use `runCommand` after a change of such a file.
+ */
+export function runWarm(folder: string, words: readonly string[]): Promise<Ran> {
+  return runInTurn(folder, words, true);
+}
+
+async function runInTurn(folder: string, words: readonly string[], isWarm: boolean): Promise<Ran> {
   if (inTurn === undefined) {
     mustBeBuilt();
     inTurn = fork(fileURLToPath(new URL('commands-in-turn.mjs', import.meta.url)), {
@@ -86,7 +99,7 @@ export async function runCommand(folder: string, words: readonly string[]): Prom
       resolve({ code: ran.code, out: ran.out, err: ran.err });
     };
     child.on('exit', ended).on('message', answered);
-    child.send({ id, folder, program, words });
+    child.send({ id, folder, program, words, isWarm });
   });
 }
 
