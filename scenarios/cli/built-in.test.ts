@@ -1,7 +1,7 @@
 /** The built-in scenarios on the command line. `npm test` builds first. */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, runCommand, type Ran } from './installed-package.test-support.ts';
+import { installPackage, runWarm, type Ran } from './installed-package.test-support.ts';
 import { layOut } from './own-scenarios.test-support.ts';
 
 let folder = '';
@@ -12,7 +12,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const stormglass = (line: string): Promise<Ran> => runCommand(folder, line.split(' '));
+const stormglass = (line: string): Promise<Ran> => runWarm(folder, line.split(' '));
 const printed = (label: string, { out }: Ran): string =>
   new RegExp(`${label}: +npx stormglass (.*)`).exec(out)![1]!;
 

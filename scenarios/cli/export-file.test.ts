@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ChromeTrace } from '../../reports/trace/chrome-trace.ts';
 import { readByEngine } from '../../reports/trace/chrome-trace.test-support.ts';
-import { runCommand } from './installed-package.test-support.ts';
+import { runWarm } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 import { exportTargets } from './export-file.ts';
 
@@ -16,7 +16,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
+const stormglass = (...words: readonly string[]): Promise<Ran> => runWarm(folder, words);
 
 const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
 

@@ -5,12 +5,12 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runCommand } from './installed-package.test-support.ts';
+import { runWarm } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 import { failingSeed, ticketsFolder } from './tickets.test-support.ts';
 
 let folder = '';
-const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
+const stormglass = (...words: readonly string[]): Promise<Ran> => runWarm(folder, words);
 const whole = `stormglass-out/tickets-${failingSeed}.json`;
 const shrunk = `stormglass-out/tickets-${failingSeed}.shrunk.json`;
 const replay = (repro: string, version: string, ...more: readonly string[]): Promise<Ran> =>

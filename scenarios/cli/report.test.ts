@@ -8,7 +8,7 @@ import { InputError } from '../engine/input/input-error.ts';
 import {
   installPackage,
   program,
-  runCommand,
+  runWarm,
   runNode,
   runOnFullDisk,
 } from './installed-package.test-support.ts';
@@ -18,7 +18,7 @@ import { report } from './report.ts';
 
 let folder = '';
 
-const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
+const stormglass = (...words: readonly string[]): Promise<Ran> => runWarm(folder, words);
 
 const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
 const violating = ['run', '--scenario', 'own/violates.mjs', '--workers', '1', '--no-shrink'];

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { installPackage, runCommand } from './installed-package.test-support.ts';
+import { installPackage, runWarm } from './installed-package.test-support.ts';
 
 const files = {
   'node_modules/later/index.js': 'exports.later = (work) =>\n  setTimeout(work, 300);',
@@ -33,7 +33,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 export async function stormglass(...args: string[]) {
-  const { code, out, err } = await runCommand(folder, [
+  const { code, out, err } = await runWarm(folder, [
     ...args,
     '--scenario',
     'shop.scenario.mjs',

@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../reports/result/result.ts';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
-import { installPackage, program, runNode } from './installed-package.test-support.ts';
+import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
 
-function projectWith(status: number, more = '') {
+const oneSeed = 'run --scenario scenario.mjs --seeds 1 --workers 1 --no-shrink'.split(' ');
+
+function projectWith(status: number, more = ''): string {
   const folder = folderWith({
     'node_modules/status/index.js': `module.exports = ${status};`,
     'api.mts': `import { createServer } from 'node:http';
@@ -23,14 +25,11 @@ function projectWith(status: number, more = '') {
       });`,
   });
   installPackage(folder);
-  const stormglass = (line: string) => runNode(folder, [program, ...line.split(' ')]);
-  const run = (flags = '--no-shrink') =>
-    stormglass(`run --scenario scenario.mjs --seeds 1 --workers 1 ${flags}`);
-  return { folder, stormglass, run };
+  return folder;
 }
 
-test('a campaign in which each call gets an error status exits with 4, although no function throws', () => {
-  const { code, out } = projectWith(500).run();
+test('a campaign in which each call gets an error status exits with 4, although no function throws', async () => {
+  const { code, out } = await runCommand(projectWith(500), oneSeed);
   expect([code, out.replace(/\s+/g, ' ')]).toEqual([
     4,
     expect.stringContaining('only errors such as status 500'),
@@ -38,11 +37,11 @@ test('a campaign in which each call gets an error status exits with 4, although 
 });
 
 test('each cache is made again after it was damaged', () => {
-  const { folder, run } = projectWith(200);
+  const folder = projectWith(200);
   // Other tests use the cache that this link leads to.
   rmSync(join(folder, 'node_modules/.cache'));
   const outcome = () => {
-    const { code, out } = run('--json');
+    const { code, out } = runNode(folder, [program, ...oneSeed, '--json']);
     return [code, (JSON.parse(out) as RunDocument).hash];
   };
   const expected = outcome();
@@ -53,11 +52,12 @@ test('each cache is made again after it was damaged', () => {
   expect(outcome()).toEqual(expected);
 });
 
-test('after a file of a package has changed, a replay says so', () => {
-  const { folder, stormglass, run } = projectWith(200, "if (status === 200) throw new Error('bug');");
-  expect(run().code).toBe(1);
+test('after a file of a package has changed, a replay says so', async () => {
+  const folder = projectWith(200, "if (status === 200) throw new Error('bug');");
+  expect((await runCommand(folder, oneSeed)).code).toBe(1);
   writeFileSync(join(folder, 'node_modules/status/index.js'), 'module.exports = 201;');
-  expect(stormglass('replay stormglass-out/api-1.json --other-seeds 0')).toMatchObject({
+  const replay = ['replay', 'stormglass-out/api-1.json', '--other-seeds', '0'];
+  expect(runNode(folder, [program, ...replay])).toMatchObject({
     code: 0,
     out: expect.stringContaining('A file of a package changed since the repro was made'),
   });

@@ -1,9 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { runCommand } from '../installed-package.test-support.ts';
 import { found } from './emit-finding.test-support.ts';
 
-test('a race gives a script and a test', () => {
+test('a race gives a script and a test', async () => {
   const { folder, stormglass, resultsOf } = found('admins');
   const repro = readdirSync(join(folder, 'stormglass-out')).find((name) => name.startsWith('mistaken-'));
   expect(stormglass('shrink', `stormglass-out/${repro}`, '--emit', 'vitest=race.test.ts')).toMatchObject({
@@ -25,7 +26,7 @@ test('a race gives a script and a test', () => {
     ['script=race.js', 'BAD_EMIT'],
     ['jest', 'BAD_EMIT'],
   ])
-    expect(stormglass('show', '1', '--emit', given!)).toMatchObject({
+    expect(await runCommand(folder, ['show', '1', '--emit', given!])).toMatchObject({
       code: 2,
       err: expect.stringContaining(code!),
     });

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { installPackage, program, runCommand, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode, runWarm } from '../installed-package.test-support.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-findings-')));
 const known = join(folder, 'stormglass-known.yaml');
 const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
-const stormglass = (command: string) => runCommand(folder, command.split(' '));
+const stormglass = (command: string) => runWarm(folder, command.split(' '));
 const quickly = 'run --scenario desk.scenario.mjs --workers 1 --no-shrink';
 
 const desk = `import { createServer } from 'node:http';

@@ -2,33 +2,21 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, runCommand, type Ran } from '../installed-package.test-support.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { installPackage, runCommand, runWarm, type Ran } from '../installed-package.test-support.ts';
+import { onlyRaces, teamsApi } from './teams.test-support.ts';
 
 const others = ['list', 'ping', 'stats', 'closed'];
 const files = {
   'scenario.mjs': `import { atomicCalls, calls, healthy, production, redis, scenario, services } from 'stormglass';
     export default scenario({
-      name: 'teams', clients: 2, durationMs: 2_000,
+      name: 'teams', clients: 2, durationMs: 1_000,
       process: services({ redis: redis(), api: { run: './api.mjs', replicas: 2 } }, { client: './client.mjs' }),
       workload: calls({ join: ({ unique }) => ({ team: unique(), user: unique() }), ${others.map((name) => `${name}: {}`).join()} }),
-      faults: production(),
-      properties: [...healthy({ leaks: false }), atomicCalls()],
+      faults: production({ only: ['redis'] }),
+      properties: [...healthy({ leaks: false }), ${onlyRaces}],
     });`,
-  'api.mjs': `import http from 'node:http';
-    import { Redis } from 'ioredis';
-    const redis = new Redis('redis://redis', { commandTimeout: 2_000, socketTimeout: 3_000 }).on('error', () => {});
-    async function join(team, user) {
-      if ((await redis.scard('team:' + team)) >= 1) return 409;
-      await redis.sadd('team:' + team, user);
-      return 201;
-    }
-    const server = http.createServer(async (request, response) => {
-      const [, name, team, user] = request.url.split('/');
-      response.statusCode = name === 'teams' ? await join(team, user).catch(() => 503) : ({ closed: 403, stats: 500 }[name] ?? 200);
-      response.end();
-    }).listen(80);
-    process.on('SIGTERM', () => server.close(() => process.exit()));`,
+  ...teamsApi,
   'client.mjs': `async function send(method, path) {
       const { status } = await fetch('http://api/' + path, { method, signal: AbortSignal.timeout(5_000) });
       if (status > 400 && status !== 409) throw new Error('status ' + status);
@@ -36,17 +24,18 @@ const files = {
     export const join = ({ team, user }) => send('POST', 'teams/' + team + '/' + user);
     ${others.map((name) => `export const ${name} = () => send('GET', '${name}');`).join('\n')}`,
 };
-const RACE = /^✗ data +api\.mjs:6 +Two requests POST \/teams\/\*\/\* at once both get 201/m;
+const RACE = /^✗ data +api\.mjs:5 +Two requests POST \/teams\/\*\/\* at once both get 201/m;
 
 let folder = '';
 let first: Ran;
-const stormglass = (words: string): Promise<Ran> => runCommand(folder, words.split(' '));
-const run = (flags: string): Promise<Ran> => stormglass(`run --scenario scenario.mjs --no-shrink ${flags}`);
+const stormglass = (words: string): Promise<Ran> => runWarm(folder, words.split(' '));
+const campaign = 'run --scenario scenario.mjs --no-shrink';
+const run = (flags: string): Promise<Ran> => stormglass(`${campaign} ${flags}`);
 const hashIn = ({ out }: Ran): string => /hash (\w+)/.exec(out)![1]!;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-live-'));
-  installPackage(folder, 'ioredis');
+  installPackage(folder);
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   first = await run('--seeds 4 --workers 1 --out whole');
 });
@@ -85,16 +74,6 @@ test('the repro of an error has the first calls, and then only those of its func
   expect(new Set(JSON.stringify(later).match(/join|list|ping|stats|closed/g))).toEqual(new Set(['stats']));
 });
 
-test('two workers with the cache, and two shards, have the hash of one worker without it', async () => {
-  const again = await run('--seeds 4 --workers 2');
-  expect(again.out).not.toContain('learn:');
-  for (const shard of [1, 2]) await run(`--seeds 4 --workers 1 --shard ${shard}/2 --out parts/${shard}`);
-  expect([again, await stormglass('report parts/1 parts/2')].map(hashIn)).toEqual([
-    hashIn(first),
-    hashIn(first),
-  ]);
-});
-
 test('a later night finds the race again; with --json, its line is on stderr', async () => {
   const { code, out, err } = await run('--first 201 --seeds 4 --workers 1 --json');
   expect(code).toBe(1);
@@ -103,9 +82,21 @@ test('a later night finds the race again; with --json, its line is on stderr', a
 });
 
 test('a known finding gets no line', async () => {
+  onTestFinished(() => rmSync(join(folder, 'stormglass-known.yaml')));
   await run('--seed 1');
   await stormglass('accept');
   const { code, out } = await run('--seed 1');
   expect(code).toBe(0);
   expect(out).not.toMatch(RACE);
+});
+
+test('two workers with the cache, and two shards, have the hash of one worker without it', async () => {
+  for (const shard of [1, 2]) await run(`--seeds 4 --workers 1 --shard ${shard}/2 --out parts/${shard}`);
+  // These workers are new, so only the disk can tell them what was learnt.
+  const again = await runCommand(folder, `${campaign} --seeds 4 --workers 2`.split(' '));
+  expect(again.out).not.toContain('learn:');
+  expect([again, await stormglass('report parts/1 parts/2')].map(hashIn)).toEqual([
+    hashIn(first),
+    hashIn(first),
+  ]);
 });

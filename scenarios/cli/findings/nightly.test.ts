@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { folderWith } from '../../backend/init-app/project.test-support.ts';
-import { installPackage, program, root, runCommand } from '../installed-package.test-support.ts';
+import { installPackage, program, root, runWarm } from '../installed-package.test-support.ts';
+import { onlyRaces, teamsApi } from './teams.test-support.ts';
 
 const files = {
   'scenario.mjs': `import { atomicCalls, calls, redis, scenario, services } from 'stormglass';
@@ -14,29 +15,10 @@ export default scenario({
   name: 'teams',
   process: services({ redis: redis(), api: { run: './api.mjs', replicas: 2 } }, { client: './client.mjs' }),
   workload: calls({ join: ({ unique }) => ({ team: unique(), user: unique() }) }),
-  properties: [atomicCalls()],
+  properties: [${onlyRaces}],
 });
 `,
-  'api.mjs': `import http from 'node:http';
-import { Redis } from 'ioredis';
-
-const redis = new Redis('redis://redis', { commandTimeout: 2_000, socketTimeout: 3_000 });
-redis.on('error', () => {});
-
-async function join(team, user) {
-  if ((await redis.scard(\`team:\${team}\`)) >= 1) return 409;
-  await redis.sadd(\`team:\${team}\`, user);
-  return 201;
-}
-
-const server = http.createServer(async (request, response) => {
-  const [, , team, user] = request.url.split('/');
-  response.statusCode = await join(team, user).catch(() => 503);
-  response.end();
-});
-server.listen(80);
-process.on('SIGTERM', () => server.close(() => process.exit()));
-`,
+  ...teamsApi,
   'client.mjs': `export async function join({ team, user }) {
   const signal = AbortSignal.timeout(5_000);
   await fetch(\`http://api/teams/\${team}/\${user}\`, { method: 'POST', signal });
@@ -50,11 +32,11 @@ interface Workflow {
 
 test('the workflow fails for a kept repro until its finding is accepted, and then forgets it', async () => {
   const folder = folderWith(files);
-  installPackage(folder, 'ioredis');
+  installPackage(folder);
   mkdirSync(join(folder, 'node_modules/.bin'));
   const command = `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"`;
   writeFileSync(join(folder, 'node_modules/.bin/stormglass'), command, { mode: 0o755 });
-  await runCommand(folder, ['init', 'app', '--no-start']);
+  await runWarm(folder, ['init', 'app', '--no-start']);
   const { jobs } = parse(readFileSync(join(folder, 'stormglass/nightly.yml'), 'utf8')) as Workflow;
   const script = jobs.again.steps.find(({ run }) => run?.includes(' replay '))!.run!;
   const night = (): { code: number | null; out: string; kept: readonly string[] } => {
@@ -62,12 +44,12 @@ test('the workflow fails for a kept repro until its finding is accepted, and the
     return { code: ran.status, out: ran.stdout, kept: readdirSync(join(folder, 'stormglass-failing')) };
   };
 
-  await runCommand(folder, 'run --scenario scenario.mjs --until-covered --workers 1 --no-shrink'.split(' '));
+  await runWarm(folder, 'run --scenario scenario.mjs --until-covered --workers 1 --no-shrink'.split(' '));
   const repro = readdirSync(join(folder, 'stormglass-out')).find((name) => name.startsWith('teams-'))!;
   cpSync(join(folder, 'stormglass-out', repro), join(folder, 'stormglass-failing', repro));
   expect(night()).toEqual({ code: 1, out: expect.stringContaining('still fails'), kept: [repro] });
 
-  await runCommand(folder, ['accept']);
+  await runWarm(folder, ['accept']);
   expect(night()).toEqual({ code: 0, out: expect.stringContaining('Known:'), kept: [] });
   // The changelog has this line for workflows that users have already.
   const line = script.split('\n').find((one) => one.includes(' replay '))!;

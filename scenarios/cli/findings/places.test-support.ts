@@ -16,10 +16,15 @@ export function stormglass(folder: string, command: string): ReturnType<typeof r
 }
 
 /** `new invite`, the worst first. A line without a comment stands for itself. */
-export function listed(folder: string, command: string): string[] {
-  const { findings = [] } = JSON.parse(stormglass(folder, `run ${command} --json`).out) as RunDocument;
+export function namesIn(folder: string, document: string): string[] {
+  const { findings = [] } = JSON.parse(document) as RunDocument;
   return findings.map(({ status, places: [place] }) => {
     const text = readFileSync(resolve(folder, place!.file), 'utf8').split('\n')[place!.line! - 1]!;
     return `${status} ${text.split('// ').at(-1)!.trim()}`;
   });
+}
+
+/** Runs a campaign, and names its findings. */
+export function listed(folder: string, command: string): string[] {
+  return namesIn(folder, stormglass(folder, `run ${command} --json`).out);
 }

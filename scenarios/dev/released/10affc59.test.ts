@@ -3,7 +3,8 @@
  * ids, because a later release may reword a message. `npm test` builds first.
  */
 import { expect, test } from 'vitest';
-import { releasedProject } from './project.test-support.ts';
+import { hideKnownFindings, releasedProject } from './project.test-support.ts';
+import { missingPaths } from './result-paths.test-support.ts';
 
 const stormglass = releasedProject('10affc59');
 const inRaft = releasedProject('10affc59/raft');
@@ -20,13 +21,6 @@ test.each([
   const { code, out } = await stormglass(`replay ${repro} ${onlyReplay}`);
   expect(out).toContain(`hash ${hash} as recorded.`);
   expect(out).toContain(`✗ ${property}`);
-  expect(code).toBe(1);
-});
-
-test('the repro of a Raft with notes replays the same run', async () => {
-  const { code, out } = await inRaft(`replay my-raft-1.shrunk.json ${onlyReplay}`);
-  expect(out).toContain('hash 3b9e85309f4a as recorded.');
-  expect(out).toContain('✗ leader-completeness');
   expect(code).toBe(1);
 });
 
@@ -75,6 +69,19 @@ test.each([
   const { code, out } = await stormglass(`run ${name} ${oneSeed} --ignore`, message);
   expect(out).toContain('All but the ignored findings passed');
   expect(code).toBe(0);
+});
+
+test('the same campaign has each path of the result', async () => {
+  // The result was made before its findings were accepted.
+  hideKnownFindings(stormglass);
+  expect(await missingPaths(stormglass, 'result.json', 'one-host two-hosts stale-read --scenario scenarios.mjs --seeds 1 --experiments 1')).toEqual([]);
+});
+
+test('the repro of a Raft with notes replays the same run', async () => {
+  const { code, out } = await inRaft(`replay my-raft-1.shrunk.json ${onlyReplay}`);
+  expect(out).toContain('hash 3b9e85309f4a as recorded.');
+  expect(out).toContain('✗ leader-completeness');
+  expect(code).toBe(1);
 });
 
 test('the project of init app loads', async () => {

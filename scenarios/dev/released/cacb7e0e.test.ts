@@ -2,27 +2,12 @@
  * Files of release 0.5.0 still open. README.md in this folder says what each is. No test relies on what a
  * seed tries today. `npm test` builds first.
  */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { installPackage, runCommand, type Ran } from '../../cli/installed-package.test-support.ts';
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { hideKnownFindings, releasedProject } from './project.test-support.ts';
+import { missingPaths } from './result-paths.test-support.ts';
 
-let folder = '';
-
-beforeAll(() => {
-  folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-released-')));
-  cpSync(join(import.meta.dirname, 'cacb7e0e'), folder, { recursive: true });
-  for (const name of readdirSync(folder).filter((one) => one.endsWith('.txt')))
-    renameSync(join(folder, name), join(folder, name.replace(/\.txt$/, '')));
-  installPackage(folder);
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-async function stormglass(command: string): Promise<Ran> {
-  const ran = await runCommand(folder, command.split(' '));
-  return { ...ran, out: ran.out.replace(/\s+/g, ' ') };
-}
+const stormglass = releasedProject('cacb7e0e');
 
 test.each([
   ['a race with a hold', 'stormglass-known/bab72c0b6ad0.json', 95, 'bbc795b28188', 'POST /names/*/* at once both get 201'],
@@ -61,11 +46,17 @@ test('the report of a campaign with an idle baseline run says why it ended', asy
   expect(code).toBe(4);
 });
 
+test.each([
+  ['result.json', 'orders --seeds 2'],
+  ['result-idle.json', 'idle --seeds 3'],
+])('the same campaign has each path of %s', async (file, flags) => {
+  hideKnownFindings(stormglass);
+  expect(await missingPaths(stormglass, file, `${flags} --scenario campaigns.mjs`)).toEqual([]);
+});
+
 test('a cleaned recording replays, with its password, its token, its id and its variable', async () => {
   // The run would first replay the repro of each known finding. The next test covers that.
-  const known = join(folder, 'stormglass-known.yaml');
-  renameSync(known, `${known}.aside`);
-  onTestFinished(() => renameSync(`${known}.aside`, known));
+  hideKnownFindings(stormglass);
   const { code, out } = await stormglass('run --scenario recording.mjs --seeds 1 --workers 1 --verbose');
   expect(out).toContain('4 of 4 operations work');
   expect(code).toBe(0);
@@ -98,14 +89,14 @@ async function statusOf(repro: string): Promise<string> {
 }
 
 test('an old entry covers only the finding of its repro, or else matches as before, and accept upgrades it', async () => {
-  const [file, repro] = [join(folder, 'stormglass-known.yaml'), join(folder, 'stormglass-known/bab72c0b6ad0.json')];
+  const [file, repro] = [stormglass.pathOf('stormglass-known.yaml'), stormglass.pathOf('stormglass-known/bab72c0b6ad0.json')];
   writeFileSync(file, shared);
-  renameSync(repro, join(folder, 'own.json'));
+  renameSync(repro, stormglass.pathOf('own.json'));
   const other = 'stormglass-known/0c7b305767cb.json';
   expect(await statusOf(other)).toBe('known, with a warning');
   expect(await statusOf('trials-1-1096af.json')).toBe('new, with a warning');
 
-  cpSync(join(folder, 'own.json'), repro);
+  cpSync(stormglass.pathOf('own.json'), repro);
   expect(await statusOf(other)).toBe('new');
   expect((await stormglass('accept --upgrade')).out).toContain('Upgraded 1 finding');
   expect(readFileSync(file, 'utf8')).toMatch(/# Ticket 7\.[^]*# Both\.\s+fingerprintFormat: 2/);

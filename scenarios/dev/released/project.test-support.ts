@@ -1,14 +1,18 @@
 import { cpSync, mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll } from 'vitest';
-import { installPackage, runCommand, type Ran } from '../../cli/installed-package.test-support.ts';
+import { afterAll, beforeAll, onTestFinished } from 'vitest';
+import { installPackage, runWarm, type Ran } from '../../cli/installed-package.test-support.ts';
 
-/** Runs a command, and gives its output on one line. `command` is split at its spaces, and `last` is not. */
-type Command = (command: string, ...last: readonly string[]) => Promise<Ran & { folder: string }>;
+export interface ReleasedProject {
+  /** Runs a command, and gives its output on one line. `command` is split at its spaces, and `last` is not. */
+  (command: string, ...last: readonly string[]): Promise<Ran>;
+  /** The path of a file in the copy. */
+  pathOf(file: string): string;
+}
 
 /** Installs today's package in a copy of the folder, where the commands then run. */
-export function releasedProject(name: string, ...packages: readonly string[]): Command {
+export function releasedProject(name: string, ...packages: readonly string[]): ReleasedProject {
   let folder = '';
   beforeAll(() => {
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-released-')));
@@ -18,8 +22,16 @@ export function releasedProject(name: string, ...packages: readonly string[]): C
     installPackage(folder, ...packages);
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
-  return async (command, ...last) => {
-    const ran = await runCommand(folder, [...command.split(' '), ...last]);
-    return { ...ran, folder, out: ran.out.replace(/\s+/g, ' ') };
+  const run = async (command: string, ...last: readonly string[]): Promise<Ran> => {
+    const ran = await runWarm(folder, [...command.split(' '), ...last]);
+    return { ...ran, out: ran.out.replace(/\s+/g, ' ') };
   };
+  return Object.assign(run, { pathOf: (file: string) => join(folder, file) });
+}
+
+/** Until the end of the test, the project has accepted no findings. */
+export function hideKnownFindings(project: ReleasedProject): void {
+  const known = project.pathOf('stormglass-known.yaml');
+  renameSync(known, `${known}.aside`);
+  onTestFinished(() => renameSync(`${known}.aside`, known));
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../../core/host/index.ts';
-import { installPackage, runCommand, runNode } from '../../cli/installed-package.test-support.ts';
+import { installPackage, runNode, runWarm } from '../../cli/installed-package.test-support.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 
 let folder = '';
@@ -23,7 +23,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function stormglass(...words: readonly string[]): Promise<{ code: number | null; out: string }> {
-  const { code, out } = await runCommand(folder, words);
+  const { code, out } = await runWarm(folder, words);
   return { code, out: out.replace(/\s+/g, ' ') };
 }
 
@@ -95,7 +95,7 @@ test('a replica starts from the folder of a killed one, with everything that it 
 });
 
 test('if a correction has removed the violation, a replay says that Stormglass has changed', async () => {
-  const { code, out } = await runCommand(join(folder, 'corrected'), ['replay', 'bal-1.shrunk.json', '--other-seeds', '0']);
+  const { code, out } = await runWarm(join(folder, 'corrected'), ['replay', 'bal-1.shrunk.json', '--other-seeds', '0']);
   expect(out.replace(/\s+/g, ' ')).toMatch(
     /^Stormglass changed since the repro was made, and it passes now .* Your files are the same, so this shows no fix/,
   );
@@ -104,7 +104,7 @@ test('if a correction has removed the violation, a replay says that Stormglass h
 
 describe('0.4.0', () => {
   const inRelease = async (...words: readonly string[]): Promise<string> => {
-    const { code, out } = await runCommand(join(folder, '7ea3cc63'), words);
+    const { code, out } = await runWarm(join(folder, '7ea3cc63'), words);
     expect(code).toBe(1);
     return out.replace(/\s+/g, ' ');
   };
