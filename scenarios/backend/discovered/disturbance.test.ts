@@ -1,6 +1,6 @@
 /** Watching a program must not keep a route from working. */
-import { expect, test } from 'vitest';
-import { learningOf } from './learn.test-support.ts';
+import { describe, expect, test } from 'vitest';
+import { learningOf, shared } from './learn.test-support.ts';
 import { serverWith, signUp, storing, tokenLogin } from './programs.test-support.ts';
 
 const timeout = 120_000;
@@ -19,7 +19,7 @@ function after(path: string, statements: string): string {
 const showsProxy = `require('node:util').inspect(req.body, { showProxy: true }).startsWith('Proxy')`;
 const showsProbes = `String(() => 1) !== '() => 1'`;
 
-test('a watched program can copy, send and freeze the parts of a request', { timeout }, async () => {
+describe('a program that the watchers do not disturb', { timeout }, () => {
   const uses = {
     clone: `const copy = structuredClone; copy(new Map([[1, req.body], [2, new Set([req.headers])]]));`,
     serialize: `require('node:v8').serialize({ body: req.body, query: req.query });`,
@@ -31,23 +31,34 @@ test('a watched program can copy, send and freeze the parts of a request', { tim
     test: `if (require('node:util/types').isProxy(req.body)) throw new Error('a proxy');`,
     freeze: `const seen = new WeakSet([Object.freeze(req.body)]); if (!seen.has(req.body)) throw new Error('other');`,
   };
-  const { working, wasDisturbed, errors } = await learningOf({
+  const learning = shared({
     server: serverWith(`const { once } = require('node:events');
       const thread = new (require('node:worker_threads').Worker)(__dirname + '/echo.cjs');
       const child = require('node:child_process').fork(__dirname + '/echo.cjs', { serialization: 'advanced' });
       ${Object.entries(uses)
         .map(([path, use]) => after(path, use))
-        .join('')}`),
+        .join('')}
+      app.post('/broken', (req, res) => req.body.missing());`),
     files: {
       'echo.cjs': `const { parentPort } = require('node:worker_threads');
         if (parentPort) parentPort.on('message', (value) => parentPort.postMessage(value));
         else process.on('message', (value) => process.send(value));`,
     },
   });
-  expect({ working, wasDisturbed, errors }).toEqual({
-    working: Object.keys(uses).map((path) => `POST /${path}`),
-    wasDisturbed: false,
-    errors: [],
+
+  test('it can copy, send and freeze the parts of a request', async () => {
+    const { working, wasDisturbed, errors } = await learning();
+    expect({ working, wasDisturbed, failed: errors.map(({ route }) => route) }).toEqual({
+      working: Object.keys(uses).map((path) => `POST /${path}`),
+      wasDisturbed: false,
+      failed: ['POST /broken'],
+    });
+  });
+
+  test('a route that also fails without watchers is reported, with its line', async () => {
+    expect((await learning()).refusals).toMatchObject([
+      { route: 'POST /broken', cause: 'error', line: expect.stringContaining('server.cjs:') },
+    ]);
   });
 });
 
@@ -84,7 +95,7 @@ test('the routes behind a login that the probes break work, too', { timeout }, a
 });
 
 test('a program that does not start with probes is searched without them', { timeout }, async () => {
-  const server = serverWith(`if (${showsProbes}) throw new Error('watched'); ${after('names', '')}`);
+  const server = `if (${showsProbes}) throw new Error('watched'); ${serverWith(after('names', ''))}`;
   expect((await learningOf({ server })).working).toEqual(['POST /names']);
 });
 
@@ -100,15 +111,4 @@ test('a program gets the errors that it listens for', { timeout }, async () => {
       ${after('names', `Promise.reject(new Error('no mail'));`)}`),
   });
   expect({ working, errors }).toEqual({ working: ['POST /names'], errors: [] });
-});
-
-test('a route that also fails without watchers is reported, with its line', { timeout }, async () => {
-  const { refusals, errors, wasDisturbed } = await learningOf({
-    server: serverWith(`app.post('/broken', (req, res) => req.body.missing());`),
-  });
-  expect({ refusals, errors, wasDisturbed }).toMatchObject({
-    refusals: [{ route: 'POST /broken', cause: 'error', line: expect.stringContaining('server.cjs:') }],
-    errors: [{ route: 'POST /broken' }],
-    wasDisturbed: false,
-  });
 });

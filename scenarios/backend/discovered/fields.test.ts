@@ -5,6 +5,7 @@ import { serverWith } from './programs.test-support.ts';
 
 describe('a program without logins', () => {
   const learning = shared({
+    hasRealDriver: true,
     server: serverWith(`
       const { z } = require('zod');
       const [fleet, outer] = [express.Router(), express.Router()];

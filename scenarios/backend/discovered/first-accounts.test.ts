@@ -1,7 +1,7 @@
 /** An account may need a collection or a role that nothing has made. */
 import { expect, test } from 'vitest';
 import { learningOf } from './learn.test-support.ts';
-import { seedWith, serverWith, storing, tokenLogin } from './programs.test-support.ts';
+import { serverWith, storing, tokenLogin } from './programs.test-support.ts';
 
 test('the first account goes into a collection that does not exist yet', async () => {
   const { working, edits } = await learningOf({
@@ -29,6 +29,7 @@ test('a sign-up gets the row of the role that it looks for, and all its accounts
 
 test('the first account gets its role, and what the functions of its model would give', async () => {
   const { working, edits, causes } = await learningOf({
+    hasRealDriver: true,
     server: serverWith(`
       const mongoose = require('mongoose');
       mongoose.connect('mongodb://mongo/club', { autoCreate: false, autoIndex: false });
@@ -69,6 +70,7 @@ test('the first account gets its role, and what the functions of its model would
 
 test('a login that serves two tables gets a first account in the one without a sign-up', async () => {
   const { working, edits } = await learningOf({
+    hasRealDriver: true,
     server: serverWith(`
       const mongoose = require('mongoose');
       mongoose.connect('mongodb://mongo/club');
@@ -105,8 +107,9 @@ test('a guard that refuses the account of the set-up gets a new account', async 
     server: serverWith(
       tokenLogin + storing('/rules', 'member', only('chief')) + storing('/calls', 'member', only('clerk')),
     ),
-    seed: seedWith(`
-      await db.collection('users').insertOne({ email: 'ada@example.com', password: hashOf('Tide7-table'), role: 'chief' });`),
+    seed: `
+      const password = require('node:crypto').createHash('sha256').update('Tide7-table').digest('hex');
+      await table('users').insertOne({ email: 'ada@example.com', password, role: 'chief' });`,
   });
   expect(working).toEqual(expect.arrayContaining(['POST /rules', 'POST /calls']));
   expect(edits).toEqual(['a new row in users', 'users.role = "clerk"']);

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counters.ts';
 import { workingWrites } from '../../../reports/result/writes.ts';
 import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { atomicCalls, discovered, inMacrotask, mongodb, scenario, services } from '../../index.ts';
+import { atomicCalls, discovered, inMacrotask, scenario } from '../../index.ts';
+import { processOf } from './learn.test-support.ts';
 import { serverWith, storing } from './programs.test-support.ts';
 
 const server = serverWith(`
@@ -20,10 +20,7 @@ const server = serverWith(`
 test('trials begin with the first writes, and a later seed finds the race of another route', async () => {
   const world = scenario({
     name: 'club',
-    process: services(
-      { mongo: mongodb(), api: { run: './server.cjs', ready: true } },
-      { from: projectWith({ 'server.cjs': server }) },
-    ),
+    process: processOf({ server }),
     workload: discovered({ searchRequests: 3 }),
     properties: [atomicCalls()],
   });

@@ -8,41 +8,60 @@ import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
 import type { Learnt } from './outcomes.ts';
 import { withMadeUpValues } from './play/call-log.ts';
+import { smallDriver } from './small-driver.test-support.ts';
 import { countersOf, operationsOf } from './summary.ts';
 
 export interface Program {
   readonly server: string;
   readonly env?: { readonly [name: string]: string };
-  /** The script of the set-up. */
+  /** The statements of a job of the set-up, which have `table(name)`. The job costs a process. */
   readonly seed?: string;
   /** Further files, by their names. */
   readonly files?: { readonly [name: string]: string };
   /** The host `mail` then takes mails at port 1025. */
   readonly sendsMail?: true;
+  /** The program gets the package `mongodb` itself, and not the small driver that stands in for it. */
+  readonly hasRealDriver?: true;
 }
+
+/** In a folder of packages, the driver gets no probes, and no refusal names one of its lines. */
+const DRIVER = './driver/node_modules/mongodb.cjs';
 
 export type Learning = Awaited<ReturnType<typeof learningOf>>;
 
-export async function learningOf(
-  { server, env = {}, seed, files, sendsMail }: Program,
-  choices: Choices = {},
-) {
+export function processOf({ server, env = {}, seed, files, sendsMail, hasRealDriver }: Program) {
   const from = projectWith({
     'server.cjs': server,
+    [DRIVER]: smallDriver,
     ...files,
-    ...(seed !== undefined && { 'seed.mjs': seed }),
+    ...(seed !== undefined && { 'seed.cjs': jobWith(seed) }),
   });
-  const process = services(
-    { mongo: mongodb(), ...(sendsMail && { mail: smtp() }), api: { run: './server.cjs', ready: true, env } },
-    { from, setup: seed === undefined ? [] : ['./seed.mjs'] },
+  const api = { run: './server.cjs', ready: true, env, modules: hasRealDriver ? {} : { mongodb: DRIVER } };
+  return services(
+    { mongo: mongodb(), ...(sendsMail && { mail: smtp() }), api },
+    { from, setup: seed === undefined ? [] : ['./seed.cjs'] },
   );
-  const world = scenario({ name: 'club', process, workload: discovered(), properties: [] });
+}
+
+export async function learningOf(program: Program, choices: Choices = {}) {
+  const world = scenario({
+    name: 'club',
+    process: processOf(program),
+    workload: discovered(),
+    properties: [],
+  });
   const learnt = await inMacrotask(() => {
     preparationOf(world.system).ensure();
     return learnRoutes(world, choices);
   });
   assert(learnt.hasStarted, 'the program listens');
   return { ...learnt, ...viewsOf(learnt) };
+}
+
+function jobWith(statements: string): string {
+  return `const db = new (require('${DRIVER}').MongoClient)('mongodb://mongo/club').db();
+    const table = (name) => db.collection(name);
+    (async () => { ${statements} })().then(() => process.exit());`;
 }
 
 function viewsOf(learnt: Learnt) {

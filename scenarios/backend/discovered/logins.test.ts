@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { learningOf, shared } from './learn.test-support.ts';
-import { seedWith, serverWith, signUp, storing, tokenLogin } from './programs.test-support.ts';
+import { serverWith, signUp, storing, tokenLogin } from './programs.test-support.ts';
 
 const roleGuard = `
   const only = (role) => (req, res, next) => (req.user.role === role ? next() : refuse(res, 403, 'No'));`;
@@ -98,17 +98,15 @@ describe('a login with a cookie', () => {
 });
 
 describe('a program without a sign-up', () => {
-  const server = serverWith(`${tokenLogin}${storing('/notes', 'member')}`);
-
   test('the first account comes from an edit', async () => {
-    const seed = seedWith("await db.createCollection('users');");
-    const { working, edits, summary } = await learningOf({ server, seed });
+    const server = serverWith(`db.createCollection('users'); ${tokenLogin}${storing('/notes', 'member')}`);
+    const { working, edits, summary } = await learningOf({ server });
     expect(working).toContain('POST /notes');
     expect(edits).toEqual(['a new row in users']);
     expect(summary).toContain('in the simulated database: a new row in users.');
   });
 
-  /** Only the founder may write. The script has the hash of her password, and not the password. */
+  /** Only the founder may write. The program has the hash of her password, and not the password. */
   const email = 'ada@example.com';
   const password = 'Tide7-table';
   const hash = createHash('sha256').update(password).digest('hex');
@@ -117,10 +115,9 @@ describe('a program without a sign-up', () => {
       async function founder(req, res, next) {
         (await table('clubs').findOne({ founder: req.user._id })) ? next() : refuse(res, 403, 'No');
       }
-      ${storing('/notes', 'member', 'founder')}`),
-    seed: seedWith(`
-      const user = await db.collection('users').insertOne({ email: '${email}', password: '${hash}' });
-      await db.collection('clubs').insertOne({ founder: user.insertedId });`),
+      ${storing('/notes', 'member', 'founder')}
+      table('users').insertOne({ email: '${email}', password: '${hash}' })
+        .then((user) => table('clubs').insertOne({ founder: user.insertedId }));`),
   };
 
   test('an account of the option `accounts` logs in, and needs no edit', async () => {

@@ -4,8 +4,7 @@ import { learningOf, shared } from './learn.test-support.ts';
 import { serverWith, storing } from './programs.test-support.ts';
 
 describe('guesses that make a program fail', () => {
-  const learning = shared({
-    server: serverWith(`
+  const server = serverWith(`
       app.post('/crash', () => setImmediate(() => { throw new Error('The mast broke'); }));
       app.post('/loop', async () => {
         for (;;) await table('tides').findOne({});
@@ -15,8 +14,12 @@ describe('guesses that make a program fail', () => {
         await table('tags').insertOne({ tags: req.body.tags });
         res.sendStatus(201);
       });
-      ${storing('/notes')}`),
-  });
+      const fail = require('./fail.cjs');
+      app.post('/sails', (req, res) => fail(res, 409));
+      app.post('/oars', (req, res) => fail(res, 410));
+      ${storing('/notes')}`);
+  const files = { 'fail.cjs': 'module.exports = (res, status) => { res.sendStatus(status); };' };
+  const learning = shared({ server, files });
 
   test('they end no search', async () => {
     const { working, obstacle } = await learning();
@@ -34,6 +37,12 @@ describe('guesses that make a program fail', () => {
 
   test('an endless loop of statements is named', async () => {
     expect((await learning()).summary).toContain('POST /loop: no response after thousands of statements');
+  });
+
+  test('a refusal through a helper names the line that has called it', async () => {
+    const refusals = (await learning()).refusals.filter(({ route }) => /sails|oars/.test(route));
+    const first = server.split('\n').findIndex((line) => line.includes('/sails')) + 1;
+    expect(refusals.map(({ line }) => line)).toEqual([`server.cjs:${first}`, `server.cjs:${first + 1}`]);
   });
 });
 
@@ -86,17 +95,6 @@ describe('the summary', () => {
     expect(summary).toContain("discovered({ values: { 'POST /coupons': { body: { coupon: … } } } })");
     expect(summary).toContain('discovered({ accounts: [');
   });
-});
-
-test('a refusal through a helper names the line that has called it', async () => {
-  const server = serverWith(`
-    const fail = require('./fail.cjs');
-    app.post('/sails', (req, res) => fail(res, 409));
-    app.post('/oars', (req, res) => fail(res, 410));`);
-  const files = { 'fail.cjs': 'module.exports = (res, status) => { res.sendStatus(status); };' };
-  const { refusals } = await learningOf({ server, files });
-  const first = server.split('\n').findIndex((line) => line.includes('/sails')) + 1;
-  expect(refusals.map(({ line }) => line)).toEqual([`server.cjs:${first}`, `server.cjs:${first + 1}`]);
 });
 
 describe('options', () => {

@@ -1,10 +1,14 @@
 /** Projects whose scenario has the workload `discovered()`. */
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { smallDriver } from '../../backend/discovered/small-driver.test-support.ts';
 import { installPackage } from '../installed-package.test-support.ts';
 
 export const RUN = ['run', '--scenario', 'club.mjs', '--seeds', '1', '--workers', '1'];
 
-/** With a `seed`, the scenario has that set-up, and tries races. Without one, it only makes a few calls. */
+/**
+ * With a `seed`, the scenario has that set-up, and tries races. Without one, it only makes a few calls, and
+ * the program gets a small driver in place of the package `mongodb`.
+ */
 export function projectOf(server: string, seed?: string): string {
   const [setup, rest] =
     seed === undefined
@@ -14,11 +18,12 @@ export function projectOf(server: string, seed?: string): string {
     'package.json': '{}',
     'server.cjs': server,
     'seed.mjs': seed ?? '',
+    ...(seed === undefined && { 'node_modules/mongodb/index.js': smallDriver }),
     'club.mjs': `import { atomicCalls, discovered, mongodb, scenario, services } from 'stormglass';
       const hosts = { mongo: mongodb(), api: { run: './server.cjs', ready: true } };
       export default scenario({ name: 'club', clients: 2, workload: discovered(), ${rest},
         process: services(hosts, { setup: ${setup} }) });`,
   });
-  installPackage(folder, 'express', 'mongodb');
+  installPackage(folder, 'express', seed === undefined ? 'bson' : 'mongodb');
   return folder;
 }

@@ -1,16 +1,20 @@
 /** Some mistakes of a scenario show only after a right password. */
 import { expect, test } from 'vitest';
 import { seedWith, serverWith, signUp, storing, tokenLogin } from '../../discovered/programs.test-support.ts';
-import { needing } from '../project.test-support.ts';
+import { smallDriver } from '../../discovered/small-driver.test-support.ts';
+import { needing, type Files } from '../project.test-support.ts';
 import { searching } from './search.test-support.ts';
 
 const found = searching();
 
 /** @param statements run after a right password */
-function serverThatRuns(statements: string): { readonly 'src/server.js': string } {
+function serverThatRuns(statements: string): Files {
   const login = tokenLogin.replace('const token =', `${statements}; const token =`);
   const errors = 'app.use((error, req, res, next) => refuse(res, 500, error.message));';
-  return { 'src/server.js': serverWith(`${login}${signUp}${storing('/notes', 'member')}${errors}`) };
+  return {
+    'src/server.js': serverWith(`${login}${signUp}${storing('/notes', 'member')}${errors}`),
+    'src/node_modules/mongodb/index.js': smallDriver,
+  };
 }
 
 test('a variable that only a login uses gets the form with which that works', async () => {
