@@ -1,15 +1,18 @@
-/** A small application with tokens, cookies, a form, GraphQL and a path of tRPC's kind, and its API test. */
+/**
+ * A small application with tokens, cookies, a form, GraphQL and a path of tRPC's kind, and its API test. The
+ * application is CommonJS, so that a simulation of it loads no compiler.
+ */
 export const files = {
-  'app.mjs': `
-    import { randomBytes } from 'node:crypto';
-    import { createServer } from 'node:http';
-    import { text } from 'node:stream/consumers';
-    import { gzipSync } from 'node:zlib';
-    export const users = new Map([['admin@example.com', 'admin-secret-1']]);
+  'app.cjs': `
+    const { randomBytes } = require('node:crypto');
+    const { createServer } = require('node:http');
+    const { text } = require('node:stream/consumers');
+    const { gzipSync } = require('node:zlib');
+    const users = new Map([['admin@example.com', 'admin-secret-1']]);
     const [sessions, books, notes, forms] = [new Map(), [], [], new Map()];
     let banner = true;
     const random = () => randomBytes(12).toString('hex');
-    export const server = createServer(async (request, response) => {
+    exports.server = createServer(async (request, response) => {
       const [raw, url] = [await text(request), new URL(request.url, 'http://x')];
       const body = /^[{]/.test(raw) ? JSON.parse(raw) : Object.fromEntries(new URLSearchParams(raw));
       const send = (status, data, headers) =>
@@ -47,10 +50,10 @@ export const files = {
       const note = own(notes, /id: (\\d+)/.exec(body.query)?.[1]);
       send(200, note ? { data: { pinNote: true } } : { errors: [{ message: 'no such note' }] });
     });`,
-  'main.mjs': `import { server } from './app.mjs'; server.listen(3000);`,
+  'main.cjs': `require('./app.cjs').server.listen(3000);`,
   'api-test.mjs': `
     import { once } from 'node:events';
-    import { server, users } from './app.mjs';
+    import { server } from './app.cjs';
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const base = 'http://127.0.0.1:' + server.address().port;
     const ask = async (method, path, body, token) => {

@@ -19,15 +19,18 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function summaryWith(name: string, options: object) {
+async function summaryWith(name: string, durationMs: number, options: object) {
   writeFileSync(
     join(folder, `${name}.mjs`),
     `import { recorded, scenario, services } from 'stormglass';
-     export default scenario({ name: 'notes', clients: 2, durationMs: 20_000, properties: [],
-       process: services({ api: { run: './main.mjs', ready: true } }),
+     export default scenario({ name: 'notes', clients: 2, durationMs: ${durationMs}, properties: [],
+       process: services({ api: { run: './main.cjs', ready: true } }),
        workload: recorded('./journeys.har', ${JSON.stringify(options)}) });`,
   );
-  const { out, err } = await runCommand(folder, `run --scenario ${name}.mjs --seed 1 --verbose`.split(' '));
+  const { out, err } = await runCommand(
+    folder,
+    `run --scenario ${name}.mjs --seed 1 --workers 1 --verbose`.split(' '),
+  );
   return inOneLine(out + err);
 }
 
@@ -45,7 +48,7 @@ test('the file has no secret, and the command says what it has replaced', () => 
 });
 
 test('each journey works again and again, with live ids, tokens and cookies', async () => {
-  const summary = await summaryWith('whole', { variables: { PASSWORD: 'admin-secret-1' } });
+  const summary = await summaryWith('whole', 20_000, { variables: { PASSWORD: 'admin-secret-1' } });
   expect(summary).toContain('9 of 10 operations work, in 3 journeys');
   expect(summary).toMatch(/DELETE \/banner was dropped: it works only once.* got status 404/);
   expect(summary).toMatch(/No failure so far: .* DELETE \/banner was dropped\./);
@@ -53,17 +56,17 @@ test('each journey works again and again, with live ids, tokens and cookies', as
 });
 
 test('a journey that lacks a variable is dropped, and the summary names it', async () => {
-  expect(await summaryWith('lacking', { url: 'http://api:3000' })).toContain(
+  expect(await summaryWith('lacking', 100, { url: 'http://api:3000' })).toContain(
     'POST /login was dropped, with a later request: it got status 401, and the recording has 200: {}. It needs variables: { PASSWORD }',
   );
 });
 
-test("it notes the requests of Fastify's inject()", () => {
+test("it notes the requests of Fastify's inject()", async () => {
   const script = `const app = require(${JSON.stringify(createRequire(import.meta.url).resolve('fastify'))})();
     app.post('/books', async ({ body }) => ({ id: 1, ...body }));
     app.inject({ method: 'POST', url: '/books', body: { name: 'Diary' } });`;
   writeFileSync(join(folder, 'inject.cjs'), script);
-  runNode(folder, [program, 'record', '--out', 'inject.har', '--', process.execPath, 'inject.cjs']);
+  await runCommand(folder, ['record', '--out', 'inject.har', '--', process.execPath, 'inject.cjs']);
   expect(readHar(join(folder, 'inject.har')).exchanges).toMatchObject([
     {
       request: {
@@ -76,7 +79,7 @@ test("it notes the requests of Fastify's inject()", () => {
   ]);
 });
 
-test('it records under a script that sets NODE_OPTIONS, and names what it leaves out', () => {
+test('it records under a script that sets NODE_OPTIONS, and names what it leaves out', async () => {
   const script = `const http = require('node:http');
     const server = http.createServer((request, response) => request.url === '/events' ? response.write('a') : response.end());
     server.on('upgrade', (_, socket) => socket.destroy()).listen(0, '127.0.0.1', async () => {
@@ -95,7 +98,7 @@ test('it records under a script that sets NODE_OPTIONS, and names what it leaves
     ...inShell,
   ])
     expect(
-      inOneLine(runNode(folder, [program, 'record', '--out', 'live.har', '--', ...command]).out),
+      inOneLine((await runCommand(folder, ['record', '--out', 'live.har', '--', ...command])).out),
     ).toMatch(/with 1 request .* Left out: 1 stream of events, 1 WebSocket/);
 });
 
@@ -103,11 +106,11 @@ test.each([
   ['record --from journeys.har --secret whsec_abc', '--secret takes the name of a variable'],
   ['record', 'either a command after --, or --from'],
   ['record --from none.har --out new.har', 'there is no file none.har'],
-  ['record --from main.mjs --out new.har', 'main.mjs: it is not valid JSON'],
-  ['record --from journeys.har --out main.mjs', 'main.mjs is there already'],
+  ['record --from main.cjs --out new.har', 'main.cjs: it is not valid JSON'],
+  ['record --from journeys.har --out main.cjs', 'main.cjs is there already'],
   ['record --out new.har -- no-such-command', 'cannot be run'],
-  ['record --out new.har -- node --version', 'no Node process of the command served a request'],
-])('%s is refused', (command, message) => {
-  const { code, err } = runNode(folder, [program, ...command.split(' ')]);
+  ['record --out new.har -- node --eval 0', 'no Node process of the command served a request'],
+])('%s is refused', async (command, message) => {
+  const { code, err } = await runCommand(folder, command.split(' '));
   expect([code, inOneLine(err)]).toEqual([2, expect.stringContaining(message)]);
 });

@@ -9,7 +9,7 @@ import { shopFiles } from './shop.test-support.ts';
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-coverage-'));
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 const run = (words: string): Promise<Ran> => runCommand(folder, ['run', ...words.split(' ')]);
-const shop = '--scenario shop.scenario.js --seeds 2 --workers 2 --json';
+const shop = '--scenario shop.scenario.js --seeds 2 --json';
 let covered: Ran;
 
 function write(name: string, text: string): void {
@@ -24,8 +24,9 @@ beforeAll(async () => {
   const built = ts.transpileModule(read('lib/tax.ts'), { fileName: 'tax.ts', compilerOptions });
   write('dist/tax.js', built.outputText);
   write('dist/tax.js.map', built.sourceMapText!.replace('"tax.ts"', '"../lib/tax.ts"'));
+  write('out/coverage/clover.xml', 'kept');
   installPackage(folder);
-  covered = await run(`${shop} --coverage --out out`);
+  covered = await run(`${shop} --workers 2 --coverage --out out`);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -64,13 +65,15 @@ test('it lists the catch blocks that no run entered, and the files that none loa
 test('it changes no hash, and standard output stays one JSON document', async () => {
   const hashesOf = ({ out }: Ran): string[] => JSON.stringify(JSON.parse(out)).match(/"hash":"\w+"/g) ?? [];
   expect(hashesOf(covered)).not.toEqual([]);
-  expect(hashesOf(await run(shop))).toEqual(hashesOf(covered));
+  expect(hashesOf(await run(`${shop} --workers 1`))).toEqual(hashesOf(covered));
 });
 
 test('a source map that cannot be read is named, and the compiled file is measured', async () => {
   const map = read('dist/tax.js.map');
   write('dist/tax.js.map', '{"version');
-  const { out } = await run('plain --scenario shop.scenario.js --seeds 1 --coverage --out unmapped');
+  const { out } = await run(
+    'plain --scenario shop.scenario.js --seeds 1 --workers 1 --coverage --out unmapped',
+  );
   write('dist/tax.js.map', map);
   expect(out).toContain('The source map cannot be read, so build again: dist/tax.js');
   expect(Object.keys(notRunIn('unmapped'))).toContain('dist/tax.js');
@@ -78,17 +81,16 @@ test('a source map that cannot be read is named, and the compiled file is measur
 
 test('without files of the user there is no percentage, and no report of an earlier run', async () => {
   write('idle/coverage/.stormglass', '');
-  const { code, out } = await run('--scenario others.scenario.js --seeds 1 --coverage --out idle');
+  const { code, out } = await run(
+    '--scenario others.scenario.js --seeds 1 --workers 1 --coverage --out idle',
+  );
   expect(code).toBe(0);
   expect(out).toContain('Coverage: not measured, because no service loaded a file of yours.');
   expect(existsSync(join(folder, 'idle/coverage'))).toBe(false);
 });
 
-test('the files of another tool in the folder stay', async () => {
-  write('shared/coverage/clover.xml', 'kept');
-  await run('plain --scenario shop.scenario.js --seeds 1 --coverage --out shared');
-  expect(read('shared/coverage/clover.xml')).toBe('kept');
-  expect(notRunIn('shared')).toEqual(expected);
+test('the files of another tool in the folder stay', () => {
+  expect(read('out/coverage/clover.xml')).toBe('kept');
 });
 
 test('a scenario without programs is refused by its name', async () => {

@@ -46,27 +46,6 @@ describe('the program', () => {
   });
 });
 
-describe('the router', () => {
-  test('gives the requests that show a missing table, whatever its paths are made of', async () => {
-    const code = `${pool}
-      const app = require('express')();
-      const count = (table) => (_, response) =>
-        db.query('TABLE ' + table).then(() => response.end(), () => response.status(500).end());
-      for (const name of ['boats']) app.get('/' + name + '/:id', count(name)).post('/' + name, count('oars'));
-      app.listen(3000);`;
-    const { tried, result } = await found(server(code), needing('pg', 'express'));
-    expect(tried.router).toEqual({ frameworks: ['Express'], routes: 2, writes: 1, ofLogin: [] });
-    expect(result).toContain('its database lacks oars, boats');
-  });
-
-  test('may be unknown, and no response is lost if there are many', async () => {
-    const code = `for (let port = 3000; port < 3025; port += 1) ${listen.replace('3000', 'port')}`;
-    const { tried } = await found(server(code));
-    expect(tried.router).toEqual({ frameworks: [], routes: 0, writes: 0, ofLogin: [] });
-    expect(tried.responses).toHaveLength(50);
-  });
-});
-
 describe('a variable', () => {
   test.each([
     ["if (!process.env.ZORK) throw new Error('ZORK fehlt')", 'made-up'],
@@ -120,20 +99,45 @@ describe('a server', () => {
     expect((await found(server(listen), needing('ioredis'))).app.servers).toEqual([]);
   });
 
+  // This search replaces the thread. It comes before PostgreSQL is needed, which each thread must start anew.
+  test('gets the port that the code fixes', async () => {
+    const { tried } = await found(
+      server(`require('node:net').connect(5544);\n${listen}`),
+      needing('ioredis'),
+    );
+    expect(tried.programs).toMatchObject([{ reached: ['redis'] }]);
+  });
+
   test('gets the variable that the program reads for its address', async () => {
     const code = pool.replace('DATABASE_URL', 'ZORK') + querying('SELECT 1');
     const { env, app } = await found(server(code), needing('pg'));
     expect([env['ZORK'], app.forwarded]).toEqual(['postgres://app@db:5432/app', undefined]);
   });
 
-  test('gets the port that the code fixes', async () => {
-    const code = `const db = new (require('pg').Pool)({ port: 5544, user: 'a' });${querying('SELECT 1')}`;
-    expect((await found(server(code), needing('pg'))).tried.programs).toMatchObject([{ reached: ['db'] }]);
-  });
-
   test('that is not simulated is named', async () => {
     const { result } = await found(server("require('node:net').connect(5672)"));
     expect(result).toContain('It asks for RabbitMQ, which is not simulated.');
+  });
+});
+
+describe('the router', () => {
+  test('gives the requests that show a missing table, whatever its paths are made of', async () => {
+    const code = `${pool}
+      const app = require('express')();
+      const count = (table) => (_, response) =>
+        db.query('TABLE ' + table).then(() => response.end(), () => response.status(500).end());
+      for (const name of ['boats']) app.get('/' + name + '/:id', count(name)).post('/' + name, count('oars'));
+      app.listen(3000);`;
+    const { tried, result } = await found(server(code), needing('pg', 'express'));
+    expect(tried.router).toEqual({ frameworks: ['Express'], routes: 2, writes: 1, ofLogin: [] });
+    expect(result).toContain('its database lacks oars, boats');
+  });
+
+  test('may be unknown, and no response is lost if there are many', async () => {
+    const code = `for (let port = 3000; port < 3025; port += 1) ${listen.replace('3000', 'port')}`;
+    const { tried } = await found(server(code));
+    expect(tried.router).toEqual({ frameworks: [], routes: 0, writes: 0, ofLogin: [] });
+    expect(tried.responses).toHaveLength(50);
   });
 });
 
