@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { functionOf } from '../../../properties/services/calls.ts';
+import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
-import { projectWithRedis, REDIS } from './small-redis.test-support.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { atomicCalls, openApi, redis, scenario, services } from '../../index.ts';
 import { taskOf } from '../atomic/plan/task.ts';
@@ -19,7 +19,8 @@ const paths = {
 /** A label that a note has must stay. The document does not say that `label` is the id of one. */
 const server = `import { createServer } from 'node:http';
   import { json } from 'node:stream/consumers';
-  import redis from '${REDIS}';
+  import { Redis } from 'ioredis';
+  const redis = new Redis('redis://redis');
   async function answer(request) {
     const [, , team, things, id] = request.url.split('/');
     if (team !== 'red') return [404];
@@ -45,7 +46,7 @@ const server = `import { createServer } from 'node:http';
   }).listen(80);`;
 
 function run(team: string) {
-  const from = projectWithRedis({
+  const from = projectWith({
     'api.mjs': server,
     'client.mjs': `export const login = async () => ({ team: '${team}' });`,
     'openapi.json': JSON.stringify({ openapi: '3.0.0', paths }),
@@ -77,10 +78,11 @@ test('if no request succeeds, each route is named and nothing counts as tried', 
 });
 
 test('a claim gets a listed category, and is submitted before it is approved', async () => {
-  const from = projectWithRedis({
+  const from = projectWith({
     'api.mjs': `import { createServer } from 'node:http';
       import { json } from 'node:stream/consumers';
-      import redis from '${REDIS}';
+      import { Redis } from 'ioredis';
+      const redis = new Redis('redis://redis');
       async function answer(request) {
         const [, things, id, action] = request.url.split('/');
         if (things === 'categories') return [200, [{ code: 'travel' }]];
@@ -134,23 +136,24 @@ test('a transfer gets the stock of a receipt that was checked and approved, and 
   });
   const place = { $ref: '#/components/schemas/Place' };
   const line = { sku: { type: 'string' }, quantity: { type: 'integer', minimum: 1 } };
-  const from = projectWithRedis({
+  const from = projectWith({
     'api.mjs': `import { createServer } from 'node:http';
       import { json } from 'node:stream/consumers';
-      import redis from '${REDIS}';
+      import { Redis } from 'ioredis';
+      const redis = new Redis('redis://redis');
       async function answer(request) {
         const [, things, id, action] = request.url.split('/');
         if (action !== undefined) {
-          const [state, place, sku, quantity] = await redis.hmget('receipt:' + id, 'state', 'place', 'sku', 'quantity');
+          const { state, place, sku, quantity } = await redis.hgetall('receipt:' + id);
           if (state !== { check: 'new', approve: 'check' }[action]) return [409];
-          await redis.hset('receipt:' + id, 'state', action);
+          await redis.hset('receipt:' + id, { state: action });
           if (action === 'approve') await redis.hincrby('stock', place + sku, quantity);
           return [200];
         }
         const body = await json(request);
         if (things === 'receipts') {
           const receipt = { id: crypto.randomUUID() };
-          await redis.hset('receipt:' + receipt.id, ...Object.entries(body).flat(), 'state', 'new');
+          await redis.hset('receipt:' + receipt.id, { ...body, state: 'new' });
           return [201, receipt];
         }
         const stock = Number(await redis.hget('stock', body.from + body.sku));
@@ -193,7 +196,8 @@ test('a transfer gets the stock of a receipt that was checked and approved, and 
 /** Each user may take one place. */
 const serverWith = (taken: string): string => `import { createServer } from 'node:http';
   import { json } from 'node:stream/consumers';
-  import redis from '${REDIS}';
+  import { Redis } from 'ioredis';
+  const redis = new Redis('redis://redis');
   async function answer(request) {
     const [, , id] = request.url.split('/');
     if (id === undefined) {
@@ -220,7 +224,7 @@ test.each([
     '/courses': { post: { requestBody: { content: { 'application/json': { schema } } } } },
     '/courses/{id}/pupils': { post: {} },
   };
-  const from = projectWithRedis({
+  const from = projectWith({
     'api.mjs': serverWith(taken),
     'client.mjs':
       "export const login = ({ client }) => ({ headers: { authorization: 'Bearer user' + client } });",
@@ -303,7 +307,7 @@ describe('the first guess comes from the document and the login', () => {
     }).listen(80);`;
   let planned;
   const plan = () => {
-    const from = projectWithRedis({
+    const from = projectWith({
       'api.mjs': api,
       'client.mjs': `export const login = ({ client }) =>
         ({ headers: { authorization: 'member' + client }, member: { id: 'member' + client } });`,
