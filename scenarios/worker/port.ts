@@ -5,8 +5,7 @@ import type { Read } from '../../sim/platform/real-reads.ts';
 import { joinThreads } from '../../sim/platform/shared-map.ts';
 import { ownThread } from '../engine/run/thread-time.ts';
 import { leakDetector } from '../engine/run/leak-detector.ts';
-import type { Request, ThreadState } from '../engine/campaign/worker-messages.ts';
-import { heartbeats } from '../engine/campaign/worker-messages.ts';
+import { heartbeats, type Request, type ThreadState } from '../engine/campaign/worker-messages.ts';
 import { WorkerService } from '../engine/campaign/worker-service.ts';
 import { allJobs } from './prepare.ts';
 

@@ -1,11 +1,10 @@
 /** Runs the tasks of a campaign in workers. A task whose worker is lost is run again, to find out why. */
 import type { Finding } from '../../../properties/finding.ts';
 import { hadAddons } from '../../../reports/result/counters.ts';
-import type { Failure } from './replies.ts';
 import { inputError } from '../input/input-error.ts';
 import type { CampaignOptions, CampaignWatch } from './campaign-options.ts';
 import { lifelessResult, withEndless } from './lost-run.ts';
-import { failureIn, loadingFactor, orLost, planNeverEnded } from './replies.ts';
+import { failureIn, loadingFactor, orLost, planNeverEnded, type Failure } from './replies.ts';
 import type { Task } from './tasks.ts';
 import type { Part, Reply } from './worker-messages.ts';
 import { WorkerLost, type RunWorker } from './worker-thread.ts';

@@ -9,7 +9,6 @@ import {
   type CampaignTally,
   type ScenarioTally,
 } from '../../../reports/result/tally.ts';
-import type { Failure } from './replies.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { buildIdentity } from '../project/build-identity.ts';
@@ -19,7 +18,7 @@ import type { OwnRun, SeedResult } from '../run/run-contract.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { CampaignOptions, CampaignWatch } from './campaign-options.ts';
-import { defaultWatchdogMs } from './replies.ts';
+import { defaultWatchdogMs, type Failure } from './replies.ts';
 import type { Arrival } from './task-runner.ts';
 import { shardSeeds, type Task } from './tasks.ts';
 

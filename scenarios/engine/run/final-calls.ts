@@ -7,8 +7,7 @@
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { formatError } from '../../../core/text/errors.ts';
-import { valuesOf } from '../../../core/text/errors.ts';
+import { formatError, valuesOf } from '../../../core/text/errors.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { World } from '../../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';

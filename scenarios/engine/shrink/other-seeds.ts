@@ -5,8 +5,7 @@
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { worldWithSeed } from '../replay/with-seed.ts';
-import { withId, type FoundViolation } from '../run/same-violation.ts';
-import { recordedSought } from '../run/same-violation.ts';
+import { withId, recordedSought, type FoundViolation } from '../run/same-violation.ts';
 import { isShown, tryRun } from './try-run.ts';
 import { workOf } from './work.ts';
 

@@ -8,8 +8,7 @@ import type { Pinned } from '../replay/repro-fit.ts';
 import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import type { Sought } from '../run/same-violation.ts';
-import { isSameViolation, soughtOf } from '../run/same-violation.ts';
+import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
 import { ServerTraffic } from './busiest-server.ts';
 
 /** Setting up a world costs as much as this many events. */

@@ -1,8 +1,7 @@
 /** Describes the messages in a trace of programs: their connections, and what they say. */
 import type { Codec } from '../../../core/ports.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
-import { isSegment } from '../../../sim/streams/segment.ts';
-import type { Segment } from '../../../sim/streams/segment.ts';
+import { isSegment, type Segment } from '../../../sim/streams/segment.ts';
 import { Splitter } from '../../../sim/wire/splitter.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 

@@ -3,10 +3,8 @@
  * run hides what they cause: late timers, lost locks, failed health checks.
  */
 import type { Count } from '../../../properties/counters.ts';
-import type { CallbackTimer } from '../../../sim/guest/index.ts';
-import { timeCallbacks } from '../../../sim/guest/index.ts';
-import type { WorldPlan } from '../../../sim/plan.ts';
-import { hostName } from '../../../sim/plan.ts';
+import { timeCallbacks, type CallbackTimer } from '../../../sim/guest/index.ts';
+import { hostName, type WorldPlan } from '../../../sim/plan.ts';
 import { usedMs } from '../../engine/run/thread-time.ts';
 
 /** This limit is in processor time, because on a busy machine any callback may take long. */
