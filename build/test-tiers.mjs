@@ -18,6 +18,10 @@ export const dearTests = [
   'properties/history/linearizability/cause.test.ts',
   'properties/history/linearizability/history-check.test.ts',
   'properties/history/linearizability/linearize.test.ts',
+  'properties/history/linearizability/models/barrier-search.test.ts',
+  'reports/ci/markdown.test.ts',
+  'reports/ci/sequence-diagram.test.ts',
+  'scenarios/engine/page/planted-page.test.ts',
   'scenarios/engine/page/run-page.browser.test.ts',
   'scenarios/engine/recording/redis.test.ts',
   'scenarios/engine/replay/reduce.test.ts',
@@ -31,10 +35,7 @@ export const dearTests = [
 
 /** `npm test` has these, whatever their layer or their folder. */
 export const alwaysTested = [
-  // The main uses from end to end: a Raft scenario with its replay and report, notes, and a backend's race.
-  'scenarios/cli/start/demo.test.ts',
-  'scenarios/dev/documents/own-raft.test.ts',
-  'scenarios/backend/atomic/atomic-calls.test.ts',
+  'scenarios/cli/main-uses.test.ts',
   'scenarios/dev/golden/',
   // The cheap tests of the testbed's commands and examples.
   'scenarios/cli/arguments.test.ts',
