@@ -3,7 +3,6 @@
  * cannot use them: tsconfig.testbed.json compiles the testbed without this file.
  */
 import type { Finding } from '../../properties/finding.ts';
-import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { Counters } from '../../reports/result/counters.ts';
 import type { Words } from '../../sim/distributions.ts';
 import type { Refusal } from '../../sim/guest/index.ts';
@@ -95,8 +94,6 @@ declare module '../engine/author/scenario.ts' {
 
 declare module '../engine/run/run-contract.ts' {
   interface RunOptions {
-    /** Gets the record from which the timeline of a violation is made. @internal */
-    readonly onStoryRecord?: (record: RunRecord) => void;
     /** Gets the script of a steered world. @internal */
     readonly onSteered?: (steered: SteeredWorld) => void;
     /** Gets the result so far of a seed that has a new finding, and has not ended. @internal */

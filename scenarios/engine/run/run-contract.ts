@@ -1,4 +1,5 @@
 /** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { FileDigests } from '../../../reports/terminal/replay-answer.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
@@ -56,6 +57,8 @@ export interface RunOptions {
   readonly listener?: Handlers;
   /** Records the run with its causality. Costs time and memory. */
   readonly recorder?: RunRecorder;
+  /** Gets the record from which the timeline of a violation is made. @internal */
+  readonly onStoryRecord?: (record: RunRecord) => void;
   /** Looks at a run that follows a schedule, and receives its observations. @internal */
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
   /** Stop after this event, and do not judge the history. */

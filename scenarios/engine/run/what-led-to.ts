@@ -36,6 +36,7 @@ export function whatLedTo(run: Run, finding: Finding): LedTo {
   const { world } = makeWorld({ ...run, options: { ...options, recorder, onEvent: last.hear } }, () => {});
   stepWhile(world, () => !last.isAtFinding, options.onProgress);
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
+  options.onStoryRecord?.(record);
   return { lastEvents: last.events, story: buildStory(record, finding) };
 }
 

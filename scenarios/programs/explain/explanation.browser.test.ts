@@ -7,6 +7,7 @@ import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import { hostileTexts } from '../../../reports/page/html/hostile-page.test-support.ts';
 import { picturePage } from '../../../reports/page/html/picture-page.test-support.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
+import { withProgramParts } from '../../../reports/programs/page/program-page.ts';
 import { RecordedServices } from '../../../reports/programs/recorded-services.test-support.ts';
 import { colourRules, violationsOf } from '../../engine/page/axe.test-support.ts';
 import { drawn, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
@@ -23,7 +24,7 @@ function explainedPage(): RunPage {
   const record = { ...run.record(), faults: [{ ...slow, args: { amount: 250_000 } }] };
   const about = { ...picturePage().about, servers: 2, hosts: 3, hostNames };
   const none = { linearizability: null, whatIf: null };
-  return runPageOf({
+  const page = runPageOf({
     record,
     finding: soldTwice,
     story,
@@ -33,6 +34,7 @@ function explainedPage(): RunPage {
     rule: 'No process throws.',
     ...none,
   });
+  return withProgramParts(page, record);
 }
 
 function fileOf(page: RunPage): string {
