@@ -99,6 +99,8 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
 
 async function main(words: readonly string[]): Promise<number> {
   let exitCode = 0;
+  // yargs lays out the help of a command each time that it runs one. Without the options, that is quick.
+  const isHelpWanted = words.some((word) => word.includes('help'));
   const parser = yargs([...words])
     .scriptName('stormglass')
     .usage([...wrap(usage, columns), '', formatCommands()].join('\n'))
@@ -122,7 +124,7 @@ async function main(words: readonly string[]): Promise<number> {
         y.usage(`$0 ${usageOf(name, command)}\n\n${about}`).wrap(columns);
         for (const [option, settings] of Object.entries(options)) {
           if (own.includes(option)) y.positional(option, settings as PositionalOptions);
-          else y.option(option, settings);
+          else y.option(option, isHelpWanted ? settings : { ...settings, hidden: true });
         }
         if (example !== undefined) y.example(...example);
         if (exits !== undefined) y.epilogue(exits);
