@@ -1,4 +1,4 @@
-/** Cuts values that a reader has to compare. */
+/** Shortens texts, and keeps apart those that a reader has to compare. */
 
 /**
  * Cuts each text to `max` characters. Where two differ only later, both also keep that place, and lose what
@@ -12,7 +12,7 @@ export function cutApart(texts: readonly string[], max: number): readonly string
     const isCut = texts.some(({ length }) => length > max);
     const late = isCut ? places.filter((place) => place >= max - 1) : [];
     const [first] = late;
-    if (first === undefined) return text.length <= max ? text : `${text.slice(0, max - 1)}…`;
+    if (first === undefined) return ellipsized(text, max);
     // Texts that part at their first character need no sign of it.
     const early = places.filter((place) => place > 0 && place < first - half);
     const starts = [...early, ...late].map((place) => Math.max(0, place - half));
@@ -35,4 +35,9 @@ function commonLength(one: string, other: string): number {
   let same = 0;
   while (same < one.length && one[same] === other[same]) same += 1;
   return same;
+}
+
+/** Shortens a text to `max` characters, the last of which is then an ellipsis. */
+export function ellipsized(text: string, max: number): string {
+  return text.length <= max ? text : `${text.slice(0, max - 1)}…`;
 }

@@ -1,4 +1,5 @@
 /** What a finding of `atomicCalls()` shows, with nothing cut. Its text comes in a short and a whole form. */
+import { ellipsized } from '../../core/text/cut-apart.ts';
 import { cutApart } from '../../core/text/cut-apart.ts';
 
 export interface TrialReport {
@@ -128,7 +129,7 @@ function cutLabel(label: string): string {
 
 export function cut(text: string, max = LINE_MAX): string {
   const line = inOneLine(text);
-  return line.length <= max ? line : `${line.slice(0, max - 1)}…`;
+  return ellipsized(line, max);
 }
 
 function inOneLine(text: string): string {

@@ -1,7 +1,7 @@
 /** A lost update, and how it is told: both tasks side by side. */
 import type { RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, Observation } from '../../core/observe.ts';
-import { cutApart } from '../../core/text/cut-apart.ts';
+import { cutApart, ellipsized } from '../../core/text/cut-apart.ts';
 import { dataOfKey, nameOfTable } from '../../core/text/shapes.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
@@ -59,7 +59,9 @@ export function reported(lost: LostUpdate, factsOf: (request: string) => Request
   const statements = requests.flatMap((one) => factsOf(one) ?? []).filter(({ kind }) => kind === 'statement');
   const name = nameOf(lost);
   const [was, changed, written] = cutApart(lost.values.map(whole), VALUE_MAX) as [string, string, string];
-  const rows = Object.entries(row).map(([column, value]) => `${column} ${cut(whole(value), VALUE_MAX)}`);
+  const rows = Object.entries(row).map(
+    ([column, value]) => `${column} ${ellipsized(whole(value), VALUE_MAX)}`,
+  );
   const where = `${name}${rows.length === 0 ? '' : ` (${rows.join(', ')})`}`;
   const [one, other] = [read.task, change.task].map(({ by, what }) => `${by} (${what})`) as [string, string];
   const cells = cutApart([...lost.values, otherRead?.[1]].map(whole), COLUMN_MAX - 'wrote '.length);
@@ -110,7 +112,7 @@ export function nameOf({ data, part }: LostUpdate): string {
 /** A table with the time, and a column for each task. */
 function sideBySide(one: Task, other: Task, steps: readonly (readonly [Step, string])[]): string[] {
   const line = (time: string, left: string, right: string): string =>
-    `${time.padStart(10)}  ${cut(left, COLUMN_MAX).padEnd(COLUMN_MAX)}  ${cut(right, COLUMN_MAX)}`.trimEnd();
+    `${time.padStart(10)}  ${ellipsized(left, COLUMN_MAX).padEnd(COLUMN_MAX)}  ${ellipsized(right, COLUMN_MAX)}`.trimEnd();
   const lines = steps
     .toSorted(([a], [b]) => a.at - b.at)
     .map(([{ task, at }, did]) =>
@@ -121,8 +123,4 @@ function sideBySide(one: Task, other: Task, steps: readonly (readonly [Step, str
 
 function whole(value: string | undefined): string {
   return value === undefined ? 'nothing' : value === '' ? "''" : value;
-}
-
-function cut(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 }

@@ -6,7 +6,7 @@ import { processName } from '../../core/text/subprocess.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { fileAndLine } from '../story/step.ts';
-import { ellipsized } from '../words/visible-text.ts';
+import { ellipsized } from '../../core/text/cut-apart.ts';
 import { inOrderOfRun, loopMin, timeless, type Line } from './log/line.ts';
 import { askerName } from './log/processes.ts';
 import { saysNothing } from './program-story.ts';

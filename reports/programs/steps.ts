@@ -2,7 +2,7 @@
 import { bySubprocess } from '../../core/text/subprocess.ts';
 import { oneLine } from '../words/observation-words.ts';
 import { programSentenceMax, type StoryRule, type StoryStep } from '../story/step.ts';
-import { ellipsized } from '../words/visible-text.ts';
+import { ellipsized } from '../../core/text/cut-apart.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { Line } from './log/line.ts';
 import type { Row } from './rows.ts';

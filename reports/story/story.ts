@@ -6,6 +6,7 @@
  * All steps happened before the conflict in the sense of `causality.ts`, so they may have led to it. Faults
  * of the plan come from outside, and are added. `rules.ts` decides which steps matter.
  */
+import { ellipsized } from '../../core/text/cut-apart.ts';
 import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
@@ -341,6 +342,5 @@ function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readon
 }
 
 function cut(text: string, length: number): string {
-  const line = oneLine(text).replaceAll(/\s+/g, ' ');
-  return line.length <= length ? line : `${line.slice(0, length - 1)}…`;
+  return ellipsized(oneLine(text).replaceAll(/\s+/g, ' '), length);
 }

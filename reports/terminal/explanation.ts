@@ -3,7 +3,7 @@ import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Beside, Explanation, Wait } from '../story/explanation.ts';
 import { placesOf, storySentence, type Story } from '../story/step.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
-import { ellipsized } from '../words/visible-text.ts';
+import { ellipsized } from '../../core/text/cut-apart.ts';
 
 /** The story has the failing steps in full, so their column is the narrower one. */
 const failingWidth = 33;

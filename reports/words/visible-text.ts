@@ -46,8 +46,3 @@ export function oneLine(text: string, max: number): string {
   const last = line.charCodeAt(max - 2);
   return `${line.slice(0, last >= 0xd800 && last < 0xdc00 ? max - 2 : max - 1)}…`;
 }
-
-/** Shortens a text to `max` characters, the last of which is then an ellipsis. */
-export function ellipsized(text: string, max: number): string {
-  return text.length <= max ? text : `${text.slice(0, max - 1)}…`;
-}

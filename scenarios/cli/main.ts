@@ -100,7 +100,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
 async function main(words: readonly string[]): Promise<number> {
   let exitCode = 0;
   // yargs lays out the help of a command each time that it runs one. Without the options, that is quick.
-  const isHelpWanted = words.some((word) => word.includes('help'));
+  const isHelpWanted = words.some((word) => /^(--)?help(=|$)/.test(word));
   const parser = yargs([...words])
     .scriptName('stormglass')
     .usage([...wrap(usage, columns), '', formatCommands()].join('\n'))

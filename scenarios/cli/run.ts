@@ -150,7 +150,7 @@ async function shrinkViolations(
   const keep = (repro: Repro, found: FoundIn): string =>
     writeShrunkRepro(out, withEventLimit(repro, watchdogMs), found);
   const explain = async (shrunk: ShrunkRun, { kind, ref, end }: Explaining): Promise<ShrunkRun> => {
-    // Only the timelines of programs know their calls.
+    // Only the timelines of programs know their calls. A run of Raft must not load their layer.
     if (shrunk.result.calls === undefined) return shrunk;
     const { explainShrunk } = await import('../programs/explain/explain-violation.ts');
     const task = {

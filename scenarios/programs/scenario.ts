@@ -6,7 +6,7 @@ import { addCounters } from '../../reports/result/counters.ts';
 import { scenario as plainScenario } from '../engine/author/define.ts';
 import type { Scenario, ScenarioSpec, System, WrittenSpec } from '../engine/author/scenario.ts';
 import './extensions.ts';
-import { programRuntime } from './runtime/runtime.ts';
+import { withRuntime } from './runtime/runtime.ts';
 import { Experiments, experimentsBehind } from './schedule/experiments.ts';
 import { mixedOf } from './schedule/fault-mix.ts';
 
@@ -19,7 +19,7 @@ const USUAL_DURATION_MS = 20_000;
  */
 export function scenario(written: WrittenSpec): Scenario {
   const learnt: Scenario['learnt'] = new Map();
-  const spec = withGeneratedWorkload(withRuntime(withUsualDuration(written)), learnt);
+  const spec = withGeneratedWorkload(withDefaults(written), learnt);
   const plain = plainScenario(spec);
   const { faults = [], workload } = spec;
   const defined: Scenario = {
@@ -32,6 +32,7 @@ export function scenario(written: WrittenSpec): Scenario {
     relatedFunctions: (called) => experiments.relatedFunctions(called),
     handOver: (asked) => experiments.handOver(asked),
     usualPlan: () => experiments.usualPlan(),
+    // A getter, because `experiments` needs this object first.
     get selecting() {
       return experiments;
     },
@@ -49,17 +50,15 @@ export function scenario(written: WrittenSpec): Scenario {
   return defined;
 }
 
-/** A system that was written for 0.2 or 0.3 may wrap the processes of `services()`, and say only that. */
-function withRuntime(spec: ScenarioSpec): ScenarioSpec {
-  const system = spec.process as System | undefined;
-  const lacksIt = system?.runsPrograms === true && system.runtime === undefined;
-  return lacksIt ? { ...spec, process: { ...system, runtime: programRuntime() } } : spec;
-}
-
 /** A system of services need not say how long its runs are. */
-function withUsualDuration(written: WrittenSpec): ScenarioSpec {
-  const isUsual = written.durationMs === undefined && (written.process as Partial<System>)?.services;
-  return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
+function withDefaults(written: WrittenSpec): ScenarioSpec {
+  const system = written.process as System | undefined;
+  const isUsual = written.durationMs === undefined && system?.services !== undefined;
+  return {
+    ...written,
+    ...(system?.runsPrograms === true && { process: withRuntime(system) }),
+    ...(isUsual && { durationMs: USUAL_DURATION_MS }),
+  } as ScenarioSpec;
 }
 
 function withGeneratedWorkload(spec: ScenarioSpec, learnt: NonNullable<Scenario['learnt']>): ScenarioSpec {

@@ -9,7 +9,7 @@ import { subprocessIn } from '../../../properties/run/processes.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
 import { preciseDuration } from '../../words/figures.ts';
 import { formatObservation, oneLine, shortValue } from '../../words/observation-words.ts';
-import { ellipsized } from '../../words/visible-text.ts';
+import { ellipsized } from '../../../core/text/cut-apart.ts';
 import type { Draft } from './line.ts';
 
 const valueMax = 120;

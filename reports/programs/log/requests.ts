@@ -6,7 +6,7 @@ import { commitsConnection, type Request } from '../../../properties/requests/re
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../words/figures.ts';
 import { oneLine } from '../../words/observation-words.ts';
-import { ellipsized } from '../../words/visible-text.ts';
+import { ellipsized } from '../../../core/text/cut-apart.ts';
 import { answerOf, requestWords } from '../request-words.ts';
 import type { Draft } from './line.ts';
 import { askerName } from './processes.ts';

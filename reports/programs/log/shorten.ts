@@ -1,4 +1,5 @@
 /** Requests and texts in one short line. What tells them apart stays: tables, conditions, short values. */
+import { ellipsized } from '../../../core/text/cut-apart.ts';
 import { type Request, wholeText } from '../../../properties/requests/requests.ts';
 import { oneLine } from '../../words/observation-words.ts';
 import { shortSql } from './short-sql.ts';
@@ -35,7 +36,7 @@ export function shortText(text: string, max: number): string {
   }
   if (short.length > max)
     short = short.replaceAll(/\[([^[\],{}]+|\{[^{}]*\})(?:,(?:[^[\],{}]+|\{[^{}]*\})){2,}\]/g, '[$1,…]');
-  return short.length <= max ? short : `${short.slice(0, max - 1)}…`;
+  return ellipsized(short, max);
 }
 
 /** Names often differ only at their ends. */

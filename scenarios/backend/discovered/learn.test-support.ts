@@ -2,7 +2,7 @@
 import assert from 'node:assert';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
 import { discovered, inMacrotask, mongodb, scenario, services, smtp } from '../../index.ts';
-import { preparationOf } from '../../programs/runtime/around-plan.ts';
+import { installationOf } from '../../programs/runtime/around-plan.ts';
 import { editsIn } from '../../programs/services/linked-calls.ts';
 import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
@@ -51,7 +51,7 @@ export async function learningOf(program: Program, choices: Choices = {}) {
     properties: [],
   });
   const learnt = await inMacrotask(() => {
-    preparationOf(world.system).ensure();
+    installationOf(world.system).prepare?.();
     return learnRoutes(world, choices);
   });
   assert(learnt.hasStarted, 'the program listens');

@@ -8,7 +8,7 @@ import { wordsOf } from '../../backend/init-app/tries/result-words.ts';
 import { search } from '../../backend/init-app/tries/search.ts';
 import type { Tried } from '../../backend/init-app/tries/tried.ts';
 import { budget, Tries, triesEntry } from '../../backend/init-app/tries/tries.ts';
-import { preparationOf } from '../../programs/runtime/around-plan.ts';
+import { installationOf } from '../../programs/runtime/around-plan.ts';
 import { TryThread } from '../../programs/try-start/try-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
@@ -55,7 +55,7 @@ export async function tryCandidates(
 export async function prepareFirstRun(file: string): Promise<string[]> {
   try {
     for (const { scenario } of await loadSource({ from: 'file', file: resolve(file) }))
-      preparationOf(scenario.system).ensure();
+      installationOf(scenario.system).prepare?.();
     return [];
   } catch (error) {
     if (error instanceof CannotRun || error instanceof InputError) return error.message.split('\n');

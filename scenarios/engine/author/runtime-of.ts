@@ -30,7 +30,7 @@ export interface Conditions {
 
 export interface RuntimeHolder {
   /**
-   * Absent for synchronous processes. Test doubles of releases up to 0.7.0 have the second form. @internal
+   * Absent for synchronous processes. Releases up to 0.7.0 and their test doubles have the second form. @internal
    */
   readonly runtime?: SystemRuntime | { readonly conditions: Conditions; readonly [member: string]: unknown };
   /** @deprecated To wrap a system of `services()`, spread it: `{ ...system, name }`. */
@@ -57,8 +57,8 @@ export function runtimeOf({ runtime, runsPrograms }: RuntimeHolder): SystemRunti
   if (runtime !== undefined && 'traits' in runtime) return runtime as SystemRuntime;
   if (runsPrograms !== true) return undefined;
   throw new ScenarioError(
-    'the system runs programs, but services() of this version of Stormglass has not made it.',
-    'Use the command of the version that the scenario imports. Wrap a system as { ...system, name }.',
+    'the system runs programs, but has no runtime that this version of Stormglass can use.',
+    'Make the scenario with scenario() of the same installation as the function that runs it.',
   );
 }
 

@@ -26,6 +26,8 @@ const suspicionsToldMax = 5;
 /** The defaults of the optional fields suit synchronous processes. */
 export interface Replaying {
   readonly makePage: typeof pageOfRun | undefined;
+  /** The plan of the request, if the caller has drawn it already. */
+  readonly plan?: Run['plan'];
   readonly lines?: TraceLines;
   readonly run?: typeof runSeed;
   /** Makes the record after the run, which then needs no recorder. */
@@ -41,13 +43,13 @@ export function replayJob(
   how: Replaying,
 ): Reply & { type: 'ran' } {
   const { ref, seed, pinned, page } = request;
+  const { plan = pinned?.plan ?? scenario.plan(seed) } = how;
   const { lines = new TraceLines(), run = runSeed, recordAfter } = how;
   let batch: TraceLine[] = [];
   const flush = (): void => {
     if (batch.length > 0) worker.send({ type: 'traced', events: batch });
     batch = [];
   };
-  const plan = pinned?.plan ?? scenario.plan(seed);
   const recorder = request.history === true || page !== undefined ? new HistoryRecorder() : null;
   const recordsAll = request.exports !== undefined || page !== undefined;
   const runRecorder = recordsAll && recordAfter === undefined ? recorderOf(scenario, plan) : undefined;

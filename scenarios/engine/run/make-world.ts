@@ -38,6 +38,7 @@ export function worldSpecOf(
   const isAimed = plan.world.episodes.some(({ target }) => selectorOf(target) !== null);
   const selectors = isAimed ? system.selectors?.(groups) : undefined;
   const listener = recorder ?? options.scout;
+  const hasListeners = [selectors, listener, options.onObservation, revival].some(Boolean);
   return {
     plan: plan.world,
     factory(ports) {
@@ -54,27 +55,26 @@ export function worldSpecOf(
     heldBack: options.heldBack,
     resolutions: options.resolutions,
     reseedAt: options.reseedAt,
-    observe:
-      (selectors ?? listener ?? options.onObservation ?? revival) === null
-        ? observe
-        : (observation, envelope, kind) => {
-            selectors?.observe(observation, envelope, kind);
-            listener?.observe(observation, envelope);
-            options.onObservation?.(observation, envelope);
-            revival?.observe(observation, envelope);
-            observe(observation, envelope, kind);
-          },
-    onBegin: both<[seq: number, atUs: number, host: number]>(revival?.look, options.onEntering),
-    onEvent: both(recorder?.event.bind(recorder), options.onEvent),
-    onSend: both(recorder?.sent.bind(recorder), options.onSend),
+    observe: !hasListeners
+      ? observe
+      : (observation, envelope, kind) => {
+          selectors?.observe(observation, envelope, kind);
+          listener?.observe(observation, envelope);
+          options.onObservation?.(observation, envelope);
+          revival?.observe(observation, envelope);
+          observe(observation, envelope, kind);
+        },
+    onBegin: callingBoth<[seq: number, atUs: number, host: number]>(revival?.look, options.onEntering),
+    onEvent: callingBoth(recorder?.event.bind(recorder), options.onEvent),
+    onSend: callingBoth(recorder?.sent.bind(recorder), options.onSend),
     detail: recorder,
     isTold: recorder !== undefined,
     onNote: recorder?.observe.bind(recorder),
   };
 }
 
-/** Undefined if neither listens, because then the world does not even make the arguments. */
-function both<A extends unknown[]>(
+/** Joins two listeners. Without any, it returns undefined, so that the world need not make the arguments. */
+function callingBoth<A extends unknown[]>(
   first: ((...args: A) => void) | undefined,
   second: ((...args: A) => void) | undefined,
 ): ((...args: A) => void) | undefined {

@@ -7,7 +7,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Traits } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
-import type { Twins, Verification } from './verify-run.ts';
+import type { VerifyOptions, Verification } from './verify-run.ts';
 import type { LedTo } from './what-led-to.ts';
 
 /** All that decides one run. */
@@ -25,5 +25,5 @@ export interface SystemRuntime {
   /** Repeats the run, and returns what led to its finding, as `explainSeed` does. */
   explain(run: Run, finding: Finding): LedTo;
   /** Checks that the run is deterministic, as `verifyRun` does. */
-  verify(run: Run, twins: Twins): Verification;
+  verify(run: Run, options: VerifyOptions): Verification;
 }

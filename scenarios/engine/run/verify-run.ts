@@ -38,14 +38,14 @@ export function verifyRun(
 ): Verification {
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
-  const twins = { onProgress, judged, events, heartbeat };
+  const options = { onProgress, judged, events, heartbeat };
   return (
-    runtimeOf(scenario.system)?.verify(run, twins) ?? isolated(() => compareTwins(run, twins, makeWorld))
+    runtimeOf(scenario.system)?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld))
   );
 }
 
-/** Parameters of `verifyRun`. */
-export interface Twins {
+/** The parameters of `verifyRun`, as it hands them to a runtime. */
+export interface VerifyOptions {
   readonly onProgress: ((virtualUs: number) => void) | undefined;
   readonly judged: string | null;
   readonly events: number | undefined;
@@ -53,10 +53,10 @@ export interface Twins {
   readonly heartbeat: () => void;
 }
 
-/** @param compare makes two worlds, and returns their first difference */
-export function compareTwins(
+/** Makes two worlds of the run. @param compare runs them, and returns their first difference */
+export function runTwice(
   run: Run,
-  { onProgress, judged, events, heartbeat }: Twins,
+  { onProgress, judged, events, heartbeat }: VerifyOptions,
   build: typeof makeWorld,
   compare = (make: () => World): Divergence | null => lockstep(make, make, onProgress),
 ): Verification {

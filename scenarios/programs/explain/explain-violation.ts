@@ -20,7 +20,7 @@ export async function explainShrunk<Run extends ShrunkRun>(
   signal?: AbortSignal,
 ): Promise<Run> {
   const { smallest, result } = shrunk;
-  // Only stories of programs know their calls.
+  // Only the timelines of programs know their calls.
   if (result.calls === undefined || task.runsMax === 0 || signal?.aborted === true) return shrunk;
   const explained = await inWorker(
     { ...task, pinned: smallest.run, found: result.findings[0]! },

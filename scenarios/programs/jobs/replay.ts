@@ -26,17 +26,18 @@ export async function replayOfPrograms(
     const trace = tracesRequests && system.codec ? new ProgramTrace(system.codec) : undefined;
     const lines = trace ?? new TraceLines();
     const printing = Printer && new Printer(request.print ?? [], (text) => lines.value(text));
-    const { trials } = request.pinned?.plan ?? scenario.plan(request.seed);
+    const plan = request.pinned?.plan ?? scenario.plan(request.seed);
     // Only the verdict says where programs need stacks.
     const recordsLater =
       tracesRequests &&
       request.page !== undefined &&
       !request.trace &&
-      [request.exports, request.until, request.print, trials].every((one) => one === undefined);
+      [request.exports, request.until, request.print, plan.trials].every((one) => one === undefined);
     let ofStory: RunRecord | undefined;
     let notPrinted: readonly string[] | undefined;
     const reply = replayJob(request, scenario, worker, {
       makePage,
+      plan,
       lines,
       run(_, seed, options) {
         const run = (): SeedResult =>

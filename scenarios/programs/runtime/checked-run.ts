@@ -5,7 +5,6 @@ import type { Finding } from '../../../properties/finding.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counters.ts';
-import { digestsOfFiles, forgetFiles, takeRefusals } from '../../../sim/guest/index.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
@@ -16,27 +15,24 @@ import { withId } from '../../engine/run/same-violation.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import type { LedTo } from '../../engine/run/what-led-to.ts';
 import type { Mix } from '../schedule/fault-mix.ts';
-import { preparationOf } from './around-plan.ts';
+import { installationOf } from './around-plan.ts';
 import { AllFindings, endingOf, seeking, type Ending } from './going-on.ts';
-import { LaterListener } from './later-listener.ts';
 import { countLongComputations } from './long-computations.ts';
 import { makeProgramWorld } from './program-world.ts';
 import { programsPlanOf } from '../programs-plan.ts';
-import { review, type Reviewed } from './review.ts';
+import type { Reviewed } from './review.ts';
 import { serviceCounters } from './service-counters.ts';
 import { steererOf } from './steerer.ts';
 
 /** Call it inside `aroundPlan`. @param explain returns what led to the first finding */
 export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): SeedResult {
   const { scenario, plan, options } = run;
-  // Errors and files of an earlier world do not count.
-  takeRefusals();
-  forgetFiles();
-  const listener = options.listener && new LaterListener(options.listener);
+  const installation = installationOf(scenario.system);
+  const review = installation.beginWorld(options.listener);
   const all = options.goesOn === true ? new AllFindings(scenario, endingAt) : null;
   const wentPast = new Set<string>();
   const checkers = new Checkers(
-    { ...run, options: { ...options, ...(listener && { listener: listener.on }) } },
+    { ...run, options: { ...options, ...(review.listener && { listener: review.listener }) } },
     propertiesOfPrograms(run),
     {
       programs: programsPlanOf(scenario.system, plan, scenario.faults),
@@ -60,17 +56,17 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const found =
     all?.findings ?? checkers.watchers.findings.map((one) => (plan.seeks ? withId(scenario, one) : one));
   for (const one of counters) one.end?.(world.nowUs, found.length > 0);
-  listener?.end();
-  const reviewed = review({ world, plan, findings: found, succeeded: checkers.tally.counts.ok, count });
+  const reviewed = review.end({ world, plan, findings: found, succeeded: checkers.tally.counts.ok, count });
   const checked = completed(run, checkers.resultOf(world, reviewed.findings), reviewed);
   const [first] = checked.findings;
   const ledTo = first && explain?.(first);
   // A trial gets its finding later, and a replay is compared with its repro.
   const mayHaveRepro = first !== undefined || plan.trials !== undefined || options.resolutions !== undefined;
+  const files = mayHaveRepro ? installation.digestsOfFiles?.() : undefined;
   const result = {
     ...checked,
     ...ledTo,
-    ...(mayHaveRepro && { files: digestsOfFiles() }),
+    ...(files && { files }),
     ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
   };
   return all === null || first === undefined ? result : { ...result, runs: all.runsOf(plan, result) };
@@ -108,7 +104,7 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   const hasTrials = plan.trials !== undefined;
   const mixes = hasTrials ? [] : ((mixed?.mixes ?? []) as readonly Mix[]);
   for (const name of system.addons ?? []) count('addons', name);
-  for (const text of preparationOf(system).warnings()) count('set-up-warnings', text);
+  for (const text of installationOf(system).warningsBefore?.() ?? []) count('set-up-warnings', text);
   // reports/result/unjudged.ts compares these roles with the notes.
   const roles = plan.world.episodes.flatMap(({ target }) => selectorOf(target) ?? []);
   if (system.services !== undefined) for (const role of roles) count('aimed-at', role);
@@ -120,7 +116,7 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
 
 /** Adds to the engine's result what the plan and the review know. */
 function completed({ scenario, plan }: Run, result: SeedResult, reviewed: Reviewed): SeedResult {
-  const { undecided, unserved, refusals } = reviewed;
+  const { undecided, unserved, refusals = [] } = reviewed;
   const withEdits = (one: Finding): Finding =>
     withEditLine(one, scenario.workload?.editsFor?.(one, plan) ?? []);
   const suspicions = result.suspicions?.map((one) => ({ ...one, finding: withEdits(one.finding) }));

@@ -3,7 +3,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { outside, realStack } from '../../../sim/guest/index.ts';
+import { realStack } from '../../../sim/guest/index.ts';
 import { World } from '../../../sim/world.ts';
 import { settlesFromUs } from '../../engine/author/settle-plan.ts';
 import { Clients, type Caller } from '../../engine/run/clients.ts';
@@ -13,13 +13,16 @@ import { worldSpecOf, type Observe, type Simulation } from '../../engine/run/mak
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { AfterwardsDriver } from '../load/afterwards.ts';
 import { LoadStages } from '../load/load-stages.ts';
+import { installationOf } from './around-plan.ts';
 import { requestTriggers } from './request-triggers.ts';
 import { steererOf, type SteeredWorld } from './steerer.ts';
 
 export function makeProgramWorld(run: Run, observe: Observe): Simulation {
   const { scenario, plan, options } = run;
   const { recorder, onSend } = options;
+  const { observer } = installationOf(scenario.system);
   const world = (): World => made;
+  // A steered world has no load: a script decides between its events which calls the clients make.
   const steered = plan.trials === undefined ? null : steererOf(scenario)!.steer(scenario, plan, world);
   if (steered !== null) {
     steered.isRecorded = recorder !== undefined;
@@ -35,8 +38,7 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     steered?.hear(observation, envelope);
   };
   const spec = worldSpecOf(
-    // `outside` keeps a listener from being taken for a part of the program whose event is running.
-    { ...run, options: { ...options, ...(onSend && { onSend: outside(onSend) }) } },
+    { ...run, options: { ...options, ...(onSend && { onSend: observer(onSend) }) } },
     clients,
     (observation, envelope, kind) => {
       hear(observation, envelope);
@@ -53,11 +55,11 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     if (hearsNotes) observe(observation, envelope, observation.kind);
   };
   // Following requests costs time, so programs do it only if something listens.
-  const needsNotes = hearsNotes || (recorder ?? triggers ?? afterwards ?? stages ?? steered) !== null;
+  const needsNotes = hearsNotes || [recorder, triggers, afterwards, stages, steered].some(Boolean);
   const made: World = new World({
     ...spec,
-    observe: outside(spec.observe),
-    onNote: needsNotes ? outside(onNote) : undefined,
+    observe: observer(spec.observe),
+    onNote: needsNotes ? observer(onNote) : undefined,
     ...(steered && {
       probe: steered.probe,
       detail: steered.probe,

@@ -14,7 +14,7 @@ import { usualPlanOf, withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { learn } from '../schedule/learning.ts';
-import { preparationOf } from './around-plan.ts';
+import { installationOf } from './around-plan.ts';
 
 let isChecking = true;
 
@@ -70,7 +70,7 @@ export function probesIn(scenario: Scenario, result: SeedResult): readonly strin
 }
 
 function refusalsOf({ system }: Scenario, { refusals = [] }: SeedResult): readonly Refusal[] {
-  return [...preparationOf(system).refusals(), ...refusals];
+  return [...(installationOf(system).refusalsBefore?.() ?? []), ...refusals];
 }
 
 /** Null if a call has succeeded, or the reason is unknown. */

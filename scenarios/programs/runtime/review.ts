@@ -1,4 +1,7 @@
-/** Decides which findings of a run of programs stand, and adds what the programs' last states say. */
+/**
+ * Reviews the findings of a run of programs: withdraws those that may be no mistake of the programs, and adds
+ * what the programs' last states say.
+ */
 import type { Count } from '../../../properties/counters.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { errorKey } from '../../../reports/result/call-errors.ts';
@@ -31,7 +34,7 @@ export interface Reviewed {
   /** Why no operation succeeded; null: one did, or the reason is unknown. */
   readonly unserved: string | null;
   /** The programs used these features, which are not simulated. */
-  readonly refusals: readonly Refusal[];
+  readonly refusals?: readonly Refusal[];
 }
 
 /** @throws CannotRun if the run has no verdict */

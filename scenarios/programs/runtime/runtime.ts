@@ -1,10 +1,11 @@
 /** The runtime of ordinary programs, which `services()` gives its system. */
-import { undoLatePatches } from '../../../sim/guest/index.ts';
 import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Traits } from '../../engine/author/runtime-of.ts';
-import { compareTwins } from '../../engine/run/verify-run.ts';
-import { aroundPlan, nothingToPrepare, type Preparation, type ProgramRuntime } from './around-plan.ts';
+import type { System } from '../../engine/author/scenario.ts';
+import { runTwice } from '../../engine/run/verify-run.ts';
+import { aroundPlan, type ProgramRuntime } from './around-plan.ts';
+import { thisInstallation, type Installation } from './installation.ts';
 import { makeProgramWorld } from './program-world.ts';
 import { runPrograms } from './run-programs.ts';
 import { explainPrograms } from './timeline.ts';
@@ -28,30 +29,46 @@ const traits: Traits = {
   workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
 };
 
-export function programRuntime(preparation: Preparation = nothingToPrepare): ProgramRuntime {
+export function programRuntime(own: Partial<Installation> = {}): ProgramRuntime {
+  const installation = { ...thisInstallation, ...own };
   return {
+    ...installation,
+    // The commands of releases up to 0.7.0 read the traits here.
+    ...traits,
     traits,
-    preparation,
+    aroundRun(work) {
+      installation.prepare?.();
+      return installation.aroundRun(work);
+    },
     run: runPrograms,
     withWorld: (run, work) => aroundPlan(run, () => work(makeProgramWorld(run, () => {}).world)),
     explain: (run, finding) => aroundPlan(run, () => explainPrograms(run, finding)),
-    verify: (run, twins) =>
+    verify: (run, options) =>
       aroundPlan(run, () =>
-        compareTwins(run, twins, makeProgramWorld, (make) => {
-          const found = lockstep(make, make, twins.onProgress);
+        runTwice(run, options, makeProgramWorld, (make) => {
+          const found = lockstep(make, make, options.onProgress);
           // Two worlds at once disturb one another if their programs change built-in classes.
-          return found !== null && undoLatePatches().length > 0 ? oneByOne(make) : found;
+          return found !== null && installation.reset() ? oneByOne(make, installation) : found;
         }),
       ),
   };
 }
 
+/**
+ * Gives a runtime to a system of programs that has none with `run`. Either it comes from an installation of
+ * 0.7.0 or older, or it was written for 0.2 or 0.3, and says only that it wraps the processes of `services()`.
+ */
+export function withRuntime(system: System): System {
+  if (system.runsPrograms !== true || 'traits' in (system.runtime ?? {})) return system;
+  return { ...system, runtime: programRuntime(system.runtime as Installation | undefined) };
+}
+
 /** Runs two worlds, and compares how they end. */
-function oneByOne(make: () => World): Divergence | null {
+function oneByOne(make: () => World, installation: Installation): Divergence | null {
   const [first, second] = [1, 2].map(() => {
     const world = make();
     while (world.step());
-    undoLatePatches();
+    installation.reset();
     return world;
   });
   if (first!.agreesWith(second!)) return null;

@@ -102,9 +102,9 @@ export function services(
   const system: System = {
     name: 'services',
     runtime: programRuntime({
-      ensure: prepare,
-      refusals: () => setUp?.refusals ?? [],
-      warnings: () => setUp?.warnings ?? [],
+      prepare,
+      refusalsBefore: () => setUp?.refusals ?? [],
+      warningsBefore: () => setUp?.warnings ?? [],
     }),
     runsPrograms: true,
     addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],

@@ -7,7 +7,7 @@ import { watchingVariables } from '../../../../sim/guest/index.ts';
 import { scenario } from '../../../programs/scenario.ts';
 import type { System } from '../../../engine/author/scenario.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
-import { preparationOf } from '../../../programs/runtime/around-plan.ts';
+import { installationOf } from '../../../programs/runtime/around-plan.ts';
 import { discovered } from '../../discovered/discovered.ts';
 import { learnRoutes } from '../../discovered/learn.ts';
 import type { Learnt } from '../../discovered/outcomes.ts';
@@ -36,7 +36,7 @@ export function tryLogin(order: TryOrder, { url, routes }: LoginOrder): TryResul
   const variables = new Set<string>();
   try {
     const world = scenario({ name: 'try', process: systemOf(order), workload: discovered(), properties: [] });
-    preparationOf(world.system).ensure();
+    installationOf(world.system).prepare?.();
     const learnt = watchingVariables(
       (name) => variables.add(name),
       () => learnRoutes(world, { url, only: routes, searchRequests: REQUESTS_MAX }),

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { inMacrotask } from '../../engine/run/macrotask.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { calls, scenario, services } from '../../index.ts';
+import { folderWith } from '../files.test-support.ts';
+
+const from = folderWith({
+  'shop.mjs': 'setInterval(() => {}, 500);',
+  'client.mjs': 'export function pay() {}',
+});
+const system = services({ shop: './shop.mjs' }, { from, client: './client.mjs' });
+const shopOf = (process) =>
+  scenario({
+    name: 'shop',
+    durationMs: 2_000,
+    process,
+    workload: calls({ pay: () => ({}) }),
+    properties: [],
+  });
+
+test('a system with the runtime of 0.7.0 runs through the members of that runtime, with the same hash', () =>
+  inMacrotask(() => {
+    const used = new Set();
+    const older = {};
+    for (const name of ['aroundRun', 'observer', 'beginWorld', 'reset'])
+      older[name] = (...args) => {
+        used.add(name);
+        return system.runtime[name](...args);
+      };
+    const { hash } = runSeed(shopOf({ ...system, runtime: older }), 1);
+    expect(hash).toBe(runSeed(shopOf(system), 1).hash);
+    expect([...used]).toEqual(['aroundRun', 'beginWorld', 'observer']);
+  }));
