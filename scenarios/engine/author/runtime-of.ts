@@ -30,7 +30,8 @@ export interface Conditions {
 
 export interface RuntimeHolder {
   /**
-   * Absent for synchronous processes. Releases up to 0.7.0 and their test doubles have the second form. @internal
+   * Absent for synchronous processes. Releases up to 0.7.0 and their test doubles have the second form.
+   * @internal
    */
   readonly runtime?: SystemRuntime | { readonly conditions: Conditions; readonly [member: string]: unknown };
   /** @deprecated To wrap a system of `services()`, spread it: `{ ...system, name }`. */

@@ -56,7 +56,8 @@ export function programRuntime(own: Partial<Installation> = {}): ProgramRuntime 
 
 /**
  * Gives a runtime to a system of programs that has none with `run`. Either it comes from an installation of
- * 0.7.0 or older, or it was written for 0.2 or 0.3, and says only that it wraps the processes of `services()`.
+ * 0.7.0 or older, or it was written for 0.2 or 0.3, and says only that it wraps the processes of
+ * `services()`.
  */
 export function withRuntime(system: System): System {
   if (system.runsPrograms !== true || 'traits' in (system.runtime ?? {})) return system;
