@@ -1,5 +1,5 @@
 /** The packages that get a stand-in, and the native addons that a try may load. */
-import { installedFor, packagesOf } from './manifest.ts';
+import { installedFor, packagesOf } from '../../programs/project/manifest.ts';
 import type { Reading } from './read-app.ts';
 
 /** Addons run outside the simulation. docs/guides/native-addons.md lists these as working. */

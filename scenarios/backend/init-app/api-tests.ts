@@ -1,5 +1,5 @@
 /** Finds the command that runs a project's API tests, whose requests `record` can keep. */
-import type { Manifest } from './manifest.ts';
+import type { Manifest } from '../../programs/project/manifest.ts';
 import type { Project } from '../../programs/project/project.ts';
 
 const maxFiles = 500;

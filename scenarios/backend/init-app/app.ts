@@ -3,12 +3,12 @@
  * project.
  */
 import type { ServerOptions } from '../../../sim/servers/index.ts';
-import type { Copy } from './dockerfile.ts';
+import type { Copy } from '../../programs/project/dockerfile.ts';
 import type { Variables } from '../../programs/project/env-files.ts';
-import type { PackageManager } from './manifest.ts';
+import type { PackageManager } from '../../programs/project/manifest.ts';
 import type { StartCandidate } from './read-app.ts';
 import type { ServerKind } from './server-kinds.ts';
-import type { Step } from './steps.ts';
+import type { Step } from '../../programs/project/steps.ts';
 import type { Stopping } from './stopping.ts';
 
 export type Values = ReadonlyMap<string, string>;

@@ -1,11 +1,11 @@
 /** Finds the packages of a workspace that are backends. */
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
-import { packagesOf, readManifest } from './manifest.ts';
+import { packagesOf, readManifest } from '../../programs/project/manifest.ts';
 import { Project } from '../../programs/project/project.ts';
 import { serverKinds } from './server-kinds.ts';
 import { findStarts, startScripts } from './start-command.ts';
-import { StepFinder } from './steps.ts';
+import { StepFinder } from '../../programs/project/steps.ts';
 import { findWorkspace, type Member, type Workspace } from '../../programs/project/workspace.ts';
 
 const framework =

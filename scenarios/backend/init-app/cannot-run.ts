@@ -1,7 +1,7 @@
 /** Tells from the files alone that an application cannot run, so that nobody waits for its tries. */
 import type { Signs } from '../../../sim/servers/index.ts';
 import type { Variables } from '../../programs/project/env-files.ts';
-import { packagesOf } from './manifest.ts';
+import { packagesOf } from '../../programs/project/manifest.ts';
 import type { Reading } from './read-app.ts';
 import { isDatabase, otherDatabases, serverKinds, signsOf } from './server-kinds.ts';
 import { kindsWithClient } from './servers.ts';

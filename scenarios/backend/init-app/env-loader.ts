@@ -1,7 +1,7 @@
 /** Decides how the application reads its `.env`, for which the example stands in. */
 import type { Container } from '../../programs/project/compose.ts';
 import type { Grammar } from '../../programs/project/env-files.ts';
-import { packagesOf, type Manifest } from './manifest.ts';
+import { packagesOf, type Manifest } from '../../programs/project/manifest.ts';
 import type { Sources } from './sources.ts';
 
 /** These packages replace `${NAME}`. Prisma does so for the address of the database. */

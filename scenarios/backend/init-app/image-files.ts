@@ -1,7 +1,7 @@
 /** An image may give a file of settings another name: `COPY config.docker.json config.json`. */
 import { posix } from 'node:path';
-import type { Copy } from './dockerfile.ts';
-import { quote } from './literals.ts';
+import type { Copy } from '../../programs/project/dockerfile.ts';
+import { quote } from '../../programs/project/literals.ts';
 import type { Programs } from './programs.ts';
 import type { Project } from '../../programs/project/project.ts';
 

@@ -1,7 +1,7 @@
 /** Tells from a command whether it applies migrations or adds seed data. */
-import { plainTool } from './program-files.ts';
+import { plainTool } from '../../programs/project/program-files.ts';
 import { documentVariant, serverKinds } from './server-kinds.ts';
-import type { Step } from './steps.ts';
+import type { Step } from '../../programs/project/steps.ts';
 
 /** The words of each tool that apply all migrations. The first is the usual one. */
 export const applying = new Map<string, readonly string[]>([

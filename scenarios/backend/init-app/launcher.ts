@@ -1,21 +1,21 @@
 /** Makes the programs of a scenario from the steps of commands: their files, arguments and variables. */
 import { pointAtHosts, type Self } from './addresses.ts';
 import type { AppProgram, Forwarded, Guess } from './app.ts';
-import type { Copy } from './dockerfile.ts';
+import type { Copy } from '../../programs/project/dockerfile.ts';
 import { merged, type Variables } from '../../programs/project/env-files.ts';
 import { environmentOf, type Environment } from './environment.ts';
 import { namedByCode } from './given-variables.ts';
 import { imageFile, renamedSettings } from './image-files.ts';
 import { forwardedPorts, localhostFile } from './localhost.ts';
-import { packagesOf } from './manifest.ts';
-import { fileOfTool, plainTool, sourceOf } from './program-files.ts';
+import { packagesOf } from '../../programs/project/manifest.ts';
+import { fileOfTool, plainTool, sourceOf } from '../../programs/project/program-files.ts';
 import type { Project } from '../../programs/project/project.ts';
 import type { Reading } from './read-app.ts';
 import { likelyPort } from './routes.ts';
 import { Secrets } from './secrets.ts';
 import { serverOfUrl } from './server-kinds.ts';
 import { commandWords, type Server } from './servers.ts';
-import type { Step } from './steps.ts';
+import type { Step } from '../../programs/project/steps.ts';
 
 export class Launcher {
   /** All programs share this environment. */

@@ -1,6 +1,6 @@
 /** A preload for applications whose code fixes an address, so that no variable changes it. */
 import type { Forwarded } from './app.ts';
-import { list, object, quote } from './literals.ts';
+import { list, object, quote } from '../../programs/project/literals.ts';
 import type { Server } from './servers.ts';
 
 export const localhostFile = 'localhost.cjs';

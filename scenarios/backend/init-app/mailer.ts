@@ -3,8 +3,8 @@
  * can do that. And it makes its transport only in a request, which no try may reach.
  */
 import type { App, AppFile } from './app.ts';
-import { quote } from './literals.ts';
-import { packagesOf } from './manifest.ts';
+import { quote } from '../../programs/project/literals.ts';
+import { packagesOf } from '../../programs/project/manifest.ts';
 import type { Reading } from './read-app.ts';
 import type { Server } from './servers.ts';
 

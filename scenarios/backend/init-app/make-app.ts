@@ -7,7 +7,7 @@ import type { App, AppProgram, Guess } from './app.ts';
 import { merged } from '../../programs/project/env-files.ts';
 import { Launcher } from './launcher.ts';
 import { mailboxOf, mailerFile, mailerPackage } from './mailer.ts';
-import { installed, packageManagerOf, type Manifest } from './manifest.ts';
+import { installed, packageManagerOf, type Manifest } from '../../programs/project/manifest.ts';
 import { setUpCandidates } from './migrations.ts';
 import * as notes from './notes.ts';
 import { isNext, type Programs } from './programs.ts';

@@ -5,10 +5,10 @@ import type { SetUpPart } from './app.ts';
 import type { Container } from '../../programs/project/compose.ts';
 import { applying, isMigration, isSeed, undoing } from './job-kinds.ts';
 import { looseSeeds } from './loose-seeds.ts';
-import { plainTool, fileOfTool } from './program-files.ts';
+import { plainTool, fileOfTool } from '../../programs/project/program-files.ts';
 import type { Programs } from './programs.ts';
 import type { Reading } from './read-app.ts';
-import type { Step } from './steps.ts';
+import type { Step } from '../../programs/project/steps.ts';
 
 export interface SetUpCandidates {
   /** The database's image runs these at its first start. */

@@ -2,8 +2,8 @@
 import { posix } from 'node:path';
 import type { Container } from '../../programs/project/compose.ts';
 import type { Variables } from '../../programs/project/env-files.ts';
-import { quote } from './literals.ts';
-import type { Manifest } from './manifest.ts';
+import { quote } from '../../programs/project/literals.ts';
+import type { Manifest } from '../../programs/project/manifest.ts';
 import { findOpenApiFile } from './open-api-file.ts';
 import type { Programs } from './programs.ts';
 import type { Project } from '../../programs/project/project.ts';

@@ -1,11 +1,11 @@
 /** Lets the project's ORM make the tables of its models, for projects whose migrations lack some. */
 import { posix } from 'node:path';
 import type { SetUpPart } from './app.ts';
-import { quote } from './literals.ts';
-import { packagesOf } from './manifest.ts';
+import { quote } from '../../programs/project/literals.ts';
+import { packagesOf } from '../../programs/project/manifest.ts';
 import { sqlOf } from './migrations.ts';
 import type { Reading } from './read-app.ts';
-import type { Step } from './steps.ts';
+import type { Step } from '../../programs/project/steps.ts';
 
 const typeorm = `const { DataSource } = require('typeorm');
 

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Container } from '../../programs/project/compose.ts';
-import { workspaceName, type Manifest } from './manifest.ts';
+import { workspaceName, type Manifest } from '../../programs/project/manifest.ts';
 import type { Project } from '../../programs/project/project.ts';
 import { imageName, serverKinds, serverOfContainer, sideTool, unsupportedContainer } from './server-kinds.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { folderWith, type Files } from '../../../sim/guest/harness.test-support.ts';
-import { readManifest } from './manifest.ts';
+import { readManifest } from '../../programs/project/manifest.ts';
 import { prismaNeeds, type PrismaNeeds } from './prisma.ts';
 import { Project } from '../../programs/project/project.ts';
 

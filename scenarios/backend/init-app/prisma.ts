@@ -9,7 +9,7 @@ import {
   schemaEngineFor,
   settingIn,
 } from '../../programs/services/prisma-schema.ts';
-import { installedFor, type Manifest } from './manifest.ts';
+import { installedFor, type Manifest } from '../../programs/project/manifest.ts';
 import type { Project } from '../../programs/project/project.ts';
 
 export interface PrismaNeeds {

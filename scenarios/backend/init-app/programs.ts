@@ -1,12 +1,12 @@
 /** Finds the programs of an application: the one that serves, and its workers. */
 import type { CommandLine, Container } from '../../programs/project/compose.ts';
-import { findDockerfile, findSharedDockerfile, noImage, readDockerfile, type Image } from './dockerfile.ts';
+import { findDockerfile, findSharedDockerfile, noImage, readDockerfile, type Image } from '../../programs/project/dockerfile.ts';
 import { merged } from '../../programs/project/env-files.ts';
 import { undoing } from './job-kinds.ts';
 import { ownContainers } from './own-containers.ts';
-import { simpleCommands } from './shell.ts';
+import { simpleCommands } from '../../programs/project/shell.ts';
 import { findStarts, isLasting, script, workerName, type StartInputs } from './start-command.ts';
-import type { Step } from './steps.ts';
+import type { Step } from '../../programs/project/steps.ts';
 import { stoppingOf, type Stopping } from './stopping.ts';
 
 export interface Start {

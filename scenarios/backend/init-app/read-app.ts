@@ -8,12 +8,12 @@ import { committedVariables, exampleFile, privateFiles } from './env-choice.ts';
 import { grammarOfEnv } from './env-loader.ts';
 import { ofSameFiles, ofSameForm, switchForm, withMadeUpAddresses } from './forms.ts';
 import { givenVariables } from './given-variables.ts';
-import { readManifest, type Manifest } from './manifest.ts';
+import { readManifest, type Manifest } from '../../programs/project/manifest.ts';
 import { prismaNeeds } from './prisma.ts';
 import { findPrograms, type Programs } from './programs.ts';
 import type { Project } from '../../programs/project/project.ts';
 import { Sources } from './sources.ts';
-import { StepFinder } from './steps.ts';
+import { StepFinder } from '../../programs/project/steps.ts';
 
 /** The user has made these choices on the command line. */
 export interface Choices {

@@ -2,7 +2,7 @@
 import type { CommandLine } from '../../programs/project/compose.ts';
 import type { Variables } from '../../programs/project/env-files.ts';
 import type { Programs } from './programs.ts';
-import { optionIn } from './shell.ts';
+import { optionIn } from '../../programs/project/shell.ts';
 
 /** The port until a try has seen it. @param variables with the defaults of the code */
 export function likelyPort({ main, image }: Programs, variables: Variables): string {

@@ -1,7 +1,7 @@
 /** The text of an application's scenario. */
 import { posix } from 'node:path';
 import type { App, AppProgram, AppServer } from './app.ts';
-import { fields, indented, key, list, object, quote } from './literals.ts';
+import { fields, indented, key, list, object, quote } from '../../programs/project/literals.ts';
 import { stubFile } from './stubs.ts';
 
 /** @param folder where the scenario is, relative to the project */

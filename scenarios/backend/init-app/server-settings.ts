@@ -3,7 +3,7 @@ import type { Argument, ServerOptions } from '../../../sim/servers/index.ts';
 import type { Launcher } from './launcher.ts';
 import { imageName } from './server-kinds.ts';
 import type { Server } from './servers.ts';
-import { simpleCommands } from './shell.ts';
+import { simpleCommands } from '../../programs/project/shell.ts';
 
 const configFile = /\.(conf|cnf|ya?ml|toml)$/;
 /** Notes name no values, which may be secret, and no name that may be a value. */

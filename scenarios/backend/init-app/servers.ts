@@ -3,7 +3,7 @@ import type { Guess } from './app.ts';
 import type { Container } from '../../programs/project/compose.ts';
 import { merged } from '../../programs/project/env-files.ts';
 import { usesMailer } from './mailer.ts';
-import { packagesOf } from './manifest.ts';
+import { packagesOf } from '../../programs/project/manifest.ts';
 import type { Reading } from './read-app.ts';
 import {
   serverKinds,
@@ -12,7 +12,7 @@ import {
   signsOf,
   type ServerKind,
 } from './server-kinds.ts';
-import { simpleCommands } from './shell.ts';
+import { simpleCommands } from '../../programs/project/shell.ts';
 import type { Sources } from './sources.ts';
 
 const maxNameLength = 40;

@@ -2,11 +2,11 @@
 import { InputError } from '../../engine/input/input-error.ts';
 import type { CommandLine } from '../../programs/project/compose.ts';
 import { isMigration, isSeed, nativeTool } from './job-kinds.ts';
-import type { Manifest } from './manifest.ts';
-import { fileOfTool, sourceOf } from './program-files.ts';
+import type { Manifest } from '../../programs/project/manifest.ts';
+import { fileOfTool, sourceOf } from '../../programs/project/program-files.ts';
 import type { Project } from '../../programs/project/project.ts';
 import type { Sources } from './sources.ts';
-import type { Step, StepFinder } from './steps.ts';
+import type { Step, StepFinder } from '../../programs/project/steps.ts';
 
 /** A command, and where it was found. */
 type Command = readonly [from: string, command: CommandLine];

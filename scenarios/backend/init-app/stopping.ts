@@ -2,7 +2,7 @@
 import { signals } from '../../../sim/guest/index.ts';
 import { GRACE_MAX_MS, stopSignals } from '../../programs/services/service.ts';
 import type { Container } from '../../programs/project/compose.ts';
-import type { Image } from './dockerfile.ts';
+import type { Image } from '../../programs/project/dockerfile.ts';
 
 export interface Stopping {
   /** Fields of its service. */

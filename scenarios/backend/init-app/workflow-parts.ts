@@ -1,8 +1,8 @@
 /** The parts that the workflows for GitHub share. */
 import { posix } from 'node:path';
 import type { App } from './app.ts';
-import { indented } from './literals.ts';
-import type { PackageManager } from './manifest.ts';
+import { indented } from '../../programs/project/literals.ts';
+import type { PackageManager } from '../../programs/project/manifest.ts';
 
 interface WorkflowParts {
   /** The command that starts Stormglass. */

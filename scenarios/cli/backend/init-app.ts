@@ -7,7 +7,7 @@ import { appFiles, nightlyFile, pullRequestFile, scenarioFile } from '../../back
 import type { App } from '../../backend/init-app/app.ts';
 import { whyCannotRun } from '../../backend/init-app/cannot-run.ts';
 import { firstGuess, makeApp } from '../../backend/init-app/make-app.ts';
-import { addCommand, installedFor } from '../../backend/init-app/manifest.ts';
+import { addCommand, installedFor } from '../../programs/project/manifest.ts';
 import { onDocument } from '../../backend/init-app/notes.ts';
 import { Project } from '../../programs/project/project.ts';
 import { readProject, type Choices, type Reading } from '../../backend/init-app/read-app.ts';

@@ -2,7 +2,7 @@
 import { counted } from '../../../../reports/words/figures.ts';
 import type { SeenLogin } from '../../../programs/try-start/contract.ts';
 import { urlParts } from '../addresses.ts';
-import { key } from '../literals.ts';
+import { key } from '../../../programs/project/literals.ts';
 import { kindHolding, notSimulated, signsOf } from '../server-kinds.ts';
 import { complaintOf, isError, lacksTables, obstacleOf, subjectOf, tableCount, type Tried } from './tried.ts';
 import { blameOf } from './variable-changes.ts';
