@@ -110,6 +110,7 @@ const statedFacts = 'sim/servers/notes.test-support.ts';
 /** The package exports the types of the first file. Those of the others may still change. */
 const observations = [
   'core/observe.ts',
+  'core/observe-messages.ts',
   'core/observe-notes.ts',
   'core/observe-requests.ts',
   'core/fault-excuse.ts',
@@ -121,6 +122,7 @@ const allowed = {
   core: [],
   sim: [
     'core/ports.ts',
+    'core/observe-messages.ts',
     'core/observe-notes.ts',
     'core/observe-requests.ts',
     'core/fault-excuse.ts',
@@ -213,12 +215,13 @@ const orders = {
     ['output'],
   ],
   'scenarios/programs': [
-    ['schedule', 'project', 'print'],
+    ['schedule', 'project', 'print', 'messages'],
     ['load'],
     ['runtime'],
     ['services', 'start', 'explain', 'coverage'],
     ['servers', 'set-up', 'self-test', 'jobs'],
-    ['try-start'],
+    ['try-start', 'own-raft'],
+    ['init-raft'],
   ],
   'scenarios/backend': [
     ['changed'],

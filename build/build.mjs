@@ -36,6 +36,7 @@ const programs = [
   'scenarios/worker/main',
   'scenarios/programs/self-test/main',
   'scenarios/programs/set-up/main',
+  'scenarios/programs/init-raft/worker',
   'scenarios/backend/init-app/tries/worker',
   'scenarios/serve/client/main',
   'scenarios/dev/bench/own-process-main',

@@ -35,6 +35,7 @@ export const entries = [
   'scenarios/cli/shrink.ts',
   'scenarios/cli/inspect.ts',
   'scenarios/cli/init.ts',
+  'scenarios/cli/init-raft.ts',
   'scenarios/cli/list-all.ts',
   'scenarios/cli/vary.ts',
   'scenarios/cli/findings/emit-finding.ts',

@@ -168,6 +168,11 @@ export function requestsIn({ evidence: all }: Finding): readonly Evidence[] {
   );
 }
 
+/** Whether messages between the replicas of a program's Raft are among the evidence. */
+export function citesRaftMessages({ evidence: all }: Finding): boolean {
+  return all.some(({ observation }) => observation?.kind === 'raftSent');
+}
+
 /** Violations with the same text are of one kind. */
 export function kindOfViolation({
   property,

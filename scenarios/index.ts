@@ -20,6 +20,8 @@
  * });
  * ```
  *
+ * {@link raftScenario} tests a Raft of your own.
+ *
  * The rest serves protocols of your own, running systems and the built-in Raft: docs/reference/exports.md.
  * Single checkers of the Raft and the models of histories belong to {@link "stormglass/properties"}. They
  * stay exported here, but editors mark them as deprecated.
@@ -62,6 +64,11 @@ export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/
 export { expectAtomic } from './testing/expect-atomic.ts';
 export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
+
+/* Test a Raft of your own. */
+export { raftScenario } from './programs/own-raft/raft-scenario.ts';
+export type { RaftOptions, RaftReplica } from './programs/own-raft/options.ts';
+export type { ReadMessage, ReplicaMessage } from './programs/messages/listener.ts';
 
 /* Faults. */
 export { lateAnswers, lostAnswers } from '../sim/nemesis/answers.ts';

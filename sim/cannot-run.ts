@@ -13,6 +13,7 @@ export class CannotRun extends Error {
     | 'BAD_RECORDING'
     | 'BAD_STUB'
     | 'BAD_HEADERS'
+    | 'BAD_MESSAGE'
     | 'UNSUPPORTED'
     | 'UNSUPPORTED_NODE'
     | 'CANNOT_RUN';

@@ -3,6 +3,7 @@
  * `Target`. Triggers make rare moments common: a crash at a random instant hardly ever hits an fsync of 0.1–1
  * ms.
  */
+import type { MessageObservation } from '../core/observe-messages.ts';
 import type { ProtocolNote } from '../core/observe-notes.ts';
 import type { Random } from '../core/ports.ts';
 import type { Episode, Pattern, Target, When } from './plan.ts';
@@ -91,9 +92,12 @@ export const atChange: Moment = {
  */
 export const inChange: Moment = { ...atChange, delayUs: [0, 2_000], nthMax: 12 };
 
-/** The observation that a note of a program stands for, if a moment waits for one. */
-export function kindOfNote(recorded: object): string | undefined {
-  const name = (recorded as { readonly protocol?: ProtocolNote }).protocol?.name;
+/** The observation that a note or a message of a program stands for, if a moment waits for one. */
+export function kindOfNote(observation: object): string | undefined {
+  const { protocol, shows, isAimedAt } = observation as Partial<
+    Extract<MessageObservation, { kind: 'raftSent' }> & { protocol: ProtocolNote }
+  >;
+  const name = (isAimedAt === true ? shows?.[0] : protocol)?.name;
   return name === 'raft.leads' ? 'leaderElected' : name === 'raft.voted' ? 'voted' : undefined;
 }
 

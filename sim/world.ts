@@ -821,7 +821,7 @@ export class World {
     this.hashObservation(kind, observation);
     if (this.now >= this.episodes.observationsCountFromUs) {
       this.episodes.observed(kind, host.id, this.now);
-      const meant = kind === 'recorded' ? kindOfNote(observation) : undefined;
+      const meant = kind === 'recorded' || kind === 'raftSent' ? kindOfNote(observation) : undefined;
       if (meant !== undefined) this.episodes.observed(meant, host.id, this.now);
     }
     this.observing = true;
@@ -905,6 +905,8 @@ export class World {
       case 'judged':
       case 'recorded':
       case 'recorderEnded':
+      case 'raftSent':
+      case 'raftGot':
       case 'sometimes':
         return;
       default:

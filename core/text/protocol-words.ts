@@ -55,7 +55,7 @@ function optional(before: string, value: string | null): string {
   return value === null ? '' : `${before}${value}`;
 }
 
-function entriesWords(entries: readonly EntryFacts[]): string {
+export function entriesWords(entries: readonly EntryFacts[]): string {
   const [first] = entries;
   const last = entries.at(-1);
   if (first === undefined || last === undefined) return 'no entry';

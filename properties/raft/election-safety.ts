@@ -7,8 +7,9 @@ import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { judgedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
+import { followRaft, type Fail } from './heard/follow-raft.ts';
 import { Members } from './members.ts';
-import { inGroup, noteEvidence, onNotes } from './noted/notes.ts';
+import { inGroup, noteEvidence } from './noted/notes.ts';
 import type { Property } from '../property.ts';
 
 function twoLeaders(
@@ -39,6 +40,7 @@ export const electionSafety: Property = {
   family: 'raft',
   assumes: [],
   needs: 'nothing',
+  hearsMessages: true,
   watch(context) {
     const judged = judgedCount(context, 'elections');
     const nameOf = namesOf(context);
@@ -50,25 +52,30 @@ export const electionSafety: Property = {
     const members = Members.of(context);
 
     /** False after a violation. */
-    const elect = (term: number, group: string | null, election: Evidence): boolean => {
-      judged.count += 1;
+    const elect = (term: number, group: string | null, election: Evidence, fail: Fail): boolean => {
       const first = madeAt(leaders, inGroup(group, term), () => election);
-      if (first.node !== election.node) context.fail(twoLeaders(term, first, election, nameOf));
+      // A note and a message may show the same election.
+      if (first === election || first.node !== election.node) judged.count += 1;
+      if (first.node !== election.node) fail(twoLeaders(term, first, election, nameOf));
       return first.node === election.node;
     };
 
+    // The note of a vote may be late or lost, so notes show no majority.
+    const programs = followRaft(context, ['raft.leads'], (fail) => ({
+      'raft.leads': (note) => elect(note.term, note.group, noteEvidence(note), fail),
+    }));
+
     return {
+      end: programs.end,
       on: {
-        // The note of a vote may be late or lost, so notes show no majority.
-        recorded: onNotes(context, {
-          'raft.leads': (note) => elect(note.term, note.group, noteEvidence(note)),
-        }),
+        ...programs.on,
         voted: (o, e) => {
           reportsVotes = true;
           votes[e.node]?.set(o.term, o.candidate);
         },
         leaderElected: (o, e) => {
-          const isOnly = elect(o.term, null, evidence(o, e, `was elected leader of term ${o.term}`));
+          const election = evidence(o, e, `was elected leader of term ${o.term}`);
+          const isOnly = elect(o.term, null, election, (violation) => context.fail(violation));
           if (!isOnly || !reportsVotes) return;
           const votedForIt = (server: number): boolean => votes[server]?.get(o.term) === e.node;
           if (members.isQuorum(e.node, votedForIt)) return;

@@ -10,9 +10,10 @@ import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../finding.ts';
 import { judgedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
+import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
 import { followCommits, type LostCommit } from './noted/commits.ts';
-import { noteEvidence, onNotes } from './noted/notes.ts';
+import { noteEvidence } from './noted/notes.ts';
 import type { Property } from '../property.ts';
 
 function lostCommit({ applied, election, append }: LostCommit, nameOf: (host: number) => string): Violation {
@@ -20,13 +21,14 @@ function lostCommit({ applied, election, append }: LostCommit, nameOf: (host: nu
   const { term } = election;
   const leader = nameOf(election.node);
   const applier = nameOf(applied.node);
+  const did = applied.shownBy === undefined ? 'applied' : 'committed';
   return {
     rule: 'missing-entry',
-    message: `${leader} became leader of term ${term} without entry ${index}, which ${applier} had applied before that term: it put a new entry there.`,
+    message: `${leader} became leader of term ${term} without entry ${index}, which ${applier} had ${did} before that term: it put a new entry there.`,
     about: { term, entry: index },
     expected: side(
       `entry ${index}: ${contentWords(applied)}`,
-      `${applier} applied it, so the log of every later leader has it.`,
+      `${applier} ${did} it, so the log of every later leader has it.`,
       index,
     ),
     observed: side(`entry ${index}: term ${term}`, `${leader} appended it as leader.`, index),
@@ -41,14 +43,18 @@ export const leaderCompleteness: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
+  hearsMessages: true,
   watch(context) {
     const judged = judgedCount(context, 'elections after a commit');
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
-    const notes = followCommits(judged, (lost) => context.fail(lostCommit(lost, nameOf)));
+    const programs = followRaft(context, ['raft.leads', 'raft.appended', 'raft.applied'], (fail) =>
+      followCommits(judged, (lost) => fail(lostCommit(lost, nameOf))),
+    );
     return {
+      end: programs.end,
       on: {
-        recorded: onNotes(context, notes),
+        ...programs.on,
         leaderElected: (o, e) => {
           const { committed } = book;
           let index = committed.last;

@@ -10,9 +10,10 @@ import { judgedCount } from '../judged.ts';
 import { firstOfEach } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
 import { FirstEntries, type SeenEntry } from './first-entries.ts';
+import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
 import { firstDifference, followLogs, type NotedEntry } from './noted/logs.ts';
-import { noteEvidence, onNotes, withHint } from './noted/notes.ts';
+import { noteEvidence, withHint } from './noted/notes.ts';
 import type { Property } from '../property.ts';
 
 /** `term 2, command, checksum 0badf00d` */
@@ -89,6 +90,7 @@ export const logMatching: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
+  hearsMessages: true,
   watch(context) {
     const judged = judgedCount(context, 'entries');
     const nameOf = namesOf(context);
@@ -113,15 +115,18 @@ export const logMatching: Property = {
       return known === undefined;
     };
 
-    const notes = followLogs(judged, (shared, mayBeSnapshot) => {
-      const violation = differentLogs(showNoted(shared), showNoted(firstDifference(shared)), nameOf);
-      const hint = 'If a snapshot has replaced that entry, note it with raft.recovered().';
-      context.fail(withHint(violation, mayBeSnapshot && hint));
-    });
+    const programs = followRaft(context, ['raft.appended'], (fail) =>
+      followLogs(judged, (shared, mayBeSnapshot) => {
+        const violation = differentLogs(showNoted(shared), showNoted(firstDifference(shared)), nameOf);
+        const hint = 'If a snapshot has replaced that entry, note it with raft.recovered().';
+        fail(withHint(violation, mayBeSnapshot && hint));
+      }),
+    );
 
     return {
+      end: programs.end,
       on: {
-        recorded: onNotes(context, notes),
+        ...programs.on,
         entryAppended: (o, e) => {
           if (book.gapAfter < 0) {
             matches(o.index, o.sum, o.entry, e);

@@ -14,8 +14,9 @@ import { float64Table, float64With, int32Table, int32With } from '../growing-tab
 import { judgedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
+import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
-import { inGroup, noteEvidence, onNotes, type Noted } from './noted/notes.ts';
+import { inGroup, noteEvidence, type Noted } from './noted/notes.ts';
 import type { Property } from '../property.ts';
 
 /** By rule: the beginning of a sentence that ends with the index. */
@@ -73,6 +74,7 @@ export const stateMachineSafety: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
+  hearsMessages: true,
   watch(context) {
     const judged = judgedCount(context, 'applied entries');
     const nameOf = namesOf(context);
@@ -129,19 +131,29 @@ export const stateMachineSafety: Property = {
       const theirs = `state ${hex(digests[index] as number)}`;
       differs('other-snapshot', index, e, `state ${hex(digest)}`, theirs, how);
     };
-    const firstNotes = new Map<string, Applied>();
+    const programs = followRaft(context, ['raft.applied'], (fail) => {
+      const firstNotes = new Map<string, Applied>();
+      return {
+        'raft.applied'(note) {
+          if (note.command !== null || note.term !== null) judged.count += 1;
+          const first = madeAt(firstNotes, inGroup(note.group, note.index), () => note);
+          if (isSameEntry(first, note)) return;
+          const found = difference(
+            'other-entry',
+            note.index,
+            [outcomeOf(first, note), outcomeOf(note, first)],
+            nameOf,
+          );
+          // Messages show what a leader commits, and not when a replica applies it.
+          fail(note.shownBy ? { ...found, message: found.message.replace('applied', 'committed') } : found);
+        },
+      };
+    });
 
     return {
+      end: programs.end,
       on: {
-        recorded: onNotes(context, {
-          'raft.applied'(note) {
-            if (note.command !== null || note.term !== null) judged.count += 1;
-            const first = madeAt(firstNotes, inGroup(note.group, note.index), () => note);
-            if (isSameEntry(first, note)) return;
-            const both = [outcomeOf(first, note), outcomeOf(note, first)] as const;
-            context.fail(difference('other-entry', note.index, both, nameOf));
-          },
-        }),
+        ...programs.on,
         committed: (o, e) => {
           if (book.conflictAt === 0) return;
           const index = book.conflictAt;

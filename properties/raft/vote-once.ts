@@ -5,9 +5,10 @@
  */
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { judgedCount } from '../judged.ts';
-import { madeAt } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
-import { inGroup, noteEvidence, onNotes } from './noted/notes.ts';
+import { followRaft } from './heard/follow-raft.ts';
+import { noteEvidence, type Noted } from './noted/notes.ts';
+import { followVotes } from './noted/votes.ts';
 import type { Property } from '../property.ts';
 
 interface Vote {
@@ -21,6 +22,10 @@ interface NamedVote {
   readonly candidate: string;
   readonly boot: number;
   readonly proof: Evidence;
+}
+
+function namedVote(note: Noted<'raft.voted'>): NamedVote {
+  return { candidate: note.candidate, boot: note.boot, proof: noteEvidence(note) };
 }
 
 function twoVotes(voter: string, term: number, one: NamedVote, other: NamedVote): Violation {
@@ -47,6 +52,7 @@ export const voteOnce: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
+  hearsMessages: true,
   watch(context) {
     const judged = judgedCount(context, 'votes');
     const nameOf = namesOf(context);
@@ -58,20 +64,16 @@ export const voteOnce: Property = {
       text: `voted for ${nameOf(candidate)} in term ${term}`,
       observation: { kind: 'voted', term, candidate },
     });
-    /** By voter and term. */
-    const notedVotes = new Map<string, NamedVote>();
+    const programs = followRaft(context, ['raft.voted'], (fail) =>
+      followVotes(judged, nameOf, (first, second, doubt) => {
+        fail(twoVotes(nameOf(second.node), second.term, namedVote(first), namedVote(second)), doubt);
+      }),
+    );
 
     return {
+      end: programs.end,
       on: {
-        recorded: onNotes(context, {
-          'raft.voted'(note) {
-            const { node, boot, group, term, candidate } = note;
-            judged.count += 1;
-            const vote = { candidate, boot, proof: noteEvidence(note) };
-            const first = madeAt(notedVotes, `${node} ${inGroup(group, term)}`, () => vote);
-            if (first.candidate !== candidate) context.fail(twoVotes(nameOf(node), term, first, vote));
-          },
-        }),
+        ...programs.on,
         voted: (o, e) => {
           const own = votes[e.node];
           if (own === undefined) return;

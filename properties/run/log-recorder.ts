@@ -2,7 +2,7 @@
  * Records the changes of the servers' logs in few rows, so that a run of millions of entries fits into
  * memory.
  */
-import type { RaftNote } from '../../core/observe-notes.ts';
+import type { EntryFacts, RaftNote } from '../../core/observe-notes.ts';
 import type { Observation } from '../../core/observe.ts';
 import { logChanges, type LogColumns } from './run-record.ts';
 
@@ -64,6 +64,12 @@ export class LogRecorder {
         observe({ kind: 'snapshotRestored', index: index - 1, from: 'leader' });
       observe({ kind: 'entryAppended', index, term });
     }
+  }
+
+  /** As `note`, for one that a message stands for. A message may show entries again that the log has. */
+  heard(step: number, host: number, group: number, note: RaftNote): void {
+    const isNew = ({ index }: EntryFacts): boolean => index > this.#lastOf(host, group);
+    this.note(step, host, group, 'entries' in note ? { ...note, entries: note.entries.filter(isNew) } : note);
   }
 
   #recovered(observation: Observation, step: number, host: number, group: number): void {

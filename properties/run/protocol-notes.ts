@@ -1,9 +1,14 @@
 /** The notes of Raft, locks and barriers in a run of programs. */
-import type { ProtocolNote } from '../../core/observe-notes.ts';
+import type { ProtocolNote, RaftNote } from '../../core/observe-notes.ts';
 import type { Observation, ObservationOf } from '../../core/observe.ts';
 
 export function protocolNoteIn(observation: Observation): ProtocolNote | undefined {
   return observation.kind === 'recorded' ? (observation as ObservationOf<'recorded'>).protocol : undefined;
+}
+
+/** The notes that a message of Raft stands for. Empty for any other observation. */
+export function notesShownBy(observation: Observation): readonly RaftNote[] {
+  return observation.kind === 'raftSent' ? (observation as ObservationOf<'raftSent'>).shows : [];
 }
 
 /** Whether all programs of the host have ended. */

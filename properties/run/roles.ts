@@ -1,7 +1,7 @@
 /** Derives the role and term of replicas from their observations. */
 import type { ProtocolNote } from '../../core/observe-notes.ts';
 import type { Observation } from '../../core/observe.ts';
-import { endsPrograms, protocolNoteIn } from './protocol-notes.ts';
+import { endsPrograms, notesShownBy, protocolNoteIn } from './protocol-notes.ts';
 import { behindEnd, type RunRecord } from './run-record.ts';
 
 export interface RoleInTerm {
@@ -16,7 +16,7 @@ export interface RoleInTerm {
  * @param before the previous role; null: unknown
  */
 export function roleAfter(observation: Observation, before: RoleInTerm | null): RoleInTerm | null {
-  const note = protocolNoteIn(observation);
+  const note = protocolNoteIn(observation) ?? notesShownBy(observation)[0];
   if (note !== undefined) return roleAfterNote(note, before);
   const { kind, term, pre, leading } = observation as Readonly<Record<string, unknown>> & { kind: string };
   if (typeof term !== 'number') return null;

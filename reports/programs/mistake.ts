@@ -2,12 +2,13 @@
 import type { ObservationOf } from '../../core/observe.ts';
 import { decidingLines, nearestCallersOf } from '../../properties/requests/deciding-lines.ts';
 import { wayTo } from '../../properties/requests/plumbing.ts';
-import type { Finding } from '../../properties/finding.ts';
+import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
 import { plumbingOf, requestsOf, type Request } from '../../properties/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { PlacedMistake } from '../story/step.ts';
 import { inSource } from './log/asking-lines.ts';
 import { notedIn } from './log/noted.ts';
+import { sendingLines } from './log/raft-messages.ts';
 
 const SERVER_ERROR = 500;
 
@@ -15,6 +16,7 @@ const SERVER_ERROR = 500;
 export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | undefined {
   const { rule, racing, about } = finding;
   if (racing !== undefined) return ofLostUpdate(record, racing);
+  if (citesRaftMessages(finding)) return ofBreaches(record, finding);
   const ofCall = requestsOf(record).filter(
     ({ root }) => root.kind === 'call' && root.id === about?.operation,
   );
@@ -31,6 +33,18 @@ export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | 
 }
 
 type Lines = Pick<PlacedMistake, 'places' | 'lines' | 'way'>;
+
+/** The lines that sent the cited messages which break a rule of Raft, the earliest first. */
+function ofBreaches(record: RunRecord, { evidence }: Finding): PlacedMistake | undefined {
+  const sent = notedIn(record, 'raftSent');
+  const lineOf = sendingLines(sent);
+  const cited = evidence.flatMap(({ observation }) =>
+    observation?.kind === 'raftSent' ? [observation['number']] : [],
+  );
+  const marked = sent.filter(({ number, breach }) => breach !== null && cited.includes(number));
+  const places = [...new Set(marked.flatMap((one) => lineOf(one) ?? []))];
+  return places.length === 0 ? undefined : { places, lines: places, data: [], way: [] };
+}
 
 function ofLostUpdate(record: RunRecord, racing: NonNullable<Finding['racing']>): PlacedMistake | undefined {
   const { data } = racing;

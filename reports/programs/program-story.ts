@@ -72,7 +72,9 @@ export function programStory(
   const count = Math.min(usual + lockRows.size, lockStepsMax);
   const others = log.filter((line) => !lockWrites.has(line));
   const whole = [...others, ...lockRows, ...(findings?.added ?? [])].sort(inOrderOfRun);
-  const telling = whole.filter((line) => isPinned(line) || !saysNothing(line));
+  const telling = whole.filter(
+    (line) => isPinned(line) || (line.raft !== undefined && isLandmark(line)) || !saysNothing(line),
+  );
   const focused = new Set(
     ofRaft(record, telling, isPinned) ?? (isSmall ? telling : inFocus(record, telling, focus, isPinned)),
   );
@@ -144,11 +146,13 @@ function folded(lines: readonly Line[], count: number, focus: Focus, isPinned: I
 }
 
 /**
- * Null unless notes of Raft prove the finding. They tell what its messages and timers have done, so only the
+ * Null unless notes or messages of Raft prove the finding. They tell what its traffic and timers have done, so only the
  * faults and the calls of the evidence are added.
  */
 function ofRaft(record: RunRecord, log: readonly Line[], isPinned: IsPinned): readonly Line[] | null {
-  const cited = log.filter(({ isEvidence, note }) => isEvidence === true && isOfRaft(note?.protocol));
+  const cited = log.filter(
+    ({ isEvidence, note, raft }) => isEvidence === true && (raft !== undefined || isOfRaft(note?.protocol)),
+  );
   const [first] = cited;
   if (first === undefined) return null;
   const faults = record.faults

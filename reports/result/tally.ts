@@ -17,6 +17,7 @@ import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { isPartial, type Selection } from './selection.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
 import type { CodePlace } from './places.ts';
+import { whyTooFewWrites } from './raft-messages.ts';
 import { unjudgedGroups, unnotedRoles } from './unjudged.ts';
 import { whyNothingWritten } from './writes.ts';
 
@@ -586,7 +587,8 @@ export function idleIn({ seeds, kinds, counts, unserved, counters }: ScenarioTal
   return (
     whyIdle(counts, unserved?.why ?? whyCallsFailed(counters)) ??
     whyNothingWritten(counters) ??
-    whyOnlyErrors(counts, counters)
+    whyOnlyErrors(counts, counters) ??
+    whyTooFewWrites(counters)
   );
 }
 

@@ -4,6 +4,7 @@
  */
 import { missingNote } from '../../core/text/note-words.ts';
 import { checkerGroups, type CheckerGroup } from './checker-groups.ts';
+import { isOfOwnRaft, wasHeard } from './raft-messages.ts';
 import type { ScenarioAbout, ScenarioTally } from './tally.ts';
 
 /** The runs of a scenario, or one run. */
@@ -77,7 +78,8 @@ export function unjudgedGroups(runs: CountedRuns): readonly CheckerGroup[] {
 
 /** The roles that faults have aimed at, and that no program has noted. */
 export function unnotedRoles({ counters = {} }: CountedRuns): readonly string[] {
-  const heard = Object.keys(counters['notes'] ?? {});
+  const shown = isOfOwnRaft(counters) && wasHeard('AppendEntries', counters) ? ['raft.leads'] : [];
+  const heard = [...Object.keys(counters['notes'] ?? {}), ...shown];
   return checkerGroups
     .flatMap(({ roles }) => [...roles])
     .filter(

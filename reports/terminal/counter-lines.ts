@@ -7,6 +7,7 @@ import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
+import { raftMessageLines, raftRuleLines } from './raft-lines.ts';
 import { refusalLines } from './refusal-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines, uncheckedLines } from './service-lines.ts';
 import { pairLines, unsweptLines } from './sweep-lines.ts';
@@ -47,6 +48,7 @@ const formats: { readonly [section: string]: Format } = {
   calls: callLines,
   crashes: crashLines,
   'in-vain': inVainLines,
+  'raft-messages': (counts, tally) => [...raftMessageLines(counts, tally), ...raftRuleLines(tally)],
   notes: noteLines,
   sometimes: sometimesLines,
   judged: unjudgedLines,

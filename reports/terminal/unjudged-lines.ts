@@ -1,6 +1,7 @@
 /** Names the properties that judged nothing, and the notes that a program lacks. */
 import { checkerGroups, type CheckerGroup } from '../result/checker-groups.ts';
 import type { Counters } from '../result/counters.ts';
+import { isOfOwnRaft } from '../result/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import {
   groupOf,
@@ -55,6 +56,12 @@ export function notesToAdd(runs: CountedRuns): string[] {
   const aimedAt = checkerGroups.filter(({ roles }) => unnotedRoles(runs).some((role) => roles.has(role)));
   const groups = [...new Set([...blind, ...aimedAt])];
   if (groups.length === 0) return [];
+  if (isOfOwnRaft(runs.counters))
+    return [
+      'Stormglass recognised no leader in the messages between the replicas. If they have other names than',
+      'in the paper, or another encoding than JSON or gRPC, give raftScenario() the function "message".',
+      'See docs/recipes/own-raft.md in the package.',
+    ];
   const listed = unjudgedIn(runs).map(({ property }) => property);
   const lines = new Set([
     ...blind.flatMap((group) => linesFor(group, listed)),

@@ -4,6 +4,7 @@
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import { cutApart } from '../../core/text/cut-apart.ts';
+import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { clientName, sessionName } from '../../properties/run/session-hosts.ts';
@@ -178,6 +179,8 @@ const programs = {
     `still ran ${preciseDuration(o.graceUs)} after SIGTERM${o.peers.length === 0 ? '' : `, connected to ${o.peers.map(name).join(', ')}`}`,
   deployed: (o) => `started anew with ${oneLine(o.file)}`,
   recorded: (o) => oneLine(noteWords(o)),
+  raftSent: (o, name) => oneLine(sentWords(o.message, name(o.to))),
+  raftGot: (o, name) => oneLine(gotWords(o.message, name(o.from))),
   recorderEnded: () => 'saw the end of a process or thread that had recorded notes',
   sometimes: (o) => `${o.isReached ? 'reached' : 'may reach'}: ${oneLine(o.text)}`,
   workerDied: ({ error }) =>

@@ -29,16 +29,20 @@ const variation = under('For built-in scenarios:', {
 export const commands = {
   init: {
     words: '[example]',
-    about: 'write a scenario: for your own backend (init app), or with an example',
+    about: 'write a scenario: for your own Raft (init raft) or backend (init app), or an example',
     options: {
       example: {
         describe:
-          'app: the backend in this folder; services: an example with a shop and a lock; raft: a small Raft with one mistake; protocol: an example of processes that exchange messages (protocol)',
+          'app: the backend in this folder; services: an example with a shop and a lock; raft: your Raft, or without options a small one with one mistake; protocol: an example of processes that exchange messages (protocol)',
         choices: ['app', 'services', 'raft', 'protocol'],
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
+      node: repeated('with raft: the line that starts one replica, or forks them all; may be repeated'),
+      write: text(`with raft: the HTTP request that writes: 'PUT /kv/$key {"value":"$value"}'`),
+      read: text("with raft: the HTTP request that reads: 'GET /kv/$key'"),
+      client: text('with raft: a module that exports write and read, if clients do not use HTTP'),
       package: text('with app: the backend in a workspace, by its name or folder (detected)'),
-      compose: repeated('with app: the compose file to read; may be repeated (detected)'),
+      compose: repeated('with app or raft: the compose file to read; may be repeated (app detects it)'),
       service: text('with app: the service of the compose file that is your server (detected)'),
       entry: text('with app: the file that starts your server (detected)'),
       start: usual('with app: start your server in the simulation, to try the scenario (--no-start: off)'),

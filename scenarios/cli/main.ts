@@ -63,19 +63,28 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     const { coreSections } = await import('../dev/bench/core-sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
-  async init({ example, dir, color, compose, service, entry, agents, start, addons, package: member }) {
+  async init(args) {
+    const { example, dir, color, compose, service, entry, agents, start, addons, package: member } = args;
+    const { node, write, read, client } = args;
     const outlet = new Outlet(color, false);
+    const isOwnRaft = [node, write, read, client].some((one) => one !== undefined);
+    if (isOwnRaft && example !== 'raft')
+      throw new InputError('BAD_OPTION', '--node, --write, --read and --client go with init raft only.', [
+        "try: npx stormglass init raft --node 'PORT=7101 node server.js' --node …",
+      ]);
     if (example === 'app')
       return (await import('./backend/init-app.ts')).initApp(
         dir,
         { compose, service, entry, agents, member, start, addons },
         outlet,
       );
-    if ([member, compose, service, entry, addons].every((one) => one === undefined) && !agents && start)
-      return (await import('./init.ts')).init(example, dir, outlet);
+    const isOfApp = [member, service, entry, addons].some((one) => one !== undefined) || agents || !start;
+    if (!isOfApp && example === 'raft' && (isOwnRaft || compose !== undefined))
+      return (await import('./init-raft.ts')).initRaft(dir, { node, compose, write, read, client }, outlet);
+    if (!isOfApp && compose === undefined) return (await import('./init.ts')).init(example, dir, outlet);
     throw new InputError(
       'BAD_OPTION',
-      '--package, --compose, --service, --entry, --addons, --no-start and --agents go with init app only.',
+      '--package, --service, --entry, --addons, --no-start and --agents go with init app only, and --compose also with init raft.',
       ['try: npx stormglass init app --entry src/server.ts'],
     );
   },

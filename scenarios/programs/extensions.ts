@@ -7,6 +7,7 @@ import type { Counters } from '../../reports/result/counters.ts';
 import type { Words } from '../../sim/distributions.ts';
 import type { Refusal } from '../../sim/guest/index.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
+import type { ReadMessage } from './messages/listener.ts';
 import type { SteeredWorld } from './runtime/steerer.ts';
 import type { Selecting } from './schedule/selection.ts';
 
@@ -14,6 +15,8 @@ declare module '../engine/author/scenario.ts' {
   interface System<C> {
     /** The user's files that the jobs of its set-up have read. Empty before the first run. @internal */
     readonly filesOfSetUp?: () => readonly string[];
+    /** Set by `raftScenario()`. @internal */
+    readonly ownRaft?: { readonly message: ReadMessage | undefined; readonly crashes: boolean };
     /** Takes the place of `client` for a workload that needs no module of the user. @internal */
     readonly emptyClient?: System<C>['client'];
   }

@@ -67,6 +67,7 @@ export { placingEmitters } from './trace/emitters.ts';
 export { completeErrors, errorText } from './trace/errors.ts';
 export type { Tracer } from './trace/tracer.ts';
 export { makeTracer } from './trace/tracer.ts';
+export { tapNetwork, type OnRead, type SentPayload, type Wiretap } from './trace/wiretap.ts';
 export { currentRequest, markAsBuiltIn, probeOf, workOn } from './trace/tracing.ts';
 export type { DataUse } from './trace/tracing.ts';
 export { untraced } from './trace/untraced.ts';

@@ -1,8 +1,7 @@
 /** Splits one direction of an HTTP/1 connection into heads and pieces of bodies (RFC 9112). */
 import { unzipSync } from 'node:zlib';
 import { joined } from './bytes.ts';
-import { formatPayload } from './format.ts';
-import type { Part } from './part.ts';
+import { asText, type Content, type Part } from './part.ts';
 
 /** The two directions must know these facts about each other. */
 export interface Exchange {
@@ -33,6 +32,7 @@ export function isStartOfHttp(data: Uint8Array): boolean {
 
 export class HttpMessages {
   readonly #exchange: Exchange;
+  readonly #content: Content;
   /** `size`, `gap` and `trailers` are lines of a chunked body. */
   #state: 'head' | 'body' | 'size' | 'chunk' | 'gap' | 'trailers' = 'head';
   /** The bytes that the body or the chunk still has. */
@@ -44,8 +44,9 @@ export class HttpMessages {
   /** The pieces of a compressed body; null: it is plain. */
   #packed: Uint8Array[] | null = null;
 
-  constructor(exchange: Exchange) {
+  constructor(exchange: Exchange, content: Content = asText) {
     this.#exchange = exchange;
+    this.#content = content;
   }
 
   /** Stops after a head that switches the protocol. */
@@ -53,8 +54,8 @@ export class HttpMessages {
     const parts: Part[] = [];
     let body: Uint8Array[] = [];
     const endPiece = (to: number, isLast: boolean): void => {
-      const text = this.#textOf(joined(body), isLast);
-      parts.push({ form: 'body', from: parts.at(-1)?.to ?? 0, to, text, isLast });
+      const content = this.#contentOf(joined(body), isLast);
+      parts.push({ form: 'body', from: parts.at(-1)?.to ?? 0, to, ...content, isLast });
       body = [];
     };
     for (let at = 0; at < data.length && this.#exchange.upgrade === null;) {
@@ -81,15 +82,15 @@ export class HttpMessages {
   }
 
   /** A compressed body can be read only at its end. */
-  #textOf(piece: Uint8Array, isLast: boolean): string {
-    if (this.#packed === null) return formatPayload(piece);
+  #contentOf(piece: Uint8Array, isLast: boolean): ReturnType<Content> {
+    if (this.#packed === null) return this.#content(piece);
     this.#packed.push(piece);
-    if (!isLast) return '';
+    if (!isLast) return { text: '' };
     const packed = joined(this.#packed);
     try {
-      return formatPayload(unzipSync(packed));
+      return this.#content(unzipSync(packed));
     } catch {
-      return formatPayload(packed);
+      return this.#content(packed);
     }
   }
 

@@ -1,3 +1,5 @@
+import { formatPayload } from './format.ts';
+
 /** A part of what one end of a connection writes. */
 export interface Part {
   /** As in the observation `dataSent`. */
@@ -6,8 +8,15 @@ export interface Part {
   readonly from: number;
   readonly to: number;
   readonly text: string;
+  /** A body or a message keeps its bytes only if its `Content` asks for that. */
+  readonly data?: Uint8Array;
   /** The headers of a head that tell something about the program. */
   readonly headers?: string;
   /** The part completes an HTTP message. */
   readonly isLast?: boolean;
 }
+
+/** Decides what a part keeps of a body or a message. */
+export type Content = (data: Uint8Array) => Pick<Part, 'text' | 'data'>;
+
+export const asText: Content = (data) => ({ text: formatPayload(data) });

@@ -2,7 +2,7 @@
 import { constants, inflateRawSync } from 'node:zlib';
 import { joined } from './bytes.ts';
 import { formatPayload } from './format.ts';
-import type { Part } from './part.ts';
+import { asText, type Content, type Part } from './part.ts';
 
 const CLOSE = 8;
 const PING = 9;
@@ -22,6 +22,11 @@ export class WebSocketMessages {
   #rest: Uint8Array = new Uint8Array();
   #fragments: Frame[] = [];
   #window: Uint8Array = new Uint8Array();
+  readonly #content: Content;
+
+  constructor(content: Content = asText) {
+    this.#content = content;
+  }
 
   read(data: Uint8Array): Part[] {
     const parts: Part[] = [];
@@ -36,7 +41,7 @@ export class WebSocketMessages {
   }
 
   /** Null: more fragments follow. */
-  #messageAfter(frame: Frame): Pick<Part, 'form' | 'text'> | null {
+  #messageAfter(frame: Frame): Omit<Part, 'from' | 'to'> | null {
     const { first, payload } = frame;
     const opcode = first & 0x0f;
     if (opcode > CLOSE) return { form: 'ping', text: opcode === PING ? 'ping' : 'pong' };
@@ -49,7 +54,7 @@ export class WebSocketMessages {
     const fragments = this.#fragments.splice(0);
     const whole = joined(fragments.map((one) => one.payload));
     const isCompressed = (fragments[0]!.first & 0x40) !== 0;
-    return { form: 'message', text: formatPayload(isCompressed ? this.#inflated(whole) : whole) };
+    return { form: 'message', ...this.#content(isCompressed ? this.#inflated(whole) : whole) };
   }
 
   #inflated(data: Uint8Array): Uint8Array {

@@ -47,7 +47,8 @@ class Logs {
 
   append(note: Append): void {
     const log = this.#logOf(note);
-    if (note.name === 'raft.recovered') log.entries.clear();
+    // A log may have changed unseen between two messages.
+    if (note.name === 'raft.recovered' || note.shownBy !== undefined) log.entries.clear();
     for (const facts of note.entries) {
       const { index, term } = facts;
       if ((log.entries.get(index)?.term ?? term) !== term) this.truncate(note, index);
@@ -89,7 +90,8 @@ class Logs {
     const isCovered = before.index <= this.#highestApplied && !log.applied.has(before.index);
     if (isCovered && before.note !== entry.note && before.term !== entry.term) return;
     const first = madeAt(this.#neighbours, keyOf(entry), () => entry);
-    if (first.before?.term !== before.term) this.#onMismatch([first, entry], this.#highestApplied < 0);
+    if (first.before?.term !== before.term)
+      this.#onMismatch([first, entry], this.#highestApplied < 0 && entry.note.shownBy === undefined);
   }
 }
 
@@ -101,7 +103,9 @@ export function followLogs(judged: JudgedCount, onMismatch: OnMismatch): NoteHan
   const groups = new Map<string | null, Logs>();
   const logsOf = (group: string | null): Logs => madeAt(groups, group, () => new Logs(onMismatch));
   const append = (note: Append): void => {
-    judged.count += note.entries.filter(({ command }) => command !== null).length;
+    judged.count += note.entries.filter(
+      ({ command }) => command !== null || note.shownBy !== undefined,
+    ).length;
     logsOf(note.group).append(note);
   };
   return {

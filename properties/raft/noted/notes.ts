@@ -1,4 +1,5 @@
 /** Hands a checker the notes that it asks for. */
+import type { MessageDoubt } from '../../../core/observe-messages.ts';
 import type { NoteName, NoteNamed } from '../../../core/observe-notes.ts';
 import type { Envelope } from '../../../core/observe.ts';
 import { protocolWords } from '../../../core/text/protocol-words.ts';
@@ -16,6 +17,8 @@ export type Noted<N extends NoteName = NoteName> = NoteNamed<N> &
       number: number;
       program: number;
       process: string;
+      /** Set if no program has made this note, and a message stands for it. */
+      shownBy?: { evidence(): Evidence; readonly doubt: MessageDoubt | null };
     } & OfSubprocess
   >;
 
@@ -44,6 +47,7 @@ export function onNotes(context: WatchContext, handlers: NoteHandlers): Handler<
 const undecided = new WeakSet<WatchContext>();
 
 export function noteEvidence(note: Noted): Evidence {
+  if (note.shownBy !== undefined) return note.shownBy.evidence();
   const text = bySubprocess(note.subprocess, protocolWords(note));
   return { at: note.at, node: note.node, text, observation: { kind: 'recorded', number: note.number } };
 }

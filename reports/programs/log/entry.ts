@@ -1,4 +1,5 @@
 /** One line in the log of a recorded run of programs. Stories choose their steps from these. */
+import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { ProtocolNote } from '../../../core/observe-notes.ts';
 
 export type EntryKind =
@@ -66,6 +67,12 @@ export interface Entry {
     readonly name: string;
     readonly values: readonly string[];
     readonly protocol?: ProtocolNote | undefined;
+  };
+  /** Only for a message of Raft. `isElection`: it is the first that its sender has sent as leader. */
+  readonly raft?: {
+    readonly way: 'sent' | 'got';
+    readonly message: RaftMessage;
+    readonly isElection: boolean;
   };
   /** A program ended, and no fault says so. */
   readonly isCrash?: boolean;

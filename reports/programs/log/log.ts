@@ -16,6 +16,7 @@ import { notesOf } from './notes.ts';
 import { withTellingLines } from './package-lines.ts';
 import { processesOf } from './processes.ts';
 import { programEntries } from './programs.ts';
+import { raftEntries } from './raft-messages.ts';
 import { recordedEntries } from './recorded.ts';
 import { requestEntries } from './requests.ts';
 import { strandsOf } from './strands.ts';
@@ -48,6 +49,7 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
     ...lossEntries(record),
     ...detailEntries(record),
     ...recordedEntries(record),
+    ...raftEntries(record),
   ];
   const polls = pollsIn(requests);
   const processesIn = processesOf(record);

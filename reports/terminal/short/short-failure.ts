@@ -1,6 +1,7 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
 import { isEditLine } from '../../../properties/data/edit-line.ts';
 import { wayLines } from '../../../properties/data/trial-report.ts';
+import { citesRaftMessages } from '../../../properties/finding.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
@@ -14,6 +15,8 @@ import { formatCodeFrame, type Sources } from './code-frame.ts';
 import { paragraph, width } from './width.ts';
 
 const linesMax = 30;
+/** The steps of a Raft are messages, most of which take two lines. */
+const raftLinesMax = 42;
 /** With the heading, the cause ends within the first ten lines. */
 const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
@@ -28,6 +31,10 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const top = [
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${exact((shrunkFrom ?? run).seed)}`,
     ...paragraph('  ', finding.message, messageLinesMax),
+    // These details say who voted and who acknowledged.
+    ...(citesRaftMessages(finding) ? (finding.details ?? []) : []).flatMap((line) =>
+      paragraph('  ', line, 2),
+    ),
     ...causeLines(run),
   ];
   const frame = formatCode(run, sources, frameLinesMax, style);
@@ -35,7 +42,13 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const after = ['', `  Replay: ${replayCommands(run)[0]![1]}`];
   const edits = (finding.details ?? []).filter(isEditLine).flatMap((line) => paragraph('  ', line, 3));
   const pending = [...pendingLines(run, sources), ...edits];
-  const middle = [...whatHappened(run, linesMax - before.length - pending.length - after.length), ...pending];
+  const middle = [
+    ...whatHappened(
+      run,
+      (citesRaftMessages(finding) ? raftLinesMax : linesMax) - before.length - pending.length - after.length,
+    ),
+    ...pending,
+  ];
   return [...before, ...middle, ...after.slice(middle.length === 0 ? 1 : 0)];
 }
 
@@ -84,7 +97,8 @@ function markedPlaces(run: ExplainedViolation, sources: Sources): readonly strin
 }
 
 function pendingLines(run: ExplainedViolation, sources: Sources): readonly string[] {
-  const waits = run.explanation?.waits.slice(0, waitsMax) ?? [];
+  // The replicas of a Raft always wait for a timer.
+  const waits = citesRaftMessages(run.finding) ? [] : (run.explanation?.waits.slice(0, waitsMax) ?? []);
   // The folder of a package's file is its name, so that stays.
   const withoutFolders = (text: string): string =>
     text.replaceAll(placeInText, (place) => (sources.find(place) === null ? place : fileAndLine(place)));

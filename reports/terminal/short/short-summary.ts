@@ -10,6 +10,7 @@ import type { Style } from '../../words/style.ts';
 import { busiestSentences } from '../computed-lines.ts';
 import { warningsOf, writeLinesOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
+import { raftRuleLines } from '../raft-lines.ts';
 import { formatSelections } from '../selection-lines.ts';
 import {
   formatLostRepros,
@@ -111,8 +112,18 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     ...rest,
     `  faults  ${injectedFaults(campaign, width - 10)}`,
     `  tried   ${tried.join('; ')}`,
+    ...(verdictOf(campaign) === 'violated' ? [] : formatRaftRules(campaign)),
     ...(leftOut === null ? [] : [`  left out ${leftOut}`]),
   ];
+}
+
+function formatRaftRules({ scenarios }: CampaignTally): string[] {
+  return scenarios.flatMap((tally) =>
+    raftRuleLines(tally).flatMap(([name, text]) => {
+      const whose = scenarios.length === 1 ? '' : `${tally.about.name}: `;
+      return paragraph(`  ${name} `, whose + text, WARNING_LINES_MAX);
+    }),
+  );
 }
 
 function shortVerdict(campaign: CampaignTally): string {

@@ -1,6 +1,12 @@
 /** Finds the programs of an application: the one that serves, and its workers. */
 import type { CommandLine, Container } from '../../programs/project/compose.ts';
-import { findDockerfile, findSharedDockerfile, noImage, readDockerfile, type Image } from '../../programs/project/dockerfile.ts';
+import {
+  findDockerfile,
+  findSharedDockerfile,
+  noImage,
+  readDockerfile,
+  type Image,
+} from '../../programs/project/dockerfile.ts';
 import { merged } from '../../programs/project/env-files.ts';
 import { undoing } from './job-kinds.ts';
 import { ownContainers } from './own-containers.ts';

@@ -9,7 +9,7 @@ import { search } from '../../backend/init-app/tries/search.ts';
 import type { Tried } from '../../backend/init-app/tries/tried.ts';
 import { budget, Tries, triesEntry } from '../../backend/init-app/tries/tries.ts';
 import { installationOf } from '../../programs/runtime/around-plan.ts';
-import { TryThread } from '../../programs/try-start/try-thread.ts';
+import { TryThread, unfinishedTry } from '../../programs/try-start/try-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { loadSource } from '../../worker/load.ts';
@@ -32,7 +32,7 @@ export async function tryCandidates(
 ): Promise<Found> {
   const warning = `init app now runs your project's code in the simulation, without your .env files and without a network. It stops after ${budget.tries} tries, or ${budget.seconds / 60} minutes of processor time. --no-start runs nothing.`;
   outlet.say([...paragraphs('Start:', [warning]), '']);
-  const thread = new TryThread(triesEntry);
+  const thread = new TryThread(triesEntry, unfinishedTry);
   const tries = new Tries(reading, thread, {
     begins(number, title, app) {
       write(app);

@@ -2,8 +2,9 @@
  * Records a run for reports as plain data: steps of hosts, messages with their causes, and observations. It
  * listens to the observations, messages and events of a world.
  */
-import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
+import type { Envelope, KnownObservation, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Codec } from '../../../core/ports.ts';
+import { messageLabel } from '../../../core/text/message-words.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import { LogRecorder } from '../../../properties/run/log-recorder.ts';
@@ -49,6 +50,9 @@ function labelOf(message: unknown, describe: (message: unknown) => string): stri
   }
   return /[A-Za-z][\w-]*/.exec(describe(message))?.[0].slice(0, labelMax) ?? 'message';
 }
+
+/** The labels of the segments and datagrams that carry data of programs. */
+const withData = new Set(['request', 'response', 'datagram']);
 
 /** Longer types are not used as labels. */
 const labelMax = 32;
@@ -106,6 +110,10 @@ export class RunRecorder {
   readonly #log = new LogRecorder();
   /** The number of each Raft group that programs have named. */
   readonly #notedGroups = new Map<string | null, number>();
+  /** The hosts that note their logs. */
+  readonly #notesLog = new Set<number>();
+  /** By link: the labels of the messages of Raft that were written in a step, and have not left yet. */
+  readonly #raftLabels = new Map<string, { readonly step: number; readonly labels: string[] }>();
   #observations: ObservedStep[] = [];
   #frequent = 0;
   #events = 0;
@@ -154,11 +162,14 @@ export class RunRecorder {
     const step = this.#stepOf(seq, at, node);
     const note = protocolNoteIn(observation);
     if (note !== undefined && 'group' in note) {
-      const number = madeAt(this.#notedGroups, note.group, () => this.#notedGroups.size);
+      const number = this.#numberOf(note.group);
+      if ('entries' in note) this.#notesLog.add(node);
       this.#log.note(step, node, number, note);
       this.#observations.push({ step, group: number, observation });
       return;
     }
+    if (observation.kind === 'raftSent')
+      return this.#hear(step, node, observation as ObservationOf<'raftSent'>);
     this.#log.observe(step, node, group, observation);
     this.#observations.push({ step, group, observation: { ...observation } as Observation });
     if (!frequent.has(observation.kind)) return;
@@ -177,7 +188,8 @@ export class RunRecorder {
     tos.push(to);
     numbers.push(number);
     all.push(copies);
-    const label = this.#labelOf(message);
+    const plain = this.#labelOf(message);
+    const label = this.#raftLabelOf(step.at(-1)!, from, to, plain) ?? plain;
     const known = this.#labels.get(label);
     if (known === undefined) this.#labels.set(label, label);
     labels.push(known ?? label);
@@ -249,6 +261,27 @@ export class RunRecorder {
       firstCopies: this.#copyOf,
       ...(this.inSource !== undefined && { sourceLines: sourceLinesIn(this.#observations, this.inSource) }),
     };
+  }
+
+  #numberOf(group: string | null): number {
+    return madeAt(this.#notedGroups, group, () => this.#notedGroups.size);
+  }
+
+  /** The page draws a replica's log from its notes, or else from its messages. */
+  #hear(step: number, node: number, sent: ObservationOf<'raftSent'>): void {
+    const group = this.#numberOf(sent.message.group);
+    if (!this.#notesLog.has(node)) for (const note of sent.shows) this.#log.heard(step, node, group, note);
+    this.#observations.push({ step, group, observation: sent });
+    const link = `${node} ${sent.to}`;
+    const waiting = this.#raftLabels.get(link);
+    const labels = waiting?.step === step ? waiting.labels : [];
+    this.#raftLabels.set(link, { step, labels: [...labels, messageLabel(sent.message)] });
+  }
+
+  /** A message of Raft leaves in the event in which it is written, unless its connection is stuck. */
+  #raftLabelOf(step: number, from: number, to: number, label: string): string | undefined {
+    const waiting = this.#raftLabels.get(`${from} ${to}`);
+    return waiting?.step === step && withData.has(label) ? waiting.labels.shift() : undefined;
   }
 
   /** The step of a host during an event. Several observations and messages share it. */

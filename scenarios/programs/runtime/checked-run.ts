@@ -20,6 +20,7 @@ import { AllFindings, endingOf, seeking, type Ending } from './going-on.ts';
 import { countLongComputations } from './long-computations.ts';
 import { makeProgramWorld } from './program-world.ts';
 import { programsPlanOf } from '../programs-plan.ts';
+import { checkListener, raftCounter } from './raft-messages.ts';
 import type { Reviewed } from './review.ts';
 import { serviceCounters } from './service-counters.ts';
 import { steererOf } from './steerer.ts';
@@ -50,6 +51,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const stopTiming = countLongComputations(plan.world, count);
   runToEnd(run, simulation, checkers);
   stopTiming();
+  checkListener(world);
 
   all?.look();
   for (const property of all?.unchecked ?? []) count('unchecked', property);
@@ -111,6 +113,7 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   return [
     ...mixes.map((mix) => mix.counter(scenario, plan, count)),
     ...serviceCounters(system.services, count, hasTrials),
+    raftCounter(system, count),
   ];
 }
 

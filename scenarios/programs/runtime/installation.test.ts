@@ -9,11 +9,11 @@ const from = folderWith({
   'client.mjs': 'export function pay() {}',
 });
 const system = services({ shop: './shop.mjs' }, { from, client: './client.mjs' });
-const shopOf = (process) =>
+const shopOf = (process: object) =>
   scenario({
     name: 'shop',
     durationMs: 2_000,
-    process,
+    process: process as typeof system,
     workload: calls({ pay: () => ({}) }),
     properties: [],
   });
@@ -21,11 +21,11 @@ const shopOf = (process) =>
 test('a system with the runtime of 0.7.0 runs through the members of that runtime, with the same hash', () =>
   inMacrotask(() => {
     const used = new Set();
-    const older = {};
+    const older: Record<string, unknown> = {};
     for (const name of ['aroundRun', 'observer', 'beginWorld', 'reset'])
-      older[name] = (...args) => {
+      older[name] = (...args: unknown[]) => {
         used.add(name);
-        return system.runtime[name](...args);
+        return Reflect.get(system.runtime!, name)(...args);
       };
     const { hash } = runSeed(shopOf({ ...system, runtime: older }), 1);
     expect(hash).toBe(runSeed(shopOf(system), 1).hash);

@@ -14,6 +14,7 @@ import type { Run } from '../../engine/run/system-runtime.ts';
 import { AfterwardsDriver } from '../load/afterwards.ts';
 import { LoadStages } from '../load/load-stages.ts';
 import { installationOf } from './around-plan.ts';
+import { listenToRaft } from './raft-messages.ts';
 import { requestTriggers } from './request-triggers.ts';
 import { steererOf, type SteeredWorld } from './steerer.ts';
 
@@ -66,6 +67,7 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
       isTold: steered.isRecorded || steered.isTold,
     }),
   });
+  listenToRaft(made, scenario);
   // A script that has nothing to do ends its world before any program starts.
   steered?.probe.look();
   return { world: made, clients };

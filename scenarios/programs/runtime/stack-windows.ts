@@ -3,7 +3,7 @@
  * long run shows only the steps near its evidence.
  */
 import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
-import { requestsIn, type Finding } from '../../../properties/finding.ts';
+import { citesRaftMessages, requestsIn, type Finding } from '../../../properties/finding.ts';
 import type { Stacks } from '../../../sim/steering.ts';
 
 /** A shorter run takes all stacks. */
@@ -14,13 +14,14 @@ const PROMISES_US = 50_000;
 const EFFECTS_US = 1_000_000;
 
 /**
- * Whether the run is long, and the evidence says which parts matter: it has notes, or a wrong answer. Other
+ * Whether the run is long, and the evidence says which parts matter: it has notes, messages of Raft or a wrong answer. Other
  * findings get their lines and fingerprints from the stacks of all requests.
  */
 export function needsFewStacks(finding: Finding): boolean {
   const { seq, wrongAnswer, evidence, id, subject } = finding;
   if (seq < EVENTS_MIN || subject !== undefined || requestsIn(finding).length > 0) return false;
-  if (evidence.some(({ observation }) => observation?.kind === 'recorded')) return true;
+  if (citesRaftMessages(finding) || evidence.some(({ observation }) => observation?.kind === 'recorded'))
+    return true;
   return wrongAnswer !== undefined && id === undefined;
 }
 

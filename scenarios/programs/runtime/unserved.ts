@@ -54,12 +54,19 @@ function inSentence(line: string): string {
 
 /** A sentence for each host or local port that a program did not find, without its full stop. */
 export function soughtInVain(states: readonly (MachineState | null)[]): readonly string[] {
+  const listeners = (name: string): string[] =>
+    states.flatMap((one) => (one?.listening.some((port) => name === `localhost:${port}`) ? one.program : []));
   return states.flatMap((state) =>
-    (state?.inVain ?? []).map((name) =>
-      name.startsWith('localhost:')
-        ? `${state!.program} found nothing that listens at ${name}; each service has its own host`
-        : `${state!.program} looked for "${name}", which is not a host here`,
-    ),
+    (state?.inVain ?? []).map((name) => {
+      if (!name.startsWith('localhost:'))
+        return `${state!.program} looked for "${name}", which is not a host here`;
+      const [owner, other] = listeners(name);
+      const advice =
+        owner === undefined || other !== undefined
+          ? ''
+          : `. ${owner} listens on that port. To reach it there, give services() the option sharedLocalhost: true`;
+      return `${state!.program} found nothing that listens at ${name}; each service has its own host${advice}`;
+    }),
   );
 }
 

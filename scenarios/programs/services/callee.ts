@@ -25,9 +25,16 @@ export interface ClientSettings {
   readonly exporting: readonly string[];
   /** The option `headers` of each workload. */
   readonly computeHeaders: readonly ComputeHeaders[];
+  readonly ownFunctions?: OwnFunctions | undefined;
 }
 
 type Exported = (fields: object) => unknown;
+
+/** Makes functions of Stormglass's own for a client. They take the place of exports of its module. */
+export type OwnFunctions = (
+  client: Kernel['service'],
+  number: number,
+) => { readonly [name: string]: Exported };
 
 /** A login may hang on a connection that a fault has silenced. The calls after it must not. */
 const LOGIN_US_MAX = 30_000_000;
@@ -44,6 +51,7 @@ export class Callee {
   readonly #journeys: JourneySender;
   readonly #linked: LinkedCalls;
   readonly #login: Login | null;
+  readonly #own: ReturnType<OwnFunctions> | undefined;
 
   constructor(
     client: Kernel['service'],
@@ -60,6 +68,7 @@ export class Callee {
     this.#journeys = new JourneySender(client, this.#signer);
     this.#linked = new LinkedCalls(client, this.#http);
     this.#login = login === null ? null : new Login((attempt) => this.#logIn(login, attempt));
+    this.#own = settings.ownFunctions?.(client, settings.number);
     this.isWaiting = awaited.length > 0 || login !== null;
   }
 
@@ -121,7 +130,8 @@ export class Callee {
   async #functionNamed(name: string): Promise<Exported> {
     const { main } = this.#client;
     await main?.ready;
-    const exported = (main?.exports as { readonly [name: string]: unknown } | undefined)?.[name];
+    const exported =
+      this.#own?.[name] ?? (main?.exports as { readonly [name: string]: unknown } | undefined)?.[name];
     if (typeof exported === 'function') return exported as Exported;
     if (isRoute(name)) return (fields) => this.#http.send(name, fields as HttpCall);
     if (this.#settings.exporting.some((host) => name.startsWith(`${host}.`)))

@@ -5,6 +5,7 @@ import type { Program } from '../../../sim/guest/index.ts';
 import { exportedNames } from '../../../sim/guest/index.ts';
 import { clientName } from '../../engine/author/host-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
+import type { OwnFunctions } from './callee.ts';
 import { clientOf } from './client.ts';
 import { EXPORTS_PORT } from './exports.ts';
 import type { Hosts, NamedService } from './hosts.ts';
@@ -12,6 +13,12 @@ import { knowing } from './hosts.ts';
 import type { Awaited } from './readiness.ts';
 import { fileAt, refuse } from './service.ts';
 import type { HeadersOption } from './signing.ts';
+
+/** Settings that a plan cannot hold. */
+interface ClientConfiguration {
+  readonly forClients?: readonly HeadersOption[];
+  readonly ownFunctions?: OwnFunctions;
+}
 
 /** The program of a client without a module. */
 const EMPTY = { file: '/app/client.cjs', text: '' };
@@ -42,7 +49,7 @@ export function clientsOf(
     staysAlive: true,
   };
   const client: System['client'] = (ports, configuration, done) => {
-    const { forClients = [] } = (configuration ?? {}) as { readonly forClients?: readonly HeadersOption[] };
+    const { forClients = [], ownFunctions } = (configuration ?? {}) as ClientConfiguration;
     const computeHeaders = forClients.flatMap(({ headers }) => headers ?? []);
     const number = ports.node - programs.length;
     const program: Program = { ...common, name: clientName(number + 1) };
@@ -52,6 +59,7 @@ export function clientsOf(
       login,
       exporting,
       computeHeaders,
+      ownFunctions,
     });
   };
   if (file === null && exporting.length === 0) return { emptyClient: client };

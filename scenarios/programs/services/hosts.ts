@@ -10,7 +10,7 @@ import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
 export type NamedService = Service & { readonly name: string };
 
 /** The settings that all programs of a system share, also its clients and jobs. */
-type CommonSettings = Pick<Program, 'node' | 'hideEnvFiles'>;
+type CommonSettings = Pick<Program, 'node' | 'hideEnvFiles' | 'sharedLocalhost'>;
 
 export interface Hosts {
   readonly common: CommonSettings;

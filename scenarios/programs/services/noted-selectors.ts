@@ -1,9 +1,14 @@
-/** Lets faults aim at the roles that programs have noted with `stormglass/notes`. */
+/** Lets faults aim at the roles that programs have noted with `stormglass/notes`, or shown by their messages. */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import { isSameUser, releasedBy, type LockUser } from '../../../properties/data/lock-releases.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
-import { endsPrograms, protocolNoteIn, recorderIn } from '../../../properties/run/protocol-notes.ts';
+import {
+  endsPrograms,
+  notesShownBy,
+  protocolNoteIn,
+  recorderIn,
+} from '../../../properties/run/protocol-notes.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import type { Selectors } from '../../../sim/faults.ts';
 
@@ -39,7 +44,8 @@ export class NotedSelectors implements Selectors {
     }
     if (observation.kind === 'recorderEnded')
       this.#endLeases(({ grant }) => grant.process === recorderIn(observation, node));
-    const note = protocolNoteIn(observation);
+    const isAimedAt = (observation as { readonly isAimedAt?: boolean }).isAimedAt === true;
+    const note = protocolNoteIn(observation) ?? (isAimedAt ? notesShownBy(observation)[0] : undefined);
     if (note === undefined) return;
     const roles = madeAt(this.#hosts, node, (): Roles => ({
       isReplica: false,

@@ -57,6 +57,11 @@ export interface ServicesOptions {
    * such as `.env.example` stay. Default: false.
    */
   readonly hideEnvFiles?: boolean;
+  /**
+   * For programs that were written to run on one machine. `localhost:PORT` reaches the one host that listens
+   * on PORT, over a link that faults can hit. Default: false, so `localhost` is the program's own host.
+   */
+  readonly sharedLocalhost?: boolean;
 }
 
 /**
@@ -76,14 +81,16 @@ export function services(
     from: true,
     node: true,
     hideEnvFiles: true,
+    sharedLocalhost: true,
   });
   const from = options.from === undefined ? callerFolder(services) : folderAt(options.from);
-  const { hideEnvFiles = false } = options;
-  if (typeof hideEnvFiles !== 'boolean')
-    refuse(`hideEnvFiles must be true or false; got ${inspect(hideEnvFiles)}`, 'Write hideEnvFiles: true.');
+  const { hideEnvFiles = false, sharedLocalhost = false } = options;
+  for (const [name, value] of Object.entries({ hideEnvFiles, sharedLocalhost }))
+    if (typeof value !== 'boolean')
+      refuse(`${name} must be true or false; got ${inspect(value)}`, `Write ${name}: true.`);
   const node = nodeOption(options.node);
   const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
-  const hosts = hostsOf(all, from, { node, hideEnvFiles });
+  const hosts = hostsOf(all, from, { node, hideEnvFiles, ...(sharedLocalhost && { sharedLocalhost }) });
   const { programs, names } = hosts;
   const kinds = programs.map(kindOf);
   for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
@@ -178,6 +185,6 @@ function inItsProject(entry: string): string {
   return slashed(relative(projectOf(entry).real, entry));
 }
 
-function folderAt(from: string): string {
+export function folderAt(from: string): string {
   return from.startsWith('file:') ? dirname(fileURLToPath(from)) : resolve(from);
 }

@@ -12,17 +12,27 @@ export function usedSeconds(): number {
   return (user + system) / 1e6;
 }
 
-export class TryThread {
+export function unfinishedTry(cause: string): TryResult {
+  const failure = { program: undefined, lines: [cause], isRefusal: true };
+  return { programs: [], failure, responses: [], columns: [], rules: [] };
+}
+
+export class TryThread<Order = TryOrder, Result = TryResult> {
   readonly #entry: URL;
+  readonly #failed: (cause: string) => Result;
   #worker: Worker | null = null;
 
-  /** @param entry the file of the thread, which answers each `TryOrder` with a `TryResult` */
-  constructor(entry: URL) {
+  /**
+   * @param entry the file of the thread, which answers each order with a result
+   * @param failed makes the result of a try that the thread has not finished
+   */
+  constructor(entry: URL, failed: (cause: string) => Result) {
     this.#entry = entry;
+    this.#failed = failed;
   }
 
   /** @param limitSeconds of processor time */
-  async run(order: TryOrder, limitSeconds: number): Promise<TryResult> {
+  async run(order: Order, limitSeconds: number): Promise<Result> {
     const worker = (this.#worker ??= startWorker(this.#entry));
     const until = usedSeconds() + limitSeconds;
     const late = new AbortController();
@@ -30,14 +40,13 @@ export class TryThread {
     try {
       worker.postMessage(order);
       const [result] = await once(worker, 'message', { signal: late.signal });
-      return result as TryResult;
+      return result as Result;
     } catch (error) {
       await this.stop();
       const cause = late.signal.aborted
         ? `The try was stopped after ${Math.round(limitSeconds)} s of processor time.`
         : `Stormglass has failed in this try: ${String(error)}`;
-      const failure = { program: undefined, lines: [cause], isRefusal: true };
-      return { programs: [], failure, responses: [], columns: [], rules: [] };
+      return this.#failed(cause);
     } finally {
       clearInterval(watchdog);
     }

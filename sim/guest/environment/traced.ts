@@ -13,6 +13,7 @@ import { hasLines, isTraced, mayHaveLines, sends, sendsMore, stacksOf } from '..
 
 type Class = new (...args: unknown[]) => object;
 type Callback = (...args: unknown[]) => void;
+type Sender = { send: Callback };
 type Timer = new (
   callback: Callback,
   ms: unknown,
@@ -35,6 +36,8 @@ export function traceModule(guest: Guest, id: string, exports: object): void {
       guest,
       (exports as { OutgoingMessage: { prototype: OutgoingMessage } }).OutgoingMessage.prototype,
     );
+  if (id === 'dgram' && mayHaveLines(guest))
+    traceDatagrams(guest, exports as { Socket: { prototype: Sender } });
   if (id === privateIds.httpClient) {
     const module = exports as { ClientRequest: Class };
     const { ClientRequest } = module;
@@ -68,6 +71,13 @@ function traceBodies(guest: Guest, message: OutgoingMessage): void {
   message.write = function (this: OutgoingMessage, ...args: unknown[]) {
     return sendsMore(guest, () => Reflect.apply(write, this, args) as boolean);
   };
+}
+
+/** Node sends a datagram only when it has looked up the address. */
+function traceDatagrams(guest: Guest, { Socket: { prototype } }: { Socket: { prototype: Sender } }): void {
+  prototype.send = new Proxy(prototype.send, {
+    apply: (send, self, args) => sends(guest, (): unknown => Reflect.apply(send, self, args)),
+  });
 }
 
 function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {

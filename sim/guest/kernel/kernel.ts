@@ -26,8 +26,10 @@ import { projectOf } from '../checkout/project.ts';
 import { interceptRealGlobals } from '../environment/real-globals.ts';
 import { framesIn } from '../errors/stack.ts';
 import { MachineNetwork } from '../network/machine-network.ts';
+import { sharedLocalhostOf } from '../network/shared-localhost.ts';
 import { signalFirst } from '../node/process/signals.ts';
 import { Descriptors, nullDevice } from '../program/descriptors.ts';
+import type { Guest } from '../program/guest.ts';
 import { closeLeaksOf, closeLeaksOfHost } from '../program/leaks.ts';
 import type { ProgramEnd } from '../program/life.ts';
 import type { Machine } from '../program/machine.ts';
@@ -204,6 +206,11 @@ export class Kernel implements Process, ProgramHost {
     return this.machine.listData?.(isWanted) ?? null;
   }
 
+  /** The service's program, and the processes and threads that it has started. */
+  get programs(): readonly Guest[] {
+    return [this.service, ...this.#others];
+  }
+
   get store(): Store | undefined {
     return this.machine.store;
   }
@@ -291,6 +298,7 @@ export class Kernel implements Process, ProgramHost {
       project: projectOf(main),
       main,
       hideEnvFiles: this.#program.hideEnvFiles === true,
+      localhost: this.#program.sharedLocalhost === true ? sharedLocalhostOf(ports) : null,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
       setbacks: new Setbacks(),
       printed: [],

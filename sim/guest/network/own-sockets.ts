@@ -22,6 +22,9 @@ export class OwnSockets {
   get ownPorts(): readonly number[] {
     return [...this.#listeners];
   }
+  get datagramPorts(): readonly number[] {
+    return [...this.#datagramPorts];
+  }
   freePort(): number {
     return this.#networkStack.endpoints.freePort();
   }

@@ -5,6 +5,7 @@
 import type { Store } from '../../store.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Project } from '../checkout/project.ts';
+import type { SharedLocalhost } from '../network/shared-localhost.ts';
 import type { ProcessTable } from './process-table.ts';
 import type { Setbacks } from './setbacks.ts';
 
@@ -14,6 +15,8 @@ export interface Machine {
   readonly main: string;
   /** Whether `.env` and its kind are missing from the project. */
   readonly hideEnvFiles: boolean;
+  /** Null: `localhost` is only this machine. */
+  readonly localhost: SharedLocalhost | null;
   readonly processes: ProcessTable;
   readonly setbacks: Setbacks;
   /** The lines of the last writes of all its programs. A logger may print from a thread. */

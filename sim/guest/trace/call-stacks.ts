@@ -59,10 +59,22 @@ function shortened(stack: CallStack): CallStack {
 
 /** By the start of an asynchronous function: its latest `return`. No hook of V8 sees that line. */
 const returnsOf = perBoot(() => new Map<string, Frame>());
+const latestReturnsOf = perBoot(() => ({ lines: [] as readonly string[], atUs: 0 }));
+const RETURNS_MAX = 4;
 
 export function noteReturn(guest: Guest, above: Above): void {
   const [frame] = runningFrames(guest, currentSites(1, above));
-  if (frame !== undefined) returnsOf(guest).set(frame.start, frame);
+  if (frame === undefined) return;
+  returnsOf(guest).set(frame.start, frame);
+  const latest = latestReturnsOf(guest);
+  latest.lines = [frame.line, ...latestReturns(guest)].slice(0, RETURNS_MAX);
+  latest.atUs = guest.clockUs;
+}
+
+/** The `return` statements that asynchronous functions have reached at this instant, the last one first. */
+export function latestReturns(guest: Guest): readonly string[] {
+  const { lines, atUs } = latestReturnsOf(guest);
+  return atUs === guest.clockUs ? lines : [];
 }
 
 /**

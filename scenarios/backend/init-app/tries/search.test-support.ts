@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll } from 'vitest';
 import { packageUrl } from '../../../engine/input/source-place.ts';
-import { TryThread } from '../../../programs/try-start/try-thread.ts';
+import { TryThread, unfinishedTry } from '../../../programs/try-start/try-thread.ts';
 import { appFiles } from '../app-files.ts';
 import { firstGuess } from '../make-app.ts';
 import { folderWith, type Files } from '../project.test-support.ts';
@@ -25,7 +25,7 @@ export function querying(sql: string): string {
 }
 
 export function searching(packages = (): string => fileURLToPath(new URL('node_modules', packageUrl))) {
-  const thread = new TryThread(triesEntry);
+  const thread = new TryThread(triesEntry, unfinishedTry);
   afterAll(() => thread.stop());
   return async (files: Files, manifest: object = {}, addons: readonly string[] = []) => {
     const folder = folderWith(files, manifest);

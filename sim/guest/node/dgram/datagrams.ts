@@ -5,10 +5,11 @@
 import { Buffer } from 'node:buffer';
 import type { Binding } from '../../engine/binding.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
+import { isLocal, isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
 import { lanOf } from '../../../streams/lan.ts';
 import type { Datagram } from '../../network/machine-network.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
+import { readsDatagram, sendsDatagram } from '../../trace/wiretap.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { Handle } from '../handles/handle.ts';
 
@@ -30,6 +31,9 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
   const { UV_UDP_REUSEADDR: reuses } = real['constants'] as { UV_UDP_REUSEADDR: number };
   /** The sockets at each port, the newest first. As on Linux, that one receives. */
   const bound = new Map<number, UDP[]>();
+  const hostAt = (address: string, port: number): number | undefined =>
+    (isLocal(address) ? guest.machine.localhost?.hostOf('udp', port, node) : null) ??
+    guest.hostsOf(address)[0];
 
   class UDP extends Handle implements ActiveHandle {
     readonly resource = 'UDPWrap';
@@ -62,6 +66,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (isTaken && (flags & reuses) === 0) return code('EADDRINUSE');
       bound.set(port, [this, ...others]);
       this.#local = { address, port, family };
+      guest.machine.localhost?.listens('udp', node, port);
       guest.sockets.bindDatagrams(port, (host, datagram) => {
         const newest = bound.get(port)![0]!;
         newest.soon(() => newest.#receive(host, datagram));
@@ -110,9 +115,11 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (data.length > BYTES_MAX) return code('EMSGSIZE');
       const error = this.#mustBeBound();
       if (error !== 0) return error;
-      const [host] = guest.hostsOf(address);
+      const host = hostAt(address, port);
       if (host !== undefined && stateOfAddress(guest.ports, address) === 'current') {
         const bytes = new Uint8Array(data);
+        if (isLocal(address)) guest.machine.localhost?.calls('udp', node, this.#local!.port);
+        sendsDatagram(guest, host, port, bytes);
         guest.sockets.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
       }
       // Without a callback, the program did not ask.
@@ -121,11 +128,15 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
     }
     #receive(host: number, { from, data, isRefusal }: Datagram): void {
       if (this.isClosed || !this.#isReceiving) return;
-      if (host !== node && isLoopback(guest.ports, this.#local!.address)) return;
-      const address = host === node ? '127.0.0.1' : lanOf(guest.ports).addressOf(host);
+      const { localhost } = guest.machine;
+      if (host !== node && localhost === null && isLoopback(guest.ports, this.#local!.address)) return;
+      const isLocalPeer = host === node || localhost?.isCaller('udp', host, from) === true;
+      const address = isLocalPeer ? '127.0.0.1' : lanOf(guest.ports).addressOf(host);
       const peer = this.#peer;
-      const isPeer = peer !== null && peer.port === from && guest.hostsOf(peer.address).includes(host);
+      const isPeer =
+        peer?.port === from && [hostAt(peer.address, from), ...guest.hostsOf(peer.address)].includes(host);
       if (peer !== null && !isPeer) return;
+      readsDatagram(guest, data);
       if (isRefusal !== true)
         this.onmessage(data.length, this, Buffer.from(data), {
           address,

@@ -5,6 +5,7 @@
 import { Buffer } from 'node:buffer';
 import { nodeError } from '../../errors/errors.ts';
 import type { Trail } from '../../trace/trail.ts';
+import type { SocketTap } from '../../trace/wiretap.ts';
 import type { Request } from './handle.ts';
 import { Handle } from './handle.ts';
 import { takeJoined } from './joined.ts';
@@ -18,6 +19,8 @@ const bytesOf: (text: string, encoding?: BufferEncoding) => Buffer = Buffer.from
 export abstract class Stream extends Handle {
   /** The trail holds what a recorded run knows of the stream's socket. */
   trail: Trail | null = null;
+  /** Set if somebody listens to the messages on it. */
+  tap: SocketTap | null = null;
   reading = false;
   onread: ((bytes: ArrayBuffer | undefined) => Uint8Array | undefined) | undefined;
   /** Reads what arrives in place of the program. */
@@ -57,6 +60,8 @@ export abstract class Stream extends Handle {
   protected static takeOver(from: Stream, to: Stream, listener: (what: Arrival) => void): void {
     from.#heir = listener;
     to.isReading = from.isReading;
+    to.tap = from.tap;
+    from.tap = null;
   }
   /**
    * HTTP/2 reads the data of this stream. The program still learns of its end, and of errors. Null: the
@@ -84,6 +89,7 @@ export abstract class Stream extends Handle {
       if (isData) {
         this.took(what.length);
         this.bytesRead += what.length;
+        this.tap?.reads(what.length);
       }
       // As libuv does. A reset after the end of the stream is only seen by a write.
       else this.isReading = false;
@@ -145,6 +151,7 @@ export abstract class Stream extends Handle {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     this.bytesWritten += length;
     this.trail?.writes(chunks);
+    this.tap?.writes(chunks, this.trail);
     const error = this.put(request, chunks, sent);
     const { state, fields } = this.around;
     state[fields.kBytesWritten] = length;

@@ -96,6 +96,7 @@ export class Http2Stream extends Stream {
 
   override put(request: Request, chunks: readonly Uint8Array[]): number | null {
     if (!this.#isWritable || this.#isDestroyed) return this.around.code('EOF');
+    this.#transport.writesOn(this.#id);
     const last = chunks.length - 1;
     chunks.forEach((chunk, i) => this.#queue.push({ chunk, request: i === last ? request : null }));
     this.#resume();

@@ -136,6 +136,7 @@ export class Transport {
     this.#isWriting = true;
     socket.bytesWritten += chunks.reduce((sum, { length }) => sum + length, 0);
     socket.trail?.showsSent(chunks);
+    socket.tap?.writes(chunks, null);
     sendsFrames(this.#owner.guest, socket.trail, chunks);
     const oncomplete = (): void => this.#fromSocket(() => this.#wrote());
     if (socket.put({ oncomplete }, chunks) !== null) {
@@ -163,6 +164,10 @@ export class Transport {
     for (const stream of resets) if (!stream.isDestroyed) stream.sendReset();
   }
 
+  /** The program writes to this stream. */
+  writesOn(id: number): void {
+    this.#socket?.tap?.writesOnStream(id, this.#socket.trail);
+  }
   /** The current write contains the end of this one. */
   completes(request: Request, stream: Http2Stream): void {
     this.#completed.push([request, stream]);

@@ -77,6 +77,8 @@ export abstract class Connected extends Stream implements ActiveHandle {
       ...this.#events,
       connected: () => {
         if (closedPorts.size > 0) closedPorts.delete(addressText(guest, host, port));
+        // With a shared localhost, the port had no owner at an earlier attempt.
+        if (guest.machine.localhost !== null) closedPorts.delete(`localhost:${port}`);
         connection.events = this.#events;
         this.trail?.learns('connected');
         this.complete(request, 0);
@@ -265,9 +267,12 @@ export abstract class Connected extends Stream implements ActiveHandle {
     return { socket, ends: sent.ends, release: socket.hold() };
   }
 
+  protected onConnection(_connection: Connection, _isAccepted: boolean): void {}
+
   #uses(connection: Connection, isAccepted: boolean): void {
     this.#connection = connection;
     this.#isAccepted = isAccepted;
+    this.onConnection(connection, isAccepted);
     this.around.guest.activeResources.handles.add(this);
     this.trace();
   }

@@ -6,8 +6,9 @@ import { lanOf } from '../../../streams/lan.ts';
 import { completed } from '../../engine/binding-refusals.ts';
 import type { Binding } from '../../engine/binding.ts';
 import { handleProperty } from '../../engine/private-parts.ts';
-import { isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
+import { isLocal, isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
+import { SocketTap } from '../../trace/wiretap.ts';
 import type { SocketFiles } from '../fs/socket-files.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { watchOwner } from '../handles/handle.ts';
@@ -30,12 +31,19 @@ export class TCP extends Connected {
     return this.isServer ? 'TCPServerWrap' : 'TCPSocketWrap';
   }
   readonly #addresses: Map<number, string>;
+  /** TLS takes `tap` over, perhaps before there is a connection. */
+  readonly #tap: SocketTap | null;
   #local: Endpoint | null = null;
   #remote: Endpoint | null = null;
 
   constructor(around: Surroundings) {
     super(around);
     this.#addresses = around.guest.machine.addresses;
+    this.#tap = SocketTap.of(around.guest);
+    this.tap = this.#tap;
+  }
+  protected override onConnection({ address }: Connection, isAccepted: boolean): void {
+    this.#tap?.uses(address, !isAccepted);
   }
   /** The handle of a connection that another process has sent. */
   static of(around: Surroundings, ends: Ends): TCP {
@@ -69,16 +77,19 @@ export class TCP extends Connected {
     this.#addresses.set(port, address);
     const accept = (connection: Connection): TCP =>
       new TCP(this.around).#accepts(connection, family === 'IPv6');
-    return this.listenOn(port, accept, isLoopback(guest.ports, address));
+    const { localhost } = guest.machine;
+    localhost?.listens('tcp', guest.ports.node, port);
+    return this.listenOn(port, accept, localhost === null && isLoopback(guest.ports, address));
   }
   /** @param isMapped whether the server also listens for IPv6 */
   #accepts({ address: { peer, peerPort, port } }: Connection, isMapped: boolean): this {
-    const { ports } = this.around.guest;
-    const own = ownAddressFor(ports, peer);
+    const { ports, machine } = this.around.guest;
+    const isLocalPeer = peer === ports.node || machine.localhost?.isCaller('tcp', peer, peerPort) === true;
+    const own = ownAddressFor(ports, isLocalPeer);
     const chosen = peer === ports.node ? this.#addresses.get(peerPort) : undefined;
     const [family, prefix] = isMapped ? ['IPv6', '::ffff:'] : ['IPv4', ''];
     this.#remote = {
-      address: `${prefix}${chosen ?? (peer === ports.node ? own : lanOf(ports).addressOf(peer))}`,
+      address: `${prefix}${chosen ?? (isLocalPeer ? own : lanOf(ports).addressOf(peer))}`,
       family,
       port: peerPort,
     };
@@ -94,18 +105,22 @@ export class TCP extends Connected {
   }
   #connect(request: Request, to: Endpoint): number {
     const { guest, code } = this.around;
-    const [host] = guest.hostsOf(to.address);
+    const { node } = guest.ports;
+    const localhost = isLocal(to.address) ? guest.machine.localhost : null;
+    const host = localhost?.hostOf('tcp', to.port, node) ?? guest.hostsOf(to.address)[0];
     const state = stateOfAddress(guest.ports, to.address);
     if (host === undefined || state === 'unknown') this.complete(request, code('EHOSTUNREACH'));
     // A server for one family of addresses is not found by the other.
-    else if (host === guest.ports.node && isIPv6(to.address) && isIPv4(this.#addresses.get(to.port) ?? ''))
+    else if (host === node && isIPv6(to.address) && isIPv4(this.#addresses.get(to.port) ?? ''))
       this.complete(request, code('ECONNREFUSED'));
     else {
       const chosen = this.#local;
       const options = { ownPort: chosen?.port, hasLeft: state === 'left' };
       const { port } = this.connectTo(request, host, to.port, options).address;
       this.#remote = to;
-      this.#local = { address: ownAddressFor(guest.ports, host), family: 'IPv4', port, ...chosen };
+      const address = ownAddressFor(guest.ports, host === node || localhost !== null);
+      this.#local = { address, family: 'IPv4', port, ...chosen };
+      localhost?.calls('tcp', node, port);
       if (chosen !== null) this.#addresses.set(port, chosen.address);
     }
     return 0;
@@ -133,8 +148,8 @@ export function makeTcp(around: Surroundings): Binding {
   return { TCP: OwnTcp, TCPConnectWrap: class TCPConnectWrap {} };
 }
 
-function ownAddressFor(ports: Ports, peer: number): string {
-  return peer === ports.node ? '127.0.0.1' : lanOf(ports).addressOf(ports.node);
+function ownAddressFor(ports: Ports, isLocalPeer: boolean): string {
+  return isLocalPeer ? '127.0.0.1' : lanOf(ports).addressOf(ports.node);
 }
 
 /** Once for each thread, before its first program. */

@@ -1,0 +1,67 @@
+/**
+ * The messages of other people's Rafts, as they are read in the simulated network. Null means that a message
+ * does not have the field. Indexes are those of the program, so its first entry may be 0 or 1.
+ */
+import type { EntryFacts, RaftNote } from './observe-notes.ts';
+
+export type RaftMessage = { term: number; group: string | null } & (
+  | { type: 'RequestVote'; isPreVote: boolean; lastIndex: number | null; lastTerm: number | null }
+  /** `term` is that of its request, if that is known. */
+  | { type: 'VoteReply'; isPreVote: boolean; isGranted: boolean }
+  | {
+      type: 'AppendEntries';
+      prevIndex: number | null;
+      prevTerm: number | null;
+      entries: readonly EntryFacts[];
+      commit: number | null;
+    }
+  /** `upTo` is the last index of the request that it answers. */
+  | { type: 'AppendReply'; isSuccess: boolean; upTo: number | null }
+  | { type: 'InstallSnapshot'; lastIndex: number }
+);
+
+export type MessageOf<T extends RaftMessage['type']> = Extract<RaftMessage, { type: T }>;
+
+/** A reason why a message may not mean what it seems to. */
+export type MessageDoubt = 'pre-vote' | 'groups' | 'indexes' | 'commands';
+
+/** A message breaks a rule of the paper. That is no violation yet, but it often explains a later one. */
+export type Breach = {
+  rule:
+    | 'second-vote'
+    | 'older-log'
+    | 'lost-entries'
+    | 'no-majority'
+    | 'early-commit'
+    | 'old-term-commit'
+    | 'no-check';
+  /** A sentence about the sender, without its full stop. */
+  words: string;
+  /** The first and the last index that it puts at risk. Null: it concerns an election. */
+  entries: readonly [number, number] | null;
+  /** The numbers of the earlier messages that show it. */
+  because: readonly number[];
+};
+
+/** `number` counts the messages of the run. */
+export type MessageObservation =
+  | {
+      kind: 'raftSent';
+      number: number;
+      /** If this is the sender itself, several replicas share its host, and the message shows nothing. */
+      to: number;
+      message: RaftMessage;
+      /** `HTTP`, `WebSocket`, `TCP`, `UDP` or `gRPC`. */
+      transport: string;
+      /** The end of its connection that listens, or the receiver of its datagram. */
+      server: { host: number; port: number };
+      /** The notes that a replica in this state would have made. */
+      shows: readonly RaftNote[];
+      doubt: MessageDoubt | null;
+      breach: Breach | null;
+      /** Whether faults aim at the roles that it shows. */
+      isAimedAt: boolean;
+      /** The program's lines that sent it, the innermost first. Only runs that are told have them. */
+      lines: readonly string[];
+    }
+  | { kind: 'raftGot'; number: number; from: number; message: RaftMessage };

@@ -1,0 +1,113 @@
+/**
+ * Adds to a violation what the messages say about it: the votes of its leaders, who had acknowledged its
+ * entry, and the messages that broke a rule of the paper on the way to it.
+ */
+import type { Evidence, Violation } from '../../finding.ts';
+import { firstOfEach } from '../../map-entries.ts';
+import { sentEvidence, type MessageBook, type Sent } from './message-book.ts';
+
+type NameOf = (host: number) => string;
+
+/** A sentence, and the messages that it is about. */
+interface Account {
+  readonly sentence: string;
+  readonly cited: readonly Sent[];
+}
+
+const BREACHES_MAX = 2;
+const listed = new Intl.ListFormat('en-GB');
+
+export function explained(violation: Violation, book: MessageBook, nameOf: NameOf): Violation {
+  const { evidence = [], details = [] } = violation;
+  const accounts = accountsOf(violation, book, nameOf).filter((one) => one !== null);
+  const breaches = breachesOf(violation, book);
+  const because = breaches.flatMap(({ breach }) =>
+    book.sent.filter(({ number }) => breach!.because.includes(number)),
+  );
+  const cited = [...accounts.flatMap((one) => one.cited), ...because, ...breaches];
+  if (accounts.length + cited.length === 0) return violation;
+  const all = [...cited.map((sent) => sentEvidence(sent, nameOf)), ...evidence];
+  return {
+    ...violation,
+    evidence: firstOfEach(all, (one) => JSON.stringify(one)),
+    ...(accounts.length > 0 && { details: [...details, ...accounts.map(({ sentence }) => sentence)] }),
+  };
+}
+
+function accountsOf(violation: Violation, book: MessageBook, nameOf: NameOf): readonly (Account | null)[] {
+  const { rule, about: { term = 0, entry = 0 } = {}, evidence = [] } = violation;
+  if (rule === 'two-leaders') return evidence.map((election) => votesOf(election, term, book, nameOf));
+  if (rule === 'other-entry')
+    return evidence.map((commit) => acknowledgementsOf(entry, commit, book, nameOf));
+  if (rule !== 'missing-entry') return [];
+  const [commit, election] = evidence;
+  return [acknowledgementsOf(entry, commit!, book, nameOf), votesOf(election!, term, book, nameOf)];
+}
+
+/** The votes that a leader read between the beginning of its last campaign and its election. */
+function votesOf(election: Evidence, term: number, book: MessageBook, nameOf: NameOf): Account | null {
+  const { node: leader } = election;
+  const requests = book.sent.filter(
+    ({ node, message }) =>
+      node === leader && message.type === 'RequestVote' && !message.isPreVote && message.term <= term,
+  );
+  const asked = requests.find(({ message }) => message.term === requests.at(-1)!.message.term);
+  if (asked === undefined || !book.sent.some(({ message }) => message.type === 'VoteReply')) return null;
+  const granted = book.sent.filter(({ to, number, message }) => {
+    const readUs = book.readAtUs.get(number) ?? Infinity;
+    const isVote = message.type === 'VoteReply' && message.isGranted && !message.isPreVote;
+    return isVote && to === leader && readUs >= asked.at && readUs <= election.at;
+  });
+  const cited = firstOfEach(granted, ({ node, message }) => `${node} ${message.term}`);
+  const votes = cited.map(({ node, message }) => `${nameOf(node)} (for term ${message.term})`);
+  const got =
+    votes.length === 0
+      ? 'no vote of another replica'
+      : `the ${votes.length === 1 ? 'vote' : 'votes'} of ${listed.format(votes)}`;
+  return { sentence: `Before it led term ${term}, ${nameOf(leader)} got ${got}.`, cited };
+}
+
+/** Those of the last term before this commit in which the index was acknowledged. */
+function acknowledgementsOf(
+  index: number,
+  commit: Evidence,
+  book: MessageBook,
+  nameOf: NameOf,
+): Account | null {
+  const placed = book.sent.flatMap((sent) => {
+    const { message } = sent;
+    return message.type === 'AppendReply' && message.isSuccess && message.upTo !== null
+      ? { sent, upTo: message.upTo }
+      : [];
+  });
+  if (placed.length === 0) return null;
+  const covering = placed
+    .filter(({ sent, upTo }) => sent.at <= commit.at && upTo >= index)
+    .map(({ sent }) => sent);
+  const term = covering.reduce((highest, { message }) => Math.max(highest, message.term), 0);
+  const cited = firstOfEach(
+    covering.filter(({ message }) => message.term === term),
+    ({ node }) => `${node}`,
+  );
+  const [first] = cited;
+  const by = listed.format(cited.map(({ node }) => nameOf(node)));
+  const who =
+    first === undefined
+      ? 'no replica was seen to acknowledge it'
+      : `${by} had acknowledged that index to ${nameOf(first.to)}, the leader of term ${term}`;
+  return {
+    sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`,
+    cited: cited.slice(0, 1),
+  };
+}
+
+/** The last one of each rule that concerns the entry or the term of the violation. */
+function breachesOf({ rule, about = {} }: Violation, book: MessageBook): readonly Sent[] {
+  const { entry, term } = about;
+  const related = book.sent.filter(({ breach, message }) => {
+    if (breach === null || rule === 'two-votes') return false;
+    if (breach.entries === null) return entry !== undefined || message.term === term;
+    return entry !== undefined && breach.entries[0] <= entry && entry <= breach.entries[1];
+  });
+  return firstOfEach(related.toReversed(), ({ breach }) => breach!.rule).slice(0, BREACHES_MAX);
+}

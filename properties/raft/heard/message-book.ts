@@ -1,0 +1,26 @@
+/** Keeps the messages of Raft that programs have sent in a run. Only a violation looks back at them. */
+import type { ObservationOf } from '../../../core/observe.ts';
+import { sentWords } from '../../../core/text/message-words.ts';
+import type { Evidence } from '../../finding.ts';
+import type { Handlers, Watch, WatchContext } from '../../property.ts';
+
+export type Sent = ObservationOf<'raftSent'> & { readonly at: number; readonly node: number };
+
+export class MessageBook implements Watch {
+  readonly sent: Sent[] = [];
+  /** By the number of a message: when its receiver first read it. */
+  readonly readAtUs = new Map<number, number>();
+  readonly on: Handlers = {
+    raftSent: (sent, { at, node }) => this.sent.push({ ...sent, at, node }),
+    raftGot: ({ number }, { at }) => this.readAtUs.has(number) || this.readAtUs.set(number, at),
+  };
+
+  static of(context: WatchContext): MessageBook {
+    return context.shared('raft-messages', () => new MessageBook());
+  }
+}
+
+export function sentEvidence(sent: Sent, nameOf: (host: number) => string): Evidence {
+  const { at, node, number, message, to } = sent;
+  return { at, node, text: sentWords(message, nameOf(to)), observation: { kind: 'raftSent', number } };
+}

@@ -1,0 +1,39 @@
+/** What the counters say about the messages of a program's Raft, and about the writes of `raftScenario()`. */
+import { counted } from '../words/figures.ts';
+import type { Counters } from './counters.ts';
+
+export const WITHIN_ONE_HOST = 'within one host';
+/** With fewer writes than this in the average run, the faults had hardly a log to damage. */
+const WRITES_PER_RUN_MIN = 3;
+
+/** Whether the runs are those of `raftScenario()`. */
+export function isOfOwnRaft(counters: Counters = {}): boolean {
+  return counters['raft-writes'] !== undefined;
+}
+
+/** Whether one replica has sent another a message of this type. */
+export function wasHeard(type: string, counters: Counters = {}): boolean {
+  return (counters['raft-messages']?.[type] ?? 0) > 0;
+}
+
+/** Null if enough was committed, or the runs are not those of `raftScenario()`. */
+export function whyTooFewWrites(counters: Counters = {}): string | null {
+  const { runs = 0, acknowledged = 0, committed = Infinity } = counters['raft-writes'] ?? {};
+  if (Math.min(acknowledged, committed) >= WRITES_PER_RUN_MIN * runs) return null;
+  const entries =
+    committed === Infinity
+      ? ''
+      : `, and leaders announced ${counted(committed, 'committed entry', 'committed entries')}`;
+  return `almost nothing was committed in ${counted(runs, 'run')}: clients saw ${counted(acknowledged, 'write')} succeed${entries}`;
+}
+
+/** Why the messages gave a checker nothing to check, as the rest of a sentence. Undefined: they may have. */
+export function whatMessagesLack(property: string, counters: Counters = {}): string | undefined {
+  if (property === 'vote-once') return 'no RequestVote of a real election was recognised';
+  if (!wasHeard('AppendEntries', counters)) return 'no AppendEntries was recognised';
+  return {
+    'log-matching': 'no AppendEntries showed an entry with its term and the index before it',
+    'state-machine-safety': 'no AppendEntries showed a commit index that covers a known entry',
+    'leader-completeness': 'no leader was seen to add an entry after an earlier one had committed any',
+  }[property];
+}

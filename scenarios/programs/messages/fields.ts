@@ -1,0 +1,90 @@
+/**
+ * Finds the objects of a JSON value that have a term, and flattens each with its envelope. So
+ * `{ type: 'vote', body: { Term: 3, last: { index: 7 } } }` has the fields `type`, `term` and `lastindex`.
+ */
+import { parsed } from './decode.ts';
+
+/** By name, in lower case and without punctuation. */
+export type Fields = ReadonlyMap<string, unknown>;
+
+export interface Flattened {
+  readonly fields: Fields;
+  /** The keys and texts on the way to the object, such as the name of an event. They may name its type. */
+  readonly labels: readonly string[];
+}
+
+export const termName = /^(current|candidate|leader|new)?term(number|num|no|id)?$/;
+export const entriesName = /^((log|new)?entr(y|ies)(list)?|logs?|suffix)$/;
+/** An envelope may say with such a field that the call has arrived, which is no answer of Raft. */
+export const successName =
+  /^(is)?(success(ful)?|succeeded|ok|accept(ed)?|ack|result|status|appended|agreed?)$/;
+/** The fields within such an object describe an entry, not the message. */
+const entryName = /^(last|prev|snapshot|meta)/;
+const DEPTH_MAX = 5;
+
+const flatNames = new Map<string, string>();
+const NAMES_MAX = 10_000;
+
+export function flat(name: string): string {
+  const known = flatNames.get(name);
+  if (known !== undefined) return known;
+  const result = name.toLowerCase().replace(/[^a-z\d]/g, '');
+  if (flatNames.size < NAMES_MAX) flatNames.set(name, result);
+  return result;
+}
+
+/** A batch has several. Without any term, the value counts as one message, because a reply may lack it. */
+export function messagesIn(json: unknown): Flattened[] {
+  const found = withTerm(json, { fields: new Map(), labels: [] }, DEPTH_MAX);
+  if (found.length > 0) return found;
+  const fields = new Map<string, unknown>();
+  if (typeof json === 'boolean') fields.set('granted', json);
+  addFields(fields, json, DEPTH_MAX);
+  return [{ fields, labels: [] }];
+}
+
+function withTerm(given: unknown, envelope: Flattened, depth: number): Flattened[] {
+  const value = unwrapped(given);
+  if (depth === 0 || !isObject(value)) return [];
+  if (Array.isArray(value)) {
+    const labels = [...envelope.labels, ...value.filter((one) => typeof one === 'string')];
+    return value.flatMap((one) => withTerm(one, { ...envelope, labels }, depth - 1));
+  }
+  const own = Object.entries(value).map(([name, one]) => [flat(name), one] as const);
+  if (own.some(([name, one]) => termName.test(name) && whole(one) !== null)) {
+    const fields = new Map<string, unknown>();
+    addFields(fields, value, depth);
+    // An envelope's id pairs a reply with its request, while an inner one may be that of the replica.
+    for (const [name, one] of envelope.fields) if (name === 'id' || !fields.has(name)) fields.set(name, one);
+    return [{ fields, labels: envelope.labels }];
+  }
+  const scalars = own.filter(([name, one]) => !isObject(unwrapped(one)) && !successName.test(name));
+  const fields = new Map([...envelope.fields, ...scalars]);
+  return own
+    .filter(([name]) => !entriesName.test(name))
+    .flatMap(([name, one]) => withTerm(one, { fields, labels: [...envelope.labels, name] }, depth - 1));
+}
+
+/** An outer field wins over an inner one of the same name. */
+function addFields(fields: Map<string, unknown>, value: unknown, depth: number, prefix = ''): void {
+  if (depth === 0 || !isObject(value) || Array.isArray(value)) return;
+  const own = Object.entries(value).map(([name, one]) => [prefix + flat(name), unwrapped(one)] as const);
+  for (const [name, one] of own) if (!fields.has(name)) fields.set(name, one);
+  for (const [name, one] of own)
+    if (!entriesName.test(name)) addFields(fields, one, depth - 1, entryName.test(name) ? name : '');
+}
+
+/** JSON is often sent as a text within JSON. */
+export function unwrapped(value: unknown): unknown {
+  return typeof value === 'string' && /^[[{]/.test(value) ? (parsed(value) ?? value) : value;
+}
+
+export function isObject(value: unknown): value is { readonly [name: string]: unknown } {
+  return typeof value === 'object' && value !== null;
+}
+
+/** Numbers of 64 bits and the values of a query come as texts. */
+export function whole(value: unknown): number | null {
+  const number = typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : value;
+  return Number.isSafeInteger(number) ? (number as number) : null;
+}

@@ -1,0 +1,57 @@
+/**
+ * Learns from the first messages of a run how a Raft numbers its entries, and which entries are real. Where
+ * two readings fit, it takes the one that claims less.
+ */
+import type { EntryFacts } from '../../../core/observe-notes.ts';
+import type { FormOf } from './paper-form.ts';
+
+export class Numbering {
+  /** An entry has stated another index than its place in the message gives it. Null: none has stated one. */
+  isUnclear: boolean | null = null;
+  /** Of the first request with an entry. */
+  #first: { readonly prevIndex: number; readonly commit: number } | null = null;
+  #beginsAtZero = false;
+  #hasEmptyHeartbeats = false;
+  /** The first entry of the run, without its digits. */
+  #firstShape: string | null = null;
+
+  /** Returns the entries of a request with their indexes. Without a term, an entry proves nothing. */
+  placed({ prevIndex, prevTerm, entries, commit }: FormOf<'AppendEntries'>): EntryFacts[] {
+    const [first] = entries;
+    this.#hasEmptyHeartbeats ||= first === undefined;
+    if (prevIndex === null) return [];
+    this.#beginsAtZero ||= prevIndex === 0 && (prevTerm ?? 0) > 0;
+    // A heartbeat may have -1 only to say that it follows no entry.
+    if (first !== undefined) {
+      this.#first ??= { prevIndex, commit: commit ?? 0 };
+      this.#firstShape ??= shapeOf(first.command);
+      this.#beginsAtZero ||= prevIndex < 0;
+    }
+    if (first?.index != null) this.isUnclear ??= first.index !== prevIndex + 1;
+    return entries.flatMap(({ term, command }, at) =>
+      term === null || term < 0 || prevIndex < -1 ? [] : { index: prevIndex + 1 + at, term, command },
+    );
+  }
+
+  /**
+   * The heartbeats of some Rafts carry a dummy entry that nobody stores. Such a Raft never sends an empty
+   * request, and its first request of a run is a heartbeat.
+   */
+  mayBeDummy(entries: readonly EntryFacts[]): boolean {
+    const [first, second] = entries;
+    if (this.#hasEmptyHeartbeats || first === undefined || second !== undefined) return false;
+    return shapeOf(first.command) === this.#firstShape;
+  }
+
+  /** The commit index may be a count of entries. In a log that begins at 0, the last index is then one less. */
+  lastCommitted(commit: number): number {
+    const first = this.#first;
+    const mayBeCount =
+      first === null || first.commit > first.prevIndex || (this.#beginsAtZero && first.commit >= 0);
+    return mayBeCount ? commit - 1 : commit;
+  }
+}
+
+function shapeOf(command: string | null): string {
+  return String(command).replace(/\d+/g, '#');
+}

@@ -1,0 +1,63 @@
+/** Finds the request that a reply answers. Most replies do not say which entries or which term they mean. */
+import type { FormOf } from './paper-form.ts';
+
+export interface Asked {
+  readonly type: 'RequestVote' | 'AppendEntries' | 'InstallSnapshot';
+  readonly term: number;
+  readonly isPreVote: boolean;
+  /** The last index that an AppendEntries covers. */
+  readonly upTo: number | null;
+  /** Names its exchange of HTTP or gRPC. */
+  readonly exchange: string | null;
+  readonly ids: readonly string[];
+}
+
+/** `request` is null if the reply may be to any of several, all of which are in `among`. */
+export interface Pairing<R> {
+  readonly request: R | null;
+  readonly among: readonly R[];
+}
+
+/** A replica may never answer some requests. */
+const OPEN_MAX = 64;
+
+/** The requests of one replica that another has read since its start, and has not answered. */
+export class OpenRequests<R extends Asked> {
+  readonly #open: R[] = [];
+  /** A reply may have been to these, though another request was removed for it. */
+  readonly #unsure = new Set<R>();
+
+  add(request: R): void {
+    this.#open.push(request);
+    if (this.#open.length > OPEN_MAX) this.#unsure.delete(this.#open.shift()!);
+  }
+
+  take(reply: FormOf<'Reply'>, exchange: string | null): Pairing<R> {
+    const named =
+      this.#open.findLast((one) => exchange !== null && one.exchange === exchange) ??
+      this.#open.findLast((one) => hasIdOf(reply, one) && (reply.answers ?? one.type) === one.type);
+    if (named !== undefined) return this.#taken(named, [named], true);
+    // Without an id, the receiver of a reply can only go by its term.
+    const among = this.#open.filter(
+      ({ type, term, isPreVote }) =>
+        term === reply.term && (reply.answers ?? type) === type && (isPreVote || !reply.isPreVote),
+    );
+    const matching = among.find(({ upTo }) => reply.isYes && upTo !== null && upTo === reply.matchIndex);
+    if (matching !== undefined) return this.#taken(matching, [matching], true);
+    const [oldest] = among;
+    if (oldest === undefined) return { request: null, among };
+    const isSure = among.length === 1 && !this.#unsure.has(oldest);
+    for (const other of among) this.#unsure.add(other);
+    return this.#taken(oldest, among, isSure);
+  }
+
+  #taken(request: R, among: readonly R[], isSure: boolean): Pairing<R> {
+    this.#open.splice(this.#open.indexOf(request), 1);
+    this.#unsure.delete(request);
+    return { request: isSure ? request : null, among };
+  }
+}
+
+function hasIdOf({ ids }: FormOf<'Reply'>, request: Asked): boolean {
+  return request.ids.some((id) => ids.includes(id) || ids.includes(id.replace(/^\S+/, 'any')));
+}

@@ -1,0 +1,248 @@
+/** Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms. */
+import { entriesName, flat, isObject, successName, termName, unwrapped, whole } from './fields.ts';
+import type { Fields, Flattened } from './fields.ts';
+
+export interface WireEntry {
+  readonly term: number | null;
+  /** Only if the entry states it. */
+  readonly index: number | null;
+  /** As JSON with sorted keys. */
+  readonly command: string | null;
+}
+
+export type PaperForm = Addressing &
+  (
+    | {
+        type: 'RequestVote';
+        term: number;
+        isPreVote: boolean;
+        lastIndex: number | null;
+        lastTerm: number | null;
+        /** All that might tell it from a pre-vote or from a request of another group. */
+        channel: string;
+      }
+    | {
+        type: 'AppendEntries';
+        term: number;
+        leader: string | null;
+        prevIndex: number | null;
+        prevTerm: number | null;
+        entries: readonly WireEntry[];
+        commit: number | null;
+      }
+    | { type: 'InstallSnapshot'; term: number; leader: string | null; lastIndex: number }
+    | {
+        type: 'Reply';
+        term: number | null;
+        /** Null: only its request can tell, as for `{ term, ok }`. */
+        answers: 'RequestVote' | 'AppendEntries' | null;
+        isYes: boolean;
+        isPreVote: boolean;
+        matchIndex: number | null;
+      }
+  );
+
+export type FormOf<T extends PaperForm['type']> = Extract<PaperForm, { type: T }>;
+
+interface Addressing {
+  readonly group: string | null;
+  /** The fields by which a reply may name its request, each as `id 7`. */
+  readonly ids: readonly string[];
+}
+
+const names = {
+  term: termName,
+  entries: entriesName,
+  success: successName,
+  prevIndex: /^(prev|prefix|preceding).*(index|idx|len|length)$/,
+  prevTerm: /^(prev|prefix|preceding).*term$/,
+  commit: /^(leader)?(last)?commit(ted)?(index|idx|len|length)?$/,
+  snapshotIndex: /^(snapshot|meta(data)?)?(lastincluded|snapshot(last)?|lastsnapshot|metadata)(index|idx)$/,
+  lastIndex: /^((candidate)?last(log|entry)?(index|idx)|log(index|len|length))$/,
+  lastTerm: /^((candidate)?last(log|entry)?|log)term$/,
+  matchIndex: /^match(ed)?(index|idx|len|length)?$/,
+  granted: /^((is)?(vote)?(grant|granted|given)|grant(ed)?vote|voted?)$/,
+  rejected: /^reject(ed)?$/,
+  preVote: /prevote|^(is)?(pre|dryrun)$/,
+  leader: /^leader(id|name|addr|address|url)?$/,
+  candidate: /^candidate/,
+  group: /^(raft)?(group|shard|region|range|partition|tablet|ring)(id|name|no)?$|^(cluster|raft)id$/,
+  replyTo: /^((in)?replyto|responseto)$/,
+  id: /^((request|req|msg|message|rpc|correlation|call)?id|seq|sequence|nonce|uuid)$/,
+  label: /^(msg|message|rpc|event|request)?(type|kind|name)$|^(method|rpc|action|event|op|cmd|command|t)$/,
+  /** These tell who sends when, so they differ between requests of the same kind. */
+  routine:
+    /^(from|to|src|dst|dest|source|sender|target|receiver|peer|node|server|host)|port|addr|url|time|date|^ts$/,
+} as const;
+
+type Meaning = keyof typeof names;
+
+/** The same few names come in every message. */
+const meanings = new Map<string, Meaning | undefined>();
+const NAMES_MAX = 10_000;
+
+function meaningOf(name: string): Meaning | undefined {
+  if (meanings.has(name)) return meanings.get(name);
+  const meaning = (Object.keys(names) as Meaning[]).find((one) => names[one].test(name));
+  if (meanings.size < NAMES_MAX) meanings.set(name, meaning);
+  return meaning;
+}
+
+/** The values of a message by their meaning. */
+class Values {
+  readonly #all: { readonly meaning: Meaning | undefined; readonly name: string; readonly value: unknown }[];
+
+  constructor(fields: Fields) {
+    this.#all = [...fields].map(([name, value]) => ({ meaning: meaningOf(name), name, value }));
+  }
+
+  all(wanted: Meaning | undefined): unknown[] {
+    return this.#all.filter(({ meaning }) => meaning === wanted).map(({ value }) => value);
+  }
+  number(meaning: Meaning): number | null {
+    return (
+      this.all(meaning)
+        .map(whole)
+        .find((one) => one !== null) ?? null
+    );
+  }
+  /** Of several flags, one that is false decides. */
+  flag(meaning: Meaning): boolean | null {
+    const flags = this.all(meaning).filter((one) => /^(true|false)$/.test(textOf(one) ?? ''));
+    return flags.length === 0 ? null : flags.every((one) => textOf(one) === 'true');
+  }
+  text(meaning: Meaning): string | null {
+    return textOf(this.all(meaning)[0]);
+  }
+  /** Each as `name value`. */
+  named(wanted: Meaning | undefined): string[] {
+    return this.#all.flatMap(({ meaning, name, value }) =>
+      meaning === wanted && textOf(value) !== null ? `${name} ${textOf(value)}` : [],
+    );
+  }
+}
+
+function textOf(value: unknown): string | null {
+  return ['string', 'number', 'boolean'].includes(typeof value) ? `${value as string}` : null;
+}
+
+/**
+ * Null: it is no message of Raft.
+ * @param path of its request in HTTP or gRPC
+ */
+export function paperFormOf(
+  { fields, labels }: Flattened,
+  path: string,
+  isResponse: boolean,
+): PaperForm | null {
+  const values = new Values(fields);
+  const own = [...labels, ...values.all('label').filter((one) => typeof one === 'string')];
+  const ownWords = own.map(flat).join(' ');
+  const words = `${flat(path)} ${ownWords}`;
+  const term = values.number('term');
+  const addressing = { group: values.text('group'), ids: idsOf(values) };
+  const isPreVote = words.includes('prevote') || values.flag('preVote') === true;
+  const isYes = verdictOf(values, term);
+  // Socket.IO also sends its requests in the responses of HTTP, each with the name of its event.
+  const isReply = (isResponse && own.length === 0) || /resp|reply|result|ack( |$)/.test(ownWords);
+  if (isYes !== null && (isReply || entriesIn(values) === undefined)) {
+    const about = { answers: answered(values, words), matchIndex: values.number('matchIndex') };
+    return { type: 'Reply', ...addressing, term, isYes, isPreVote, ...about };
+  }
+  if (term === null || term < 0 || isReply) return null;
+  const common = { ...addressing, term };
+  // The path of a response names the request that it answers.
+  const name = isResponse ? ownWords : words;
+  const leader = values.text('leader');
+  const prevIndex = values.number('prevIndex');
+  const lastIndex = values.number('lastIndex');
+  const snapshotIndex = values.number('snapshotIndex') ?? (name.includes('snapshot') ? lastIndex : null);
+  if (snapshotIndex !== null && prevIndex === null)
+    return { type: 'InstallSnapshot', ...common, leader, lastIndex: snapshotIndex };
+  if (isAppendEntries(values, name)) {
+    const position = { prevIndex, prevTerm: values.number('prevTerm'), commit: values.number('commit') };
+    return { type: 'AppendEntries', ...common, leader, ...position, entries: entriesOf(entriesIn(values)) };
+  }
+  if (!isRequestVote(values, name)) return null;
+  const channel = [path, ...labels, ...values.named('label'), ...values.named(undefined)].join(' ');
+  return {
+    type: 'RequestVote',
+    ...common,
+    isPreVote,
+    lastIndex,
+    lastTerm: values.number('lastTerm'),
+    channel,
+  };
+}
+
+function entriesIn(values: Values): unknown {
+  return values.all('entries').find((one) => isObject(one) || one === null);
+}
+
+/**
+ * Its sender will count as leader, so one sign is too few: a follower's status may have its log, its commit
+ * index and the leader that it knows.
+ */
+function isAppendEntries(values: Values, words: string): boolean {
+  const hasEntries = entriesIn(values) !== undefined;
+  const hasLeader = values.text('leader') !== null;
+  if (/append|replicat/.test(words) && (hasEntries || hasLeader)) return true;
+  if (words.includes('heartbeat') && hasLeader) return true;
+  return values.number('prevIndex') !== null && (hasEntries || values.number('commit') !== null);
+}
+
+function isRequestVote(values: Values, words: string): boolean {
+  if (/requestvote|voterequest|askvote/.test(words) || values.text('candidate') !== null) return true;
+  const isOfLeader = values.text('leader') !== null || values.number('commit') !== null;
+  return values.number('lastIndex') !== null && values.number('lastTerm') !== null && !isOfLeader;
+}
+
+/** Without a term, `{ ok: true }` may only say that a message has arrived. */
+function verdictOf(values: Values, term: number | null): boolean | null {
+  const granted = values.flag('granted');
+  if (granted !== null || term === null) return granted;
+  const rejected = values.flag('rejected');
+  return values.flag('success') ?? (rejected === null ? null : !rejected);
+}
+
+function answered(values: Values, words: string): FormOf<'Reply'>['answers'] {
+  if (/append|heartbeat|replicat/.test(words)) return 'AppendEntries';
+  return words.includes('vote') || values.flag('granted') !== null ? 'RequestVote' : null;
+}
+
+/** A reply with `replyTo` has an id of its own beside it. A request's id may have any of its names there. */
+function idsOf(values: Values): readonly string[] {
+  const replyTo = values.text('replyTo');
+  if (replyTo !== null) return [`any ${replyTo}`];
+  return values.named('id');
+}
+
+const commandName = /^(command|cmd|data|value|op|operation|payload|msg|message|action|content|args|key)$/;
+
+function entriesOf(given: unknown): WireEntry[] {
+  return [given ?? []].flat().map((one): WireEntry => {
+    const entry = unwrapped(one);
+    const fields = Object.entries(isObject(entry) ? entry : {}).map(
+      ([name, value]) => [flat(name), value] as const,
+    );
+    const numberNamed = (name: RegExp): number | null => whole(fields.find(([own]) => name.test(own))?.[1]);
+    // Other fields, such as `committed`, may differ between two copies of an entry.
+    const command = fields.filter(([name]) => commandName.test(name));
+    return {
+      term: numberNamed(/^(log|entry)?term(received|number|no|id)?$/),
+      index: numberNamed(/^(log|entry)?(index|idx)$/),
+      command:
+        command.length === 0
+          ? null
+          : sortedJson(command.length === 1 ? command[0]![1] : Object.fromEntries(command)),
+    };
+  });
+}
+
+function sortedJson(value: unknown): string {
+  return JSON.stringify(unwrapped(value) ?? null, (_, one: unknown) =>
+    isObject(one) && !Array.isArray(one)
+      ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : one,
+  );
+}

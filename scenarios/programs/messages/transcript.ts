@@ -1,0 +1,190 @@
+/** Follows the messages of one Raft group, in the order in which they are sent and read. */
+import type { RaftMessage } from '../../../core/observe-messages.ts';
+import { madeAt } from '../../../properties/map-entries.ts';
+import { Breaches } from './breaches.ts';
+import { Elections } from './elections.ts';
+import { noProof, type Heard, type Hop, type Proof } from './heard.ts';
+import { Numbering } from './numbering.ts';
+import { OpenRequests, type Asked } from './open-requests.ts';
+import type { FormOf, PaperForm } from './paper-form.ts';
+import { Replication } from './replication.ts';
+
+export interface Sending extends Hop {
+  readonly exchange: string | null;
+  readonly server: { readonly host: number; readonly port: number };
+}
+
+export interface Transcribed extends Proof {
+  readonly message: RaftMessage;
+  /** Call it each time that the receiver reads the message. @param boot the number of the receiver's start */
+  read(boot: number): void;
+}
+
+type Request = Asked & { readonly heard: Heard; readonly channel: string };
+type Understood = Proof & { readonly message: RaftMessage };
+
+export class Transcript {
+  readonly #numbering = new Numbering();
+  readonly #replication = new Replication(this.#numbering);
+  readonly #elections: Elections;
+  readonly #breaches: Breaches;
+  /** By sender, receiver, and the receiver's start. */
+  readonly #open = new Map<string, OpenRequests<Request>>();
+  /** By term and the leader that a message names: the host that sent the first one. */
+  readonly #leaders = new Map<string, number>();
+  /** Whether a follower has refused a heartbeat of its own term. Then one that it accepts shows its log. */
+  #checksHeartbeats = false;
+
+  constructor(nameOf: (host: number) => string) {
+    this.#elections = new Elections(nameOf);
+    this.#breaches = new Breaches(nameOf);
+  }
+
+  /** Null if the message says nothing about its sender. */
+  sent(sending: Sending, form: PaperForm): Transcribed | null {
+    const understood = this.#understood(sending, form);
+    if (understood === null) return null;
+    const { message } = understood;
+    const heard = { ...sending, message };
+    this.#breaches.sent(heard);
+    const { mayBeOfSeveralGroups } = this.#elections;
+    const doubt = mayBeOfSeveralGroups ? 'groups' : (understood.doubt ?? null);
+    const read = (boot: number): void => {
+      this.#breaches.got(heard);
+      if (form.type !== 'Reply') this.#openAt(heard.from, heard.to, boot).add(requestOf(heard, form));
+    };
+    return { ...understood, doubt, ...(mayBeOfSeveralGroups && { breach: null }), read };
+  }
+
+  /** An unknown message may bring entries, as a snapshot in a form of its own does. */
+  sentUnknown(to: number): void {
+    this.#replication.mayGetEntries(to, Infinity);
+  }
+
+  #understood(sending: Sending, form: PaperForm): Understood | null {
+    if (form.type === 'Reply') return this.#reply(sending, form);
+    const { term, group } = form;
+    if (form.type === 'RequestVote') {
+      const { type, isPreVote, lastIndex, lastTerm } = form;
+      const message = { type, term, group, isPreVote, lastIndex, lastTerm };
+      const heard = { ...sending, message };
+      const proof = this.#elections.asked(heard, form.channel, sending.server);
+      return { message, ...proof, breach: this.#breaches.asks(heard) };
+    }
+    // A replica may pass on what its leader has sent.
+    const first =
+      form.leader === null
+        ? sending.from
+        : madeAt(this.#leaders, `${term} ${form.leader}`, () => sending.from);
+    if (first !== sending.from) {
+      this.sentUnknown(sending.to);
+      return null;
+    }
+    if (form.type === 'AppendEntries') return this.#appendEntries(sending, form);
+    this.#replication.mayGetEntries(sending.to, form.lastIndex + 1);
+    const message = { type: form.type, term, group, lastIndex: form.lastIndex };
+    return { message, ...this.#leadership({ ...sending, message }) };
+  }
+
+  #leadership(heard: Heard<'AppendEntries' | 'InstallSnapshot'>): Proof {
+    if (!this.#elections.leads(heard)) return noProof;
+    const { term, group } = heard.message;
+    return { shows: [{ name: 'raft.leads', group, term }], breach: this.#breaches.leads(heard) };
+  }
+
+  #appendEntries(sending: Sending, form: FormOf<'AppendEntries'>): Understood {
+    const { type, term, group, prevIndex, prevTerm, commit } = form;
+    const entries = this.#numbering.placed(form);
+    if (entries.length < form.entries.length) this.sentUnknown(sending.to);
+    const message = { type, term, group, prevIndex, prevTerm, entries, commit };
+    const heard = { ...sending, message };
+    const leadership = this.#leadership(heard);
+    const log = this.#replication.appends(heard);
+    const last = this.#replication.lastEntryOf(heard);
+    if (last !== undefined) this.#breaches.holds(heard, last);
+    const committed = commit === null || prevIndex === null ? null : this.#numbering.lastCommitted(commit);
+    const ofCommit =
+      committed === null
+        ? null
+        : this.#breaches.commits(heard, committed, this.#replication.termAt(heard, committed));
+    return {
+      message,
+      shows: [...leadership.shows, ...log.shows],
+      doubt: this.#numbering.isUnclear === true ? 'indexes' : (log.doubt ?? null),
+      breach: leadership.breach ?? ofCommit,
+    };
+  }
+
+  #reply(sending: Sending, form: FormOf<'Reply'>): Understood | null {
+    const { request, among } = this.#openAt(sending.to, sending.from, sending.boot).take(
+      form,
+      sending.exchange,
+    );
+    const types = new Set(among.map(({ type }) => type));
+    const type = types.size === 1 ? among[0]!.type : form.answers;
+    // A refusal states the term of its sender. A vote or an acknowledgement holds for that of its request.
+    const term = (form.isYes ? request?.term : null) ?? form.term ?? request?.term;
+    if (term === undefined) return null;
+    const { group } = among[0]?.heard.message ?? form;
+    if (type === 'RequestVote') {
+      const isPreVote = form.isPreVote || among.some((one) => one.isPreVote);
+      const message = { type: 'VoteReply', term, group, isPreVote, isGranted: form.isYes } as const;
+      return { message, ...(form.isYes ? this.#vote({ ...sending, message }, request, among) : noProof) };
+    }
+    if (type !== 'AppendEntries') return null;
+    // A reply may say that it has fewer entries than the request had.
+    const upTo = request?.upTo == null || (form.matchIndex ?? Infinity) < request.upTo ? null : request.upTo;
+    const message = { type: 'AppendReply', term, group, isSuccess: form.isYes, upTo } as const;
+    const asked = among.map(({ heard }) => heard as Heard<'AppendEntries'>);
+    if (form.isYes) return { message, ...this.#acknowledgement({ ...sending, message }, asked) };
+    this.#checksHeartbeats ||= request?.term === term && asked[0]!.message.entries.length === 0;
+    return { message, ...noProof };
+  }
+
+  #vote(vote: Heard<'VoteReply'>, request: Request | null, among: readonly Request[]): Proof {
+    const breach = this.#breaches.grants(vote, (request?.heard ?? null) as Heard<'RequestVote'> | null);
+    const [channel, other] = new Set(among.map((one) => one.channel));
+    if (channel === undefined || other !== undefined) return noProof;
+    const proof = this.#elections.granted(vote, channel);
+    return { ...proof, breach: proof.breach ?? (proof.shows.length > 0 ? breach : null) };
+  }
+
+  /** @param asked the requests that it may answer */
+  #acknowledgement(reply: Heard<'AppendReply'>, asked: readonly Heard<'AppendEntries'>[]): Proof {
+    const [request] = asked;
+    if (request === undefined) return noProof;
+    const atMost = Math.max(...asked.map(({ message }) => upToOf(message) ?? Infinity));
+    this.#breaches.acknowledges(reply, atMost, (index) => this.#replication.termAt(request, index));
+    if (reply.message.upTo === null) return noProof;
+    const last = this.#replication.lastEntryOf(request);
+    if (last !== undefined && (this.#checksHeartbeats || this.#replication.hasEntries(request)))
+      this.#breaches.holds(reply, last);
+    const proof = this.#replication.acknowledges(reply, request);
+    return { ...proof, doubt: this.#numbering.isUnclear === true ? 'indexes' : null };
+  }
+
+  #openAt(asker: number, receiver: number, boot: number): OpenRequests<Request> {
+    return madeAt(this.#open, `${asker} ${receiver} ${boot}`, () => new OpenRequests());
+  }
+}
+
+function upToOf(message: RaftMessage): number | null {
+  if (message.type !== 'AppendEntries' || message.prevIndex === null) return null;
+  return message.entries.at(-1)?.index ?? message.prevIndex;
+}
+
+function requestOf(heard: Heard & Sending, form: Exclude<PaperForm, { type: 'Reply' }>): Request {
+  const { type, term, ids } = form;
+  const vote = type === 'RequestVote' ? form : { isPreVote: false, channel: '' };
+  const { isPreVote, channel } = vote;
+  return {
+    type,
+    term,
+    ids,
+    isPreVote,
+    channel,
+    upTo: upToOf(heard.message),
+    exchange: heard.exchange,
+    heard,
+  };
+}

@@ -1,0 +1,76 @@
+/** A whole scenario for somebody's Raft, from its start lines and its election timeout. */
+import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
+import { electionSafety } from '../../../properties/raft/election-safety.ts';
+import { leaderCompleteness } from '../../../properties/raft/leader-completeness.ts';
+import { logMatching } from '../../../properties/raft/log-matching.ts';
+import { stateMachineSafety } from '../../../properties/raft/state-machine-safety.ts';
+import { voteOnce } from '../../../properties/raft/vote-once.ts';
+import { raftProgress } from '../../../properties/services/raft-progress.ts';
+import type { Scenario, Workload } from '../../engine/author/scenario.ts';
+import { scenario } from '../scenario.ts';
+import { callerFolder } from '../services/caller-folder.ts';
+import { calls, type CallContext } from '../services/calls.ts';
+import { folderAt } from '../services/services.ts';
+import type { ClientOptions, Operation } from './client.ts';
+import { faultsFor, networkFor } from './faults.ts';
+import { checkOptions, type RaftOptions } from './options.ts';
+import { raftSystem } from './raft-system.ts';
+import { hasKeys, needsNumbers } from './request-template.ts';
+
+/** The length of the fault phase, in election timeouts. */
+const LENGTH = 60;
+const CLIENTS = 3;
+/** One operation in so many goes to a drawn replica, so that followers and deposed leaders are asked, too. */
+const VISITS_EVERY = 4;
+
+/**
+ * A scenario for a Raft that was not written for Stormglass. The checkers read the messages that its replicas
+ * send each other. Clients write and read at all replicas, while faults cut them off, pause and crash them.
+ * `npx stormglass init raft --node …` measures the options, and writes the call.
+ * @throws ScenarioError for missing files and invalid options
+ */
+export function raftScenario(options: RaftOptions): Scenario {
+  checkOptions(options);
+  const { name = 'raft', electionMs, startMs = 0, faults = faultsFor(options) } = options;
+  const from = options.from === undefined ? callerFolder(raftScenario) : folderAt(options.from);
+  const { system, clients } = raftSystem(options, from);
+  const durationMs = startMs + LENGTH * electionMs;
+  return scenario({
+    name,
+    summary: 'The rules of Raft hold for its messages, and its clients are served.',
+    process: system,
+    durationMs,
+    ...(clients !== null && { clients: CLIENTS, workload: loadOf(clients) }),
+    network: networkFor(options),
+    faults,
+    properties: [
+      electionSafety,
+      voteOnce,
+      logMatching,
+      leaderCompleteness,
+      stateMachineSafety,
+      ...(clients?.canRead === true ? [linearizable('cas-register')] : []),
+      ...(clients === null ? [] : [raftProgress({ electionMs, startMs, durationMs })]),
+    ],
+  });
+}
+
+function loadOf(options: ClientOptions): Workload {
+  const { replicas, templates, canRead, electionMs } = options;
+  const keys = templates === null || hasKeys(templates.write) ? 2 : 1;
+  const read = ({ random }: CallContext): Pick<Operation, 'key' | 'replica'> => ({
+    key: `k${random.below(keys)}`,
+    ...(random.below(VISITS_EVERY) === 0 && { replica: 1 + random.below(replicas.length) }),
+  });
+  const write = (context: CallContext): Pick<Operation, 'key' | 'value' | 'replica'> => ({
+    ...read(context),
+    value: valueOf(options, context.client, context.calls),
+  });
+  return calls({ write, ...(canRead && { read }) }, { thinkMs: Math.ceil(electionMs / 2) });
+}
+
+/** No two writes of a run have the same value, so a read tells which one it has seen. */
+export function valueOf({ templates }: ClientOptions, client: number, call: number): string {
+  const isNumber = templates !== null && needsNumbers(templates.write);
+  return isNumber ? String((client + 1) * 1_000_000 + call) : `c${client + 1}x${call + 1}`;
+}

@@ -1,0 +1,66 @@
+/** Lets the checkers of Raft hear the messages of a world, and counts them for the summary. */
+import type { Count, Counter } from '../../../properties/counters.ts';
+import { madeAt } from '../../../properties/map-entries.ts';
+import { tapNetwork } from '../../../sim/guest/index.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Scenario, System } from '../../engine/author/scenario.ts';
+import { RaftListener } from '../messages/listener.ts';
+import { grpcDecoderOf, type DecodeGrpc } from '../messages/protobuf.ts';
+
+/** By the folder of a project. */
+const grpcDecoders = new Map<string, DecodeGrpc>();
+const listeners = new WeakMap<World, RaftListener>();
+
+/** Call it before the first event. */
+export function listenToRaft(world: World, { system, properties }: Scenario): void {
+  if (!properties.some(({ hearsMessages }) => hearsMessages === true)) return;
+  const { services = [], hostNames = [], folders = [], ownRaft } = system;
+  const hosts = services.flatMap(({ kind, hosts: own }) => (kind === 'program' ? own : []));
+  const decoders = folders.map((folder) => madeAt(grpcDecoders, folder, () => grpcDecoderOf(folder)));
+  const listener = new RaftListener({
+    programs: new Map(hosts.map((host) => [host, hostNames[host]!])),
+    decodeGrpc: (payload) => decoders.map((decode) => decode(payload)).find(Boolean),
+    message: ownRaft?.message,
+    // In other scenarios, faults aim by notes alone, so that their seeds keep their hashes.
+    isAimedAt: ownRaft !== undefined,
+  });
+  listeners.set(world, listener);
+  tapNetwork(world.lan, listener);
+}
+
+/** @throws CannotRun if the user's function for messages has thrown in this world */
+export function checkListener(world: World): void {
+  const failure = listeners.get(world)?.failure;
+  if (failure != null) throw failure;
+}
+
+/** reports/result/raft-messages.ts reads the sections `raft-messages` and `raft-writes`. */
+export function raftCounter({ ownRaft }: System, count: Count): Counter {
+  const committed = new Set<string>();
+  const writes = new Set<number>();
+  const countWrites = (key: string, by = 1): void => {
+    if (ownRaft !== undefined) count('raft-writes', key, by);
+  };
+  countWrites('runs');
+  if (ownRaft?.crashes === false) countWrites('without crashes');
+  return {
+    on: {
+      raftSent({ message, to, shows }, { node }) {
+        count('raft-messages', to === node ? 'within one host' : message.type);
+        if ('commit' in message && message.commit !== null && message.prevIndex !== null)
+          countWrites('committed', 0);
+        for (const note of shows)
+          if (note.name === 'raft.applied') committed.add(`${note.group} ${note.index}`);
+      },
+      invoked({ id, op }) {
+        if ((op as { f?: unknown } | null)?.f === 'write') writes.add(id);
+      },
+      completed({ id, outcome }) {
+        if (writes.delete(id) && outcome === 'ok') countWrites('acknowledged');
+      },
+    },
+    end() {
+      if (committed.size > 0) countWrites('committed', committed.size);
+    },
+  };
+}
