@@ -54,6 +54,11 @@ export function messageLabel(message: RaftMessage): string {
   }
 }
 
+/** Whether `messageLabel` has made this label. */
+export function isMessageLabel(label: string): boolean {
+  return /^((no )?(pre-)?vote|heartbeat|append|ok|refused|snapshot)\b/.test(label);
+}
+
 function termWords({ term, group }: RaftMessage): string {
   return group === null ? `term ${term}` : `term ${term} of group ${group}`;
 }

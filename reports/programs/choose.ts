@@ -4,7 +4,7 @@ import type { Focus } from './focus.ts';
 import type { Landmarks } from './landmarks.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { IsPinned, Row } from './rows.ts';
-import { fileAndLine, keyStepsMax } from '../story/step.ts';
+import { fileAndLine } from '../story/step.ts';
 
 /** The points of a row besides the worth of its kind and the bonuses in `scoreOf`. */
 const points = {
@@ -97,10 +97,10 @@ function lastAtLinesOf(sentences: readonly string[], rows: readonly Row[]): read
 }
 
 /** The rows for the short form of a failure. Its message says what a final check has found. */
-export function keySteps(rows: readonly Row[], interest: Interest): ReadonlySet<Row> {
-  if (rows.length <= keyStepsMax) return new Set(rows);
+export function keySteps(rows: readonly Row[], interest: Interest, count: number): ReadonlySet<Row> {
+  if (rows.length <= count) return new Set(rows);
   const before = rows.filter(({ kind, strand }) => kind !== 'check' && strand?.kind !== 'check');
-  return mostTelling(before, keyStepsMax, interest, (row) => pointsInShort(row, before));
+  return mostTelling(before, count, interest, (row) => pointsInShort(row, before));
 }
 
 /** Ten steps have no room for what another step says, too. What servers did with data tells most. */
@@ -122,6 +122,12 @@ function scoreOf(row: Row, { focus, isPinned, differs, landmarks }: Interest): n
   const bonuses: readonly (readonly [boolean, number])[] = [
     [landmarks?.crashes.has(row.id) === true, points.crash],
     [landmarks?.near.has(row.id) === true, points.landmark],
+    // In these steps a leader is replaced, or an entry is lost or applied wrongly.
+    [
+      landmarks?.near.has(row.id) === true &&
+        (row.raft !== undefined || row.note?.name === 'raft.truncated'),
+      points.crash,
+    ],
     // Landmarks must not crowd out a fault, nor the start of a cited call.
     [kind === 'fault' && (landmarks?.near.size ?? 0) > 0, points.landmark],
     [kind === 'call' && landmarks?.near.has(row.id) === true, 50],

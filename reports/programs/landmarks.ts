@@ -5,7 +5,7 @@
 import { group } from 'd3-array';
 import type { Finding } from '../../properties/finding.ts';
 import { inOrderOfRun, type Line } from './log/line.ts';
-import { protocolNotesNear } from './protocol-notes.ts';
+import { isOfRaft as isRaftNote, protocolNotesNear } from './protocol-notes.ts';
 import { raftMessagesNear } from './raft-messages.ts';
 
 /** So many notes right before an evidence, and so many with its values. */
@@ -27,19 +27,25 @@ export function landmarksOf(log: readonly Line[], finding: Finding): Landmarks {
   const evidence = log.filter(({ isEvidence }) => isEvidence === true);
   const losses = log.filter(({ kind, files }) => kind === 'fault' && files !== undefined);
   // Wrong state may come from any crash. A failed request has its own faults, which the focus finds.
-  const isOfRaft = evidence.some(({ raft }) => raft !== undefined);
+  const isOfRaft = log.some(({ raft }) => raft !== undefined) && (finding.wrongAnswer !== undefined || evidence.some(({ raft, note }) => raft !== undefined || isRaftNote(note?.protocol)));
   const isOfState = isOfRaft || notes.length > 0 || losses.length > 0 || finding.wrongAnswer !== undefined;
   const cited = finding.wrongAnswer === undefined ? [] : evidence;
+  // A crash can take from a Raft only what it had before, so earlier ones explain nothing.
+  const fromUs = isOfRaft ? (evidence[0]?.at ?? 0) : 0;
   const nearNotes = evidence
     .filter(({ raft }) => raft === undefined)
     .flatMap((one) =>
       one.note?.protocol === undefined ? notesNear(notes, one) : protocolNotesNear(notes, one, finding),
     );
   return {
-    crashes: idsOf(log.filter(({ fault, isCrash }) => isOfState && (fault?.kills ?? isCrash) === true)),
+    crashes: idsOf(
+      log.filter(({ fault, isCrash, at }) => isOfState && at >= fromUs && (fault?.kills ?? isCrash) === true),
+    ),
     near: idsOf([
       ...cited.flatMap((result) => startOfCall(log, result)),
-      ...losses.flatMap((loss) => [...(loss === losses.at(-1) ? writesBefore(log, loss) : []), loss]),
+      ...losses
+        .filter(({ at }) => at >= fromUs)
+        .flatMap((loss) => [...(loss === losses.at(-1) ? writesBefore(log, loss) : []), loss]),
       ...nearNotes,
       ...raftMessagesNear(log, [...nearNotes, ...evidence], finding),
     ]),

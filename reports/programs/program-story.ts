@@ -3,9 +3,16 @@
  * long run, the story shows the failing call or value and the faults that touched it. Neither claims a cause:
  * only an experiment can mark a step as the one that decides.
  */
-import type { Finding } from '../../properties/finding.ts';
+import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { lockStepsMax, programStepsMax, storyStepsMax, type Story } from '../story/step.ts';
+import {
+  keyStepsMax,
+  lockStepsMax,
+  programStepsMax,
+  raftKeyStepsMax,
+  storyStepsMax,
+  type Story,
+} from '../story/step.ts';
 import { keySteps, mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
 import { callsIn, focusOf, isTouched, someRequests, type Focus } from './focus.ts';
@@ -89,7 +96,7 @@ export function programStory(
   const interest = { focus, isPinned, landmarks, differs, pending: findings?.pending ?? [] };
   const chosen = mostTelling(rows, count, interest);
   const shown = rows.filter((row) => chosen.has(row));
-  const key = keySteps(shown, interest);
+  const key = keySteps(shown, interest, citesRaftMessages(finding) ? raftKeyStepsMax : keyStepsMax);
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];

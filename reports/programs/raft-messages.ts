@@ -4,6 +4,8 @@ import { inOrderOfRun, type Line } from './log/line.ts';
 
 /** A wrong response often comes from a leader that another has replaced. */
 const ELECTIONS_MAX = 2;
+/** A replica may wait for its disk before it acts on a message. */
+const REACTS_US = 100_000;
 
 /** @param shown the evidence, and the notes near it */
 export function raftMessagesNear(
@@ -18,7 +20,7 @@ export function raftMessagesNear(
     .flatMap(
       (line) =>
         messages.findLast(
-          ({ raft, seq, host }) => raft!.way === 'got' && seq === line.seq && host === line.host,
+          ({ raft, seq, host, at }) => raft!.way === 'got' && host === line.host && seq <= line.seq && at >= line.at - REACTS_US,
         ) ?? [],
     );
   const last = shown.findLast(({ isEvidence }) => isEvidence === true);

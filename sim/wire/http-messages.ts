@@ -26,6 +26,13 @@ const usual = new RegExp(
 /** A weak ETag that a framework has computed from the body. */
 const digest = /^W\/".{24,}"$/;
 
+/** For a short line, this is several times faster than the decoder. */
+function latin1(bytes: Uint8Array): string {
+  return bytes.length > 1_000
+    ? decoder.decode(bytes)
+    : (Reflect.apply(String.fromCharCode, null, bytes) as string);
+}
+
 export function isStartOfHttp(data: Uint8Array): boolean {
   return /^[A-Z-]{3,12} \S+ HTTP\/1\.[01]\r\n/.test(decoder.decode(data.subarray(0, 16_384)));
 }
@@ -55,7 +62,7 @@ export class HttpMessages {
     let body: Uint8Array[] = [];
     const endPiece = (to: number, isLast: boolean): void => {
       const content = this.#contentOf(joined(body), isLast);
-      parts.push({ form: 'body', from: parts.at(-1)?.to ?? 0, to, ...content, isLast });
+      parts.push(Object.assign({ form: 'body', from: parts.at(-1)?.to ?? 0, to, isLast } as const, content));
       body = [];
     };
     for (let at = 0; at < data.length && this.#exchange.upgrade === null;) {
@@ -68,11 +75,11 @@ export class HttpMessages {
         if (this.#left === 0) this.#state = state === 'body' ? 'head' : 'gap';
       } else {
         const end = data.indexOf(LINE_FEED, at) + 1 || data.length;
-        this.#line += decoder.decode(data.subarray(at, end));
+        this.#line += latin1(data.subarray(at, end));
         if (state === 'head') this.#headBytes += end - at;
         at = end;
         const head = this.#line.endsWith('\n') ? this.#endLine() : null;
-        if (head !== null) parts.push({ ...head, from: at - this.#headBytes, to: at });
+        if (head !== null) parts.push(Object.assign(head, { from: at - this.#headBytes, to: at }));
         if (head !== null) this.#headBytes = 0;
       }
       if (state !== 'head' && this.#state === 'head') endPiece(at, true);
@@ -111,8 +118,8 @@ export class HttpMessages {
   #endHead(): Omit<Part, 'from' | 'to'> {
     const [first = '', ...lines] = this.#head.splice(0);
     const fields = lines.map((line) => {
-      const [name = '', ...value] = line.split(':');
-      return [name.toLowerCase(), value.join(':').trim()] as const;
+      const colon = line.includes(':') ? line.indexOf(':') : line.length;
+      return [line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim()] as const;
     });
     const valueOf = (name: string): string | undefined => fields.find(([one]) => one === name)?.[1];
     const status = /^HTTP\/\S+ (\d+)/.exec(first)?.[1];
@@ -127,11 +134,12 @@ export class HttpMessages {
     if (mayHaveBody && /chunked/i.test(valueOf('transfer-encoding') ?? '')) this.#state = 'size';
     else if (mayHaveBody && this.#left > 0) this.#state = 'body';
     this.#packed = /^(gzip|deflate)$/.test(valueOf('content-encoding') ?? '') ? [] : null;
-    const headers = fields
+    const headers = (this.#content === asText ? fields : [])
       .filter(([name, value]) => !usual.test(name) && value.length <= HEADER_MAX && !digest.test(value))
       .map(([name, value]) => `${name}: ${value}`)
       .join(', ');
     const text = first.replace(/^HTTP\/\S+ | HTTP\/\S+$/, '');
-    return { form: 'head', text, ...(headers !== '' && { headers }), isLast: this.#state === 'head' };
+    const isLast = this.#state === 'head';
+    return headers === '' ? { form: 'head', text, isLast } : { form: 'head', text, headers, isLast };
   }
 }

@@ -50,8 +50,8 @@ export class JsonObjects {
 
   /** A length of 123 looks like `{`. Then a byte soon follows that JSON does not allow. */
   #fits(byte: number): boolean {
-    if (whiteSpace.includes(byte)) return true;
-    return this.#state === 'first key' ? byte === QUOTE : byte > SPACE;
+    if (byte <= SPACE) return whiteSpace.includes(byte);
+    return this.#state !== 'first key' || byte === QUOTE;
   }
 
   #take(byte: number): void {

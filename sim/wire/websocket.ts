@@ -35,7 +35,7 @@ export class WebSocketMessages {
       this.#rest = this.#rest.subarray(frame.length);
       const to = data.length - this.#rest.length;
       const message = this.#messageAfter(frame);
-      if (message !== null) parts.push({ ...message, from: to - frame.length, to });
+      if (message !== null) parts.push(Object.assign(message, { from: to - frame.length, to }));
     }
     return parts;
   }

@@ -6,6 +6,7 @@ import type { Evidence, Violation } from '../../finding.ts';
 import { firstOfEach } from '../../map-entries.ts';
 import { sentEvidence, type MessageBook, type Sent } from './message-book.ts';
 
+type Book = Pick<MessageBook, 'readAtUs'> & { readonly sent: readonly Sent[] };
 type NameOf = (host: number) => string;
 
 /** A sentence, and the messages that it is about. */
@@ -17,7 +18,8 @@ interface Account {
 const BREACHES_MAX = 2;
 const listed = new Intl.ListFormat('en-GB');
 
-export function explained(violation: Violation, book: MessageBook, nameOf: NameOf): Violation {
+export function explained(violation: Violation, messages: MessageBook, nameOf: NameOf): Violation {
+  const book = { sent: messages.listSent(), readAtUs: messages.readAtUs };
   const { evidence = [], details = [] } = violation;
   const accounts = accountsOf(violation, book, nameOf).filter((one) => one !== null);
   const breaches = breachesOf(violation, book);
@@ -34,7 +36,7 @@ export function explained(violation: Violation, book: MessageBook, nameOf: NameO
   };
 }
 
-function accountsOf(violation: Violation, book: MessageBook, nameOf: NameOf): readonly (Account | null)[] {
+function accountsOf(violation: Violation, book: Book, nameOf: NameOf): readonly (Account | null)[] {
   const { rule, about: { term = 0, entry = 0 } = {}, evidence = [] } = violation;
   if (rule === 'two-leaders') return evidence.map((election) => votesOf(election, term, book, nameOf));
   if (rule === 'other-entry')
@@ -45,7 +47,7 @@ function accountsOf(violation: Violation, book: MessageBook, nameOf: NameOf): re
 }
 
 /** The votes that a leader read between the beginning of its last campaign and its election. */
-function votesOf(election: Evidence, term: number, book: MessageBook, nameOf: NameOf): Account | null {
+function votesOf(election: Evidence, term: number, book: Book, nameOf: NameOf): Account | null {
   const { node: leader } = election;
   const requests = book.sent.filter(
     ({ node, message }) =>
@@ -67,42 +69,28 @@ function votesOf(election: Evidence, term: number, book: MessageBook, nameOf: Na
   return { sentence: `Before it led term ${term}, ${nameOf(leader)} got ${got}.`, cited };
 }
 
-/** Those of the last term before this commit in which the index was acknowledged. */
-function acknowledgementsOf(
-  index: number,
-  commit: Evidence,
-  book: MessageBook,
-  nameOf: NameOf,
-): Account | null {
+/** Those of the last term before this commit in which any index was acknowledged. */
+function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf: NameOf): Account | null {
   const placed = book.sent.flatMap((sent) => {
-    const { message } = sent;
-    return message.type === 'AppendReply' && message.isSuccess && message.upTo !== null
-      ? { sent, upTo: message.upTo }
-      : [];
+    const { at, node, message } = sent;
+    if (message.type !== 'AppendReply' || !message.isSuccess || message.upTo === null) return [];
+    return at <= commit.at ? { sent, node, term: message.term, upTo: message.upTo } : [];
   });
-  if (placed.length === 0) return null;
-  const covering = placed
-    .filter(({ sent, upTo }) => sent.at <= commit.at && upTo >= index)
-    .map(({ sent }) => sent);
-  const term = covering.reduce((highest, { message }) => Math.max(highest, message.term), 0);
-  const cited = firstOfEach(
-    covering.filter(({ message }) => message.term === term),
-    ({ node }) => `${node}`,
-  );
-  const [first] = cited;
-  const by = listed.format(cited.map(({ node }) => nameOf(node)));
+  const covering = placed.filter(({ upTo }) => upTo >= index);
+  const all = covering.length > 0 ? covering : placed.toSorted((a, b) => b.upTo - a.upTo);
+  const term = all.reduce((highest, one) => Math.max(highest, one.term), 0);
+  const ofTerm = firstOfEach(all.filter((one) => one.term === term), ({ node }) => node);
+  const [first] = ofTerm;
+  if (first === undefined) return null;
   const who =
-    first === undefined
-      ? 'no replica was seen to acknowledge it'
-      : `${by} had acknowledged that index to ${nameOf(first.to)}, the leader of term ${term}`;
-  return {
-    sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`,
-    cited: cited.slice(0, 1),
-  };
+    covering.length > 0
+      ? `${listed.format(ofTerm.map(({ node }) => nameOf(node)))} had acknowledged that index to ${nameOf(first.sent.to)}, the leader of term ${term}`
+      : `no replica had acknowledged it. In term ${term}, ${listed.format(ofTerm.map(({ node, upTo }) => `${nameOf(node)} had come up to ${upTo}`))}`;
+  return { sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`, cited: [first.sent] };
 }
 
 /** The last one of each rule that concerns the entry or the term of the violation. */
-function breachesOf({ rule, about = {} }: Violation, book: MessageBook): readonly Sent[] {
+function breachesOf({ rule, about = {} }: Violation, book: Book): readonly Sent[] {
   const { entry, term } = about;
   const related = book.sent.filter(({ breach, message }) => {
     if (breach === null || rule === 'two-votes') return false;

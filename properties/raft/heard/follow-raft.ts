@@ -110,5 +110,8 @@ function heard(
     evidence: () => sentEvidence({ ...sent, at, node }, namesOf(context)),
     doubt: sent.doubt,
   };
-  return { ...note, at, node, boot, number: sent.number, program: 0, process: `${node}.${boot}`, shownBy };
+  return Object.assign(
+    { at, node, boot, number: sent.number, program: 0, process: `${node}.${boot}`, shownBy },
+    note,
+  );
 }

@@ -7,13 +7,18 @@ import type { Handlers, Watch, WatchContext } from '../../property.ts';
 export type Sent = ObservationOf<'raftSent'> & { readonly at: number; readonly node: number };
 
 export class MessageBook implements Watch {
-  readonly sent: Sent[] = [];
+  readonly #sent: (readonly [ObservationOf<'raftSent'>, at: number, node: number])[] = [];
   /** By the number of a message: when its receiver first read it. */
   readonly readAtUs = new Map<number, number>();
   readonly on: Handlers = {
-    raftSent: (sent, { at, node }) => this.sent.push({ ...sent, at, node }),
+    raftSent: (sent, { at, node }) => this.#sent.push([sent, at, node]),
     raftGot: ({ number }, { at }) => this.readAtUs.has(number) || this.readAtUs.set(number, at),
   };
+
+  /** In the order in which they were sent. Each call makes the list anew. */
+  listSent(): readonly Sent[] {
+    return this.#sent.map(([sent, at, node]) => ({ ...sent, at, node }));
+  }
 
   static of(context: WatchContext): MessageBook {
     return context.shared('raft-messages', () => new MessageBook());

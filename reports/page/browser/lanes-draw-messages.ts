@@ -3,6 +3,8 @@
  * the lane of density has them.
  */
 import { group } from 'd3-array';
+import { isMessageLabel } from '../../../core/text/message-words.ts';
+import { isOfPrograms } from '../run-page.ts';
 import { laneOfHost, wallOf, type Lane } from '../lanes/lane-layout.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { bandHalf } from './lanes-draw-hosts.ts';
@@ -17,6 +19,9 @@ const messagesMax = 2500;
 const perPxMax = 2;
 /** A lost message without a receiver in view goes so far sideways. */
 const lostPx = 44;
+/** With more arrows of Raft in view, only those of the current step have labels. */
+const labelledMax = 120;
+const labelDistancePx = 14;
 
 export interface Arrow {
   readonly place: number;
@@ -54,8 +59,39 @@ export function drawMessages(pen: Pen, scene: Scene, arrows: readonly Arrow[]): 
   drawPlain(pen, scene, plain);
   for (const arrow of arrows) if (arrow.lost) drawLost(pen, scene, arrow);
   for (const arrow of arrows) if (!arrow.lost && current.has(arrow.place)) drawCurrent(pen, scene, arrow);
+  if (isOfPrograms(scene.page)) drawRaftLabels(pen, scene, arrows, current);
   for (const { place, x0, y0, x1, y1 } of arrows)
     hits.push({ id: `m:${place}`, x0: labels + x0, y0, x1: labels + x1, y1, line: true });
+}
+
+/** Labels the arrows of a program's Raft where there is room, those of the current step first. */
+function drawRaftLabels(
+  pen: Pen,
+  scene: Scene,
+  arrows: readonly Arrow[],
+  current: ReadonlySet<number>,
+): void {
+  const { label: labelOf, labels } = scene.page.timeline.messages;
+  const arrived = arrows.filter(({ lost, place }) => !lost && isMessageLabel(labels[labelOf[place]!]!));
+  const shown = arrived.length <= labelledMax ? arrived : arrived.filter(({ place }) => current.has(place));
+  const isCurrent = ({ place }: Arrow): number => Number(current.has(place));
+  for (const arrow of shown.toSorted((a, b) => isCurrent(b) - isCurrent(a))) {
+    const { place, x0, y0, x1, y1 } = arrow;
+    const text = labels[labelOf[place]!]!;
+    const style = { colour: current.has(place) ? pen.palette.ink : pen.palette.ink2, size: 11 };
+    // Near the sender, because the middle of a long arrow lies on another lane.
+    const along = Math.min(0.5, labelDistancePx / Math.abs(y1 - y0));
+    const y = y0 + (y1 - y0) * along;
+    const from = x0 + (x1 - x0) * along + 5;
+    const to = from + pen.width(text, style);
+    if (from < 0 || to > scene.scale.width) continue;
+    if (scene.taken.some((one) => Math.abs(one.y - y) < 12 && one.from < to + 4 && one.to > from - 4))
+      continue;
+    pen.ctx.fillStyle = pen.palette.bg;
+    pen.ctx.fillRect(from - 2, y - 6, to - from + 4, 12);
+    pen.text(text, from, y, style);
+    scene.taken.push({ from, y, to });
+  }
 }
 
 /**

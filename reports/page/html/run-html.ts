@@ -52,6 +52,13 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
   const { event, step } = openingMoment(page);
   const state = stateAt(page, event, stopBefore(page, event, step));
   const story = page.story.length > 0;
+  const services = html`<div id="services">${serviceHtml(page.services)}</div>`;
+  const stateRow = html`<div class="state-row">
+    <section id="state">${stateHtml(page, state, step)}</section>
+    <section id="object">${objectHtml(page, state, null)}</section>
+  </div>`;
+  // The logs of a Raft say more than its writes to files.
+  const hasLogs = isOfPrograms(page) && page.timeline.log.change.length > 0;
   return html`${runBarHtml(page, campaign)}
     <main>
       <section id="top" aria-label="Verdict">${topHtml(page)}</section>
@@ -66,12 +73,7 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
         <div class="work">
           <div id="slice-head"></div>
           <div id="lanes"></div>
-          ${besideHtml(page)}${waitsHtml(page)}
-          <div id="services">${serviceHtml(page.services)}</div>
-          <div class="state-row">
-            <section id="state">${stateHtml(page, state, step)}</section>
-            <section id="object">${objectHtml(page, state, null)}</section>
-          </div>
+          ${besideHtml(page)}${waitsHtml(page)} ${hasLogs ? [stateRow, services] : [services, stateRow]}
           <div class="foot">
             <section id="linearizability">${placedHtml(page)}</section>
             <section id="whatif">${whatIfHtml(page)}</section>

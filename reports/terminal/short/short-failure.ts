@@ -5,7 +5,13 @@ import { citesRaftMessages } from '../../../properties/finding.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { fileAndLine, keyStepsMax, storySentence, type StoryStep } from '../../story/step.ts';
+import {
+  fileAndLine,
+  keyStepsMax,
+  raftKeyStepsMax,
+  storySentence,
+  type StoryStep,
+} from '../../story/step.ts';
 import { replayCommands } from '../../words/commands.ts';
 import { exact, instant } from '../../words/figures.ts';
 import { headingOf } from '../../words/heading.ts';
@@ -16,12 +22,14 @@ import { paragraph, width } from './width.ts';
 
 const linesMax = 30;
 /** The steps of a Raft are messages, most of which take two lines. */
-const raftLinesMax = 42;
+const raftLinesMax = 50;
 /** With the heading, the cause ends within the first ten lines. */
 const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
 const waitsMax = 3;
 const stepLinesMax = 3;
+/** A message that breaks a rule of Raft comes with the reason. */
+const raftStepLinesMax = 5;
 const detailsMax = 12;
 /** Without the lookbehind, a long word would take quadratic time. */
 const placeInText = /(?<![^\s(])[^\s(]+:\d+/g;
@@ -115,14 +123,16 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
       .filter((line) => !isEditLine(line))
       .slice(0, Math.min(room, detailsMax))
       .map((line) => `  ${line}`);
-  const steps = story.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(keyStepsMax, room));
+  const steps = story
+    .filter(({ isMinor }) => isMinor !== true)
+    .slice(-Math.min(citesRaftMessages(finding) ? raftKeyStepsMax : keyStepsMax, room));
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
   const headOf = ({ at, decides }: StoryStep): string =>
     `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
   const linesOf = (step: StoryStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
   // The longest steps are cut first, and among those the earliest.
-  const allowed = steps.map((step) => linesOf(step, stepLinesMax).length);
+  const allowed = steps.map((step) => linesOf(step, citesRaftMessages(finding) ? raftStepLinesMax : stepLinesMax).length);
   while (allowed.reduce((sum, count) => sum + count, 0) > room)
     allowed[allowed.indexOf(Math.max(...allowed))]! -= 1;
   return steps.flatMap((step, i) => linesOf(step, allowed[i]!));

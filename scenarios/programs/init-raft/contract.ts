@@ -50,6 +50,8 @@ export interface SeenRaft {
   readonly firstLeaderMs: number | null;
   /** From the last message of the paused leader to the first request for votes. */
   readonly electionMs: number | null;
+  /** The events of the simulation in a virtual second. */
+  readonly eventsPerSecond: number;
   /** Whether the replicas went on from their terms or logs after the restart. Null: it was not seen. */
   readonly keepsState: boolean | null;
   readonly operations: readonly SeenOperation[];
@@ -59,7 +61,7 @@ export interface SeenRaft {
 
 /** @param lines why the simulation could not run the replicas */
 export function notRun(lines: readonly string[]): SeenRaft {
-  const times = { firstRequestMs: null, firstLeaderMs: null, electionMs: null };
+  const times = { firstRequestMs: null, firstLeaderMs: null, electionMs: null, eventsPerSecond: 0 };
   const flags = { hasNotes: false, sharesHost: false, showsEntries: false, keepsState: null };
   return {
     failure: { lines, isOfProgram: false },

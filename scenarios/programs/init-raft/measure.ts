@@ -1,5 +1,5 @@
 /** Finds the options of `raftScenario()` by trial runs: ports, election timeout, and the use of a disk. */
-import type { RaftOptions, RaftReplica } from '../own-raft/options.ts';
+import { LENGTH, type RaftOptions, type RaftReplica } from '../own-raft/options.ts';
 import type { RaftTry, SeenHost, SeenRaft } from './contract.ts';
 import { hostName, type Start } from './start-lines.ts';
 
@@ -17,6 +17,9 @@ const USUAL_ELECTION_MS = 150;
 const ELECTION_MIN_MS = 20;
 /** A start that takes more election timeouts than this has a delay of its own. */
 const START_TIMEOUTS = 5;
+/** Replicas that are busy while they idle get shorter runs, but of at least so many election timeouts. */
+const EVENTS_MAX = 5_000;
+const LENGTH_MIN = 15;
 
 export async function measure(
   given: Given,
@@ -123,13 +126,18 @@ export function clientPorts(hosts: readonly SeenHost[]): (readonly number[])[] {
   );
 }
 
-export function timesOf({
-  electionMs: measured,
-  firstRequestMs,
-  firstLeaderMs,
-}: SeenRaft): Pick<RaftOptions, 'electionMs' | 'startMs'> {
-  const rounded = (ms: number): number => Number(ms.toPrecision(2));
-  const electionMs = rounded(Math.max(ELECTION_MIN_MS, measured ?? firstRequestMs ?? USUAL_ELECTION_MS));
-  const isSlow = firstLeaderMs !== null && firstLeaderMs > START_TIMEOUTS * electionMs;
-  return { electionMs, ...(isSlow && { startMs: rounded(firstLeaderMs) }) };
+export function timesOf(seen: SeenRaft): Pick<RaftOptions, 'electionMs' | 'startMs' | 'durationMs'> {
+  const { firstRequestMs, firstLeaderMs, eventsPerSecond } = seen;
+  const rounded = (ms: number): number => Math.round(Number(ms.toPrecision(2)));
+  const electionMs = rounded(
+    Math.max(ELECTION_MIN_MS, seen.electionMs ?? firstRequestMs ?? USUAL_ELECTION_MS),
+  );
+  const startMs =
+    firstLeaderMs !== null && firstLeaderMs > START_TIMEOUTS * electionMs ? rounded(firstLeaderMs) : 0;
+  const affordableMs = Math.max(LENGTH_MIN * electionMs, (1_000 * EVENTS_MAX) / eventsPerSecond);
+  return {
+    electionMs,
+    ...(startMs > 0 && { startMs }),
+    ...(affordableMs < LENGTH * electionMs && { durationMs: rounded(startMs + affordableMs) }),
+  };
 }

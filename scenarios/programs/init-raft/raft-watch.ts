@@ -30,6 +30,7 @@ export class RaftWatch {
   /** By host, then by port. */
   readonly raftPorts = new Map<number, { [port: number]: string }>();
   readonly #types = new Set<SeenRaft['types'][number]>();
+  /** By follower: when it last read an AppendEntries. */
   readonly #heardLeaderUs = new Map<number, number>();
   readonly #operations: SeenOperation[] = [];
   #asked: { f: 'write' | 'read'; value?: string } | undefined;
@@ -49,7 +50,7 @@ export class RaftWatch {
     return this.#electionUs !== undefined || this.#keepsState !== null;
   }
 
-  get seen(): Omit<SeenRaft, 'failure' | 'hosts' | 'hints'> {
+  get seen(): Omit<SeenRaft, 'failure' | 'hosts' | 'hints' | 'eventsPerSecond'> {
     const ms = (us: number | undefined): number | null => (us === undefined ? null : Math.round(us / 1_000));
     return {
       types: [...this.#types],

@@ -8,7 +8,7 @@ import type { RaftTry } from './contract.ts';
 
 /** @param folder of the file, within the project */
 export function scenarioText(options: RaftTry['options'], folder: string): string {
-  const { write, read, client, electionMs, startMs, crashes, node } = options;
+  const { write, read, client, electionMs, startMs, durationMs, crashes, node } = options;
   const pathOf = (file: string): string => quote(posix.relative(folder, file).replace(/^(?!\.\.\/)/, './'));
   const replicaOf = ({ run, args = [], env = {}, envFiles = [], port }: RaftReplica): string =>
     object([
@@ -30,6 +30,8 @@ export function scenarioText(options: RaftTry['options'], folder: string): strin
     client !== undefined && `client: ${pathOf(client)},`,
     `electionMs: ${electionMs}, // faults and timeouts are multiples of this`,
     startMs !== undefined && `startMs: ${startMs}, // the time until the first leader`,
+    durationMs !== undefined &&
+      `durationMs: ${durationMs}, // shorter than usual, because the replicas are busy even without clients`,
     `crashes: ${crashes}, // ${crashes ? 'the replicas read their state back from a disk' : 'set it to true once the replicas keep their state on a disk'}`,
     node !== undefined && `node: ${node},`,
   ].filter((line) => line !== false);

@@ -5,7 +5,7 @@ import { InputError } from '../../engine/input/input-error.ts';
 import { readCompose, type CommandLine, type Container } from '../project/compose.ts';
 import { readDockerfile, noImage } from '../project/dockerfile.ts';
 import { merged, readEnvFile, type Variables } from '../project/env-files.ts';
-import { readManifest } from '../project/manifest.ts';
+import { manifestOrNone } from '../project/manifest.ts';
 import { Project } from '../project/project.ts';
 import { StepFinder, type Step } from '../project/steps.ts';
 
@@ -31,7 +31,7 @@ export function hostName(at: number): string {
 
 /** A single line may start several programs, as `node a.js & node b.js` does. @throws InputError */
 export function startsOfLines(project: Project, lines: readonly string[]): Start[] {
-  const finder = new StepFinder(project, readManifest(project), new Map());
+  const finder = new StepFinder(project, manifestOrNone(project), new Map());
   const steps = lines.flatMap((line) => {
     const own = programsIn(finder, line);
     if (own.length === 0)
@@ -89,7 +89,7 @@ function startOfContainer(project: Project, container: Container, mentioned: str
   const command = [container.entrypoint ?? image.entrypoint, container.command ?? image.command]
     .flatMap(asText)
     .join(' ');
-  const step = programsIn(new StepFinder(own, readManifest(own), env), command).at(-1);
+  const step = programsIn(new StepFinder(own, manifestOrNone(own), env), command).at(-1);
   if (step === undefined) return null;
   const inProject = (path: string): string => posix.join(folder, path);
   const located = {

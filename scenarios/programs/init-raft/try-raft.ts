@@ -70,10 +70,12 @@ function run(order: RaftTry): SeenRaft {
       kernel.service.life.hasEnded ? (processes[host] ?? []) : processesOf(kernel, options.from),
     );
   };
-  const [crash] = runSeed(exactly(base, plan), 1, { eachSecond, tellStory: false }).findings;
+  const { findings, events } = runSeed(exactly(base, plan), 1, { eachSecond, tellStory: false });
+  const [crash] = findings;
   const printed = (kernels[0]?.machine.printed.flat() ?? []).slice(-PRINTED_MAX);
   return {
     ...watch.seen,
+    eventsPerSecond: events / Math.max(1, passedMs / 1_000),
     failure:
       crash === undefined ? null : { lines: [crash.message, ...(crash.details ?? [])], isOfProgram: true },
     hosts: processes.map((own, host) => ({ processes: own, raftPorts: watch.raftPorts.get(host) ?? {} })),

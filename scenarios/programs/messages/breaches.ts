@@ -6,11 +6,13 @@
 import type { Breach, MessageOf } from '../../../core/observe-messages.ts';
 import type { EntryFacts } from '../../../core/observe-notes.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
-import type { Heard } from './heard.ts';
+import { heardAs, type Heard } from './heard.ts';
 
 /** An entry that a replica's log has at least. */
-interface Held extends EntryFacts {
+interface Held extends Omit<EntryFacts, 'command'> {
   readonly shownBy: Heard;
+  /** The last request of the same leader that it has read since, and that ends before this entry. */
+  olderRequest?: Heard<'AppendEntries'>;
 }
 
 export class Breaches {
@@ -46,7 +48,14 @@ export class Breaches {
     if (message.type !== 'AppendEntries' && message.type !== 'InstallSnapshot') return;
     this.#termOfLeader.set(to, Math.max(message.term, this.#termOfLeader.get(to) ?? 0));
     const held = this.#held.get(to);
-    if (held !== undefined && mayRemove(message, held)) this.#held.delete(to);
+    if (held === undefined) return;
+    if (mayRemove(message, held)) this.#held.delete(to);
+    else if (
+      message.type === 'AppendEntries' &&
+      message.term === held.shownBy.message.term &&
+      (message.entries.at(-1)?.index ?? Infinity) < held.index
+    )
+      held.olderRequest = heardAs(heard, message);
   }
 
   /** The sender of this message has the entry. */
@@ -54,7 +63,7 @@ export class Breaches {
     const { from, message } = shownBy;
     const isOutdated = message.term < (this.#termOfLeader.get(from) ?? 0);
     if (!isOutdated && entry.index > (this.#held.get(from)?.index ?? -1))
-      this.#held.set(from, { ...entry, shownBy });
+      this.#held.set(from, { index: entry.index, term: entry.term, shownBy });
   }
 
   asks(request: Heard<'RequestVote'>): Breach | null {
@@ -62,7 +71,7 @@ export class Breaches {
     const held = this.#newerThan(request, request);
     if (held?.shownBy.message.type !== 'AppendReply') return null;
     this.#held.delete(request.from);
-    const words = `it had acknowledged entry ${held.index} (term ${held.term}), and no leader has replaced that`;
+    const words = `it had acknowledged entry ${held.index} (term ${held.term}), and no leader has replaced that${sinceThen(held, request)}`;
     return { rule: 'lost-entries', words, entries: [0, held.index], because: [held.shownBy.number] };
   }
 
@@ -72,7 +81,7 @@ export class Breaches {
     const held = request === null || message.isPreVote ? undefined : this.#newerThan(request, vote);
     if (held === undefined) return null;
     const { lastIndex, lastTerm } = request!.message;
-    const words = `the candidate's log ends at index ${lastIndex} (term ${lastTerm}), and the voter's own is newer: it has entry ${held.index} (term ${held.term})`;
+    const words = `the candidate's log ends at index ${lastIndex} (term ${lastTerm}), and the voter's own is newer: it has ${held.shownBy.message.type === 'AppendReply' ? 'acknowledged' : 'sent'} entry ${held.index} (term ${held.term})${sinceThen(held, vote)}`;
     return { rule: 'older-log', words, entries: [0, Number.MAX_SAFE_INTEGER], because: [] };
   }
 
@@ -148,6 +157,16 @@ export class Breaches {
     const last = this.#countsAlike ? lastIndex : lastIndex + 1;
     return lastTerm < held.term || (lastTerm === held.term && last < held.index) ? held : undefined;
   }
+}
+
+/** What has happened to the holder of an entry that might have cost it that entry. */
+function sinceThen({ shownBy, olderRequest }: Held, now: Heard): string {
+  const events = [
+    olderRequest &&
+      `read a late AppendEntries that ends at entry ${olderRequest.message.entries.at(-1)!.index}`,
+    now.boot !== shownBy.boot && 'restarted',
+  ].filter(Boolean);
+  return events.length === 0 ? '' : `. Since then it has ${events.join(', and ')}`;
 }
 
 /** Only a leader of a later term may remove an entry, and not if its request follows that entry. */

@@ -18,20 +18,18 @@ export class Elections {
   /** By voter and term. Retries and requests to other replicas prove nothing new, so they are left out. */
   readonly #votes = new Map<string, { candidate: number; channel: string; number: number }[]>();
   readonly #leaderships = new Set<string>();
+  mayBeOfSeveralGroups = false;
   readonly #nameOf: (host: number) => string;
 
   constructor(nameOf: (host: number) => string) {
     this.#nameOf = nameOf;
   }
 
-  get mayBeOfSeveralGroups(): boolean {
-    return [...this.#winningChannels.values(), ...this.#ports.values()].some(({ size }) => size > 1);
-  }
-
   asked(request: Heard<'RequestVote'>, channel: string, server: { host: number; port: number }): Proof {
     const { from, to, message } = request;
     if (message.isPreVote) return noProof;
-    madeAt(this.#ports, server.host, () => new Set()).add(server.port);
+    const ports = madeAt(this.#ports, server.host, () => new Set()).add(server.port);
+    this.mayBeOfSeveralGroups ||= ports.size > 1;
     madeAt(this.#lastAsked, `${from} ${message.term}`, () => new Map()).set(to, channel);
     return this.#voted(request, from, channel, to);
   }
@@ -46,8 +44,10 @@ export class Elections {
     const leadership = `${from} ${boot} ${term}`;
     if (this.#leaderships.has(leadership)) return false;
     this.#leaderships.add(leadership);
-    for (const [voter, channel] of this.#lastAsked.get(`${from} ${term}`) ?? [])
-      madeAt(this.#winningChannels, voter, () => new Set()).add(channel);
+    for (const [voter, channel] of this.#lastAsked.get(`${from} ${term}`) ?? []) {
+      const channels = madeAt(this.#winningChannels, voter, () => new Set()).add(channel);
+      this.mayBeOfSeveralGroups ||= channels.size > 1;
+    }
     return true;
   }
 

@@ -50,14 +50,14 @@ function withTerm(given: unknown, envelope: Flattened, depth: number): Flattened
     const labels = [...envelope.labels, ...value.filter((one) => typeof one === 'string')];
     return value.flatMap((one) => withTerm(one, { ...envelope, labels }, depth - 1));
   }
-  const own = Object.entries(value).map(([name, one]) => [flat(name), one] as const);
-  if (own.some(([name, one]) => termName.test(name) && whole(one) !== null)) {
+  if (Object.keys(value).some((name) => termName.test(flat(name)) && whole(value[name]) !== null)) {
     const fields = new Map<string, unknown>();
     addFields(fields, value, depth);
     // An envelope's id pairs a reply with its request, while an inner one may be that of the replica.
     for (const [name, one] of envelope.fields) if (name === 'id' || !fields.has(name)) fields.set(name, one);
     return [{ fields, labels: envelope.labels }];
   }
+  const own = Object.entries(value).map(([name, one]) => [flat(name), one] as const);
   const scalars = own.filter(([name, one]) => !isObject(unwrapped(one)) && !successName.test(name));
   const fields = new Map([...envelope.fields, ...scalars]);
   return own
@@ -68,10 +68,14 @@ function withTerm(given: unknown, envelope: Flattened, depth: number): Flattened
 /** An outer field wins over an inner one of the same name. */
 function addFields(fields: Map<string, unknown>, value: unknown, depth: number, prefix = ''): void {
   if (depth === 0 || !isObject(value) || Array.isArray(value)) return;
-  const own = Object.entries(value).map(([name, one]) => [prefix + flat(name), unwrapped(one)] as const);
-  for (const [name, one] of own) if (!fields.has(name)) fields.set(name, one);
-  for (const [name, one] of own)
-    if (!entriesName.test(name)) addFields(fields, one, depth - 1, entryName.test(name) ? name : '');
+  const inner: [name: string, value: unknown][] = [];
+  for (const key of Object.keys(value)) {
+    const name = prefix + flat(key);
+    const one = unwrapped(value[key]);
+    if (!fields.has(name)) fields.set(name, one);
+    if (isObject(one) && !entriesName.test(name)) inner.push([name, one]);
+  }
+  for (const [name, one] of inner) addFields(fields, one, depth - 1, entryName.test(name) ? name : '');
 }
 
 /** JSON is often sent as a text within JSON. */

@@ -22,3 +22,11 @@ export interface Proof {
 }
 
 export const noProof: Proof = { shows: [] };
+
+/** Object spread would make this and its like several times slower, and they run for every message. */
+export function heardAs<M extends RaftMessage>(
+  { number, from, boot, to }: Hop,
+  message: M,
+): Hop & { message: M } {
+  return { number, from, boot, to, message };
+}

@@ -59,24 +59,28 @@ export class RaftListener implements Wiretap {
     return this.#settings.programs.has(host);
   }
 
-  sent(sender: Ports, payload: SentPayload): OnRead | null {
+  sent(sender: Ports, sent: SentPayload): OnRead | null {
+    const { payload, to } = sent;
     const path = payload.route.split('?')[0]!;
-    const forms = this.#valuesOf(sender.node, payload, path)
-      .flatMap(messagesIn)
-      .flatMap((message) => paperFormOf(message, path, payload.isResponse) ?? []);
+    const forms: PaperForm[] = [];
+    for (const value of this.#valuesOf(sender.node, sent, path))
+      for (const message of messagesIn(value)) {
+        const form = paperFormOf(message, path, payload.isResponse);
+        if (form !== null) forms.push(form);
+      }
     if (forms.length === 0 && payload.data.length > (payload.isResponse ? RECEIPT_BYTES_MAX : 0))
-      for (const transcript of this.#groups.values()) transcript.sentUnknown(payload.to);
-    const reads = forms.flatMap((form) => this.#emit(sender, payload, form) ?? []);
+      for (const transcript of this.#groups.values()) transcript.sentUnknown(to);
+    const reads = forms.map((form) => this.#emit(sender, sent, form)).filter((read) => read !== null);
     return reads.length === 0 ? null : (receiver) => reads.forEach((read) => read(receiver));
   }
 
-  #valuesOf(from: number, payload: SentPayload, path: string): unknown[] {
+  #valuesOf(from: number, { payload, to }: SentPayload, path: string): unknown[] {
     const { decodeGrpc, message: translate } = this.#settings;
     const decoded = payload.transport === 'gRPC' ? decodeGrpc(payload) : undefined;
     const values = decoded === undefined ? jsonIn(payload) : [decoded];
     if (translate === undefined || (values.length === 0 && payload.data.length === 0)) return values;
     const { data: bytes, isResponse } = payload;
-    const about = { bytes, path, isResponse, from: this.#nameOf(from), to: this.#nameOf(payload.to) };
+    const about = { bytes, path, isResponse, from: this.#nameOf(from), to: this.#nameOf(to) };
     return (values.length > 0 ? values : [undefined]).flatMap((json) => {
       try {
         const translated = translate({ ...about, json });
@@ -88,10 +92,10 @@ export class RaftListener implements Wiretap {
     });
   }
 
-  #emit(sender: Ports, payload: SentPayload, form: PaperForm): OnRead | null {
+  #emit(sender: Ports, sent: SentPayload, form: PaperForm): OnRead | null {
     const { node: from, boot } = sender;
-    const { to, transport, server, lines } = payload;
-    const exchange = payload.exchange === null ? null : `${payload.connection} ${payload.exchange}`;
+    const { payload, to, server, connection, lines } = sent;
+    const exchange = payload.exchange === null ? null : `${connection} ${payload.exchange}`;
     const number = (this.#count += 1);
     const group = form.group ?? this.#groupsOfExchanges.get(exchange) ?? null;
     if (group !== null && exchange !== null) this.#groupsOfExchanges.set(exchange, group);
@@ -100,11 +104,23 @@ export class RaftListener implements Wiretap {
     const transcript = from === to ? newTranscript() : madeAt(this.#groups, group, newTranscript);
     const transcribed = transcript.sent({ number, from, boot, to, exchange, server }, form);
     if (transcribed === null) return null;
-    const { message, doubt = null, breach = null } = transcribed;
+    const { message, doubt, breach } = transcribed;
     const shows = from === to ? [] : transcribed.shows;
     const { isAimedAt } = this.#settings;
-    const about = { transport, server, isAimedAt, lines };
-    sender.emit({ kind: 'raftSent', number, to, message, shows, doubt, breach, ...about });
+    const { transport } = payload;
+    sender.emit({
+      kind: 'raftSent',
+      number,
+      to,
+      message,
+      shows,
+      doubt,
+      breach,
+      transport,
+      server,
+      isAimedAt,
+      lines,
+    });
     if (from === to) return null;
     return (receiver) => {
       transcribed.read(receiver.boot);

@@ -12,8 +12,8 @@ export class Numbering {
   #first: { readonly prevIndex: number; readonly commit: number } | null = null;
   #beginsAtZero = false;
   #hasEmptyHeartbeats = false;
-  /** The first entry of the run, without its digits. */
-  #firstShape: string | null = null;
+  /** The commands that have come together with other entries, without their digits. */
+  readonly #realShapes = new Set<string>();
 
   /** Returns the entries of a request with their indexes. Without a term, an entry proves nothing. */
   placed({ prevIndex, prevTerm, entries, commit }: FormOf<'AppendEntries'>): EntryFacts[] {
@@ -24,9 +24,10 @@ export class Numbering {
     // A heartbeat may have -1 only to say that it follows no entry.
     if (first !== undefined) {
       this.#first ??= { prevIndex, commit: commit ?? 0 };
-      this.#firstShape ??= shapeOf(first.command);
       this.#beginsAtZero ||= prevIndex < 0;
     }
+    if (entries.length > 1 && !this.#hasEmptyHeartbeats)
+      for (const { command } of entries) this.#realShapes.add(shapeOf(command));
     if (first?.index != null) this.isUnclear ??= first.index !== prevIndex + 1;
     return entries.flatMap(({ term, command }, at) =>
       term === null || term < 0 || prevIndex < -1 ? [] : { index: prevIndex + 1 + at, term, command },
@@ -35,12 +36,12 @@ export class Numbering {
 
   /**
    * The heartbeats of some Rafts carry a dummy entry that nobody stores. Such a Raft never sends an empty
-   * request, and its first request of a run is a heartbeat.
+   * request. So until an empty one is seen, a single entry counts only if its like has come in a batch.
    */
   mayBeDummy(entries: readonly EntryFacts[]): boolean {
     const [first, second] = entries;
     if (this.#hasEmptyHeartbeats || first === undefined || second !== undefined) return false;
-    return shapeOf(first.command) === this.#firstShape;
+    return !this.#realShapes.has(shapeOf(first.command));
   }
 
   /** The commit index may be a count of entries. In a log that begins at 0, the last index is then one less. */

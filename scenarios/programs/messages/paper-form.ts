@@ -1,5 +1,6 @@
 /** Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms. */
 import { entriesName, flat, isObject, successName, termName, unwrapped, whole } from './fields.ts';
+import { addAt } from '../../../properties/map-entries.ts';
 import type { Fields, Flattened } from './fields.ts';
 
 export interface WireEntry {
@@ -90,37 +91,40 @@ function meaningOf(name: string): Meaning | undefined {
 
 /** The values of a message by their meaning. */
 class Values {
-  readonly #all: { readonly meaning: Meaning | undefined; readonly name: string; readonly value: unknown }[];
+  readonly #byMeaning = new Map<Meaning | undefined, [name: string, value: unknown][]>();
 
   constructor(fields: Fields) {
-    this.#all = [...fields].map(([name, value]) => ({ meaning: meaningOf(name), name, value }));
+    for (const field of fields) addAt(this.#byMeaning, meaningOf(field[0]), field);
   }
 
-  all(wanted: Meaning | undefined): unknown[] {
-    return this.#all.filter(({ meaning }) => meaning === wanted).map(({ value }) => value);
+  of(meaning: Meaning | undefined): readonly (readonly [name: string, value: unknown])[] {
+    return this.#byMeaning.get(meaning) ?? none;
   }
   number(meaning: Meaning): number | null {
-    return (
-      this.all(meaning)
-        .map(whole)
-        .find((one) => one !== null) ?? null
-    );
+    for (const [, value] of this.of(meaning)) if (whole(value) !== null) return whole(value);
+    return null;
   }
-  /** Of several flags, one that is false decides. */
+  /** Of several flags, one that is false decides. A query has them as texts. */
   flag(meaning: Meaning): boolean | null {
-    const flags = this.all(meaning).filter((one) => /^(true|false)$/.test(textOf(one) ?? ''));
-    return flags.length === 0 ? null : flags.every((one) => textOf(one) === 'true');
+    let flag = null;
+    for (const [, value] of this.of(meaning)) {
+      if (value === false || value === 'false') return false;
+      if (value === true || value === 'true') flag = true;
+    }
+    return flag;
   }
   text(meaning: Meaning): string | null {
-    return textOf(this.all(meaning)[0]);
+    return textOf(this.of(meaning)[0]?.[1]);
   }
   /** Each as `name value`. */
-  named(wanted: Meaning | undefined): string[] {
-    return this.#all.flatMap(({ meaning, name, value }) =>
-      meaning === wanted && textOf(value) !== null ? `${name} ${textOf(value)}` : [],
-    );
+  named(meaning: Meaning | undefined): string[] {
+    return this.of(meaning)
+      .filter(([, value]) => textOf(value) !== null)
+      .map(([name, value]) => `${name} ${textOf(value)}`);
   }
 }
+
+const none = [] as const;
 
 function textOf(value: unknown): string | null {
   return ['string', 'number', 'boolean'].includes(typeof value) ? `${value as string}` : null;
@@ -136,21 +140,36 @@ export function paperFormOf(
   isResponse: boolean,
 ): PaperForm | null {
   const values = new Values(fields);
-  const own = [...labels, ...values.all('label').filter((one) => typeof one === 'string')];
+  const own = [
+    ...labels,
+    ...values
+      .of('label')
+      .map(([, one]) => one)
+      .filter((one) => typeof one === 'string'),
+  ];
   const ownWords = own.map(flat).join(' ');
   const words = `${flat(path)} ${ownWords}`;
   const term = values.number('term');
-  const addressing = { group: values.text('group'), ids: idsOf(values) };
+  const group = values.text('group');
+  const ids = idsOf(values);
   const isPreVote = words.includes('prevote') || values.flag('preVote') === true;
   const isYes = verdictOf(values, term);
   // Socket.IO also sends its requests in the responses of HTTP, each with the name of its event.
   const isReply = (isResponse && own.length === 0) || /resp|reply|result|ack( |$)/.test(ownWords);
   if (isYes !== null && (isReply || entriesIn(values) === undefined)) {
-    const about = { answers: answered(values, words), matchIndex: values.number('matchIndex') };
-    return { type: 'Reply', ...addressing, term, isYes, isPreVote, ...about };
+    const matchIndex = values.number('matchIndex');
+    return {
+      type: 'Reply',
+      group,
+      ids,
+      term,
+      isYes,
+      isPreVote,
+      answers: answered(values, words),
+      matchIndex,
+    };
   }
   if (term === null || term < 0 || isReply) return null;
-  const common = { ...addressing, term };
   // The path of a response names the request that it answers.
   const name = isResponse ? ownWords : words;
   const leader = values.text('leader');
@@ -158,16 +177,29 @@ export function paperFormOf(
   const lastIndex = values.number('lastIndex');
   const snapshotIndex = values.number('snapshotIndex') ?? (name.includes('snapshot') ? lastIndex : null);
   if (snapshotIndex !== null && prevIndex === null)
-    return { type: 'InstallSnapshot', ...common, leader, lastIndex: snapshotIndex };
+    return { type: 'InstallSnapshot', group, ids, term, leader, lastIndex: snapshotIndex };
   if (isAppendEntries(values, name)) {
-    const position = { prevIndex, prevTerm: values.number('prevTerm'), commit: values.number('commit') };
-    return { type: 'AppendEntries', ...common, leader, ...position, entries: entriesOf(entriesIn(values)) };
+    const prevTerm = values.number('prevTerm');
+    const commit = values.number('commit');
+    return {
+      type: 'AppendEntries',
+      group,
+      ids,
+      term,
+      leader,
+      prevIndex,
+      prevTerm,
+      commit,
+      entries: entriesOf(entriesIn(values)),
+    };
   }
   if (!isRequestVote(values, name)) return null;
   const channel = [path, ...labels, ...values.named('label'), ...values.named(undefined)].join(' ');
   return {
     type: 'RequestVote',
-    ...common,
+    group,
+    ids,
+    term,
     isPreVote,
     lastIndex,
     lastTerm: values.number('lastTerm'),
@@ -176,7 +208,7 @@ export function paperFormOf(
 }
 
 function entriesIn(values: Values): unknown {
-  return values.all('entries').find((one) => isObject(one) || one === null);
+  return values.of('entries').find(([, one]) => isObject(one) || one === null)?.[1];
 }
 
 /**
@@ -220,29 +252,36 @@ function idsOf(values: Values): readonly string[] {
 const commandName = /^(command|cmd|data|value|op|operation|payload|msg|message|action|content|args|key)$/;
 
 function entriesOf(given: unknown): WireEntry[] {
-  return [given ?? []].flat().map((one): WireEntry => {
-    const entry = unwrapped(one);
-    const fields = Object.entries(isObject(entry) ? entry : {}).map(
-      ([name, value]) => [flat(name), value] as const,
-    );
-    const numberNamed = (name: RegExp): number | null => whole(fields.find(([own]) => name.test(own))?.[1]);
-    // Other fields, such as `committed`, may differ between two copies of an entry.
-    const command = fields.filter(([name]) => commandName.test(name));
-    return {
-      term: numberNamed(/^(log|entry)?term(received|number|no|id)?$/),
-      index: numberNamed(/^(log|entry)?(index|idx)$/),
-      command:
-        command.length === 0
-          ? null
-          : sortedJson(command.length === 1 ? command[0]![1] : Object.fromEntries(command)),
-    };
-  });
+  if (given === null || given === undefined) return [];
+  return (Array.isArray(given) ? given : [given]).map(entryOf);
 }
 
-function sortedJson(value: unknown): string {
-  return JSON.stringify(unwrapped(value) ?? null, (_, one: unknown) =>
-    isObject(one) && !Array.isArray(one)
-      ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : one,
+function entryOf(given: unknown): WireEntry {
+  const entry = unwrapped(given);
+  const command: [string, unknown][] = [];
+  let term = null;
+  let index = null;
+  for (const [name, value] of Object.entries(isObject(entry) ? entry : {})) {
+    if (/^(log|entry)?term(received|number|no|id)?$/.test(flat(name))) term = whole(value);
+    else if (/^(log|entry)?(index|idx)$/.test(flat(name))) index = whole(value);
+    // Other fields, such as `committed`, may differ between two copies of an entry.
+    else if (commandName.test(flat(name))) command.push([name, value]);
+  }
+  return { term, index, command: commandText(command) };
+}
+
+function commandText(fields: readonly [name: string, value: unknown][]): string | null {
+  const [first, second] = fields;
+  if (first === undefined) return null;
+  return JSON.stringify(
+    withSortedKeys(second === undefined ? unwrapped(first[1]) : Object.fromEntries(fields)) ?? null,
   );
+}
+
+function withSortedKeys(value: unknown): unknown {
+  if (!isObject(value)) return value;
+  if (Array.isArray(value)) return value.map(withSortedKeys);
+  const sorted: { [name: string]: unknown } = {};
+  for (const name of Object.keys(value).sort()) sorted[name] = withSortedKeys(value[name]);
+  return sorted;
 }

@@ -3,7 +3,7 @@ import type { RaftMessage } from '../../../core/observe-messages.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { Breaches } from './breaches.ts';
 import { Elections } from './elections.ts';
-import { noProof, type Heard, type Hop, type Proof } from './heard.ts';
+import { heardAs, noProof, type Heard, type Hop, type Proof } from './heard.ts';
 import { Numbering } from './numbering.ts';
 import { OpenRequests, type Asked } from './open-requests.ts';
 import type { FormOf, PaperForm } from './paper-form.ts';
@@ -14,14 +14,14 @@ export interface Sending extends Hop {
   readonly server: { readonly host: number; readonly port: number };
 }
 
-export interface Transcribed extends Proof {
+export interface Transcribed extends Required<Proof> {
   readonly message: RaftMessage;
   /** Call it each time that the receiver reads the message. @param boot the number of the receiver's start */
   read(boot: number): void;
 }
 
 type Request = Asked & { readonly heard: Heard; readonly channel: string };
-type Understood = Proof & { readonly message: RaftMessage };
+type Understood = { readonly heard: Heard; readonly proof: Proof };
 
 export class Transcript {
   readonly #numbering = new Numbering();
@@ -44,16 +44,17 @@ export class Transcript {
   sent(sending: Sending, form: PaperForm): Transcribed | null {
     const understood = this.#understood(sending, form);
     if (understood === null) return null;
-    const { message } = understood;
-    const heard = { ...sending, message };
+    const { heard, proof } = understood;
     this.#breaches.sent(heard);
     const { mayBeOfSeveralGroups } = this.#elections;
-    const doubt = mayBeOfSeveralGroups ? 'groups' : (understood.doubt ?? null);
+    const doubt = mayBeOfSeveralGroups ? 'groups' : (proof.doubt ?? null);
+    const breach = mayBeOfSeveralGroups ? null : (proof.breach ?? null);
     const read = (boot: number): void => {
       this.#breaches.got(heard);
-      if (form.type !== 'Reply') this.#openAt(heard.from, heard.to, boot).add(requestOf(heard, form));
+      if (form.type !== 'Reply')
+        this.#openAt(heard.from, heard.to, boot).add(requestOf(heard, form, sending.exchange));
     };
-    return { ...understood, doubt, ...(mayBeOfSeveralGroups && { breach: null }), read };
+    return { message: heard.message, shows: proof.shows, doubt, breach, read };
   }
 
   /** An unknown message may bring entries, as a snapshot in a form of its own does. */
@@ -66,10 +67,9 @@ export class Transcript {
     const { term, group } = form;
     if (form.type === 'RequestVote') {
       const { type, isPreVote, lastIndex, lastTerm } = form;
-      const message = { type, term, group, isPreVote, lastIndex, lastTerm };
-      const heard = { ...sending, message };
+      const heard = heardAs(sending, { type, term, group, isPreVote, lastIndex, lastTerm });
       const proof = this.#elections.asked(heard, form.channel, sending.server);
-      return { message, ...proof, breach: this.#breaches.asks(heard) };
+      return { heard, proof: { ...proof, breach: this.#breaches.asks(heard) } };
     }
     // A replica may pass on what its leader has sent.
     const first =
@@ -82,8 +82,8 @@ export class Transcript {
     }
     if (form.type === 'AppendEntries') return this.#appendEntries(sending, form);
     this.#replication.mayGetEntries(sending.to, form.lastIndex + 1);
-    const message = { type: form.type, term, group, lastIndex: form.lastIndex };
-    return { message, ...this.#leadership({ ...sending, message }) };
+    const heard = heardAs(sending, { type: form.type, term, group, lastIndex: form.lastIndex });
+    return { heard, proof: this.#leadership(heard) };
   }
 
   #leadership(heard: Heard<'AppendEntries' | 'InstallSnapshot'>): Proof {
@@ -96,8 +96,7 @@ export class Transcript {
     const { type, term, group, prevIndex, prevTerm, commit } = form;
     const entries = this.#numbering.placed(form);
     if (entries.length < form.entries.length) this.sentUnknown(sending.to);
-    const message = { type, term, group, prevIndex, prevTerm, entries, commit };
-    const heard = { ...sending, message };
+    const heard = heardAs(sending, { type, term, group, prevIndex, prevTerm, entries, commit });
     const leadership = this.#leadership(heard);
     const log = this.#replication.appends(heard);
     const last = this.#replication.lastEntryOf(heard);
@@ -107,12 +106,9 @@ export class Transcript {
       committed === null
         ? null
         : this.#breaches.commits(heard, committed, this.#replication.termAt(heard, committed));
-    return {
-      message,
-      shows: [...leadership.shows, ...log.shows],
-      doubt: this.#numbering.isUnclear === true ? 'indexes' : (log.doubt ?? null),
-      breach: leadership.breach ?? ofCommit,
-    };
+    const shows = [...leadership.shows, ...log.shows];
+    const doubt = this.#numbering.isUnclear === true ? 'indexes' : (log.doubt ?? null);
+    return { heard, proof: { shows, doubt, breach: leadership.breach ?? ofCommit } };
   }
 
   #reply(sending: Sending, form: FormOf<'Reply'>): Understood | null {
@@ -120,25 +116,25 @@ export class Transcript {
       form,
       sending.exchange,
     );
-    const types = new Set(among.map(({ type }) => type));
-    const type = types.size === 1 ? among[0]!.type : form.answers;
+    const likely = among[0]?.type;
+    const type = likely !== undefined && among.every((one) => one.type === likely) ? likely : form.answers;
     // A refusal states the term of its sender. A vote or an acknowledgement holds for that of its request.
     const term = (form.isYes ? request?.term : null) ?? form.term ?? request?.term;
     if (term === undefined) return null;
     const { group } = among[0]?.heard.message ?? form;
     if (type === 'RequestVote') {
       const isPreVote = form.isPreVote || among.some((one) => one.isPreVote);
-      const message = { type: 'VoteReply', term, group, isPreVote, isGranted: form.isYes } as const;
-      return { message, ...(form.isYes ? this.#vote({ ...sending, message }, request, among) : noProof) };
+      const heard = heardAs(sending, { type: 'VoteReply', term, group, isPreVote, isGranted: form.isYes });
+      return { heard, proof: form.isYes ? this.#vote(heard, request, among) : noProof };
     }
     if (type !== 'AppendEntries') return null;
     // A reply may say that it has fewer entries than the request had.
     const upTo = request?.upTo == null || (form.matchIndex ?? Infinity) < request.upTo ? null : request.upTo;
-    const message = { type: 'AppendReply', term, group, isSuccess: form.isYes, upTo } as const;
-    const asked = among.map(({ heard }) => heard as Heard<'AppendEntries'>);
-    if (form.isYes) return { message, ...this.#acknowledgement({ ...sending, message }, asked) };
-    this.#checksHeartbeats ||= request?.term === term && asked[0]!.message.entries.length === 0;
-    return { message, ...noProof };
+    const heard = heardAs(sending, { type: 'AppendReply', term, group, isSuccess: form.isYes, upTo });
+    const asked = among.filter((one) => one.type === type).map((one) => one.heard as Heard<'AppendEntries'>);
+    if (form.isYes) return { heard, proof: this.#acknowledgement(heard, asked) };
+    this.#checksHeartbeats ||= request?.term === term && asked[0]?.message.entries.length === 0;
+    return { heard, proof: noProof };
   }
 
   #vote(vote: Heard<'VoteReply'>, request: Request | null, among: readonly Request[]): Proof {
@@ -160,7 +156,7 @@ export class Transcript {
     if (last !== undefined && (this.#checksHeartbeats || this.#replication.hasEntries(request)))
       this.#breaches.holds(reply, last);
     const proof = this.#replication.acknowledges(reply, request);
-    return { ...proof, doubt: this.#numbering.isUnclear === true ? 'indexes' : null };
+    return this.#numbering.isUnclear === true ? { shows: proof.shows, doubt: 'indexes' } : proof;
   }
 
   #openAt(asker: number, receiver: number, boot: number): OpenRequests<Request> {
@@ -173,7 +169,11 @@ function upToOf(message: RaftMessage): number | null {
   return message.entries.at(-1)?.index ?? message.prevIndex;
 }
 
-function requestOf(heard: Heard & Sending, form: Exclude<PaperForm, { type: 'Reply' }>): Request {
+function requestOf(
+  heard: Heard,
+  form: Exclude<PaperForm, { type: 'Reply' }>,
+  exchange: string | null,
+): Request {
   const { type, term, ids } = form;
   const vote = type === 'RequestVote' ? form : { isPreVote: false, channel: '' };
   const { isPreVote, channel } = vote;
@@ -184,7 +184,7 @@ function requestOf(heard: Heard & Sending, form: Exclude<PaperForm, { type: 'Rep
     isPreVote,
     channel,
     upTo: upToOf(heard.message),
-    exchange: heard.exchange,
+    exchange,
     heard,
   };
 }

@@ -63,7 +63,7 @@ class RaftClient {
     this.#guest = guest;
     this.#number = number;
     this.#options = options;
-    this.#known = knownWrites.get(world) ?? new KnownWrites(options.canRead);
+    this.#known = knownWrites.get(world) ?? new KnownWrites(options.canRead && options.templates !== null);
     this.#turn = number;
     knownWrites.set(world, this.#known);
   }

@@ -17,7 +17,10 @@ export interface RaftReplica extends Pick<Service, 'run' | 'args' | 'modules' | 
 }
 
 /** Options of `raftScenario()`. Paths are relative to the file that calls it. */
-export interface RaftOptions extends Pick<ServicesOptions, 'from' | 'node' | 'sharedLocalhost'> {
+export interface RaftOptions extends Pick<
+  ServicesOptions,
+  'from' | 'node' | 'sharedLocalhost' | 'hideEnvFiles'
+> {
   /** The name of the scenario (default `raft`). */
   readonly name?: string;
   /** By the name of its host: two or more replicas. */
@@ -38,6 +41,8 @@ export interface RaftOptions extends Pick<ServicesOptions, 'from' | 'node' | 'sh
   readonly electionMs: number;
   /** The time in which the replicas start and elect a leader, if it is many election timeouts. Default: 0. */
   readonly startMs?: number;
+  /** How long faults happen in each run. Default: `startMs` and 60 election timeouts. */
+  readonly durationMs?: number;
   /** Whether replicas crash and lose power. That is only fair if they keep their state on a disk. */
   readonly crashes: boolean;
   /** Translates messages whose names or encoding Stormglass does not know. */
@@ -45,6 +50,9 @@ export interface RaftOptions extends Pick<ServicesOptions, 'from' | 'node' | 'sh
   /** Faults in place of the usual ones. */
   readonly faults?: readonly (Fault | Nemesis)[];
 }
+
+/** The usual length of the fault phase, in election timeouts. */
+export const LENGTH = 60;
 
 const HOUR_MS = 3_600_000;
 
@@ -65,12 +73,14 @@ export function checkOptions(options: RaftOptions): void {
     client: true,
     electionMs: true,
     startMs: true,
+    durationMs: true,
     crashes: true,
     message: true,
     faults: true,
     from: true,
     node: true,
     sharedLocalhost: true,
+    hideEnvFiles: true,
   });
   const { replicas, write, read, client, electionMs, startMs = 0, crashes, message } = options;
   const count = typeof replicas === 'object' && replicas !== null ? Object.keys(replicas).length : 0;

@@ -13,12 +13,10 @@ import { calls, type CallContext } from '../services/calls.ts';
 import { folderAt } from '../services/services.ts';
 import type { ClientOptions, Operation } from './client.ts';
 import { faultsFor, networkFor } from './faults.ts';
-import { checkOptions, type RaftOptions } from './options.ts';
+import { checkOptions, LENGTH, type RaftOptions } from './options.ts';
 import { raftSystem } from './raft-system.ts';
 import { hasKeys, needsNumbers } from './request-template.ts';
 
-/** The length of the fault phase, in election timeouts. */
-const LENGTH = 60;
 const CLIENTS = 3;
 /** One operation in so many goes to a drawn replica, so that followers and deposed leaders are asked, too. */
 const VISITS_EVERY = 4;
@@ -34,7 +32,7 @@ export function raftScenario(options: RaftOptions): Scenario {
   const { name = 'raft', electionMs, startMs = 0, faults = faultsFor(options) } = options;
   const from = options.from === undefined ? callerFolder(raftScenario) : folderAt(options.from);
   const { system, clients } = raftSystem(options, from);
-  const durationMs = startMs + LENGTH * electionMs;
+  const { durationMs = startMs + LENGTH * electionMs } = options;
   return scenario({
     name,
     summary: 'The rules of Raft hold for its messages, and its clients are served.',

@@ -18,13 +18,14 @@ export interface RaftSystem {
 
 /** @param from the folder for relative paths. @throws ScenarioError */
 export function raftSystem(options: RaftOptions, from: string): RaftSystem {
-  const { replicas, client, node, sharedLocalhost, message, crashes } = options;
+  const { replicas, client, node, sharedLocalhost, hideEnvFiles, message, crashes } = options;
   const all = Object.entries(replicas).map(([host, replica]) => [host, serviceOf(replica, from)] as const);
   const plain = services(Object.fromEntries(all), {
     from,
     ...(client !== undefined && { client }),
     ...(node !== undefined && { node }),
     ...(sharedLocalhost !== undefined && { sharedLocalhost }),
+    ...(hideEnvFiles !== undefined && { hideEnvFiles }),
   });
   const system = { ...plain, ownRaft: { message, crashes } };
   const clients = clientOptionsOf(options, from);

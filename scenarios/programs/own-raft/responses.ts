@@ -24,11 +24,12 @@ export class KnownWrites {
   /** By key, then by value: the form of its response. Null: it has none, or a refusal. */
   readonly #written = new Map<string, Map<string, string | null>>();
   readonly #successForms = new Set<string>();
-  readonly #canRead: boolean;
+  readonly #waitsForRead: boolean;
   hasAcknowledged = false;
 
-  constructor(canRead: boolean) {
-    this.#canRead = canRead;
+  /** @param waitsForRead false if there is no read, or if the user's own module tells a refusal */
+  constructor(waitsForRead: boolean) {
+    this.#waitsForRead = waitsForRead;
   }
 
   sends(key: string, value: string): void {
@@ -39,7 +40,7 @@ export class KnownWrites {
     if (isRefusal(response) || response.status === ACCEPTED) return false;
     const form = `${response.status} ${response.text.replace(/[\da-f-]{16,}|\d+/g, '#')}`;
     this.#valuesOf(key).set(value, form);
-    const isKnown = !this.#canRead || this.#successForms.has(form);
+    const isKnown = !this.#waitsForRead || this.#successForms.has(form);
     this.hasAcknowledged ||= isKnown;
     return isKnown;
   }

@@ -41,6 +41,11 @@ export function readManifest(project: Project): Manifest {
   ]);
 }
 
+/** A folder without package.json has no scripts and no dependencies. @throws InputError BAD_PACKAGE */
+export function manifestOrNone(project: Project): Manifest {
+  return project.has('package.json') ? readManifest(project) : manifestSchema.parse({});
+}
+
 /** A package of a workspace is often just `server`, and the root has the product's name. Empty: none. */
 export function workspaceName(project: Project): string {
   const { workspaceRoot } = project;

@@ -18,7 +18,7 @@ const places = new RegExp(
   [
     String.raw`(?<clause>\}\s*catch)(?<gap>\s*)(?:\(\s*(?<caught>${name})\s*\))?(?<open>\s*\{)`,
     String.raw`(?<![\w$.#])(?<throws>throw +)(?=[\w$])`,
-    String.raw`(?<![\w$.#])(?<returns>return +)(?!(?:await|new|null|true|false|undefined)\b)(?=[A-Za-z_$]|\((?![^()]*\)\s*\{))`,
+    String.raw`(?<![\w$.#])(?<returns>return +)(?!(?:await|new|null|true|false|undefined)\b)(?=[A-Za-z_{$]|\((?![^()]*\)\s*\{))`,
     String.raw`(?<handler>\(\s*(?:(?<failed>_?e(?:rr|rror)?)\s*,\s*)?${exchange}\s*(?:,\s*${name}\s*)?\)\s*(?:=>\s*)?\{)(?!${directive})`,
     String.raw`(?<on>${listens}(?:function\b\s*(?:${name})?\s*)?)` +
       String.raw`(?:\((?<list>[\w$,\s]*)\)(?=\s*(?:=>|\{))|(?<only>${name})(?=\s*=>))`,
@@ -37,7 +37,10 @@ export function withReportedCatches(text: string): string {
     const { returns, throws, clause, gap, caught, open, handler, failed, on, list, only } = rest.at(
       -1,
     ) as Groups;
-    if (returns !== undefined) return isAsync[at] === 1 ? `${returns}${report('null', 'return')}, ` : whole;
+    if (returns !== undefined) {
+      const by = code[at + returns.length] === '{' ? 'literal' : 'return';
+      return isAsync[at] === 1 ? `${returns}${report('null', by)}, ` : whole;
+    }
     // An assignment needs no bracket after the expression.
     if (throws !== undefined) return `${throws}(typeof ${CAUGHT} === 'function' ? ${CAUGHT} : {}).thrown = `;
     if (caught !== undefined) return `${whole}${report(caught, 'catch')};`;

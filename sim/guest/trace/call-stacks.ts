@@ -62,10 +62,11 @@ const returnsOf = perBoot(() => new Map<string, Frame>());
 const latestReturnsOf = perBoot(() => ({ lines: [] as readonly string[], atUs: 0 }));
 const RETURNS_MAX = 4;
 
-export function noteReturn(guest: Guest, above: Above): void {
+/** @param isLiteral it returns an object literal, which may be a reply, but is no lazy query */
+export function noteReturn(guest: Guest, above: Above, isLiteral: boolean): void {
   const [frame] = runningFrames(guest, currentSites(1, above));
   if (frame === undefined) return;
-  returnsOf(guest).set(frame.start, frame);
+  if (!isLiteral) returnsOf(guest).set(frame.start, frame);
   const latest = latestReturnsOf(guest);
   latest.lines = [frame.line, ...latestReturns(guest)].slice(0, RETURNS_MAX);
   latest.atUs = guest.clockUs;

@@ -40,11 +40,14 @@ export function noteError(
 }
 
 /** The calls that `load/catches.ts` adds to a program's own files go here. */
-export function caught(error: unknown, by: 'catch' | 'listener' | 'throw' | 'handler' | 'return'): void {
+export function caught(
+  error: unknown,
+  by: 'catch' | 'listener' | 'throw' | 'handler' | 'return' | 'literal',
+): void {
   const guest = currentGuest();
   if (guest === null || error === undefined) return;
-  if (by === 'return') {
-    if (hasLines(guest)) noteReturn(guest, caught);
+  if (by === 'return' || by === 'literal') {
+    if (hasLines(guest)) noteReturn(guest, caught, by === 'literal');
   } else if (by === 'handler') noteHandler(guest, askingStack(guest, caught)?.[0]);
   else noteError(guest, error, by, currentStack(guest, caught).frames[0]);
 }

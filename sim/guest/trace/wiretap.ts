@@ -13,7 +13,8 @@ import { currentWriter, type Writer } from './origins.ts';
 import { hasLines, stacksOf } from './tracing.ts';
 import type { Trail } from './trail.ts';
 
-export interface SentPayload extends Payload {
+export interface SentPayload {
+  readonly payload: Payload;
   readonly to: number;
   /** The end of its connection that listens, or the receiver of its datagram. */
   readonly server: { readonly host: number; readonly port: number };
@@ -115,11 +116,11 @@ export class SocketTap {
     const { connection, isClient, peer, server } = this.#end;
     const flow = isClient ? connection.ofClient : connection.ofServer;
     const data = joined(chunks);
-    for (const { to, ...payload } of connection.payloads.read(isClient, data)) {
-      const end = flow.written + to;
+    for (const payload of connection.payloads.read(isClient, data)) {
+      const end = flow.written + payload.end;
       const writer = trail?.conversation ? trail.own.markAt(end - 1)?.writer : null;
       const lines = this.#linesOfStreams.get(payload.exchange ?? -1) ?? linesOf(this.#guest, writer);
-      const sent = { ...payload, to: peer, server, connection: connection.name, lines };
+      const sent = { payload, to: peer, server, connection: connection.name, lines };
       const onRead = show(this.#guest, this.#world, sent);
       if (onRead !== null) flow.unread.push({ to: end, onRead });
     }
@@ -139,15 +140,14 @@ export class SocketTap {
 export function sendsDatagram(guest: Guest, to: number, port: number, data: Uint8Array): void {
   const world = worldOf(guest);
   if (world === undefined || !world.listener.listensTo(to)) return;
-  const payload = {
-    ...withoutExchange('UDP'),
-    data,
+  const payload = withoutExchange('UDP', data, data.length);
+  const onRead = show(guest, world, {
+    payload,
     to,
     server: { host: to, port },
     connection: '',
     lines: linesOf(guest),
-  };
-  const onRead = show(guest, world, payload);
+  });
   if (onRead !== null) world.datagrams.set(data, onRead);
 }
 
