@@ -124,8 +124,7 @@ function scoreOf(row: Row, { focus, isPinned, differs, landmarks }: Interest): n
     [landmarks?.near.has(row.id) === true, points.landmark],
     // In these steps a leader is replaced, or an entry is lost or applied wrongly.
     [
-      landmarks?.near.has(row.id) === true &&
-        (row.raft !== undefined || row.note?.name === 'raft.truncated'),
+      landmarks?.near.has(row.id) === true && (row.raft !== undefined || row.note?.name === 'raft.truncated'),
       points.crash,
     ],
     // Landmarks must not crowd out a fault, nor the start of a cited call.

@@ -27,7 +27,10 @@ export function landmarksOf(log: readonly Line[], finding: Finding): Landmarks {
   const evidence = log.filter(({ isEvidence }) => isEvidence === true);
   const losses = log.filter(({ kind, files }) => kind === 'fault' && files !== undefined);
   // Wrong state may come from any crash. A failed request has its own faults, which the focus finds.
-  const isOfRaft = log.some(({ raft }) => raft !== undefined) && (finding.wrongAnswer !== undefined || evidence.some(({ raft, note }) => raft !== undefined || isRaftNote(note?.protocol)));
+  const isOfRaft =
+    log.some(({ raft }) => raft !== undefined) &&
+    (finding.wrongAnswer !== undefined ||
+      evidence.some(({ raft, note }) => raft !== undefined || isRaftNote(note?.protocol)));
   const isOfState = isOfRaft || notes.length > 0 || losses.length > 0 || finding.wrongAnswer !== undefined;
   const cited = finding.wrongAnswer === undefined ? [] : evidence;
   // A crash can take from a Raft only what it had before, so earlier ones explain nothing.

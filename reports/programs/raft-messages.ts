@@ -20,7 +20,8 @@ export function raftMessagesNear(
     .flatMap(
       (line) =>
         messages.findLast(
-          ({ raft, seq, host, at }) => raft!.way === 'got' && host === line.host && seq <= line.seq && at >= line.at - REACTS_US,
+          ({ raft, seq, host, at }) =>
+            raft!.way === 'got' && host === line.host && seq <= line.seq && at >= line.at - REACTS_US,
         ) ?? [],
     );
   const last = shown.findLast(({ isEvidence }) => isEvidence === true);

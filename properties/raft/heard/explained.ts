@@ -79,14 +79,20 @@ function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf:
   const covering = placed.filter(({ upTo }) => upTo >= index);
   const all = covering.length > 0 ? covering : placed.toSorted((a, b) => b.upTo - a.upTo);
   const term = all.reduce((highest, one) => Math.max(highest, one.term), 0);
-  const ofTerm = firstOfEach(all.filter((one) => one.term === term), ({ node }) => node);
+  const ofTerm = firstOfEach(
+    all.filter((one) => one.term === term),
+    ({ node }) => node,
+  );
   const [first] = ofTerm;
   if (first === undefined) return null;
   const who =
     covering.length > 0
       ? `${listed.format(ofTerm.map(({ node }) => nameOf(node)))} had acknowledged that index to ${nameOf(first.sent.to)}, the leader of term ${term}`
       : `no replica had acknowledged it. In term ${term}, ${listed.format(ofTerm.map(({ node, upTo }) => `${nameOf(node)} had come up to ${upTo}`))}`;
-  return { sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`, cited: [first.sent] };
+  return {
+    sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`,
+    cited: [first.sent],
+  };
 }
 
 /** The last one of each rule that concerns the entry or the term of the violation. */

@@ -132,7 +132,9 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
   const linesOf = (step: StoryStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
   // The longest steps are cut first, and among those the earliest.
-  const allowed = steps.map((step) => linesOf(step, citesRaftMessages(finding) ? raftStepLinesMax : stepLinesMax).length);
+  const allowed = steps.map(
+    (step) => linesOf(step, citesRaftMessages(finding) ? raftStepLinesMax : stepLinesMax).length,
+  );
   while (allowed.reduce((sum, count) => sum + count, 0) > room)
     allowed[allowed.indexOf(Math.max(...allowed))]! -= 1;
   return steps.flatMap((step, i) => linesOf(step, allowed[i]!));

@@ -136,7 +136,7 @@ function variablesOfChild(env: SeenProcess['env'], parent: Guest): SeenProcess['
   const own = Object.entries(env).filter(
     ([name]) =>
       name in parent.program.env ||
-      !/^(NODE_(CHANNEL_.*|UNIQUE_ID)|PATH|HOME|HOSTNAME|PWD|LANG|TZ|USER|SHELL|TERM)$/.test(name),
+      !/^(NODE_(CHANNEL_.*|UNIQUE_ID|ENV)|PATH|HOME|HOSTNAME|PWD|LANG|TZ|USER|SHELL|TERM)$/.test(name),
   );
   return Object.fromEntries(own);
 }

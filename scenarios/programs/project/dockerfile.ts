@@ -9,11 +9,11 @@ import {
   type Instruction,
   type Property,
 } from 'dockerfile-ast';
-import type { Build, CommandLine } from '../../programs/project/compose.ts';
+import type { Build, CommandLine } from './compose.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';
-import { interpolate, type Variables } from '../../programs/project/env-files.ts';
-import { dockerfileValue } from '../../programs/project/env-quoting.ts';
-import { badFile, type Project } from '../../programs/project/project.ts';
+import { interpolate, type Variables } from './env-files.ts';
+import { dockerfileValue } from './env-quoting.ts';
+import { badFile, type Project } from './project.ts';
 
 export interface Copy {
   readonly from: string;

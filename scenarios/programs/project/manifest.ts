@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { z } from 'zod';
 import { InputError } from '../../engine/input/input-error.ts';
-import type { Project } from '../../programs/project/project.ts';
+import type { Project } from './project.ts';
 
 const texts = z.record(z.string(), z.string()).catch({});
 const text = z.string().catch('');

@@ -4,7 +4,7 @@ import { join, posix, relative } from 'node:path';
 import { z } from 'zod';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { installedFor, jsonIn, packagesOf, type Manifest } from './manifest.ts';
-import type { Project } from '../../programs/project/project.ts';
+import type { Project } from './project.ts';
 import { optionIn } from './shell.ts';
 
 const endings = ['.ts', '.mts', '.cts', '.tsx', '.js', '.mjs', '.cjs', '', '/index.ts', '/index.js'];

@@ -1,7 +1,7 @@
 /** Splits the text of a shell script into its simple commands. Conditions and loops are not judged. */
 // The package's main entry changes the type of `Array.join` for all files.
 import parse from 'shell-quote/parse.js';
-import { interpolate, type Variables } from '../../programs/project/env-files.ts';
+import { interpolate, type Variables } from './env-files.ts';
 
 const keyword = /^(if|then|else|elif|do|while|until|!|\{)$/;
 const maxLineLength = 10_000;

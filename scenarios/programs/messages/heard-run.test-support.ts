@@ -1,0 +1,106 @@
+/** Feeds written-down messages to the listener, and what it emits to the checkers. The hosts are a, b and c. */
+import type { Ports } from '../../../core/ports.ts';
+import { NotedRun } from '../../../properties/raft/noted/noted-run.test-support.ts';
+import { RaftListener, type ReadMessage } from './listener.ts';
+
+export type Host = 'a' | 'b' | 'c';
+const hosts: Host[] = ['a', 'b', 'c'];
+
+export interface Append {
+  /** The index and the term before the entries. */
+  after?: [number, number];
+  /** Each with its term and its command. */
+  entries?: [number, unknown][];
+  commit?: number;
+}
+
+export class HeardRun extends NotedRun {
+  readonly listener: RaftListener;
+  readonly #boots = { a: 1, b: 1, c: 1 };
+  #exchanges = 0;
+  /** The path of requests for votes, and fields that all requests have. */
+  votePath = '/vote';
+  extra = {};
+
+  constructor(message?: ReadMessage) {
+    super();
+    const programs = new Map(hosts.entries());
+    this.listener = new RaftListener({ programs, decodeGrpc: () => undefined, message, isAimedAt: false });
+  }
+
+  get finding() {
+    return this.watchers.findings[0]!;
+  }
+
+  /** A datagram, or a body of HTTP, that its receiver reads at once. */
+  send(
+    from: Host,
+    to: Host,
+    json: unknown,
+    http?: { route: string; exchange: number; isResponse: boolean },
+  ): this {
+    const data = Buffer.from(JSON.stringify(json));
+    const transport = http === undefined ? 'UDP' : 'HTTP';
+    const payload = {
+      data,
+      transport,
+      route: '',
+      exchange: null,
+      isResponse: false,
+      end: 0,
+      ...http,
+    } as const;
+    const server = { host: hosts.indexOf(http?.isResponse ? from : to), port: 7000 };
+    const sent = { payload, to: hosts.indexOf(to), server, connection: '', lines: [] };
+    this.listener.sent(this.#portsOf(from), sent)?.(this.#portsOf(to));
+    return this;
+  }
+
+  /** @param reply undefined: none comes */
+  call(from: Host, to: Host, route: string, request: object, reply?: object): this {
+    const exchange = (this.#exchanges += 1);
+    this.send(from, to, { ...this.extra, ...request }, { route, exchange, isResponse: false });
+    return reply === undefined ? this : this.send(to, from, reply, { route, exchange, isResponse: true });
+  }
+
+  votes(voter: Host, candidate: Host, term: number, [lastLogIndex, lastLogTerm] = [0, 0]): this {
+    const request = { term, candidateId: candidate, lastLogIndex, lastLogTerm };
+    return this.call(candidate, voter, this.votePath, request, { term, voteGranted: true });
+  }
+
+  /** @param success undefined: no reply comes */
+  appends(leader: Host, to: Host, term: number, append: Append = {}, success?: boolean): this {
+    const { after: [prevLogIndex, prevLogTerm] = [0, 0], entries = [], commit: leaderCommit = 0 } = append;
+    const log = entries.map(([ofEntry, command]) => ({ term: ofEntry, command }));
+    const request = { term, leaderId: leader, prevLogIndex, prevLogTerm, entries: log, leaderCommit };
+    return this.call(leader, to, '/append', request, success === undefined ? undefined : { term, success });
+  }
+
+  /** The voter elects the leader, which sends a heartbeat to both others. */
+  elects(voter: Host, leader: Host, term: number, last?: [number, number]): this {
+    this.votes(voter, leader, term, last);
+    for (const to of hosts) if (to !== leader) this.appends(leader, to, term, { after: last ?? [0, 0] });
+    return this;
+  }
+
+  override restart(host: Host): this {
+    this.#boots[host] += 1;
+    return super.restart(host);
+  }
+
+  /** The rules that the evidence of the first finding is marked with. */
+  get marks(): string[] {
+    const numbers = this.finding.evidence.map(({ observation }) => observation?.['number']);
+    return this.#breaches.filter(([number]) => numbers.includes(number)).map(([, rule]) => rule);
+  }
+  readonly #breaches: [number, string][] = [];
+
+  #portsOf(host: Host): Ports {
+    const emit: Ports['emit'] = (observation) => {
+      const { number, breach } = observation as { number: number; breach?: { rule: string } | null };
+      if (breach) this.#breaches.push([number, breach.rule]);
+      this.see(host, observation);
+    };
+    return { node: hosts.indexOf(host), boot: this.#boots[host], emit } as Ports;
+  }
+}

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { inMacrotask } from '../../engine/run/macrotask.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { partitions, raftSafety, raftScenario, scenario, services, type RaftOptions } from '../../index.ts';
+import { folderWith } from '../files.test-support.ts';
+
+const from = folderWith({
+  'tcp.mjs': `
+    import { connect, createServer } from 'node:net';
+    const [port, peer] = process.argv.slice(2).map(Number);
+    createServer((socket) => socket.end(socket.remoteAddress)).listen(port, '127.0.0.1');
+    setInterval(() => connect(peer, 'localhost').on('data', (data) => console.log('from', String(data))).on('error', () => {}), 200);`,
+  'udp.mjs': `
+    import { createSocket } from 'node:dgram';
+    const [port, peer] = process.argv.slice(2).map(Number);
+    const socket = createSocket('udp4', (data, from) =>
+      String(data) === 'ping' ? socket.send(from.address, from.port, from.address) : console.log('from', String(data)),
+    ).bind(port, '127.0.0.1');
+    setInterval(() => socket.send('ping', peer, 'localhost'), 200);`,
+  'all.mjs': `
+    const notes = globalThis[Symbol.for('stormglass.notes')];
+    for (const candidate of ['a', 'b']) notes.protocol('raft.voted', [1, candidate], () => {});
+    setInterval(() => {}, 1_000);`,
+  'read-only.mjs': 'export function read() {}',
+});
+
+function runPair(run: string, sharedLocalhost: boolean, faults: RaftOptions['faults'] = []) {
+  const printed: { at: number; text: string }[] = [];
+  const pair = { a: { run, args: ['7001', '7002'] }, b: { run, args: ['7002', '7001'] } };
+  const process = services(pair, { from, sharedLocalhost });
+  const listener = {
+    printed: ({ text }: { text: string }, { at }: { at: number }) => printed.push({ at, text }),
+  };
+  const result = runSeed(scenario({ name: 'pair', durationMs: 1_500, process, faults, properties: [] }), 1, {
+    listener,
+  });
+  return { printed, warnings: Object.keys(result.counters?.['in-vain'] ?? {}) };
+}
+
+test.each(['./tcp.mjs', './udp.mjs'])(
+  '%s reaches its peer at localhost, over a link that faults hit',
+  (run) =>
+    inMacrotask(() => {
+      const cut = partitions({ everyMs: 700, lastMs: 5_000, kinds: { isolated: 1 } });
+      const { printed, warnings } = runPair(run, true, [cut]);
+      expect(new Set(printed.map(({ text }) => text))).toEqual(new Set(['from 127.0.0.1']));
+      expect([printed.filter(({ at }) => at > 750_000), warnings]).toEqual([[], []]);
+    }),
+);
+
+test('without the option, the warning names it', () =>
+  inMacrotask(() => {
+    const { printed, warnings } = runPair('./tcp.mjs', false);
+    expect([printed, warnings[0]]).toEqual([
+      [],
+      expect.stringMatching(/localhost:7002.* b listens .*sharedLocalhost: true$/),
+    ]);
+  }));
+
+test('the notes of replicas that share a process leave the run undecided', () =>
+  inMacrotask(() => {
+    const process = services({ all: './all.mjs' }, { from });
+    const { findings, undecided } = runSeed(
+      scenario({ name: 'one', durationMs: 500, process, properties: raftSafety }),
+      1,
+    );
+    expect([findings, undecided[0]?.message]).toEqual([
+      [],
+      expect.stringContaining('Only all made notes of Raft'),
+    ]);
+  }));
+
+const replica = { run: './tcp.mjs', port: 7001 };
+test.each([
+  [{ replicas: { a: replica } }, 'at least two hosts; got 1'],
+  [{ replicas: { a: replica, b: { run: './tcp.mjs' } } }, '"b" needs the port'],
+  [{ electionMs: '150' }, 'electionMs must be a whole number'],
+  [{ crashes: undefined }, 'crashes must be true or false'],
+  [{ write: 'PUT /kv/' }, 'write has no $value'],
+  [{ read: 'kv/$key' }, 'read must be a method'],
+  [{ client: './read-only.mjs' }, 'and also write or read'],
+  [{ client: './read-only.mjs', write: undefined }, 'exports no function "write"'],
+  [
+    { replicas: { a: replica, b: { ...replica, envFiles: ['.env'] } } },
+    '.env of envFiles cannot be read (ENOENT)',
+  ],
+  [{ election: 150 }, 'has no "election"'],
+])('raftScenario() refuses %j', (changes, message) => {
+  const options = {
+    from,
+    replicas: { a: replica, b: replica },
+    write: 'PUT /kv/$value',
+    electionMs: 150,
+    crashes: false,
+  };
+  expect(() => raftScenario({ ...options, ...changes } as RaftOptions)).toThrow(message);
+});

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { KnownWrites } from './responses.ts';
+
+const ok = (text: string) => ({ status: 200, text });
+
+function afterWrites() {
+  const known = new KnownWrites(true);
+  for (const value of ['c1x1', 'c1x2']) known.sends('k0', value);
+  known.sends('k1', 'c1x3');
+  return known;
+}
+
+test('a write is acknowledged only by a response like that of one which was read back', () => {
+  const known = afterWrites();
+  expect(known.isAcknowledged('k0', 'c1x1', ok('{"index":7}'))).toBe(false);
+  expect(known.valueIn('k0', ok('{"value":"c1x1"}'))).toBe('c1x1');
+  expect(known.isAcknowledged('k0', 'c1x2', ok('{"index":12}'))).toBe(true);
+  expect(known.isAcknowledged('k1', 'c1x3', ok('bitte Knoten 2 fragen'))).toBe(false);
+});
+
+test.each([
+  ok('{"success":false}'),
+  ok('{"error":"busy"}'),
+  ok('Not the leader'),
+  ok('false'),
+  { status: 202, text: '' },
+  { status: 503, text: '' },
+])('%j acknowledges no write', (response) =>
+  expect(new KnownWrites(false).isAcknowledged('k0', 'c1x1', response)).toBe(false),
+);
+
+test('an error that is null is no refusal', () => {
+  expect(new KnownWrites(false).isAcknowledged('k0', 'c1x1', ok('{"error":null,"cached":false}'))).toBe(true);
+});
+
+test.each([
+  [ok('c1x2'), 'c1x2'],
+  [ok('{"k0":"c1x1","k1":"c1x3"}'), 'c1x1'],
+  [{ status: 404, text: '{"error":"no such key"}' }, null],
+  [{ status: 204, text: '' }, null],
+  [ok('{"ok":true,"values":[null]}'), null],
+  [ok('{"data":""}'), null],
+  [ok('{"value":null,"leader":2}'), undefined],
+  [ok('["c1x1","c1x2"]'), undefined],
+  [ok('{"success":false,"stale":"c1x1"}'), undefined],
+  [ok('bitte Knoten 2 fragen'), undefined],
+  [ok('YzF4MQ=='), undefined],
+  [{ status: 500, text: '' }, undefined],
+])('the read %j gives %j', (response, value) => expect(afterWrites().valueIn('k0', response)).toBe(value));
