@@ -153,8 +153,8 @@ function folded(lines: readonly Line[], count: number, focus: Focus, isPinned: I
 }
 
 /**
- * Null unless notes or messages of Raft prove the finding. They tell what its traffic and timers have done, so only the
- * faults and the calls of the evidence are added.
+ * Null unless notes or messages of Raft prove the finding. They tell what its traffic and timers have done,
+ * so only the faults and the calls of the evidence are added.
  */
 function ofRaft(record: RunRecord, log: readonly Line[], isPinned: IsPinned): readonly Line[] | null {
   const cited = log.filter(

@@ -11,7 +11,10 @@ export const programStepsMax = 25;
 export const lockStepsMax = 200;
 /** The same for the short form of a failure. */
 export const keyStepsMax = 10;
-/** The same for a finding that cites messages of Raft, whose votes and acknowledgements take steps of their own. */
+/**
+ * The same for a finding that cites messages of Raft, whose votes and acknowledgements take steps of their
+ * own.
+ */
 export const raftKeyStepsMax = 15;
 /** A sentence with its host's name is cut at this length, so that it fits on a line. */
 export const sentenceMax = 90;

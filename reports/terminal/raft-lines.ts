@@ -1,4 +1,6 @@
-/** The lines of the summary about the messages of a program's Raft, and the rules that they let be checked. */
+/**
+ * The lines of the summary about the messages of a program's Raft, and the rules that they let be checked.
+ */
 import { checkerGroups } from '../result/checker-groups.ts';
 import type { Counts } from '../result/counters.ts';
 import { whatMessagesLack, wasHeard, WITHIN_ONE_HOST } from '../result/raft-messages.ts';
@@ -34,7 +36,7 @@ export function raftRuleLines(tally: ScenarioTally): Lines {
   return [
     [
       'checked',
-      checked.map(({ property, count, things }) => `${property} (${exact(count)} ${things})`).join(', '),
+      checked.map(({ property, count, things }) => `${property} (${things}: ${exact(count)})`).join(', '),
     ],
     ...unchecked.map(
       ({ property }) => ['unchecked', `${property}: ${whatMessagesLack(property, counters)}`] as const,

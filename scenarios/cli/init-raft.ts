@@ -1,4 +1,7 @@
-/** `stormglass init raft --node …`: starts the user's own Raft in the simulation, and writes a scenario for it. */
+/**
+ * `stormglass init raft --node …`: starts the user's own Raft in the simulation, and writes a scenario for
+ * it.
+ */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import { hanging } from '../../reports/words/figures.ts';

@@ -244,7 +244,10 @@ function recover(): void {
 `;
 
 const rpc = `\
-/** Requests and replies over UDP. The network may lose, repeat or reorder them. */
+/**
+ * Requests and replies over UDP. The network may lose, repeat or reorder them. So a handler may get one
+ * request twice: do not use this file for a Raft that would then apply a client's write twice.
+ */
 import { randomUUID } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 

@@ -1,4 +1,7 @@
-/** Describes the messages of Raft that programs have sent and read. They are routine unless a finding needs them. */
+/**
+ * Describes the messages of Raft that programs have sent and read. They are routine unless a finding needs
+ * them.
+ */
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { formatObservation } from '../../words/observation-words.ts';

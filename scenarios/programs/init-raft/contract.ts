@@ -1,9 +1,14 @@
-/** The input and the result of one trial run of `init raft`. Both are plain data, because it has a thread of its own. */
+/**
+ * The input and the result of one trial run of `init raft`. Both are plain data, because it has a thread of
+ * its own.
+ */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { RaftOptions } from '../own-raft/options.ts';
 
 export interface RaftTry {
-  /** `election`: start the replicas, and pause their first leader. `clients`: write, read, and restart all. */
+  /**
+   * `election`: start the replicas, and pause their first leader. `clients`: write, read, and restart all.
+   */
   readonly kind: 'election' | 'clients';
   /** Paths are relative to `from`. */
   readonly options: Omit<RaftOptions, 'message' | 'faults'> & { readonly from: string };

@@ -1,4 +1,6 @@
-/** Feeds written-down messages to the listener, and what it emits to the checkers. The hosts are a, b and c. */
+/**
+ * Feeds written-down messages to the listener, and what it emits to the checkers. The hosts are a, b and c.
+ */
 import type { Ports } from '../../../core/ports.ts';
 import { NotedRun } from '../../../properties/raft/noted/noted-run.test-support.ts';
 import { RaftListener, type ReadMessage } from './listener.ts';

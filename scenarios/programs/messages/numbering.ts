@@ -44,7 +44,9 @@ export class Numbering {
     return !this.#realShapes.has(shapeOf(first.command));
   }
 
-  /** The commit index may be a count of entries. In a log that begins at 0, the last index is then one less. */
+  /**
+   * The commit index may be a count of entries. In a log that begins at 0, the last index is then one less.
+   */
   lastCommitted(commit: number): number {
     const first = this.#first;
     const mayBeCount =

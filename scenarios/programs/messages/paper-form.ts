@@ -1,4 +1,6 @@
-/** Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms. */
+/**
+ * Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms.
+ */
 import { entriesName, flat, isObject, successName, termName, unwrapped, whole } from './fields.ts';
 import { addAt } from '../../../properties/map-entries.ts';
 import type { Fields, Flattened } from './fields.ts';

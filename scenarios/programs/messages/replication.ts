@@ -69,7 +69,10 @@ export class Replication {
     return { shows, doubt: hasChanged ? 'commands' : null };
   }
 
-  /** Some correct Rafts accept a heartbeat without looking at their log, so only a request with entries counts. */
+  /**
+   * Some correct Rafts accept a heartbeat without looking at their log, so only a request with entries
+   * counts.
+   */
   acknowledges(reply: Heard<'AppendReply'>, request: Heard<'AppendEntries'>): Proof {
     const follower = this.#replica(reply.from);
     const entries = this.#entriesOf(request);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Handlers } from '../../../properties/property.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { partitions, raftSafety, raftScenario, scenario, services, type RaftOptions } from '../../index.ts';
@@ -28,9 +29,7 @@ function runPair(run: string, sharedLocalhost: boolean, faults: RaftOptions['fau
   const printed: { at: number; text: string }[] = [];
   const pair = { a: { run, args: ['7001', '7002'] }, b: { run, args: ['7002', '7001'] } };
   const process = services(pair, { from, sharedLocalhost });
-  const listener = {
-    printed: ({ text }: { text: string }, { at }: { at: number }) => printed.push({ at, text }),
-  };
+  const listener: Handlers = { printed: ({ text }, { at }) => void printed.push({ at, text }) };
   const result = runSeed(scenario({ name: 'pair', durationMs: 1_500, process, faults, properties: [] }), 1, {
     listener,
   });

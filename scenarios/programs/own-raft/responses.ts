@@ -1,7 +1,7 @@
 /**
- * Decides what the response of an unknown Raft means. Many refuse a request with status 200, in words of their
- * own. So a write counts as acknowledged only if one with a response of the same form has been read back.
- * Whatever remains unclear is an unknown outcome, which accuses nobody.
+ * Decides what the response of an unknown Raft means. Many refuse a request with status 200, in words of
+ * their own. So a write counts as acknowledged only if one with a response of the same form has been read
+ * back. Whatever remains unclear is an unknown outcome, which accuses nobody.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import { parsed } from '../messages/decode.ts';

@@ -14,8 +14,8 @@ const PROMISES_US = 50_000;
 const EFFECTS_US = 1_000_000;
 
 /**
- * Whether the run is long, and the evidence says which parts matter: it has notes, messages of Raft or a wrong answer. Other
- * findings get their lines and fingerprints from the stacks of all requests.
+ * Whether the run is long, and the evidence says which parts matter: it has notes, messages of Raft or a
+ * wrong answer. Other findings get their lines and fingerprints from the stacks of all requests.
  */
 export function needsFewStacks(finding: Finding): boolean {
   const { seq, wrongAnswer, evidence, id, subject } = finding;

@@ -1,4 +1,6 @@
-/** Lets faults aim at the roles that programs have noted with `stormglass/notes`, or shown by their messages. */
+/**
+ * Lets faults aim at the roles that programs have noted with `stormglass/notes`, or shown by their messages.
+ */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import { isSameUser, releasedBy, type LockUser } from '../../../properties/data/lock-releases.ts';

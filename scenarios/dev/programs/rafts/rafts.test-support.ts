@@ -5,9 +5,13 @@ import { projectWith } from '../../../programs/files.test-support.ts';
 
 const requests = ['--write', 'PUT /kv/$key {"value":"$value"}', '--read', 'GET /kv/$key'];
 
+export function copyRaftTo(folder: string): void {
+  cpSync(new URL('.', import.meta.url), folder, { recursive: true, filter: (path) => !path.endsWith('.ts') });
+}
+
 export function raftProject(files: { [path: string]: string } = {}) {
   const folder = projectWith({ 'package.json': '{ "type": "module" }', ...files });
-  cpSync(new URL('.', import.meta.url), folder, { recursive: true, filter: (path) => !path.endsWith('.ts') });
+  copyRaftTo(folder);
   installPackage(folder, 'ws', '@grpc');
   const command = (...words: string[]) => runCommand(folder, words);
   return {

@@ -37,7 +37,9 @@ test('a correct Raft in memory passes with a client module, and the summary says
   const { code, out } = await run(1);
   expect([code, inOneLine(out)]).toEqual([
     0,
-    expect.stringMatching(/checked election-safety .* raft-progress \(1 .* unchecked crashes and power cuts/),
+    expect.stringMatching(
+      /checked election-safety .* raft-progress \(recoveries: 1\) unchecked crashes and power cuts/,
+    ),
   ]);
 });
 
