@@ -21,7 +21,8 @@ type Needs = readonly RaftNote['name'][];
 
 const reasons: { readonly [D in MessageDoubt]: string } = {
   'pre-vote': 'one of these votes may be a pre-vote, which binds nobody',
-  groups: 'the replicas hold elections on several paths or ports, so these may be two Raft groups',
+  groups:
+    'the requests for votes differ in their path, their port or a field that the paper does not have, so these may be two Raft groups',
   indexes: 'the entries state other indexes than their places in the message give them',
   commands: 'the leader itself has sent both commands, so a part of a command may change on its way',
 };

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { copyRaftTo } from '../programs/rafts/rafts.test-support.ts';
-import { ampleTime, markedBlocks, projectOf, readPage } from './manual.test-support.ts';
+import { markedBlocks, projectOf, readPage } from './manual.test-support.ts';
 import { raftProject } from './own-raft.test-support.ts';
 
 describe('the two commands', () => {
@@ -20,10 +20,10 @@ describe('the two commands', () => {
     const commands = markedBlocks('commands', readPage('recipes/own-raft')).get('own-raft')!;
     const [init, run] = commands.replaceAll('\\\n', '').replaceAll('npx stormglass ', '').split('\n');
     project.expectPrinted('npx stormglass init raft --node …', (await project.run(init!)).out);
-    const { code, out } = await project.run(`${run} --fail-fast --workers 1 ${ampleTime}`);
-    project.expectPrinted('npx stormglass run', out);
+    const { code, out } = await project.run(`${run} --no-shrink --fail-fast --workers 1`);
+    project.expectPrinted('npx stormglass run --no-shrink', out);
     expect(code).toBe(1);
-  }, 600_000);
+  });
 });
 
 describe('the example', () => {

@@ -12,7 +12,8 @@ export function whatWasSeen(measured: Measured): readonly Line[] {
   const { options, election, clients } = measured;
   const failure = election.failure ?? clients?.failure;
   const replicas = Object.keys(options.replicas).map(
-    (host, at) => `${host} ${portWords(election.hosts[at], options.replicas[host]!.port)}`,
+    (host, at) =>
+      `${host} ${portWords([election.hosts[at], clients?.hosts[at]], options.replicas[host]!.port)}`,
   );
   return [
     ...replicas.map((text, at): Line => [at === 0 ? 'Replicas:' : '', text]),
@@ -27,10 +28,11 @@ export function whatWasSeen(measured: Measured): readonly Line[] {
   ];
 }
 
-function portWords(host: SeenHost | undefined, clientPort: number | undefined): string {
-  const ports = new Set(host?.processes.flatMap(({ tcpPorts, udpPorts }) => [...tcpPorts, ...udpPorts]));
+/** @param seen one host in each trial run. A replica that has only led may have got no request of Raft */
+function portWords(seen: readonly (SeenHost | undefined)[], clientPort: number | undefined): string {
+  const ports = new Set(seen[0]?.processes.flatMap(({ tcpPorts, udpPorts }) => [...tcpPorts, ...udpPorts]));
   const words = [...ports].map((port) => {
-    const transport = host?.raftPorts[port];
+    const transport = seen.map((host) => host?.raftPorts[port]).find(Boolean);
     const uses = [transport && `Raft over ${transport}`, port === clientPort && 'clients'].filter(Boolean);
     return uses.length === 0 ? String(port) : `${port} (${uses.join(', ')})`;
   });

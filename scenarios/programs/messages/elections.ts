@@ -39,6 +39,10 @@ export class Elections {
     return vote.message.isPreVote ? noProof : this.#voted(vote, vote.to, channel, vote.from);
   }
 
+  hasCampaigned(host: number, term: number): boolean {
+    return this.#lastAsked.has(`${host} ${term}`);
+  }
+
   /** @returns whether this is the first sign of that leadership */
   leads({ from, boot, message: { term } }: Heard): boolean {
     const leadership = `${from} ${boot} ${term}`;

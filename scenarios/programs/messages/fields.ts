@@ -87,8 +87,9 @@ export function isObject(value: unknown): value is { readonly [name: string]: un
   return typeof value === 'object' && value !== null;
 }
 
-/** Numbers of 64 bits and the values of a query come as texts. */
+/** Numbers of 64 bits and the values of a query come as texts, or as bigints. */
 export function whole(value: unknown): number | null {
-  const number = typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : value;
+  const isOther = typeof value === 'bigint' || (typeof value === 'string' && /^-?\d+$/.test(value));
+  const number = isOther ? Number(value) : value;
   return Number.isSafeInteger(number) ? (number as number) : null;
 }

@@ -206,6 +206,35 @@ describe('a correct Raft', () => {
     expect(run.elects('c', 'b', 1).verdicts()).toEqual(['election-safety?']);
   });
 
+  test('has two groups, which the query names', () => {
+    const run = new HeardRun();
+    for (const [group, candidate] of [
+      [1, 'a'],
+      [2, 'b'],
+    ] as const) {
+      run.votePath = `/vote?group=${group}`;
+      run.votes('c', candidate, 1);
+    }
+    expect(run.verdicts()).toEqual([]);
+  });
+
+  test.each([{ preCandidate: true }, { nodeState: 'pre-candidate' }])(
+    'marks its pre-votes with %j',
+    (mark) => {
+      const run = committed();
+      run.extra = mark;
+      expect(run.votes('c', 'a', 2, [1, 1]).votes('c', 'b', 2, [1, 1]).verdicts()).toEqual([]);
+    },
+  );
+
+  test("hands a client's command to its leader", () => {
+    expect(
+      committed()
+        .call('b', 'a', '/append', { term: 1, entries: [{ command: 'y' }] })
+        .verdicts(),
+    ).toEqual([]);
+  });
+
   test('runs all replicas in one host', () => {
     const run = new HeardRun();
     for (const leaderId of [1, 2]) run.send('a', 'a', { term: 1, leaderId, prevIndex: 0, entries: [] });
@@ -229,4 +258,17 @@ test("the user's function translates other names, and its error is no violation"
   run.send('a', 'c', { epoch: { number: 1 } }).send('a', 'c', {});
   expect([run.watchers.findings, run.listener.failure?.code]).toEqual([[], 'BAD_MESSAGE']);
   expect(run.send('b', 'c', { epoch: { number: 1 } }).verdicts()).toEqual(['election-safety']);
+});
+
+test('a bigint is a number, and data that cannot be read is no violation', () => {
+  const loop: { self?: object } = {};
+  loop.self = loop;
+  const run = new HeardRun(({ json }) => ({
+    term: 1n,
+    prevLogIndex: 0n,
+    entries: [{ term: 1n, command: json.isLoop ? loop : 7n }],
+  }));
+  expect(run.send('a', 'c', {}).send('b', 'c', {}).verdicts()).toEqual(['election-safety']);
+  expect(run.listener.failure).toBeNull();
+  expect(run.send('a', 'c', { isLoop: true }).listener.failure?.code).toBe('BAD_MESSAGE');
 });

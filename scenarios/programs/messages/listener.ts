@@ -6,7 +6,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { OnRead, SentPayload, Wiretap } from '../../../sim/guest/index.ts';
 import { jsonIn } from './decode.ts';
 import { messagesIn } from './fields.ts';
-import { paperFormOf, type PaperForm } from './paper-form.ts';
+import { groupInQuery, paperFormOf, type PaperForm } from './paper-form.ts';
 import type { DecodeGrpc } from './protobuf.ts';
 import { Transcript } from './transcript.ts';
 
@@ -43,7 +43,7 @@ export interface ListenerSettings {
 const RECEIPT_BYTES_MAX = 40;
 
 export class RaftListener implements Wiretap {
-  /** Why the user's function has failed. The run then has no verdict. */
+  /** Why a message could not be read. The run then has no verdict. */
   failure: CannotRun | null = null;
   readonly #settings: ListenerSettings;
   readonly #groups = new Map<string | null, Transcript>();
@@ -59,14 +59,29 @@ export class RaftListener implements Wiretap {
     return this.#settings.programs.has(host);
   }
 
+  /** It runs within a write of the program, which must not be blamed for an error of ours. */
   sent(sender: Ports, sent: SentPayload): OnRead | null {
+    try {
+      return this.#hear(sender, sent);
+    } catch (error) {
+      this.failure ??= new CannotRun(
+        'BAD_MESSAGE',
+        `Stormglass could not read a message of ${this.#nameOf(sender.node)}: ${formatError(error).message}.`,
+        'Let the function "message" of raftScenario() return plain data for it, or null.',
+      );
+      return null;
+    }
+  }
+
+  #hear(sender: Ports, sent: SentPayload): OnRead | null {
     const { payload, to } = sent;
-    const path = payload.route.split('?')[0]!;
+    const [path = '', query] = payload.route.split('?');
+    const group = query === undefined ? null : groupInQuery(query);
     const forms: PaperForm[] = [];
     for (const value of this.#valuesOf(sender.node, sent, path))
       for (const message of messagesIn(value)) {
         const form = paperFormOf(message, path, payload.isResponse);
-        if (form !== null) forms.push(form);
+        if (form !== null) forms.push(group === null ? form : { ...form, group });
       }
     if (forms.length === 0 && payload.data.length > (payload.isResponse ? RECEIPT_BYTES_MAX : 0))
       for (const transcript of this.#groups.values()) transcript.sentUnknown(to);

@@ -66,16 +66,16 @@ const names = {
   matchIndex: /^match(ed)?(index|idx|len|length)?$/,
   granted: /^((is)?(vote)?(grant|granted|given)|grant(ed)?vote|voted?)$/,
   rejected: /^reject(ed)?$/,
-  preVote: /prevote|^(is)?(pre|dryrun)$/,
+  preVote: /pre(vote|candidate|election)|^(is)?(pre|dryrun)$/,
   leader: /^leader(id|name|addr|address|url)?$/,
   candidate: /^candidate/,
-  group: /^(raft)?(group|shard|region|range|partition|tablet|ring)(id|name|no)?$|^(cluster|raft)id$/,
+  group: /^(raft)?(group|shard|range|partition|tablet|ring)(id|name|no)?$|^clusterid$/,
   replyTo: /^((in)?replyto|responseto)$/,
   id: /^((request|req|msg|message|rpc|correlation|call)?id|seq|sequence|nonce|uuid)$/,
   label: /^(msg|message|rpc|event|request)?(type|kind|name)$|^(method|rpc|action|event|op|cmd|command|t)$/,
   /** These tell who sends when, so they differ between requests of the same kind. */
   routine:
-    /^(from|to|src|dst|dest|source|sender|target|receiver|peer|node|server|host)|port|addr|url|time|date|^ts$/,
+    /^(from|to|src|dst|dest|source|sender|target|receiver|peer|node|server|host|my|self|origin|sent|trace|span|signature|auth)|port|addr|url|time|(?<!candi)date|^ts$/,
 } as const;
 
 type Meaning = keyof typeof names;
@@ -154,7 +154,7 @@ export function paperFormOf(
   const term = values.number('term');
   const group = values.text('group');
   const ids = idsOf(values);
-  const isPreVote = words.includes('prevote') || values.flag('preVote') === true;
+  const isPreVote = names.preVote.test(words) || values.flag('preVote') === true;
   const isYes = verdictOf(values, term);
   // Socket.IO also sends its requests in the responses of HTTP, each with the name of its event.
   const isReply = (isResponse && own.length === 0) || /resp|reply|result|ack( |$)/.test(ownWords);
@@ -202,11 +202,24 @@ export function paperFormOf(
     group,
     ids,
     term,
-    isPreVote,
+    isPreVote: isPreVote || hasPreVoteRole(fields),
     lastIndex,
     lastTerm: values.number('lastTerm'),
     channel,
   };
+}
+
+/** Such as `state: 'pre-candidate'`. */
+function hasPreVoteRole(fields: Fields): boolean {
+  for (const value of fields.values())
+    if (typeof value === 'string' && /^pre[ _-]?(vote|candidate|election)?$/i.test(value)) return true;
+  return false;
+}
+
+/** The Raft group that the query of a request names, as in `/vote?group=2`. */
+export function groupInQuery(query: string): string | null {
+  for (const [name, value] of new URLSearchParams(query)) if (meaningOf(flat(name)) === 'group') return value;
+  return null;
 }
 
 function entriesIn(values: Values): unknown {
@@ -281,7 +294,7 @@ function commandText(fields: readonly [name: string, value: unknown][]): string 
 }
 
 function withSortedKeys(value: unknown): unknown {
-  if (!isObject(value)) return value;
+  if (!isObject(value)) return typeof value === 'bigint' ? String(value) : value;
   if (Array.isArray(value)) return value.map(withSortedKeys);
   const sorted: { [name: string]: unknown } = {};
   for (const name of Object.keys(value).sort()) sorted[name] = withSortedKeys(value[name]);

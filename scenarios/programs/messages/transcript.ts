@@ -71,12 +71,12 @@ export class Transcript {
       const proof = this.#elections.asked(heard, form.channel, sending.server);
       return { heard, proof: { ...proof, breach: this.#breaches.asks(heard) } };
     }
-    // A replica may pass on what its leader has sent.
+    // A replica may pass on what its leader has sent, or hand a client's command to its leader.
     const first =
       form.leader === null
         ? sending.from
         : madeAt(this.#leaders, `${term} ${form.leader}`, () => sending.from);
-    if (first !== sending.from) {
+    if (first !== sending.from || (isBare(form) && !this.#elections.hasCampaigned(sending.from, term))) {
       this.sentUnknown(sending.to);
       return null;
     }
@@ -162,6 +162,11 @@ export class Transcript {
   #openAt(asker: number, receiver: number, boot: number): OpenRequests<Request> {
     return madeAt(this.#open, `${asker} ${receiver} ${boot}`, () => new OpenRequests());
   }
+}
+
+/** Whether it has nothing that only a leader would send. */
+function isBare(form: FormOf<'AppendEntries' | 'InstallSnapshot'>): boolean {
+  return form.type === 'AppendEntries' && (form.leader ?? form.prevIndex ?? form.commit) === null;
 }
 
 function upToOf(message: RaftMessage): number | null {

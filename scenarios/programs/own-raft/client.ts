@@ -85,12 +85,23 @@ class RaftClient {
     if (!this.#known.hasAcknowledged) return;
     for (let attempt = LAST_VALUES; ; attempt += 1) {
       try {
-        await this.write({ key: LAST_KEY, value: String(attempt) });
+        await this.#writeLast(String(attempt));
         return this.#guest.ports.emit({ kind: WROTE_AGAIN });
       } catch (error) {
         this.#guest.print('warn', `write: ${formatError(error).message}`);
       }
       await new Promise<void>((resolve) => this.#guest.work(this.#options.electionMs * 250, resolve));
+    }
+  }
+
+  /** A new leader's response may have a form that is not known yet. Then a read shows whether a write worked. */
+  async #writeLast(value: string): Promise<void> {
+    const replica = 1 + (this.#turn % this.#options.replicas.length);
+    try {
+      await this.write({ key: LAST_KEY, value });
+    } catch (error) {
+      if (!this.#options.canRead || this.#known.wasRefused(LAST_KEY, value)) throw error;
+      if ((await this.read({ key: LAST_KEY, replica }).catch(() => null)) === null) throw error;
     }
   }
 

@@ -37,7 +37,7 @@ export interface RaftOptions extends Pick<
    * `read({ key, host, port, signal })`. Each asks one replica once, and throws if that one refuses.
    */
   readonly client?: string;
-  /** The shortest election timeout, in milliseconds. Faults and timeouts are multiples of it. */
+  /** The election timeout, in milliseconds. Faults and timeouts are multiples of it. */
   readonly electionMs: number;
   /** The time in which the replicas start and elect a leader, if it is many election timeouts. Default: 0. */
   readonly startMs?: number;

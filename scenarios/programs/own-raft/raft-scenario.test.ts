@@ -22,6 +22,7 @@ const from = folderWith({
     const notes = globalThis[Symbol.for('stormglass.notes')];
     for (const candidate of ['a', 'b']) notes.protocol('raft.voted', [1, candidate], () => {});
     setInterval(() => {}, 1_000);`,
+  'common.cjs': 'module.exports = { write() {}, read() {} };',
   'read-only.mjs': 'export function read() {}',
 });
 
@@ -83,6 +84,7 @@ test.each([
     { replicas: { a: replica, b: { ...replica, envFiles: ['.env'] } } },
     '.env of envFiles cannot be read (ENOENT)',
   ],
+  [{ client: './common.cjs', write: undefined }, 'cannot be told from its text'],
   [{ election: 150 }, 'has no "election"'],
 ])('raftScenario() refuses %j', (changes, message) => {
   const options = {

@@ -68,12 +68,17 @@ function clientOptionsOf(
   };
   if (client !== undefined) {
     const names = exportedNames(fileAt(from, client, 'the client'));
-    if (names?.includes('write') === false)
+    if (names === null)
+      refuse(
+        `the exports of ${client} cannot be told from its text, so a function "read" would be missed`,
+        'Write it as an ES module (.mjs) that names its exports: export async function write(…).',
+      );
+    if (!names.includes('write'))
       refuse(
         `${client} exports no function "write"`,
         'Export write({ key, value, host, port, signal }) there.',
       );
-    return { ...common, templates: null, canRead: names?.includes('read') === true };
+    return { ...common, templates: null, canRead: names.includes('read') };
   }
   if (write === undefined) return null;
   const templates = {

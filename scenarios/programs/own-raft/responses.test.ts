@@ -47,3 +47,40 @@ test.each([
   [ok('YzF4MQ=='), undefined],
   [{ status: 500, text: '' }, undefined],
 ])('the read %j gives %j', (response, value) => expect(afterWrites().valueIn('k0', response)).toBe(value));
+
+function afterReadBack(response: string, read = '{"value":"c1x1"}') {
+  const known = afterWrites();
+  known.isAcknowledged('k0', 'c1x1', ok(response));
+  known.valueIn('k0', ok(read));
+  return known;
+}
+
+test.each([
+  ['{"key":"k0","value":"c1x1"}', '{"key":"last","value":"9000000"}', true],
+  ['{"id":"0a1b2c3d-1111-4abc-8def-0123456789ab"}', '{"id":"ffee0011-2a2a-4bcd-9aaa-ba9876543210"}', true],
+  ['{"code":0}', '{"code":1}', false],
+  ['{"code":200}', '{"code":421}', false],
+  ['{"ok":1}', '{"ok":0}', false],
+])('after the success %s, the response %s acknowledges a write: %s', (first, next, expected) => {
+  expect(afterReadBack(first).isAcknowledged('last', '9000000', ok(next))).toBe(expected);
+});
+
+test('a second form means success only after three of its writes were read back', () => {
+  const known = afterReadBack('done');
+  const answers = ['c2x1', 'c2x2', 'c2x3', 'c2x4'].map((value) => {
+    const answer = known.isAcknowledged('k0', value, ok('vielleicht'));
+    known.valueIn('k0', ok(value));
+    return answer;
+  });
+  expect(answers).toEqual([false, false, false, true]);
+});
+
+test.each([
+  [ok('{"code":0,"msg":"fine","data":null}'), null],
+  [ok('{"code":503,"msg":"fine","data":null}'), undefined],
+  [ok('{"code":0,"msg":"this is a follower","data":null}'), undefined],
+  [{ status: 404, text: '{"error":"no quorum"}' }, undefined],
+])('%j is compared with a read that had a value, and gives %j', (response, value) => {
+  const known = afterReadBack('done', '{"code":0,"msg":"fine","data":"c1x1"}');
+  expect(known.valueIn('k1', response)).toBe(value);
+});

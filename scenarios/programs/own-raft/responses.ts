@@ -15,15 +15,24 @@ export interface Response {
 const ACCEPTED = 202;
 const NOT_FOUND = 404;
 const refusalWords =
-  /\b(error|fail(ed|ure)?|timed? ?out|retry|try again|unavailable)\b|not?[ _-]?(the[ _-]|a[ _-])?leader|redirect/i;
+  /\b(error|fail(ed|ure)?|timed? ?out|retry|try again|unavailable|pending|queued|unknown|lost|rejected)\b|not?[ _-]?(the[ _-]|a[ _-])?(leader|quorum)|redirect/i;
 const absenceWords = /not[ _-]?found|no such|does(n't| not) exist/i;
 const valueName = /^(values?|val|result|data|response)$/i;
+const codeName = /code|status|^err|^ret/i;
+/**
+ * A write of unknown outcome is sometimes read back, too. So once one form is known to mean success, another
+ * needs this many.
+ */
+const READ_BACKS_MIN = 3;
 
 /** What the clients of one run have written, and have learnt about the responses. */
 export class KnownWrites {
   /** By key, then by value: the form of its response. Null: it has none, or a refusal. */
   readonly #written = new Map<string, Map<string, string | null>>();
-  readonly #successForms = new Set<string>();
+  /** By form: the values that were read back after such a response. */
+  readonly #readBack = new Map<string, Set<string>>();
+  /** The texts and codes in the responses that had a value. */
+  readonly #wordsOfValues = new Set<string>();
   readonly #waitsForRead: boolean;
   hasAcknowledged = false;
 
@@ -38,22 +47,40 @@ export class KnownWrites {
 
   isAcknowledged(key: string, value: string, response: Response): boolean {
     if (isRefusal(response) || response.status === ACCEPTED) return false;
-    const form = `${response.status} ${response.text.replace(/[\da-f-]{16,}|\d+/g, '#')}`;
+    const form = formOf(response, key, value);
     this.#valuesOf(key).set(value, form);
-    const isKnown = !this.#waitsForRead || this.#successForms.has(form);
+    const needed = this.#readBack.keys().next().value === form ? 1 : READ_BACKS_MIN;
+    const isKnown = !this.#waitsForRead || (this.#readBack.get(form)?.size ?? 0) >= needed;
     this.hasAcknowledged ||= isKnown;
     return isKnown;
+  }
+
+  /** Also true if it got no response. */
+  wasRefused(key: string, value: string): boolean {
+    return this.#valuesOf(key).get(value) === null;
   }
 
   /** Null: the key has no value. Undefined: the response cannot be read as a value. */
   valueIn(key: string, response: Response): string | null | undefined {
     const written = this.#valuesOf(key);
     const [value, other] = new Set(response.text.match(/[a-z\d]+/g)?.filter((word) => written.has(word)));
-    if (value === undefined) return saysAbsent(key, response) ? null : undefined;
+    if (value === undefined) return this.#saysAbsent(key, response) ? null : undefined;
     if (other !== undefined || isRefusal(response)) return undefined;
     const form = written.get(value);
-    if (form != null) this.#successForms.add(form);
+    if (form != null) madeAt(this.#readBack, form, () => new Set()).add(value);
+    for (const word of wordsIn(parsed(response.text), key)) this.#wordsOfValues.add(word);
     return value;
+  }
+
+  /** A follower may also answer with no value, but then it says something that a leader does not. */
+  #saysAbsent(key: string, response: Response): boolean {
+    const { status, text } = response;
+    if (/leader|redirect/i.test(text)) return false;
+    if ((status === NOT_FOUND || status < 300) && absenceWords.test(text)) return true;
+    if (status !== NOT_FOUND && isRefusal(response)) return false;
+    const json = parsed(text);
+    const isEmpty = /^\s*(null|\{\s*\})?\s*$/.test(text) || hasNoValue(key, json);
+    return isEmpty && wordsIn(json, key).every((word) => this.#wordsOfValues.has(word));
   }
 
   #valuesOf(key: string): Map<string, string | null> {
@@ -76,13 +103,30 @@ function refuses(value: unknown): boolean {
   );
 }
 
-/** A follower may also answer with no value, but then it usually speaks of the leader. */
-function saysAbsent(key: string, response: Response): boolean {
-  const { status, text } = response;
-  if (/leader|redirect/i.test(text)) return false;
-  if (status === NOT_FOUND || (status < 300 && absenceWords.test(text))) return true;
-  if (isRefusal(response)) return false;
-  return /^\s*(null|\{\s*\})?\s*$/.test(text) || hasNoValue(key, parsed(text));
+/**
+ * The response without what differs between writes: their keys, values, ids and indexes. The numbers 0 and 1
+ * stay, and so do codes, because they may be all that tells a refusal from a success.
+ */
+function formOf({ status, text }: Response, key: string, value: string): string {
+  const general = text.replace(/[a-z\d]+(-[\da-f-]{16,})?/gi, (word) =>
+    word === key || word === value ? '*' : /^[01]$/.test(word) ? word : withoutNumbers(word),
+  );
+  const codes = wordsIn(parsed(text), key).filter((word) => word.startsWith('='));
+  return `${status} ${general} ${codes.join()}`;
+}
+
+function withoutNumbers(text: string): string {
+  return text.replace(/[\da-f-]{16,}|\d+/g, '#');
+}
+
+/** The texts of a JSON value other than the key, and its codes, each as `=503`. */
+function wordsIn(json: unknown, key: string): string[] {
+  if (!isObject(json)) return [];
+  return Object.entries(json).flatMap(([name, one]) => {
+    if (typeof one === 'number') return codeName.test(name) ? `=${one}` : [];
+    if (typeof one === 'string') return one === key || one === '' ? [] : withoutNumbers(one);
+    return wordsIn(one, key);
+  });
 }
 
 function hasNoValue(key: string, json: unknown): boolean {

@@ -28,7 +28,7 @@ export function listenToRaft(world: World, { system, properties }: Scenario): vo
   tapNetwork(world.lan, listener);
 }
 
-/** @throws CannotRun if the user's function for messages has thrown in this world */
+/** @throws CannotRun if a message of this world could not be read */
 export function checkListener(world: World): void {
   const failure = listeners.get(world)?.failure;
   if (failure != null) throw failure;

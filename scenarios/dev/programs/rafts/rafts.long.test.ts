@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { raftProject } from './rafts.test-support.ts';
 
-const MINUTES = 60_000;
-
 test.each(['http', 'websocket', 'tcp HEARTBEAT=dummy', 'udp', 'grpc HEARTBEAT=dummy'])(
   'the correct Raft over %s passes without a warning',
   async (transport) => {
@@ -11,7 +9,6 @@ test.each(['http', 'websocket', 'tcp HEARTBEAT=dummy', 'udp', 'grpc HEARTBEAT=du
     const { code, out } = await run(10);
     expect([code, out]).toEqual([0, expect.not.stringMatching(/warning|unchecked/)]);
   },
-  10 * MINUTES,
 );
 
 test.each([
@@ -20,13 +17,9 @@ test.each([
   ['skips-consistency-check', /log-matching|leader-completeness|state-machine-safety/],
   ['stale-reads', /linearizable/],
   ['stuck', /raft-progress/],
-])(
-  'the mistake %s is found',
-  async (mistake, finding) => {
-    const { init, run } = raftProject();
-    await init(`TRANSPORT=udp MISTAKE=${mistake}`);
-    const { code, out } = await run(50);
-    expect([code, out.replaceAll(/\s+/g, ' ')]).toEqual([1, expect.stringMatching(finding)]);
-  },
-  10 * MINUTES,
-);
+])('the mistake %s is found', async (mistake, finding) => {
+  const { init, run } = raftProject();
+  await init(`TRANSPORT=udp MISTAKE=${mistake}`);
+  const { code, out } = await run(50);
+  expect([code, out.replaceAll(/\s+/g, ' ')]).toEqual([1, expect.stringMatching(finding)]);
+});
