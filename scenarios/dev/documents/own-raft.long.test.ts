@@ -14,7 +14,7 @@ describe('the two commands', () => {
     project.write(
       'server.js',
       `const PEERS = '1@localhost:7101,2@localhost:7102,3@localhost:7103';
-      Object.assign(process.env, { ID: process.env.PORT.at(-1), PEERS, MISTAKE: 'ignores-log' });
+      Object.assign(process.env, { ID: process.env.PORT.at(-1), PEERS, MISTAKE: 'commits-early' });
       await import('./server.mjs');`,
     );
     const commands = markedBlocks('commands', readPage('recipes/own-raft')).get('own-raft')!;
