@@ -84,7 +84,16 @@ function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf:
     ({ node }) => node,
   );
   const [first] = ofTerm;
-  if (first === undefined) return null;
+  // A success whose request is not known may have been for this entry.
+  const mayBeMissed = book.sent.some(
+    ({ at, message }) =>
+      message.type === 'AppendReply' &&
+      message.isSuccess &&
+      message.upTo === null &&
+      message.term >= term &&
+      at <= commit.at,
+  );
+  if (first === undefined || (covering.length === 0 && mayBeMissed)) return null;
   const who =
     covering.length > 0
       ? `${listed.format(ofTerm.map(({ node }) => nameOf(node)))} had acknowledged that index to ${nameOf(first.sent.to)}, the leader of term ${term}`

@@ -43,6 +43,16 @@ describe('a violation', () => {
     expect([run.verdicts(), run.marks]).toEqual([['leader-completeness'], ['early-commit']]);
   });
 
+  test.each([true, false])('says that nobody acknowledged only if no reply may have: %s', (hasReply) => {
+    const run = committed();
+    const request = { term: 1, prevIndex: 1, prevTerm: 1, entries: [] };
+    run.send('a', 'c', request).send('a', 'c', { ...request, entries: [{ term: 1, command: 'y' }] });
+    if (hasReply) run.send('c', 'a', { term: 1, success: true });
+    run.appends('a', 'c', 1, { after: [2, 1], commit: 2 });
+    run.elects('c', 'b', 2, [1, 1]).appends('b', 'c', 2, { after: [1, 1], entries: [[2, 'z']] });
+    expect(run.finding.details!.join().includes('no replica had acknowledged')).toBe(!hasReply);
+  });
+
   test('figure 8 is marked at the commit of the earlier term', () => {
     const run = committed().appends('a', 'b', 1, { after: [1, 1], entries: [[1, 'y']] });
     run.elects('b', 'c', 2, [1, 1]).appends('c', 'a', 2, { after: [1, 1], entries: [[2, 'z']] });

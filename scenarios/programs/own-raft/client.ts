@@ -94,7 +94,9 @@ class RaftClient {
     }
   }
 
-  /** A new leader's response may have a form that is not known yet. Then a read shows whether a write worked. */
+  /**
+   * A new leader's response may have a form that is not known yet. Then a read shows whether a write worked.
+   */
   async #writeLast(value: string): Promise<void> {
     const replica = 1 + (this.#turn % this.#options.replicas.length);
     try {
