@@ -87,16 +87,18 @@ export class Progress {
     const planned = this.#perScenario * this.#names.length;
     const estimateMs = this.#hasPrograms ? Infinity : ((planned - runs) * elapsedMs) / runs;
     const leftMs = Math.min(estimateMs, this.#timeLimitMs - elapsedMs);
+    // Scenarios without programs take turns, so they have one bar together.
+    const takeTurns = !this.#hasPrograms && this.#names.length > 1;
     const common = {
-      scenario: this.#names[at] ?? '',
+      scenario: takeTurns ? `${this.#names.length} scenarios in turn` : (this.#names[at] ?? ''),
       pace: runs === 0 ? null : { seedsPerMinute: (runs * 60_000) / elapsedMs, leftMs },
       violations: this.#violations,
       activity: this.#activity,
     };
-    if (this.#outlet.live)
-      this.#outlet.redraw(
-        formatProgress({ ...common, done: this.#done[at] ?? 0, planned: this.#perScenario }),
-      );
+    const bar = takeTurns
+      ? { done: runs, planned }
+      : { done: this.#done[at] ?? 0, planned: this.#perScenario };
+    if (this.#outlet.live) this.#outlet.redraw(formatProgress({ ...common, ...bar }));
     else this.#outlet.say([formatProgressPlainly({ ...common, runs, planned })]);
   }
 }

@@ -268,8 +268,11 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
     : { seeds };
   const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
+  // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
+  // programs, however, has to keep all their programs and databases in memory.
+  const isBySeed = !runsPrograms;
   return {
-    options: { ...asked, ...range, graceMs, workers, watchdogMs, scenarios },
+    options: { ...asked, ...range, isBySeed, graceMs, workers, watchdogMs, scenarios },
     plan,
     entries,
     changed,

@@ -58,6 +58,16 @@ export function formatNewFinding(found: Placed, style: Style): string {
   return `${style.bad('✗')} ${head}${oneLine(found.finding.message, 2 * lineMax)}`;
 }
 
+/** The same for a protocol, whose finding has no line of code. */
+export function formatFoundIn(
+  scenario: string,
+  seed: number,
+  finding: Placed['finding'],
+  style: Style,
+): string {
+  return `  ${style.bad('✗')} ${scenario}, seed ${seed}, violates ${finding.property}: ${oneLine(finding.message, lineMax)}`;
+}
+
 /** The known findings that no run has shown, with an empty line at the end. */
 export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): string[] {
   return Object.entries(unseenWords).flatMap(([state, heading]) => {

@@ -1,16 +1,18 @@
-/** Prints a line for each new finding of programs as soon as it is confirmed. */
+/** Prints a line for each new finding as soon as it is confirmed. */
 import type { FoundViolation } from '../../engine/campaign/campaign-options.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioDescription } from '../../engine/project/scenario-ref.ts';
 import { identityOf } from '../../engine/sources/identity.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
-import { formatNewFinding } from '../../../reports/terminal/short/finding-list.ts';
+import { formatFoundIn, formatNewFinding } from '../../../reports/terminal/short/finding-list.ts';
 
 export class LiveFindings {
   readonly #outlet: Outlet;
   readonly #scenarios: readonly ScenarioDescription[];
   readonly #hasKnown: boolean;
-  /** The fingerprints of the known findings, and of those that are printed. */
+  /**
+   * The fingerprints of the known findings, and of those that are printed; of protocols, their properties.
+   */
   readonly #seen: Set<string>;
 
   constructor(
@@ -27,12 +29,24 @@ export class LiveFindings {
   /** @param hasTimeline false: only its timeline may show that it is known or printed already */
   add(scenario: number, run: FoundViolation, hasTimeline: boolean): void {
     const description = this.#scenarios[scenario];
+    if (description?.ofPrograms !== true) return this.#addOfProtocol(run, hasTimeline);
     const needsTimeline =
       this.#hasKnown || run.finding.racing !== undefined || run.finding.rule === 'server-error';
-    if (description?.ofPrograms !== true || (needsTimeline && !hasTimeline)) return;
+    if (needsTimeline && !hasTimeline) return;
     const { places, fingerprints, matches } = identityOf(run, new SourceFiles(description.folders));
     const isSeen = matches.some((one) => this.#seen.has(one));
     for (const one of fingerprints) this.#seen.add(one);
     if (!isSeen) this.#outlet.say([formatNewFinding({ ...run, places }, this.#outlet.style)]);
+  }
+
+  /**
+   * Scenarios that take turns all end late, so their own lines come late, too. One bug may fail in dozens of
+   * them, so each property gets one line. Only the end of the campaign tells whether a finding is known.
+   */
+  #addOfProtocol({ scenario, seed, finding }: FoundViolation, hasTimeline: boolean): void {
+    if (this.#scenarios.length === 1 || this.#hasKnown || !hasTimeline || seed === undefined) return;
+    if (!this.#seen.has(finding.property))
+      this.#outlet.say([formatFoundIn(scenario, seed, finding, this.#outlet.style)]);
+    this.#seen.add(finding.property);
   }
 }

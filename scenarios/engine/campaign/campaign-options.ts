@@ -11,6 +11,8 @@ export interface CampaignOptions {
   readonly first: number;
   /** Seeds a scenario, over all shards. */
   readonly seeds: number;
+  /** The first seed of every scenario runs first, then the second, and so on. */
+  readonly isBySeed?: boolean;
   /** The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. */
   readonly untilCovered?: { readonly seedsWithoutPairs: number } | undefined;
   /** For each scenario, what `--changed` has selected. */
@@ -33,7 +35,8 @@ export interface CampaignOptions {
   readonly willShrink?: boolean;
 }
 
-export type FoundViolation = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'story'>;
+export type FoundViolation = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'story'> &
+  Partial<Pick<ExplainedViolation, 'seed'>>;
 
 export interface CampaignWatch {
   /** A seed has ended, in any order. */

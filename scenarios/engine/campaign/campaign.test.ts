@@ -299,6 +299,17 @@ describe('a campaign', () => {
     expect(tally.scenarios.map((s) => s.verified)).toEqual([3, 3]);
   });
 
+  test('can run the first seed of every scenario first, with the same results', async () => {
+    const order: string[] = [];
+    const answer: Answer = (request) => {
+      order.push(`${request.ref.name} ${request.seed}`);
+      return ran(request, request.seed % 4 === 0);
+    };
+    const bySeed = await document({ workers: 1, isBySeed: true }, answer);
+    expect(order.slice(0, 4)).toEqual(['one 5', 'two 5', 'one 6', 'two 6']);
+    expect(bySeed).toEqual(await document({ workers: 1 }, answer));
+  });
+
   test('tries every scenario even if the time limit ends it', async () => {
     useFakeTime();
     const slow = pretend((r) => {

@@ -1,6 +1,7 @@
 /**
- * Numbers the tasks of a campaign. A task is one seed of one scenario. Tasks go scenario by scenario. Under a
- * time limit they go seed by seed through all scenarios, so that no scenario is left out.
+ * Numbers the tasks of a campaign. A task is one seed of one scenario. Tasks go seed by seed through all
+ * scenarios, or else scenario by scenario. Under a time limit they always go by seed, so that no scenario is
+ * left out.
  */
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import type { CampaignOptions } from './campaign-options.ts';
@@ -26,7 +27,7 @@ export class Tasks {
     this.#options = options;
     this.#seeds = shardSeeds(options.first, options.seeds, options.shard);
     this.isOpenEnded = options.untilCovered !== undefined;
-    this.#bySeed = Number.isFinite(options.timeLimitMs) || this.isOpenEnded;
+    this.#bySeed = options.isBySeed === true || Number.isFinite(options.timeLimitMs) || this.isOpenEnded;
   }
 
   get seedsOfShard(): number {
