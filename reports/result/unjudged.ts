@@ -8,7 +8,9 @@ import { isOfOwnRaft, wasHeard } from './raft-messages.ts';
 import type { ScenarioAbout, ScenarioTally } from './tally.ts';
 
 /** The runs of a scenario, or one run. */
-export interface CountedRuns extends Partial<Pick<ScenarioTally, 'counters' | 'kinds' | 'known'>> {
+export interface CountedRuns extends Partial<
+  Pick<ScenarioTally, 'counters' | 'kinds' | 'known' | 'undecided'>
+> {
   readonly about?: Pick<ScenarioAbout, 'families' | 'ofPrograms'>;
 }
 

@@ -52,7 +52,11 @@ export function formatUnjudged(runs: CountedRuns, whose = ''): string[] {
 
 /** A sentence, and lines of code. Empty unless a whole group of checkers, or a fault, lacks notes. */
 export function notesToAdd(runs: CountedRuns): string[] {
-  const blind = runs.about?.ofPrograms === true ? unjudgedGroups(runs) : [];
+  // A checker that is undecided has got notes, and says itself what is wrong with them.
+  const isUndecided = ({ lines }: CheckerGroup): boolean =>
+    runs.undecided?.some(({ property }) => lines.has(property)) === true;
+  const blind =
+    runs.about?.ofPrograms === true ? unjudgedGroups(runs).filter((one) => !isUndecided(one)) : [];
   const aimedAt = checkerGroups.filter(({ roles }) => unnotedRoles(runs).some((role) => roles.has(role)));
   const groups = [...new Set([...blind, ...aimedAt])];
   if (groups.length === 0) return [];

@@ -37,7 +37,7 @@ export class UnlessAlone {
     const [first] = this.#held ?? [];
     if (first === undefined) return;
     this.#context.undecided(
-      `Only ${namesOf(this.#context)(first.node)} made notes of Raft. If it runs all replicas, the checkers cannot tell them apart, and no fault can come between them. Start each replica on a host of its own.`,
+      `Only the host ${namesOf(this.#context)(first.node)} made notes of Raft. If it runs all replicas, the checkers cannot tell them apart, and no fault can come between them. Start each replica on a host of its own.`,
     );
   }
 }

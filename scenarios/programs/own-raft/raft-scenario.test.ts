@@ -66,7 +66,7 @@ test('the notes of replicas that share a process leave the run undecided', () =>
     );
     expect([findings, undecided[0]?.message]).toEqual([
       [],
-      expect.stringContaining('Only all made notes of Raft'),
+      expect.stringContaining('Only the host all made notes of Raft'),
     ]);
   }));
 

@@ -38,7 +38,7 @@ test('a correct Raft in memory passes with a client module, and the summary says
   expect([code, inOneLine(out)]).toEqual([
     0,
     expect.stringMatching(
-      /checked election-safety .* raft-progress \(recoveries: 1\) unchecked crashes and power cuts/,
+      /checked election-safety .* raft-progress \(recoveries: 1\).* unchecked crashes and power cuts/,
     ),
   ]);
 });
