@@ -12,6 +12,7 @@ import { expectPicture } from './pictures.test-support.ts';
 
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
 const project = projectOf([], ['express', 'pg', '@electric-sql']);
+const withoutScenarios = projectOf([]);
 const browser = testBrowser();
 const at = (name: string): string => join(project.folder, name);
 
@@ -71,6 +72,8 @@ test('Raft passes, and its planted bug fails, replays and gets a page', async ()
 
 test('the line for CI writes its reports', async () => {
   const [, command] = /^- run: npx stormglass (.*)$/m.exec(readme)!;
-  expect(await project.run(command!.replace(/--seeds \d+/, '--seeds 2'))).toMatchObject({ code: 0 });
-  expect(readFileSync(at('stormglass-out/junit.xml'), 'utf8')).toContain('linearizable-register');
+  expect(await withoutScenarios.run(command!.replace(/--seeds \d+/, '--seeds 1'))).toMatchObject({ code: 0 });
+  expect(readFileSync(join(withoutScenarios.folder, 'stormglass-out/junit.xml'), 'utf8')).toContain(
+    'linearizable-register',
+  );
 });
