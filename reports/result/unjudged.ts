@@ -8,10 +8,9 @@ import { isOfOwnRaft, wasHeard } from './raft-messages.ts';
 import type { ScenarioAbout, ScenarioTally } from './tally.ts';
 
 /** The runs of a scenario, or one run. */
-export interface CountedRuns extends Partial<
-  Pick<ScenarioTally, 'counters' | 'kinds' | 'known' | 'undecided'>
-> {
+export interface CountedRuns extends Partial<Pick<ScenarioTally, 'counters' | 'kinds' | 'known'>> {
   readonly about?: Pick<ScenarioAbout, 'families' | 'ofPrograms'>;
+  readonly undecided?: readonly { readonly property: string }[];
 }
 
 export interface Judged {
