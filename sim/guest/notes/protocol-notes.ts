@@ -1,7 +1,8 @@
 /** Checks and copies the arguments of `raft`, `lock` and `barrier`. Programs run without a type check. */
 import type { EntryFacts, NoteName, ProtocolNote } from '../../../core/observe-notes.ts';
-import { isError, isMapOrSet } from '../../../core/text/realms.ts';
+import { isError } from '../../../core/text/realms.ts';
 import { plainText } from './plain-fields.ts';
+import { sortedJson } from './sorted-json.ts';
 
 type Fields = { readonly [name: string]: unknown };
 
@@ -41,7 +42,7 @@ function read(
         name,
         index: whole('index', entry['index']),
         term: optional(entry, 'term', whole),
-        command: optional(entry, 'command', sortedJson),
+        command: optional(entry, 'command', commandText),
         group: groupIn(second),
       };
     }
@@ -106,7 +107,7 @@ function entryOf(given: unknown): EntryFacts {
   return {
     index: whole('index', entry['index']),
     term: whole('term', entry['term']),
-    command: optional(entry, 'command', sortedJson),
+    command: optional(entry, 'command', commandText),
   };
 }
 
@@ -149,6 +150,7 @@ function digits(name: string, value: unknown): string {
 }
 
 function whole(name: string, value: unknown): number {
+  if (Number.isSafeInteger(value) && (value as number) > 0) return value as number;
   const number = Number(digits(name, value));
   return Number.isSafeInteger(number) ? number : refuse(name, value, 'less than 2^53');
 }
@@ -157,25 +159,10 @@ function microseconds(name: string, ms: unknown): number {
   return typeof ms === 'number' && ms >= 0 ? Math.round(ms * 1_000) : refuse(name, ms, 'milliseconds from 0');
 }
 
-/** A leader has the command itself, and a follower a copy that went through JSON. Both get the same text. */
-function sortedJson(name: string, command: unknown): string {
+function commandText(name: string, command: unknown): string {
   try {
-    const copy: unknown = JSON.parse(JSON.stringify(command, (_, value: unknown) => jsonValue(value)));
-    return JSON.stringify(copy, (_, value: unknown) => withSortedKeys(value));
+    return sortedJson(command);
   } catch {
     return refuse(name, command, 'data without cycles');
   }
-}
-
-function jsonValue(value: unknown): unknown {
-  if (typeof value === 'bigint') return String(value);
-  if (typeof value !== 'object' || value === null) return value;
-  if (ArrayBuffer.isView(value))
-    return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toJSON();
-  return isMapOrSet(value) ? [...value] : value;
-}
-
-function withSortedKeys(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
