@@ -57,12 +57,15 @@ export function baseOf(name: string): Binding {
 
 /** Adds to a simulated binding what it lacks, and to its classes the methods that they lack. */
 export function completed(name: string, simulated: Binding): Binding {
-  const members = Object.getOwnPropertyDescriptors(simulated);
-  for (const [member, property] of Object.entries(members)) {
-    if (property.get === undefined) addMethods(name, member, property.value);
-    else property.get = () => addMethods(name, member, simulated[member]);
+  const binding = Object.create(null) as Record<string, unknown>;
+  for (const member of Object.getOwnPropertyNames(simulated)) {
+    const property = Object.getOwnPropertyDescriptor(simulated, member)!;
+    const get = (): unknown => addMethods(name, member, simulated[member]);
+    if (property.get === undefined) binding[member] = addMethods(name, member, property.value);
+    else Object.defineProperty(binding, member, { ...property, get });
   }
-  return Object.create(baseOf(name), members) as Binding;
+  // With its prototype from the beginning, the object would get a new hidden class for each member.
+  return Object.setPrototypeOf(binding, baseOf(name)) as Binding;
 }
 
 function addMethods(binding: string, member: string, value: unknown): unknown {

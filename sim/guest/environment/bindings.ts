@@ -26,6 +26,8 @@ import type { Guest, Library } from '../program/guest.ts';
 
 type Find = (name: string) => Binding;
 
+const fileConstants = Object.freeze({ __proto__: null, ...constants });
+
 export function bindingsOf(guest: Guest, library: Library, real: Find): SimulatedBindings {
   const stream_wrap = { streamBaseState: new Int32Array(8) };
   const around = surroundingsOf(guest, stream_wrap.streamBaseState);
@@ -47,11 +49,7 @@ export function bindingsOf(guest: Guest, library: Library, real: Find): Simulate
     fs: () => filesOf().fs,
     fs_dir: () => filesOf().fs_dir,
     fs_event_wrap: () => filesOf().fs_event_wrap,
-    constants: () => ({
-      ...real('constants'),
-      os: osConstants,
-      fs: Object.freeze({ __proto__: null, ...constants }),
-    }),
+    constants: () => ({ ...real('constants'), os: osConstants, fs: fileConstants }),
     uv: uvBinding,
     http_parser: () => makeHttpParser(() => guest, real('http_parser')),
     http2: () => makeHttp2(around, real('http2')),

@@ -23,8 +23,15 @@ const fetchOf = perBoot((guest) => makeFetch(guest, fetchClasses().ClientRequest
 
 export function makeGlobals(guest: Guest): Globals {
   const seen = seenBy(guest);
+  const timers = guest.builtin('timers');
   const own: Record<string, unknown> = {
-    ...timersOf(guest),
+    // After a spread in the first place, the engine would make a new hidden class for each further name.
+    setTimeout: timers.setTimeout,
+    setInterval: timers.setInterval,
+    setImmediate: timers.setImmediate,
+    clearTimeout: timers.clearTimeout,
+    clearInterval: timers.clearInterval,
+    clearImmediate: timers.clearImmediate,
     process: makeProcess(guest),
     console: makeConsole(guest),
     performance: performanceOf(guest),
@@ -56,12 +63,6 @@ export function makeGlobals(guest: Guest): Globals {
   addPrismaHook(guest, global);
   addNobleHook(global);
   return Object.assign(own, { globalThis: global, global });
-}
-
-function timersOf(guest: Guest): object {
-  const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } =
-    guest.builtin('timers');
-  return { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
 }
 
 function makeMath({ ports: { random } }: Guest): object {

@@ -52,11 +52,11 @@ export function hasCompiledDefault(exports: unknown): exports is object {
 
 /** The exports of one of Node's modules. A program changes them for itself (`syncBuiltin`). */
 export function importedOfBuiltin(exports: unknown): object {
-  const namespace = Object.create(exports as object, {
-    default: { value: exports, enumerable: true },
-  }) as object;
-  syncBuiltin(namespace);
-  return namespace;
+  const namespace = Object.create(null, { default: { value: exports, enumerable: true } }) as object;
+  for (const name of Object.keys(exports as object))
+    if (name !== 'default') forward(namespace, exports as object, name, true);
+  // With its prototype from the beginning, the object would get a new hidden class for each name.
+  return Object.setPrototypeOf(namespace, exports as object) as object;
 }
 
 /** Named exports of Node's modules keep their values until the program asks for the new ones. */

@@ -192,7 +192,7 @@ function found(): MonkeyPatch[] {
  * thrice as long.
  */
 function hasChanged({ object, names, symbols, keys, values, getters }: Snapshot): boolean {
-  if (defined.has(object)) return true;
+  if (defined.size > 0 && defined.has(object)) return true;
   for (let i = 0; i < keys.length; i += 1)
     if (!Object.is((object as Holder)[keys[i]!], values[i])) return true;
   if (object === globalThis) return false;

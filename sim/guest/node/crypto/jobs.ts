@@ -24,7 +24,7 @@ export function makeCryptoJobs(guest: Guest, real: Binding): Binding {
     class {
       readonly #mode: number;
       readonly #job: Job;
-      ondone?: JobCallback;
+      declare ondone?: JobCallback;
       constructor(mode: number, ...args: unknown[]) {
         this.#mode = mode;
         this.#job = make(...args);

@@ -23,64 +23,13 @@ export interface Surroundings {
 const CHUNK_BYTES = 512 * 1024;
 
 /** @param filled told of the bytes that a read has put into a buffer of the program */
-export function makeContentCalls(
-  { volume, files, at, trace }: Surroundings,
-  filled: (bytes: Uint8Array) => void,
-) {
-  function* open(path: Path, flags: number, mode: number): Steps<number> {
-    const text = textOf(path);
-    const full = at(text);
-    const user = trace?.user;
-    return yield* call('open', () => files.open(full, flags, mode, user), text);
-  }
-  function close(file: number): Steps<void> {
-    const descriptor = descriptorOf(file);
-    return call('close', () => files.close(descriptor));
-  }
-
-  /** Opens a file during some steps, unless it is open already. */
-  function* withFile<T>(
-    file: Path | number,
-    flags: number,
-    mode: number,
-    use: (descriptor: number) => Steps<T>,
-  ): Steps<T> {
-    if (typeof file === 'number') return yield* use(file);
-    const descriptor = yield* open(file, flags, mode);
-    try {
-      return yield* use(descriptor);
-    } finally {
-      yield* close(descriptor);
-    }
-  }
-
-  function* write(file: number, bytes: Uint8Array, position: unknown): Steps<number> {
-    const descriptor = descriptorOf(file);
-    const user = files.isLog(descriptor) ? undefined : trace?.user;
-    const act = (): number => files.write(descriptor, bytes, positionOf(position), user);
-    if (!files.isLog(descriptor)) return yield* call('write', act);
-    // Node's threads write at once, so a line survives a `process.exit` that follows it.
-    const written = act();
-    return yield* call('write', () => written);
-  }
-
-  const syncing = (name: string) => (file: number) => sync(name, descriptorOf(file));
-  function* sync(name: string, descriptor: number): Steps<void> {
-    const user = trace?.user;
-    // The descriptor may be closed when the disk answers.
-    let path = '';
-    yield* fsync(name, () => {
-      path = files.pathOf(descriptor);
-      return files.sync(descriptor);
-    });
-    if (user !== undefined) trace!.synced(user, path);
-  }
-
+export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Array) => void) {
+  const { volume, files, at, trace } = around;
   return {
-    open,
-    close,
-    fsync: syncing('fsync'),
-    fdatasync: syncing('fdatasync'),
+    open: (path: Path, flags: number, mode: number) => open(around, path, flags, mode),
+    close: (file: number) => close(around, file),
+    fsync: (file: number) => sync(around, 'fsync', descriptorOf(file)),
+    fdatasync: (file: number) => sync(around, 'fdatasync', descriptorOf(file)),
 
     *read(
       file: number,
@@ -110,30 +59,18 @@ export function makeContentCalls(
       }
       return bytes.length;
     },
-    *readFileUtf8(file: Path | number, flags: number): Steps<string> {
-      return yield* withFile(file, flags, 0o666, function* (descriptor) {
-        const parts: Uint8Array[] = [];
-        for (;;) {
-          const part = yield* call('read', () => files.read(descriptor, CHUNK_BYTES, null));
-          parts.push(part);
-          if (part.length < CHUNK_BYTES)
-            return viewOf(parts.length === 1 ? part : Buffer.concat(parts)).toString();
-        }
-      });
-    },
+    readFileUtf8: (file: Path | number, flags: number) =>
+      withFile(around, file, flags, 0o666, (descriptor) => readText(around, descriptor)),
 
     writeBuffer: (file: number, buffer: ArrayBufferView, offset: number, length: number, position: unknown) =>
-      write(file, viewOf(buffer).subarray(offset, offset + length), position),
+      write(around, file, viewOf(buffer).subarray(offset, offset + length), position),
     writeBuffers: (file: number, buffers: readonly ArrayBufferView[], position: unknown) =>
-      write(file, Buffer.concat(buffers.map(viewOf)), position),
+      write(around, file, Buffer.concat(buffers.map(viewOf)), position),
     writeString: (file: number, text: string, position: unknown, encoding: unknown) =>
-      write(file, Buffer.from(text, encodingOf(encoding)), position),
-    *writeFileUtf8(file: Path | number, text: string, flags: number, mode: number): Steps<void> {
+      write(around, file, Buffer.from(text, encodingOf(encoding)), position),
+    writeFileUtf8(file: Path | number, text: string, flags: number, mode: number): Steps<void> {
       const bytes = Buffer.from(text);
-      yield* withFile(file, flags, mode, function* (descriptor) {
-        for (let done = 0; done < bytes.length;)
-          done += yield* write(descriptor, bytes.subarray(done, done + CHUNK_BYTES), null);
-      });
+      return withFile(around, file, flags, mode, (descriptor) => writeAll(around, descriptor, bytes));
     },
 
     ftruncate(file: number, length: number): Steps<void> {
@@ -180,6 +117,77 @@ export function makeContentCalls(
       }
     },
   };
+}
+
+// The engine makes a hidden class for each new generator function. So no call and no boot makes these anew.
+
+function* open({ files, at, trace }: Surroundings, path: Path, flags: number, mode: number): Steps<number> {
+  const text = textOf(path);
+  const full = at(text);
+  const user = trace?.user;
+  return yield* call('open', () => files.open(full, flags, mode, user), text);
+}
+
+function close({ files }: Surroundings, file: number): Steps<void> {
+  const descriptor = descriptorOf(file);
+  return call('close', () => files.close(descriptor));
+}
+
+/** Opens a file during some steps, unless it is open already. */
+function* withFile<T>(
+  around: Surroundings,
+  file: Path | number,
+  flags: number,
+  mode: number,
+  use: (descriptor: number) => Steps<T>,
+): Steps<T> {
+  if (typeof file === 'number') return yield* use(file);
+  const descriptor = yield* open(around, file, flags, mode);
+  try {
+    return yield* use(descriptor);
+  } finally {
+    yield* close(around, descriptor);
+  }
+}
+
+function* write(
+  { files, trace }: Surroundings,
+  file: number,
+  bytes: Uint8Array,
+  position: unknown,
+): Steps<number> {
+  const descriptor = descriptorOf(file);
+  const user = files.isLog(descriptor) ? undefined : trace?.user;
+  const act = (): number => files.write(descriptor, bytes, positionOf(position), user);
+  if (!files.isLog(descriptor)) return yield* call('write', act);
+  // Node's threads write at once, so a line survives a `process.exit` that follows it.
+  const written = act();
+  return yield* call('write', () => written);
+}
+
+function* sync({ files, trace }: Surroundings, name: string, descriptor: number): Steps<void> {
+  const user = trace?.user;
+  // The descriptor may be closed when the disk answers.
+  let path = '';
+  yield* fsync(name, () => {
+    path = files.pathOf(descriptor);
+    return files.sync(descriptor);
+  });
+  if (user !== undefined) trace!.synced(user, path);
+}
+
+function* readText({ files }: Surroundings, descriptor: number): Steps<string> {
+  const parts: Uint8Array[] = [];
+  for (;;) {
+    const part = yield* call('read', () => files.read(descriptor, CHUNK_BYTES, null));
+    parts.push(part);
+    if (part.length < CHUNK_BYTES) return viewOf(parts.length === 1 ? part : Buffer.concat(parts)).toString();
+  }
+}
+
+function* writeAll(around: Surroundings, descriptor: number, bytes: Uint8Array): Steps<void> {
+  for (let done = 0; done < bytes.length;)
+    done += yield* write(around, descriptor, bytes.subarray(done, done + CHUNK_BYTES), null);
 }
 
 function viewOf(data: ArrayBufferView): Buffer {
