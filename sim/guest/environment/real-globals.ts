@@ -26,6 +26,8 @@ import { interceptForms } from '../node/fetch/form-data.ts';
 import { reuseLargeBuffers } from '../node/fs/large-buffers.ts';
 import { interceptLocale } from '../node/intl/locale.ts';
 import { parseJson } from '../node/language/language.ts';
+import { completeUdp } from '../node/dgram/datagrams.ts';
+import { completeLookups } from '../node/dns/queries.ts';
 import { completeTcp } from '../node/net/sockets.ts';
 import { interceptPerformance } from '../node/performance/perf-hooks.ts';
 import { classNames } from '../node/performance/user-timing.ts';
@@ -94,6 +96,8 @@ export function interceptRealGlobals(): void {
   refuse(childProcess.ChildProcess.prototype, 'spawn', 'a real process');
   shareShapesOfStreams();
   completeTcp();
+  completeUdp();
+  completeLookups();
   hideMembers();
   // Last, because programs find all of the above when they start.
   const shared = sharedObjects();

@@ -8,6 +8,8 @@ import { osConstants } from '../linux/numbers.ts';
 import type { SharedObject } from '../monkey-patches/monkey-patches.ts';
 import { nameIn } from '../monkey-patches/monkey-patches.ts';
 import { verdictOf } from '../names/verdicts.ts';
+import { SendWrap, UDP } from '../node/dgram/datagrams.ts';
+import { GetAddrInfoReqWrap } from '../node/dns/queries.ts';
 import { WebAssembly } from '../node/language/language.ts';
 import { TCP } from '../node/net/sockets.ts';
 import { fetchClasses } from './fetch-client.ts';
@@ -64,8 +66,9 @@ export function sharedObjects(): readonly SharedObject[] {
     visit(module, exports);
   }
   for (const [name, part] of Object.entries(parts)) visit(name, part);
-  // A program finds these through its sockets.
-  for (const [name, part] of Object.entries({ TCP, ...fetchClasses() })) visit(name, part);
+  // A program finds these through its sockets and its lookups of names.
+  const ofNetwork = { TCP, UDP, SendWrap, GetAddrInfoReqWrap, ...fetchClasses() };
+  for (const [name, part] of Object.entries(ofNetwork)) visit(name, part);
   for (const [name, one] of Object.entries(nameless)) visit(name, Object.getPrototypeOf(one));
   return found;
 }

@@ -162,3 +162,21 @@ test('what one program changes in parts of Node and JavaScript, no later one see
   expect(lines[0]).toBe('before []');
   expect((await runOf(program)).lines).toEqual(lines);
 });
+
+test('a change of the classes behind UDP sockets and lookups stays with its program', async () => {
+  const folder = folderWith({
+    'program.mjs': `
+      import dgram from 'node:dgram';
+      import dns from 'node:dns';
+      const socket = dgram.createSocket('udp4');
+      const { handle } = socket[Object.getOwnPropertySymbols(socket).find((key) => socket[key]?.handle)];
+      const prototypes = [handle, dns.lookup('localhost', () => {})].map(Object.getPrototypeOf);
+      const marks = () => prototypes.map((one) => one.mark === process.env.HOSTNAME || typeof one.mark).join();
+      console.log(marks(), handle.owner === socket);
+      for (const one of prototypes) one.mark = process.env.HOSTNAME;
+      setTimeout(() => console.log(marks()), 10);`,
+  });
+  const lines = await linesOfTwoRuns(folder);
+  expect(lines.filter((line) => line.endsWith('undefined,undefined true'))).toHaveLength(4);
+  expect(lines.filter((line) => line.endsWith('true,true'))).toHaveLength(4);
+});

@@ -12,9 +12,10 @@ export function hostOfAddress(address: string): number | null {
 export function stateOfAddress(ports: Ports, address: string): 'current' | 'left' | 'unknown' {
   const host = hostOfAddress(address);
   if (host === null) return isLocal(address) ? 'current' : 'unknown';
-  const had = lanOf(ports).addressesOf(host);
+  const lan = lanOf(ports);
   const plain = address.replace('::ffff:', '');
-  return plain === had.at(-1) ? 'current' : had.includes(plain) ? 'left' : 'unknown';
+  if (plain === lan.addressOf(host)) return 'current';
+  return lan.addressesOf(host).includes(plain) ? 'left' : 'unknown';
 }
 
 /** Whether a program of this machine can bind to the address. */

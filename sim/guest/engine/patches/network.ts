@@ -6,7 +6,8 @@ import type { Patch } from './patch.ts';
 import { always, since } from './patch.ts';
 
 export const networkPatches: readonly Patch[] = [
-  // All programs share this class, which has the property already.
+  // All programs share these classes, which have the property already.
+  ['dgram', 'owner of a handle', always, /ObjectDefineProperty\(UDP\.prototype, 'owner',/, 'void ('],
   ['net', 'owner of a handle', always, /ObjectDefineProperty\(TCP\.prototype, 'owner',/, 'void ('],
   // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.
   [

@@ -4,6 +4,7 @@
  */
 import { isIP, isIPv4 } from 'node:net';
 import { lanOf } from '../../../streams/lan.ts';
+import { completed } from '../../engine/binding-refusals.ts';
 import type { Binding } from '../../engine/binding.ts';
 import { framesIn, withStackOf } from '../../errors/stack.ts';
 import { isLocal } from '../../network/addresses.ts';
@@ -29,8 +30,15 @@ interface Query {
   reject?: Complete;
 }
 
+/** Each datagram to a name needs one. All programs share the class, which keeps the engine's caches warm. */
+export class GetAddrInfoReqWrap {}
+
+/** Once for each thread, before its first program. */
+export function completeLookups(): void {
+  completed('cares_wrap', { GetAddrInfoReqWrap });
+}
+
 export function makeNameQueries({ guest, code }: Surroundings): Binding {
-  class GetAddrInfoReqWrap {}
   class GetNameInfoReqWrap {}
   class QueryReqWrap {}
 
@@ -195,9 +203,10 @@ function addressesOf(guest: Guest, name: string): string[] {
   const random = guest.ports.randomFor?.('replica') ?? guest.ports.random;
   const first = hosts.length > 1 ? random.below(hosts.length) : 0;
   const lan = lanOf(guest.ports);
-  return [...hosts.slice(first), ...hosts.slice(0, first)].flatMap(
-    (host) => (name === guest.program.name ? lan.addressOf(host) : lan.lookUp(host)) ?? [],
-  );
+  return hosts
+    .map((_, i) => hosts[(first + i) % hosts.length]!)
+    .map((host) => (name === guest.program.name ? lan.addressOf(host) : lan.lookUp(host)))
+    .filter((address) => address !== null);
 }
 
 function isListed(guest: Guest, name: string): boolean {

@@ -110,3 +110,30 @@ export function watchOwner<H extends Handle>(
     },
   });
 }
+
+/**
+ * A class that all programs share, as the binding of one program has it. Node's library constructs handles
+ * without saying for which program, so the result passes `args` to the shared class.
+ */
+export function handleClassFor<A extends unknown[]>(shared: new (...args: A) => Handle, args: A): unknown {
+  function Own(): Handle {
+    return Reflect.construct(shared, args, new.target === Own ? shared : new.target) as Handle;
+  }
+  return Object.defineProperties(Own, {
+    name: { value: shared.name },
+    prototype: { value: shared.prototype },
+  });
+}
+
+/** Each instance of Node's library would define this old name for the socket of a handle again. */
+export function defineOwner({ prototype }: { readonly prototype: Handle }): void {
+  const owner = handleProperty('owner_symbol');
+  Object.defineProperty(prototype, 'owner', {
+    get(this: Record<symbol, unknown>) {
+      return this[owner];
+    },
+    set(this: Record<symbol, unknown>, socket: unknown) {
+      this[owner] = socket;
+    },
+  });
+}

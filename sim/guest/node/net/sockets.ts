@@ -5,13 +5,12 @@ import type { Connection } from '../../../streams/connection.ts';
 import { lanOf } from '../../../streams/lan.ts';
 import { completed } from '../../engine/binding-refusals.ts';
 import type { Binding } from '../../engine/binding.ts';
-import { handleProperty } from '../../engine/private-parts.ts';
 import { isLocal, isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { SocketTap } from '../../trace/wiretap.ts';
 import type { SocketFiles } from '../fs/socket-files.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
-import { watchOwner } from '../handles/handle.ts';
+import { defineOwner, handleClassFor, watchOwner } from '../handles/handle.ts';
 import { Connected } from './connected.ts';
 
 interface Endpoint {
@@ -139,13 +138,8 @@ export class TCP extends Connected {
   }
 }
 
-/** Node's library constructs handles without saying for which program. */
 export function makeTcp(around: Surroundings): Binding {
-  function OwnTcp(): TCP {
-    return Reflect.construct(TCP, [around], new.target === OwnTcp ? TCP : new.target) as TCP;
-  }
-  Object.defineProperties(OwnTcp, { name: { value: 'TCP' }, prototype: { value: TCP.prototype } });
-  return { TCP: OwnTcp, TCPConnectWrap: class TCPConnectWrap {} };
+  return { TCP: handleClassFor(TCP, [around]), TCPConnectWrap: class TCPConnectWrap {} };
 }
 
 function ownAddressFor(ports: Ports, isLocalPeer: boolean): string {
@@ -155,15 +149,7 @@ function ownAddressFor(ports: Ports, isLocalPeer: boolean): string {
 /** Once for each thread, before its first program. */
 export function completeTcp(): void {
   watchOwner(TCP, (handle, socket) => handle.owned(socket));
-  const owner = handleProperty('owner_symbol');
-  Object.defineProperty(TCP.prototype, 'owner', {
-    get(this: Record<symbol, unknown>) {
-      return this[owner];
-    },
-    set(this: Record<symbol, unknown>, socket: unknown) {
-      this[owner] = socket;
-    },
-  });
+  defineOwner(TCP);
   completed('tcp_wrap', { TCP });
 }
 
