@@ -50,19 +50,27 @@ function withTerm(given: unknown, envelope: Flattened, depth: number): Flattened
     const labels = [...envelope.labels, ...value.filter((one) => typeof one === 'string')];
     return value.flatMap((one) => withTerm(one, { ...envelope, labels }, depth - 1));
   }
-  if (Object.keys(value).some((name) => termName.test(flat(name)) && whole(value[name]) !== null)) {
-    const fields = new Map<string, unknown>();
+  const keys = Object.keys(value);
+  const fields = new Map<string, unknown>();
+  if (keys.some((key) => whole(value[key]) !== null && termName.test(flat(key)))) {
     addFields(fields, value, depth);
     // An envelope's id pairs a reply with its request, while an inner one may be that of the replica.
     for (const [name, one] of envelope.fields) if (name === 'id' || !fields.has(name)) fields.set(name, one);
     return [{ fields, labels: envelope.labels }];
   }
-  const own = Object.entries(value).map(([name, one]) => [flat(name), one] as const);
-  const scalars = own.filter(([name, one]) => !isObject(unwrapped(one)) && !successName.test(name));
-  const fields = new Map([...envelope.fields, ...scalars]);
-  return own
-    .filter(([name]) => !entriesName.test(name))
-    .flatMap(([name, one]) => withTerm(one, { fields, labels: [...envelope.labels, name] }, depth - 1));
+  for (const [name, one] of envelope.fields) fields.set(name, one);
+  const inner: [name: string, value: unknown][] = [];
+  for (const key of keys) {
+    const name = flat(key);
+    const one = unwrapped(value[key]);
+    if (isObject(one)) inner.push([name, one]);
+    else if (!successName.test(name)) fields.set(name, one);
+  }
+  const found: Flattened[] = [];
+  for (const [name, one] of inner)
+    if (!entriesName.test(name))
+      found.push(...withTerm(one, { fields, labels: [...envelope.labels, name] }, depth - 1));
+  return found;
 }
 
 /** An outer field wins over an inner one of the same name. */
@@ -80,7 +88,9 @@ function addFields(fields: Map<string, unknown>, value: unknown, depth: number, 
 
 /** JSON is often sent as a text within JSON. */
 export function unwrapped(value: unknown): unknown {
-  return typeof value === 'string' && /^[[{]/.test(value) ? (parsed(value) ?? value) : value;
+  return typeof value === 'string' && (value[0] === '{' || value[0] === '[')
+    ? (parsed(value) ?? value)
+    : value;
 }
 
 export function isObject(value: unknown): value is { readonly [name: string]: unknown } {
