@@ -43,6 +43,9 @@ export type Breach = {
   because: readonly number[];
 };
 
+/** All bytes that a host has written to its disk so far, and up to which of them an fsync has completed. */
+export type DiskWrites = { readonly writtenBytes: number; readonly syncedBytes: number };
+
 /** `number` counts the messages of the run. */
 export type MessageObservation =
   | {
@@ -63,5 +66,6 @@ export type MessageObservation =
       isAimedAt: boolean;
       /** The program's lines that sent it, the innermost first. Only runs that are told have them. */
       lines: readonly string[];
+      disk?: DiskWrites;
     }
-  | { kind: 'raftGot'; number: number; from: number; message: RaftMessage };
+  | { kind: 'raftGot'; number: number; from: number; message: RaftMessage; disk?: DiskWrites };

@@ -101,6 +101,9 @@ export {
 export type { LinkOptions } from '../sim/nemesis/links.ts';
 export { partitions } from '../sim/nemesis/partitions.ts';
 export type { PartitionKinds } from '../sim/nemesis/partitions.ts';
+export { leaderChurn } from '../sim/nemesis/leader-churn.ts';
+export { raftFaults } from '../sim/nemesis/raft-faults.ts';
+export type { RaftFaultsOptions } from '../sim/nemesis/raft-faults.ts';
 export { pauses } from '../sim/nemesis/pauses.ts';
 export { storm } from '../sim/nemesis/storm.ts';
 export type { Span, StormKind } from '../sim/nemesis/storm.ts';

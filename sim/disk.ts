@@ -152,6 +152,8 @@ interface Request extends FsyncOutcome {
   readonly truncations: number;
   /** Changes to names up to this number are covered. */
   readonly changes: number;
+  /** `bytesWritten` of the disk when it started. */
+  readonly written: number;
   /** When it completes without a stall. */
   readonly dueUs: number;
   /** A stall delays it until then. */
@@ -231,6 +233,8 @@ export class SimDisk {
   private stalledUntilUs = 0;
   private mounted: MountedDisk | null = null;
   bytesWritten = 0;
+  /** `bytesWritten` at the start of the newest fsync of any file that has completed. */
+  bytesSynced = 0;
   /** The number of faults that make fsyncs fail, and the limits on free space. */
   private failing = 0;
   private room = Infinity;
@@ -342,6 +346,7 @@ export class SimDisk {
     }
     if (this.rotsAtOnce !== null) this.settle(done.path, done.node);
     makeBytesDurable(done.node, done);
+    this.bytesSynced = Math.max(this.bytesSynced, done.written);
     const coversAll =
       done.since === null && done.truncations === done.node.truncations && done.length === done.node.length;
     if (coversAll) done.node.writtenBackAtUs = Infinity;
@@ -554,6 +559,7 @@ export class SimDisk {
       kept: length,
       truncations: node === null ? 0 : node.truncations,
       changes: this.changesMade,
+      written: this.bytesWritten,
       dueUs,
       heldUntilUs: 0,
     };

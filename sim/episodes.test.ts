@@ -47,6 +47,29 @@ describe('a crash', () => {
   });
 });
 
+describe('an episode with until', () => {
+  /** Host 1 wakes about every 10 ms, and so do the others. */
+  const afterWaking = (delayUs: number) =>
+    episode({
+      fault: 'pause',
+      when: { match: { on: 'observation', kind: 'woke', host: 1 }, nth: 5, afterUs: 0, delayUs },
+      until: 'woke',
+      target: { select: 'matched' },
+    });
+
+  test('ends at the next such observation, which its resolution records', () => {
+    const run = ran(planWith(afterWaking(1)));
+    const [{ atUs, endUs }] = run.world.resolutions as [Resolution];
+    expect(endUs).toBe(run.of('woke').find(({ at }) => at > atUs)!.at + 1);
+    expect(run.of('resumed')).toMatchObject([{ node: 1, at: endUs }]);
+  });
+
+  test('never starts if that comes during its delay', () => {
+    const run = ran(planWith(afterWaking(50_000)));
+    expect([run.of('paused'), run.world.resolutions]).toMatchObject([[], [{ hosts: [] }]]);
+  });
+});
+
 describe('a pause', () => {
   test('delays inputs in order, while clocks and disk go on', () => {
     const run = ran(planWith(episode({ fault: 'pause' })));

@@ -89,6 +89,10 @@ export class Episodes {
   private readonly onRequests: Trigger[] = [];
   private readonly onStatements: Trigger[] = [];
   private readonly onObservations = new Map<string, Trigger[]>();
+  /** The episodes with `until` that have been set off or have started. */
+  private readonly ending = new Set<Running>();
+  /** The hosts that note their elections or votes, each with that kind. Their messages would count twice. */
+  private readonly noting = new Set<string>();
 
   /** @throws Error if the plan names an unknown fault */
   constructor(
@@ -148,8 +152,15 @@ export class Episodes {
   }
 
   observed(kind: string, host: number, nowUs: number): void {
+    if (this.ending.size > 0 && host < this.plan.servers) this.endThoseUntil(kind, nowUs);
     const triggers = this.onObservations.get(kind);
     if (triggers !== undefined) this.count(triggers, host, nowUs);
+  }
+
+  /** A note or a message of a program stands for an observation of this kind. */
+  meant(kind: string, isNote: boolean, host: number, nowUs: number): void {
+    if (isNote) this.noting.add(`${host} ${kind}`);
+    if (isNote || !this.noting.has(`${host} ${kind}`)) this.observed(kind, host, nowUs);
   }
 
   /** Lets a trigger that waits for a request count from now on. */
@@ -222,6 +233,7 @@ export class Episodes {
     const running = this.all[place] as Running;
     const { episode, fault, hosts } = running;
     running.state = 'active';
+    this.awaitEnd(running);
     const { touch } = running;
     const random = this.streams.of(`0/fault/${episode.id}`);
     const damages = fault.damages === true;
@@ -284,6 +296,7 @@ export class Episodes {
     this.onRequests.length = 0;
     this.onStatements.length = 0;
     this.onObservations.clear();
+    this.ending.clear();
     this.refresh();
   }
 
@@ -366,6 +379,30 @@ export class Episodes {
     running.state = 'set-off';
     running.matched = host;
     this.scheduler.schedule(atUs, FAULT_START, 0, running.place, 0, null);
+    this.awaitEnd(running);
+  }
+
+  private awaitEnd(running: Running): void {
+    if (running.episode.until === undefined) return;
+    this.ending.add(running);
+    this.refresh();
+  }
+
+  private endThoseUntil(kind: string, nowUs: number): void {
+    for (const running of this.ending) {
+      if (running.episode.until !== kind) continue;
+      this.ending.delete(running);
+      if (running.state === 'set-off') {
+        running.state = 'over';
+        this.cameToNothing(running, nowUs);
+      } else if (running.state === 'active') {
+        // A microsecond later, the end has the same place among the events as that of a planned duration.
+        const endUs = nowUs + 1;
+        this.scheduler.schedule(endUs, FAULT_END, 0, running.place, 0, null);
+        const at = this.resolutions.findLastIndex(({ episode }) => episode === running.episode.id);
+        if (at >= 0) this.resolutions[at] = { ...this.resolutions[at]!, endUs };
+      }
+    }
   }
 
   private resolve(running: Running): readonly number[] {
@@ -407,7 +444,8 @@ export class Episodes {
   private refresh(): void {
     this.sendsCountFromUs = firstAfterUs(this.onSends);
     this.fsyncsCountFromUs = firstAfterUs(this.onFsyncs);
-    this.observationsCountFromUs = Math.min(...[...this.onObservations.values()].map(firstAfterUs));
+    const triggersFromUs = Math.min(...[...this.onObservations.values()].map(firstAfterUs));
+    this.observationsCountFromUs = this.ending.size > 0 ? 0 : triggersFromUs;
   }
 }
 

@@ -49,6 +49,8 @@ export interface DrawContext {
   readonly atlas: readonly number[];
   /** Absent unless the system is one of `services()`. */
   readonly services?: readonly ServiceFacts[] | undefined;
+  /** For a nemesis whose seeds take turns. @internal */
+  readonly seed?: number;
 }
 
 /**

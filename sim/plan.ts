@@ -103,6 +103,11 @@ export interface Episode {
   readonly fault: string;
   readonly when: When;
   readonly durationUs: number;
+  /**
+   * A kind of observation, such as `leaderElected`. The first one of a server after the trigger ends the
+   * episode early. If the episode is still waiting for its delay then, it never starts.
+   */
+  readonly until?: string;
   readonly target: Target;
   readonly args: { readonly [name: string]: number | readonly number[] };
 }
@@ -183,6 +188,8 @@ export interface Resolution {
   /** Virtual time at which the fault started, or at which it was certain that it would not. */
   readonly atUs: number;
   readonly hosts: readonly number[];
+  /** Set if the observation of `until` has ended it early. */
+  readonly endUs?: number;
 }
 
 /** The length of a run with all its phases. */

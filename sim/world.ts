@@ -41,6 +41,7 @@ import { SteeredOrder } from './explore/steered-order.ts';
 import type { Scout } from './explore/steered-order.ts';
 import type { Fault, Selectors } from './faults.ts';
 import { MessageHolder } from './held-back.ts';
+import type { DiskWrites } from '../core/observe-messages.ts';
 import { kindOfNote } from './targets.ts';
 import type { HeldBack } from './held-back.ts';
 import { Host, NoSuchNodeError, portsOf } from './host.ts';
@@ -813,6 +814,12 @@ export class World {
   }
 
   /** @internal */
+  writesOf(host: number): DiskWrites {
+    const { bytesWritten, bytesSynced } = this.effects.host(host).disk;
+    return { writtenBytes: bytesWritten, syncedBytes: bytesSynced };
+  }
+
+  /** @internal */
   observe(host: Host, observation: Observation, group = 0): void {
     const envelope = this.envelopeOf(host, group);
     const { kind } = observation;
@@ -822,7 +829,7 @@ export class World {
     if (this.now >= this.episodes.observationsCountFromUs) {
       this.episodes.observed(kind, host.id, this.now);
       const meant = kind === 'recorded' || kind === 'raftSent' ? kindOfNote(observation) : undefined;
-      if (meant !== undefined) this.episodes.observed(meant, host.id, this.now);
+      if (meant !== undefined) this.episodes.meant(meant, kind === 'recorded', host.id, this.now);
     }
     this.observing = true;
     this.spec.observe(observation, envelope, kind);

@@ -57,6 +57,7 @@ const worldPlan = z.looseObject({
       fault: z.string(),
       when,
       durationUs: count,
+      until: z.string().optional(),
       target,
       args: z.record(z.string(), z.union([z.number(), z.array(z.number())])),
     }),

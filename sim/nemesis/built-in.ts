@@ -17,7 +17,7 @@ import {
 } from './disk-trouble.ts';
 import { fsyncStall, fsyncStallInVote, isolatedStalledLeader, leaderFsyncStall } from './disks.ts';
 import { hiccup } from './hiccups.ts';
-import { duplicating, flapping, lossy, reordering, slow } from './links.ts';
+import { duplicating, flapping, lossy, reordering, slow, slowInbound } from './links.ts';
 import * as names from './names.ts';
 import * as partitions from './partitions.ts';
 import { leaderPause, pause } from './pauses.ts';
@@ -51,6 +51,7 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
     ...[partitions.partition, partitions.partitionOneWay, isolated, isolatedLeader, isolatedAtElection],
     ...[partitions.isolatedAtTransfer, partitions.isolatedAtChange, bridge, majoritiesRing],
   ],
+  leaderChurn: [partitions.leaderLinkCut, slowInbound],
   flappingLinks: [flapping],
   lossyLinks: [lossy],
   slowLinks: [slow],

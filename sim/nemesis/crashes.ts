@@ -22,7 +22,7 @@ import {
   selected,
 } from '../targets.ts';
 import type { Moment } from '../targets.ts';
-import type { Target } from '../plan.ts';
+import type { Episode, Target } from '../plan.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import { BadFaultError, drawOrder, drawServer, drawUs, onEachHost, startsAt, storm } from './storm.ts';
@@ -79,6 +79,15 @@ export const majorityRestart = down(
   true,
 );
 export const outage = down('outage', 'One server is down for a very long time.', false);
+
+/** Whether an episode of a built-in fault may cost this host the writes that no fsync has covered. */
+export function mayCutPower({ fault, when, target }: Episode, host: number): boolean {
+  const cutting = [powerCut, powerCutInFsync, powerCutInVote, powerCutInChange, majorityRestart];
+  if (!cutting.some(({ id }) => id === fault)) return false;
+  return 'hosts' in target
+    ? target.hosts.includes(host)
+    : 'atUs' in when || (when.match.host ?? host) === host;
+}
 
 /** A random server goes down, unless there is a target. */
 export function crashKind(fault: Fault, weight: number, target?: Target): StormKind {

@@ -10,6 +10,7 @@ import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { limitable } from './only.ts';
+import { inward } from './partitions.ts';
 import { drawOrder, drawWhole, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
@@ -26,17 +27,26 @@ function touching(
   }
 }
 
+function inbound(
+  control: FaultControl,
+  targets: readonly number[],
+  change: (from: number, to: number) => void,
+): void {
+  inward(control, targets, [], change);
+}
+
 function amountOf(episode: Episode): number {
   const amount = episode.args['amount'];
   return typeof amount === 'number' ? amount : 0;
 }
 
-/** A fault that changes all links of its targets by the episode's `amount`. */
+/** A fault that changes the links of its targets by the episode's `amount`. */
 function weathered(
   id: string,
   sentence: string,
   excuses: FaultExcuse,
   change: (amount: number) => LinkWeather,
+  links = touching,
 ): Fault {
   return {
     id,
@@ -44,11 +54,11 @@ function weathered(
     excuses,
     start(control, targets, episode) {
       const worse = change(amountOf(episode));
-      touching(control, targets, (from, to) => control.weather(from, to, worse));
+      links(control, targets, (from, to) => control.weather(from, to, worse));
     },
     stop(control, targets, episode) {
       const better = change(-amountOf(episode));
-      touching(control, targets, (from, to) => control.weather(from, to, better));
+      links(control, targets, (from, to) => control.weather(from, to, better));
     },
   };
 }
@@ -57,6 +67,13 @@ export const lossy = weathered('lossy', 'Links lose more messages.', 'broken-con
   lossPpm,
 }));
 export const slow = weathered('slow', 'Links take longer.', 'message-delay', (delayUs) => ({ delayUs }));
+export const slowInbound = weathered(
+  'slow-inbound',
+  'Messages to a server take longer. Those that it sends do not.',
+  'message-delay',
+  (delayUs) => ({ delayUs }),
+  inbound,
+);
 export const duplicating = weathered(
   'duplicating',
   'Links deliver more messages twice.',

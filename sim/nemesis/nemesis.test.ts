@@ -8,6 +8,7 @@ import { driftingClocks, driftOf, jumpingWallClocks } from './clocks.ts';
 import { crashes, majorityRestarts, minorityRestarts, outages } from './crashes.ts';
 import { damage, fsyncErrors, fullDisks, rottingSnapshots } from './disk-trouble.ts';
 import { fsyncStalls, isolatedStalledLeaders } from './disks.ts';
+import { leaderChurn } from './leader-churn.ts';
 import { duplicatingLinks, flappingLinks, lossyLinks, reorderingLinks, slowLinks } from './links.ts';
 import { partitions } from './partitions.ts';
 import { pauses } from './pauses.ts';
@@ -81,6 +82,7 @@ const all: { readonly [name: string]: Nemesis } = {
       ring: 1,
     },
   }),
+  churn: leaderChurn(),
   flapping: flappingLinks(),
   lossy: lossyLinks(),
   slow: slowLinks(),

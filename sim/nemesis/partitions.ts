@@ -184,6 +184,19 @@ export const majoritiesRing = cutting(
   },
 );
 
+/** The plan cannot know the leader, so `follower` counts among the other `replicas`. */
+export const leaderLinkCut = cutting(
+  'leader-link-cut',
+  'The link from a new leader to one follower is cut, at times in both directions.',
+  (_control, [leader], episode, change) => {
+    const [position = 0] = listOf(episode, 'follower');
+    const follower = listOf(episode, 'replicas').filter((host) => host !== leader)[position];
+    if (leader === undefined || follower === undefined) return;
+    change(leader, follower);
+    if (episode.args['both'] === 1) change(follower, leader);
+  },
+);
+
 /** The faults that cut links. A run counts them as partitions. */
 export const partitionFaults: readonly string[] = [
   partition,
@@ -195,6 +208,7 @@ export const partitionFaults: readonly string[] = [
   partitionOneWay,
   bridge,
   majoritiesRing,
+  leaderLinkCut,
 ].map((fault) => fault.id);
 
 /** Each client with a probability of one half. */

@@ -98,6 +98,15 @@ function checkSpan(name: string, span: Span): void {
   );
 }
 
+/** @throws BadFaultError unless it is one time of at least a millisecond */
+export function checkElectionMs(electionMs: unknown): void {
+  if (typeof electionMs === 'number' && electionMs >= 1) return;
+  throw new BadFaultError(
+    `electionMs is ${shown(electionMs)}: it takes one number of milliseconds, 1 or more.`,
+    'electionMs: 200',
+  );
+}
+
 /** A value as its author wrote it. */
 export function shown(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;

@@ -87,6 +87,8 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
       return `${names}'s clock ran ${exact(Math.abs(amount))} ppm ${amount < 0 ? 'slower' : 'faster'}`;
     case 'slow':
       return `${links} took ${preciseDuration(amount)} longer`;
+    case 'slow-inbound':
+      return `messages to ${names} took ${preciseDuration(amount)} longer`;
     case 'lossy':
       return `${links} lost ${share} of their packets`;
     case 'duplicating':

@@ -21,7 +21,7 @@ import { searchedRoute } from './shapes.ts';
 import type { DrawContext } from './values.ts';
 
 /** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
-export interface OpenApiOptions extends CallsOptions, HeadersOption {
+export interface OpenApiOptions extends Omit<CallsOptions, 'readers'>, HeadersOption {
   /**
    * Where the service listens: `http://api:3000`. With a path, that replaces the base path of the document.
    * Default: the host of the document's address.

@@ -228,7 +228,7 @@ function drawEpisodes(
   for (const [position, nemesis] of source.nemeses.entries()) {
     const random = streamOf(seed, `plan/faults/${position}`);
     const { weatherUs, system } = source;
-    const context = { servers, clients, weatherUs, random, atlas, services: system.services };
+    const context = { servers, clients, weatherUs, random, atlas, services: system.services, seed };
     for (const draft of drawFrom(nemesis, context)) {
       const selector = selectorOf(draft.target);
       const missing = selector === null ? null : missingSelector(source.system, selector);

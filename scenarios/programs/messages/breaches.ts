@@ -159,7 +159,7 @@ export class Breaches {
   }
 }
 
-/** What has happened to the holder of an entry that might have cost it that entry. */
+/** Names the events since then that might have cost the holder of an entry that entry. */
 function sinceThen({ shownBy, olderRequest }: Held, now: Heard): string {
   const events = [
     olderRequest &&

@@ -1,5 +1,5 @@
 /**
- * What the messages of elections prove: who has voted for whom, and who leads.
+ * Works out from the messages of elections who has voted for whom, and who leads.
  *
  * A pre-vote binds nobody, and it may be marked in a way that Stormglass does not know. So a request counts
  * as real only once a replica has become leader after requests of the same channel. If elections are won on

@@ -4,6 +4,7 @@ import { formatError } from '../../../core/text/errors.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { OnRead, SentPayload, Wiretap } from '../../../sim/guest/index.ts';
+import type { World } from '../../../sim/world.ts';
 import { jsonIn } from './decode.ts';
 import { messagesIn } from './fields.ts';
 import { groupInQuery, paperFormOf, type PaperForm } from './paper-form.ts';
@@ -37,6 +38,7 @@ export interface ListenerSettings {
   readonly decodeGrpc: DecodeGrpc;
   readonly message: ReadMessage | undefined;
   readonly isAimedAt: boolean;
+  readonly writesOf?: World['writesOf'];
 }
 
 /** A response of this size may say that a request has arrived, but it has no room for entries. */
@@ -121,7 +123,7 @@ export class RaftListener implements Wiretap {
     if (transcribed === null) return null;
     const { message, doubt, breach } = transcribed;
     const shows = from === to ? [] : transcribed.shows;
-    const { isAimedAt } = this.#settings;
+    const { isAimedAt, writesOf } = this.#settings;
     const { transport } = payload;
     sender.emit({
       kind: 'raftSent',
@@ -135,11 +137,12 @@ export class RaftListener implements Wiretap {
       server,
       isAimedAt,
       lines,
+      disk: writesOf?.(from),
     });
     if (from === to) return null;
     return (receiver) => {
       transcribed.read(receiver.boot);
-      receiver.emit({ kind: 'raftGot', number, from, message });
+      receiver.emit({ kind: 'raftGot', number, from, message, disk: writesOf?.(to) });
     };
   }
 

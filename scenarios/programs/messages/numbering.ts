@@ -8,7 +8,7 @@ import type { FormOf } from './paper-form.ts';
 export class Numbering {
   /** An entry has stated another index than its place in the message gives it. Null: none has stated one. */
   isUnclear: boolean | null = null;
-  /** Of the first request with an entry. */
+  /** It is taken from the first request with an entry. */
   #first: { readonly prevIndex: number; readonly commit: number } | null = null;
   #beginsAtZero = false;
   #hasEmptyHeartbeats = false;

@@ -106,7 +106,7 @@ class Values {
     for (const [, value] of this.of(meaning)) if (whole(value) !== null) return whole(value);
     return null;
   }
-  /** Of several flags, one that is false decides. A query has them as texts. */
+  /** If there are several flags, one that is false decides. A query has them as texts. */
   flag(meaning: Meaning): boolean | null {
     let flag = null;
     for (const [, value] of this.of(meaning)) {

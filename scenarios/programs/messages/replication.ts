@@ -1,4 +1,4 @@
-/** What AppendEntries and its replies prove about the logs of their senders. */
+/** Works out the logs of replicas from the AppendEntries and the replies that they send. */
 import type { EntryFacts, RaftNote } from '../../../core/observe-notes.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { noProof, type Heard, type Proof } from './heard.ts';
@@ -117,7 +117,7 @@ export class Replication {
     const replaced = entries.find(({ index, term }) => (log.get(index)?.term ?? term) !== term)?.index;
     if (replaced !== undefined) for (const index of log.keys()) if (index >= replaced) log.delete(index);
     for (const entry of entries)
-      if (!log.has(entry.index)) log.set(entry.index, { ...entry, shownBy: number });
+      if (!log.has(entry.index)) log.set(entry.index, { shownBy: number, ...entry });
     const appended = { name: 'raft.appended', group, entries } as const;
     return replaced === undefined
       ? [appended]

@@ -6,13 +6,14 @@ import { logMatching } from '../../../properties/raft/log-matching.ts';
 import { stateMachineSafety } from '../../../properties/raft/state-machine-safety.ts';
 import { voteOnce } from '../../../properties/raft/vote-once.ts';
 import { raftProgress } from '../../../properties/services/raft-progress.ts';
+import { raftFaults } from '../../../sim/nemesis/raft-faults.ts';
 import type { Scenario, Workload } from '../../engine/author/scenario.ts';
 import { scenario } from '../scenario.ts';
 import { callerFolder } from '../services/caller-folder.ts';
 import { calls, type CallContext } from '../services/calls.ts';
 import { folderAt } from '../services/services.ts';
 import type { ClientOptions, Operation } from './client.ts';
-import { faultsFor, networkFor } from './faults.ts';
+import { networkFor } from './network.ts';
 import { checkOptions, LENGTH, type RaftOptions } from './options.ts';
 import { raftSystem } from './raft-system.ts';
 import { hasKeys, needsNumbers } from './request-template.ts';
@@ -29,7 +30,8 @@ const VISITS_EVERY = 4;
  */
 export function raftScenario(options: RaftOptions): Scenario {
   checkOptions(options);
-  const { name = 'raft', electionMs, startMs = 0, faults = faultsFor(options) } = options;
+  const { name = 'raft', electionMs, startMs = 0, crashes = false } = options;
+  const { faults = raftFaults({ electionMs, startMs, crashes }) } = options;
   const from = options.from === undefined ? callerFolder(raftScenario) : folderAt(options.from);
   const { system, clients } = raftSystem(options, from);
   const { durationMs = startMs + LENGTH * electionMs } = options;
@@ -56,15 +58,20 @@ export function raftScenario(options: RaftOptions): Scenario {
 function loadOf(options: ClientOptions): Workload {
   const { replicas, templates, canRead, electionMs } = options;
   const keys = templates === null || hasKeys(templates.write) ? 2 : 1;
-  const read = ({ random }: CallContext): Pick<Operation, 'key' | 'replica'> => ({
+  const read = ({ random, isReader }: CallContext): Pick<Operation, 'key' | 'replica'> => ({
     key: `k${random.below(keys)}`,
-    ...(random.below(VISITS_EVERY) === 0 && { replica: 1 + random.below(replicas.length) }),
+    // A reader stays with the replica that serves it, also if that is deposed.
+    ...(isReader !== true &&
+      random.below(VISITS_EVERY) === 0 && { replica: 1 + random.below(replicas.length) }),
   });
   const write = (context: CallContext): Pick<Operation, 'key' | 'value' | 'replica'> => ({
     ...read(context),
     value: valueOf(options, context.client, context.calls),
   });
-  return calls({ write, ...(canRead && { read }) }, { thinkMs: Math.ceil(electionMs / 2) });
+  return calls(
+    { write, ...(canRead && { read }) },
+    { thinkMs: Math.ceil(electionMs / 2), readers: canRead ? ['read'] : [] },
+  );
 }
 
 /** No two writes of a run have the same value, so a read tells which one it has seen. */

@@ -25,7 +25,7 @@ const codeName = /code|status|^err|^ret/i;
  */
 const READ_BACKS_MIN = 3;
 
-/** What the clients of one run have written, and have learnt about the responses. */
+/** The values that the clients of one run have written, and the responses that they have learnt to trust. */
 export class KnownWrites {
   /** By key, then by value: the form of its response. Null: it has none, or a refusal. */
   readonly #written = new Map<string, Map<string, string | null>>();

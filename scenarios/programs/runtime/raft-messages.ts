@@ -2,6 +2,7 @@
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { tapNetwork } from '../../../sim/guest/index.ts';
+import { leaderLinkCut } from '../../../sim/nemesis/partitions.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
 import { RaftListener } from '../messages/listener.ts';
@@ -12,7 +13,7 @@ const grpcDecoders = new Map<string, DecodeGrpc>();
 const listeners = new WeakMap<World, RaftListener>();
 
 /** Call it before the first event. */
-export function listenToRaft(world: World, { system, properties }: Scenario): void {
+export function listenToRaft(world: World, { system, properties, faults }: Scenario): void {
   if (!properties.some(({ hearsMessages }) => hearsMessages === true)) return;
   const { services = [], hostNames = [], folders = [], ownRaft } = system;
   const hosts = services.flatMap(({ kind, hosts: own }) => (kind === 'program' ? own : []));
@@ -21,8 +22,9 @@ export function listenToRaft(world: World, { system, properties }: Scenario): vo
     programs: new Map(hosts.map((host) => [host, hostNames[host]!])),
     decodeGrpc: (payload) => decoders.map((decode) => decode(payload)).find(Boolean),
     message: ownRaft?.message,
-    // In other scenarios, faults aim by notes alone, so that their seeds keep their hashes.
-    isAimedAt: ownRaft !== undefined,
+    // With the faults of earlier releases, only notes aim them, so that their seeds keep their hashes.
+    isAimedAt: ownRaft !== undefined || faults.some(({ id }) => id === leaderLinkCut.id),
+    writesOf: (host) => world.writesOf(host),
   });
   listeners.set(world, listener);
   tapNetwork(world.lan, listener);

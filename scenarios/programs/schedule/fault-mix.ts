@@ -17,6 +17,9 @@ export function mixedOf(items: readonly (Fault | Nemesis)[]): Mixed {
   const idsOf = (item: Fault | Nemesis): readonly string[] =>
     ('faults' in item ? item.faults : [item]).map(({ id }) => id);
   const mixes = items.filter((item): item is Mix => 'counter' in item);
-  const required = items.filter((item) => !('counter' in item)).flatMap(idsOf);
-  return { mixes, optional: mixes.flatMap(idsOf).filter((id) => !required.includes(id)) };
+  const choosing: readonly (Fault | Nemesis)[] = items.filter(
+    (item) => 'counter' in item || 'choosesFaults' in item,
+  );
+  const required = items.filter((item) => !choosing.includes(item)).flatMap(idsOf);
+  return { mixes, optional: choosing.flatMap(idsOf).filter((id) => !required.includes(id)) };
 }

@@ -23,6 +23,8 @@ export interface CallContext {
   readonly random: Words;
   /** A new id each time, which no other call of the run has: `c1x7`. */
   readonly unique: () => string;
+  /** Whether this client calls only the functions of the option `readers` in this run. */
+  readonly isReader?: boolean;
 }
 
 /** How often clients call. */
@@ -36,6 +38,11 @@ export interface CallsOptions {
   readonly perSecond?: number;
   /** Relative frequency of functions (default 1 each): `{ pay: 5 }`. */
   readonly weights?: { readonly [name: string]: number };
+  /**
+   * The functions that only read: `['read']`. In half of the seeds, the last of several clients calls only
+   * these. No refused write then sends it away from a deposed leader or a stale replica.
+   */
+  readonly readers?: readonly string[];
 }
 
 /**
@@ -51,13 +58,19 @@ export function calls(
   if (names.length === 0) {
     throw new ScenarioError('calls() needs at least one function.', 'Write calls({ pay: { order: 1 } }).');
   }
-  checkNames('options of calls()', options, { thinkMs: true, perSecond: true, weights: true });
-  const { thinkMs = [10, 200], perSecond, weights = {} } = options;
+  checkNames('options of calls()', options, { thinkMs: true, perSecond: true, weights: true, readers: true });
+  const { thinkMs = [10, 200], perSecond, weights = {}, readers = [] } = options;
   checkNames('weights of calls()', weights, Object.fromEntries(names.map((name) => [name, true])));
   if (perSecond !== undefined && !(perSecond > 0)) {
     throw new ScenarioError(
       `perSecond of calls() takes a number above 0; got ${perSecond}.`,
       'Write perSecond: 35.',
+    );
+  }
+  if (!Array.isArray(readers) || readers.some((name: string) => !names.includes(name))) {
+    throw new ScenarioError(
+      `readers of calls() takes a list of its functions (${names.join(', ')}); got ${JSON.stringify(readers)}.`,
+      `Write readers: ['${names[0]!}'].`,
     );
   }
   const table = names.flatMap((name) => Array<string>(weightOf(name, weights[name])).fill(name));
@@ -71,6 +84,8 @@ export function calls(
   const workload: Workload = {
     functions: names,
     draw({ client, clients, totalUs, random }) {
+      const isReader = readers.length > 0 && client > 0 && client === clients - 1 && random.below(2) === 0;
+      const own = isReader ? table.filter((name) => readers.includes(name)) : table;
       const meanUs =
         perSecond === undefined
           ? drawRange(thinkMs, random) * 1_000
@@ -82,10 +97,10 @@ export function calls(
       for (let spentUs = 0; spentUs < totalUs && operations.length < most;) {
         const waitUs = drawExponential(meanUs, random);
         spentUs += waitUs;
-        const f = table[random.below(table.length)] as string;
+        const f = own[random.below(own.length)] as string;
         operations.push({
           waitUs,
-          op: drawCall(f, { client, clients, calls: operations.length, random, unique }),
+          op: drawCall(f, { client, clients, calls: operations.length, random, unique, isReader }),
         });
       }
       return { mode: perSecond === undefined ? 'closed' : 'open', operations };

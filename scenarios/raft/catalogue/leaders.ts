@@ -1,5 +1,5 @@
 /**
- * Three scenarios of the Raft core: a calm cluster, and leaders that crash or are cut off.
+ * Four scenarios of the Raft core: a calm cluster, and leaders that crash or are cut off.
  *
  * A scenario gives ranges, such as `clients: [2, 5]`, and each seed draws its own values from them.
  * `replicated()` adds what all of these share: three to five replicas, the properties of Raft, and checks of
@@ -7,6 +7,7 @@
  * seeds or more fails if none of them gets into such a situation, because then passing would prove little.
  */
 import { crashes } from '../../../sim/nemesis/crashes.ts';
+import { leaderChurn } from '../../../sim/nemesis/leader-churn.ts';
 import { slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
@@ -63,5 +64,16 @@ export const leaders: readonly Scenario[] = [
       slowLinks({ everyMs: [2_000, 6_000], lastMs: [500, 2_000], delayUs: [2_000, 40_000] }),
     ],
     reach: ['leader-deposed-uncommitted', 'stepped-down-without-quorum', 'two-leaders', 'log-truncated'],
+  }),
+  /** Each short term leaves entries on a few disks, which later leaders must neither trust nor lose. */
+  replicated({
+    name: 'leader-churn',
+    summary: 'Each new leader soon loses the links to its followers, until the next one is elected.',
+    clients: [2, 5],
+    durationMs: 10_000,
+    process: replica({ batchEntries: [1, 4], snapshotEvery: [20, 1_000] }),
+    workload: mix({ put: 6, get: 3, cas: 1 }),
+    faults: [leaderChurn(), crashes({ everyMs: [1_000, 4_000], downMs: [1, 200], aimedAtVote: 0.3 })],
+    reach: ['re-elected', 'leader-deposed-uncommitted', 'two-leaders', 'log-truncated'],
   }),
 ];

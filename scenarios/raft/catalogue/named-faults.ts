@@ -6,6 +6,7 @@ import { driftingClocks, jumpingWallClocks } from '../../../sim/nemesis/clocks.t
 import { crashes, majorityRestarts, minorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
+import { leaderChurn } from '../../../sim/nemesis/leader-churn.ts';
 import * as links from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
@@ -39,6 +40,7 @@ export const namedFaults: ReadonlyMap<string, Nemesis> = new Map([
   ['damage', damage()],
   ['client-crashes', clientFaults({ crash: 1 })],
   ['client-pauses', clientFaults({ pause: 1 })],
+  ['leader-churn', leaderChurn()],
 ]);
 
 /** Also takes the spelling of scenario files, `lossyLinks`, and that of reports, `lossy`. */
