@@ -43,12 +43,13 @@ function difference(
   index: number,
   [first, second]: readonly [Outcome, Outcome],
   nameOf: (host: number) => string,
+  beginning: string = differences[rule],
 ): Violation {
   const name = nameOf(second.proof.node);
   const other = first.proof.node === second.proof.node ? `${name} itself, earlier` : nameOf(first.proof.node);
   return {
     rule,
-    message: `${differences[rule]} ${index}: ${name} has ${second.words}, and ${other} had ${first.words}.`,
+    message: `${beginning} ${index}: ${name} has ${second.words}, and ${other} had ${first.words}.`,
     about: { entry: index },
     expected: side(first.words, `${other} had that at index ${index}.`, index),
     observed: side(second.words, `${name} has that there.`, index),
@@ -138,14 +139,10 @@ export const stateMachineSafety: Property = {
           if (note.command !== null || note.term !== null) judged.count += 1;
           const first = madeAt(firstNotes, inGroup(note.group, note.index), () => note);
           if (isSameEntry(first, note)) return;
-          const found = difference(
-            'other-entry',
-            note.index,
-            [outcomeOf(first, note), outcomeOf(note, first)],
-            nameOf,
-          );
           // Messages show what a leader commits, and not when a replica applies it.
-          fail(note.shownBy ? { ...found, message: found.message.replace('applied', 'committed') } : found);
+          const beginning = note.shownBy && 'Different entries were committed at';
+          const outcomes = [outcomeOf(first, note), outcomeOf(note, first)] as const;
+          fail(difference('other-entry', note.index, outcomes, nameOf, beginning));
         },
       };
     });

@@ -144,7 +144,7 @@ function toKindDocument({ told, smallest, identity }: ViolationKind): Unwritten<
 }
 
 function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
-  const { seed, servers, hostNames, finding, story, explanation, isolation, repro } = violation;
+  const { seed, servers, hostNames, finding, story, explanation, isolation, nearMiss, repro } = violation;
   return {
     seed,
     servers,
@@ -160,6 +160,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
     story,
     explanation,
     isolation,
+    nearMiss,
     repro,
   };
 }

@@ -1,4 +1,4 @@
-/** What the counters say about the messages of a program's Raft, and about the writes of `raftScenario()`. */
+/** Reads the counters of the messages of a program's Raft, and of the writes of `raftScenario()`. */
 import { counted } from '../words/figures.ts';
 import type { Counters } from './counters.ts';
 

@@ -113,6 +113,7 @@ const violationRun = z.strictObject({
   story: story.optional(),
   explanation: explanation.optional(),
   isolation: z.string().optional(),
+  nearMiss: z.string().optional(),
   repro: z.string().nullable(),
 });
 

@@ -98,6 +98,8 @@ export interface SeedOutcome extends Readonly<
    * @internal
    */
   readonly calls?: StoryCalls | undefined;
+  /** Set if the finding comes from a second run, which has finished this near miss of the first. */
+  readonly secondRun?: { readonly nearMiss: string; readonly plan: { readonly world: object } } | undefined;
 }
 
 /** A violation as it is told: of its kind, the one of the lowest seed. */
@@ -115,6 +117,10 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly explanation?: Explanation | undefined;
   /** Set if this run was shrunk: the run in which the violation was found. */
   readonly shrunkFrom?: ShrunkFrom;
+  /** Set if it comes from a second run of its seed: the near miss of the first run, as a sentence. */
+  readonly nearMiss?: string | undefined;
+  /** The world of that second run's plan. Results do not store it, because the repro does. @internal */
+  readonly secondWorld?: object | undefined;
   /** Set if the run went on past other findings: that part of the plan which ends it at this one. */
   readonly seeks?: { readonly property: string; readonly past: readonly string[] } | undefined;
 }
@@ -374,7 +380,7 @@ export function addSeed(
   run: RunHosts,
   repro: string | null | readonly (string | null)[],
 ): void {
-  const { seed, events, findings, inForce, lastEvents, unserved: why } = outcome;
+  const { seed, events, findings, inForce, lastEvents, secondRun, unserved: why } = outcome;
   const { name: scenario, file, test } = tally.about;
   const reproOf = (finding: Finding): string | null =>
     typeof repro === 'object' && repro !== null ? (repro[findings.indexOf(finding)] ?? null) : repro;
@@ -389,6 +395,7 @@ export function addSeed(
     file,
     test,
     ...ignoredIn(outcome.counters),
+    ...(secondRun && { nearMiss: secondRun.nearMiss, secondWorld: secondRun.plan.world }),
     ...(finding === findings[0] && {
       story: outcome.story,
       calls: outcome.calls,

@@ -10,7 +10,7 @@ import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, hanging, instant, label, wrap } from '../words/figures.ts';
 import { isWhole, shareOf } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
-import { evidenceLines, formatViolation, headLine, replayHere } from './why.ts';
+import { evidenceLines, formatViolation, headLine, nearMissLines, replayHere } from './why.ts';
 
 /** The whole output of a command with one failure fits in so many lines. */
 export const screenLines = 45;
@@ -31,6 +31,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
     headLine(violation, style),
     '',
     ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
+    ...nearMissLines(violation),
     ...(proof.length === 0 ? [] : ['']),
     ...someDetails(proof, proofMax).map((line) => `    ${line}`),
     '',

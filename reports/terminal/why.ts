@@ -15,6 +15,7 @@ import { eventText } from '../words/event-text.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 import { headingOf } from '../words/heading.ts';
+import { nearMissSentence } from '../words/near-miss-words.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import { formatExplanation } from './explanation.ts';
@@ -95,6 +96,7 @@ export function formatBody(
   const sections = [
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
+    nearMissLines(violation),
     finding.cause === undefined ? [] : hanging('  Cause: ', finding.cause),
     code.length > 0 ? code : placeLines(violation),
     // Details say what the evidence does, and more.
@@ -107,6 +109,10 @@ export function formatBody(
     next,
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
+}
+
+export function nearMissLines({ nearMiss }: ExplainedViolation): readonly string[] {
+  return nearMiss === undefined ? [] : hanging('  ', nearMissSentence(nearMiss));
 }
 
 /** A trial has these lines in its details. */

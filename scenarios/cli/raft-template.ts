@@ -350,13 +350,12 @@ export async function write({ key, value }: { key: string; value: string }): Pro
 
 const scenario = (node: number): string => `\
 /** Three replicas and three clients, under crashes, power cuts, pauses and partitions. */
-import { calls, crashes, fsyncStalls, linearizable, majorityRestarts, partitions, pauses } from 'stormglass';
-import { raftSafety, scenario, services } from 'stormglass';
+import { calls, linearizable, raftFaults, raftSafety, scenario, services } from 'stormglass';
 
 export default scenario({
   name: 'my-raft',
   clients: 3,
-  durationMs: 15_000,
+  durationMs: 8_000,
   process: services(
     { raft: { run: './server.ts', replicas: 3, env: { MEMBERS: 'raft-1,raft-2,raft-3' } } },
     { client: './client.ts', node: ${node} },
@@ -366,33 +365,11 @@ export default scenario({
       read: ({ random }) => ({ key: \`k\${random.below(2)}\` }),
       write: ({ random, unique }) => ({ key: \`k\${random.below(2)}\`, value: unique() }),
     },
-    { thinkMs: 50 },
+    { thinkMs: 50, readers: ['read'] },
   ),
-  // Slow messages and disks make rare moments longer, so that faults hit them.
-  network: {
-    delay: { minUs: 500, maxUs: 15_000, tailPpm: 80_000, tailMaxUs: 400_000 },
-    lossPpm: 20_000,
-    duplicationPpm: 20_000,
-  },
-  fsync: { minUs: 1_000, maxUs: 10_000, tailPpm: 50_000, tailMaxUs: 100_000 },
-  faults: [
-    crashes({
-      everyMs: [400, 1_500],
-      downMs: [1, 30],
-      power: 0.8,
-      leader: 0.1,
-      aimedAtVote: 0.3,
-      aimedAtFsync: 0.2,
-    }),
-    majorityRestarts({ everyMs: [1_000, 3_000], downMs: [10, 100] }),
-    fsyncStalls({ everyMs: [400, 1_200], lastMs: [100, 700], leader: 0.6, inVote: 0 }),
-    pauses({ lastMs: [200, 800], leader: 0.5 }),
-    partitions({
-      everyMs: [300, 900],
-      lastMs: [200, 900],
-      kinds: { split: 1, isolatedLeader: 2, isolatedAtElection: 4, bridge: 1 },
-    }),
-  ],
+  // UDP may deliver a datagram twice.
+  network: { duplicationPpm: 20_000 },
+  faults: raftFaults({ electionMs: 200 }),
   properties: [...raftSafety, linearizable('cas-register')],
 });
 `;

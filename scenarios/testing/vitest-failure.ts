@@ -31,7 +31,9 @@ export interface FailedCall {
 /** Adds the smallest run to the tally. Call it outside of any promise. */
 export function failureOf(result: SeedResult, call: FailedCall): CallEnd & { readonly failure: string } {
   const { scenario, tally, first, test, wantsPage } = call;
-  const { seed, hash } = result;
+  const { seed } = result;
+  // The reporter replays the run that has failed, and compares its hash.
+  const { hash } = result.secondRun ?? result;
   const [kind] = tally.kinds;
   const { shrunk, notes } =
     kind === undefined || kind.told.finding.subject !== undefined ? unexamined : examine(kind.told, call);
@@ -44,7 +46,7 @@ export function failureOf(result: SeedResult, call: FailedCall): CallEnd & { rea
   if (!wantsPage || test === null) return { failure, hash, page: null, pageProblem: null };
   // Only the smallest run has a condition. Without one, the page shows the whole run.
   const explained = shrunk?.explained === undefined ? undefined : shrunk;
-  return { failure, hash, shrunk: explained, ...pageOf(scenario, seed, test, explained) };
+  return { failure, hash, shrunk: explained, ...pageOf(scenario, result, test, explained) };
 }
 
 interface Examined {

@@ -7,6 +7,7 @@ import { shrunkFrom, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import { watching } from '../engine/shrink/try-run.ts';
 import { reportName } from '../engine/page/page-names.ts';
 import { runPageText } from '../engine/page/write-page.ts';
+import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { recorderOf } from '../engine/run/what-led-to.ts';
 import { masked } from '../engine/secrets/mask.ts';
@@ -23,11 +24,12 @@ import { shownPlan } from '../programs/runtime/run-programs.ts';
  */
 export function testPage(
   scenario: Scenario,
-  seed: number,
+  { seed, secondRun }: Pick<SeedResult, 'seed' | 'secondRun'>,
   test: ScenarioTest,
   shrunk?: ShrunkRun,
 ): string | null {
-  const pinned = shrunk?.smallest.run ?? null;
+  const second = secondRun && { plan: secondRun.plan, decisions: [], resolutions: [] };
+  const pinned = shrunk?.smallest.run ?? second ?? null;
   const plan = pinned?.plan ?? shownPlan(scenario, seed);
   const recorder = recorderOf(scenario, plan);
   const judged = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);

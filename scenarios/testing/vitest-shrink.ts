@@ -1,6 +1,7 @@
 /** Shrinks the violation that a test found, and explains it by experiments, in the test's own thread. */
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
+import { planOf } from '../engine/author/plan-parts.ts';
 import { traitsOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { explainRun } from '../programs/explain/explain-run.ts';
@@ -59,17 +60,18 @@ export function shrinkInTest(
 /** @throws TimeIsUp */
 function search(
   scenario: Scenario,
-  { seed, finding, calls }: ExplainedViolation,
+  violation: ExplainedViolation,
   { ms, isAsked }: ShrinkTime,
   known: Known,
 ): void {
+  const { finding, calls } = violation;
   const began = performance.now();
   const spentMs = (): number => performance.now() - began;
   const onProgress = (): void => {
     if (spentMs() > ms) throw new TimeIsUp();
   };
   const { isSlow, tracesRequests } = traitsOf(scenario.system);
-  const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
+  const run = { plan: planOf(scenario, violation), decisions: [], resolutions: [] };
   const answer = shrinkRepro(scenario, run, finding, {
     eventsMax: isAsked ? thoroughEventsMax : isSlow ? standardEventsMax : protocolEventsMax,
     isNew: true,

@@ -100,7 +100,8 @@ function settled(doubt: MessageDoubt, needs: Needs): Doubt {
   };
 }
 
-function heard(
+/** The note that a message stands for. */
+export function heard(
   note: RaftNote,
   sent: ObservationOf<'raftSent'>,
   envelope: Envelope,

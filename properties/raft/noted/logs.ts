@@ -52,7 +52,7 @@ class Logs {
     for (const facts of note.entries) {
       const { index, term } = facts;
       if ((log.entries.get(index)?.term ?? term) !== term) this.truncate(note, index);
-      const entry = { ...facts, note, before: log.entries.get(index - 1) };
+      const entry = { index, term, command: facts.command, note, before: log.entries.get(index - 1) };
       log.entries.set(index, entry);
       this.#compareCommand(entry);
       this.#compareNeighbour(entry, log);

@@ -1,7 +1,7 @@
 /** Hands a checker the notes that it asks for. */
 import type { MessageDoubt } from '../../../core/observe-messages.ts';
 import type { NoteName, NoteNamed } from '../../../core/observe-notes.ts';
-import type { Envelope } from '../../../core/observe.ts';
+import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { protocolWords } from '../../../core/text/protocol-words.ts';
 import { bySubprocess, withoutSubprocesses, type OfSubprocess } from '../../../core/text/subprocess.ts';
 import { processOf } from '../../data/process-of.ts';
@@ -29,18 +29,27 @@ export type NoteHandlers = { readonly [N in NoteName]?: (note: Noted<N>) => void
  * the gap could accuse a correct program.
  */
 export function onNotes(context: WatchContext, handlers: NoteHandlers): Handler<'recorded'> {
-  return ({ protocol: note, number, program, subprocess }, envelope) => {
-    const { at, node, boot } = envelope;
+  return (recorded, envelope) => {
+    const { protocol: note } = recorded;
     if (note === undefined || undecided.has(context)) return;
     if (note.name !== 'invalid') {
       const handle = handlers[note.name] as ((note: Noted) => void) | undefined;
-      const process = processOf(envelope, program);
-      handle?.({ ...note, at, node, boot, number, program, process, subprocess });
+      handle?.(notedIn(note, recorded, envelope));
     } else if (note.of in handlers) {
       undecided.add(context);
-      context.undecided(`${namesOf(context)(node)} ${protocolWords(note)}.`);
+      context.undecided(`${namesOf(context)(envelope.node)} ${protocolWords(note)}.`);
     }
   };
+}
+
+export function notedIn(
+  note: NoteNamed<NoteName>,
+  { number, program, subprocess }: ObservationOf<'recorded'>,
+  envelope: Envelope,
+): Noted {
+  const { at, node, boot } = envelope;
+  // On Node 20, a spread that is followed by new fields is several times slower.
+  return { at, node, boot, number, program, process: processOf(envelope, program), subprocess, ...note };
 }
 
 /** Each checker has a context of its own in each run. */

@@ -15,6 +15,7 @@ import {
 import { replayCommands } from '../../words/commands.ts';
 import { exact, instant } from '../../words/figures.ts';
 import { headingOf } from '../../words/heading.ts';
+import { nearMissSentence } from '../../words/near-miss-words.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { formatCodeFrame, type Sources } from './code-frame.ts';
@@ -44,6 +45,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
       paragraph('  ', line, 2),
     ),
     ...causeLines(run),
+    ...(run.nearMiss === undefined ? [] : paragraph('  ', nearMissSentence(run.nearMiss), 4)),
   ];
   const frame = formatCode(run, sources, frameLinesMax, style);
   const before = [...top, ...apart(frame), ''];

@@ -1,6 +1,7 @@
 /** Flattens the faults of a scenario to one list of fault classes, and draws their episodes. */
 import type { DrawContext, EpisodeDraft, Fault, Nemesis } from '../../../sim/faults.ts';
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { powerCut } from '../../../sim/nemesis/crashes.ts';
+import { partition, partitionOneWay, restCutOff } from '../../../sim/nemesis/partitions.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 
 function isNemesis(item: Fault | Nemesis): item is Nemesis {
@@ -57,6 +58,25 @@ export function flattenFaults(
     }
   }
   return [...byId.values()];
+}
+
+/** A second run adds these to the plan of a seed, whichever faults the scenario has. */
+const finishing = [partition, partitionOneWay, powerCut];
+
+interface HasFaults {
+  readonly faults: readonly Fault[];
+}
+
+/** The fault classes that a plan of the scenario may name. */
+export function knownFaults({ faults }: HasFaults): readonly Fault[] {
+  return [...faults, ...finishing.filter(({ id }) => !faults.some((own) => own.id === id))];
+}
+
+/** False if a fault class of the user has taken the id of one that second runs need. */
+export function canFinish({ faults }: HasFaults): boolean {
+  return faults.every((own) =>
+    finishing.every(({ id, sentence }) => own.id !== id || own.sentence === sentence),
+  );
 }
 
 /** @throws ScenarioError if a time of the episode is not a whole number of microseconds */

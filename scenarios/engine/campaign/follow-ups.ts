@@ -76,7 +76,7 @@ export class FollowUps {
   }
 
   async #addStory(worker: RunWorker, task: Task, kind: ViolationKind): Promise<boolean> {
-    const { seed, finding, seeks } = kind.told;
+    const { seed, finding, seeks, secondWorld } = kind.told;
     // The test of isolation takes less time in the smallest run.
     const findIsolation = this.#options.willShrink !== true;
     const { ref } = task.description;
@@ -87,6 +87,7 @@ export class FollowUps {
       finding,
       findIsolation,
       seeks,
+      secondWorld,
     });
     if (reply instanceof WorkerLost) return false;
     if (reply.type === 'seed-told') addLedTo(this.#totals.of(task.scenario), kind, reply.ledTo);

@@ -75,7 +75,13 @@ export function replayJob(
       },
     }),
   };
-  const ran = run(scenario, seed, { ...options, tellStory: !request.trace });
+  const own = run(scenario, seed, { ...options, secondRuns: false, tellStory: !request.trace });
+  const { secondRun, warnings = [] } = request.nearMisses ?? {};
+  const ran = {
+    ...own,
+    ...(secondRun !== undefined && { secondRun }),
+    ...(warnings.length > 0 && { suspicions: [...(own.suspicions ?? []), ...warnings] }),
+  };
   const [finding] = ran.findings;
   // The run for the story is not traced.
   const needsStory = request.trace && finding !== undefined;

@@ -17,7 +17,7 @@ import type { TraceLine } from '../replay/trace-lines.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { lifelessResult, resultUpTo } from './lost-run.ts';
 import { orLost, unexpected } from './replies.ts';
-import type { Reply, Request } from './worker-messages.ts';
+import type { NearMissOutcome, Reply, Request } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
 
 /** Factor for the time limit of a run that ended when each of its events was reported. */
@@ -76,8 +76,18 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
       drawn = { plan: planned.plan, seedEpoch: planned.seedEpoch };
       if (planned.plan.trials !== undefined) pinned = { plan: planned.plan, decisions: [], resolutions: [] };
     }
+    const { seedEpoch } = drawn;
+    const own = drawn;
+    // The seed's verdict may come from a second run. Then that run is shown, also if it never ends.
+    const show = (plan: ScenarioPlan | undefined): void => {
+      drawn = plan === undefined ? own : { plan, seedEpoch };
+      pinned = plan === undefined ? null : { plan, decisions: [], resolutions: [] };
+    };
+    const nearMisses = pinned === null ? await askNearMisses(worker, options, show) : undefined;
+    if (nearMisses !== undefined) show(nearMisses.secondRun?.plan);
     const { world } = drawn.plan;
-    const reply = await worker.ask(requestOf(options, pinned, drawn.plan), watchdogMs, (part) => {
+    const request = { ...requestOf(options, pinned, drawn.plan), nearMisses };
+    const reply = await worker.ask(request, watchdogMs, (part) => {
       if (part.type === 'traced') onEvents?.(part.events, world);
     });
     if (reply.type !== 'ran') throw unexpected(reply);
@@ -89,6 +99,18 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
     if (!(error instanceof WorkerLost)) throw error;
     return lostRun(options, pinned, drawn, error, acquire);
   }
+}
+
+async function askNearMisses(
+  worker: RunWorker,
+  { ref, seed, watchdogMs }: ReplayOptions,
+  onSecondRun: (plan: ScenarioPlan) => void,
+): Promise<NearMissOutcome> {
+  const reply = await worker.ask({ type: 'second-run', ref, seed }, watchdogMs, (part) => {
+    if (part.type === 'second-run-begins') onSecondRun(part.plan);
+  });
+  if (reply.type !== 'second-run') throw unexpected(reply);
+  return reply.nearMisses;
 }
 
 function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>): Replayed {

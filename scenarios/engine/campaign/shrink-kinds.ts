@@ -138,9 +138,10 @@ async function shrinkKind(
   const { refs, watchdogMs, cpuMs, onSmaller } = options;
   const { told } = kind;
   const ref = refs.get(scenario.about.name)!;
+  const { seed, seeks, secondWorld } = told;
   const planner = acquire();
   const planned = await orLost(
-    planner.ask({ type: 'plan', ref, seed: told.seed, seeks: told.seeks }, watchdogMs * loadingFactor),
+    planner.ask({ type: 'plan', ref, seed, seeks, secondWorld }, watchdogMs * loadingFactor),
   );
   // The violation is still told, as it was found.
   if (planned instanceof WorkerLost) return { search: { ended: 'lost' } };

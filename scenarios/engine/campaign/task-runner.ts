@@ -1,6 +1,7 @@
 /** Runs the tasks of a campaign in workers. A task whose worker is lost is run again, to find out why. */
 import type { Finding } from '../../../properties/finding.ts';
 import { hadAddons } from '../../../reports/result/counters.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
 import { inputError } from '../input/input-error.ts';
 import type { CampaignOptions, CampaignWatch } from './campaign-options.ts';
 import { lifelessResult, withEndless } from './lost-run.ts';
@@ -25,6 +26,8 @@ export type Arrival =
 export class TaskRunner {
   /** The results so far of the tasks that are still running, by their numbers. */
   readonly unfinished = new Map<number, Arrival>();
+  /** By the number of a task that is run again: the plan of the second run that it has last begun. */
+  readonly #secondPlans = new Map<number, ScenarioPlan>();
   readonly #options: CampaignOptions;
   readonly #watch: CampaignWatch;
   /** A run that ended at a known finding would hide a new one behind it. */
@@ -86,7 +89,8 @@ export class TaskRunner {
     const goesFurther = this.#mayGoOn && early !== null && early.reply.result.findings.length > 0;
     const again = goesFurther ? await orLost(this.run(worker, task, true)) : first;
     if (!(again instanceof WorkerLost)) return again;
-    const { plan, seedEpoch } = planned;
+    const { seedEpoch } = planned;
+    const plan = this.#secondPlans.get(task.number) ?? planned.plan;
     const result = lifelessResult(ref, seed, again.event === null ? lost : again, watchdogMs, plan.world);
     if (early !== null)
       return { ...early, reply: { ...early.reply, result: withEndless(early.reply.result, result, plan) } };
@@ -98,6 +102,7 @@ export class TaskRunner {
   finish(task: Task, arrival: Arrival): Arrival {
     const soFar = this.unfinished.get(task.number);
     this.unfinished.delete(task.number);
+    this.#secondPlans.delete(task.number);
     if (soFar?.type !== 'ran' || arrival.type === 'skipped') return arrival;
     if (arrival.type === 'failed') return { ...soFar, laterFailure: arrival };
     const { plan, result: endless } = arrival.reply;
@@ -121,6 +126,7 @@ export class TaskRunner {
 
   #hear(task: Task, part: Part): void {
     if (part.type === 'status') this.#watch.onStatus?.(task.scenario, part.status);
+    if (part.type === 'second-run-begins') this.#secondPlans.set(task.number, part.plan);
     if (part.type !== 'found') return;
     const { soFar: result, seedEpoch } = part;
     const plan = result.runs?.[0]?.plan ?? null;

@@ -78,8 +78,10 @@ export class Totals {
     const hasRepro = plan !== null && result.findings.length > 0;
     const keep = (run: OwnRun, i: number): string | null => {
       const ended = arrival.ended && run.isEndless !== true;
-      const repro = (): Repro => makeRepro(ref, run.result, run.plan, seedEpoch, ended);
       const finding = result.findings[i]!;
+      // The finding has got its id since its second run.
+      const own = result.secondRun === undefined ? run.result : { ...run.result, findings: [finding] };
+      const repro = (): Repro => makeRepro(ref, own, run.plan, seedEpoch, ended);
       // The first repro of a seed needs nothing in its name to tell it from others.
       const subject = finding.subject ?? (i === 0 ? undefined : (finding.id ?? finding.property));
       return needsRepro(tally, finding) ? this.#keep(repro, subject) : null;

@@ -1,10 +1,12 @@
 /** The jobs that a worker does for any scenario. Each loads only the code that it needs. */
 import { seedEpoch } from '../author/draw-plan.ts';
-import type { Scenario } from '../author/scenario.ts';
+import { planOf } from '../author/plan-parts.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { boundsFor, type Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
 import { inPhase } from '../run/phases.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
+import { hasSecondRuns, NEAR_MISS } from '../run/second-runs.ts';
 import { usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
@@ -21,14 +23,27 @@ export async function testbedJob(
   const onProgress = worker.beat;
   switch (request.type) {
     case 'plan':
-      return () => ({ type: 'planned', plan: scenario.plan(request.seed), seedEpoch });
+      return () => ({ type: 'planned', plan: planOf(scenario, request), seedEpoch });
+    case 'second-run':
+      return () => {
+        if (!hasSecondRuns(scenario)) return { type: 'second-run', nearMisses: {} };
+        const options = {
+          secondRuns: true,
+          tellStory: false,
+          onProgress,
+          onSecondRun: announcing(worker.send),
+        };
+        const { secondRun, suspicions = [] } = runSeed(scenario, request.seed, options);
+        const warnings = suspicions.filter(({ finding }) => finding.rule === NEAR_MISS);
+        return { type: 'second-run', nearMisses: { secondRun, warnings } };
+      };
     case 'run':
       return () => runJob(request, scenario, worker);
     case 'tell-seed':
       return () => {
         worker.beginReports();
         const { seed, finding, findIsolation } = request;
-        const options = { plan: scenario.plan(seed), findIsolation, onProgress };
+        const options = { plan: planOf(scenario, request), findIsolation, onProgress };
         const ledTo = inPhase('explain', `seed ${seed}`, () => explainSeed(scenario, seed, finding, options));
         return { type: 'seed-told', ledTo };
       };
@@ -87,19 +102,21 @@ export async function testbedJob(
 export function runJob(
   { seed, verify, locate }: Request & { type: 'run' },
   scenario: Scenario,
-  { beat, onEntering }: WorkerTools,
+  { beat, onEntering, send }: WorkerTools,
   run = runSeed,
 ): Reply {
   const plan = scenario.plan(seed);
   const result = run(scenario, seed, {
     plan,
+    secondRuns: true,
     tellStory: false,
     onProgress: beat,
-    ...(locate && { onEntering }),
+    ...(locate && { onEntering, onSecondRun: announcing(send) }),
   });
   beat(result.virtualUs);
   // A violation stops its run early, so that its hash cannot be compared. One with a subject had its own run.
-  const isWhole = result.findings.every(({ subject }) => subject !== undefined);
+  const isWhole =
+    result.secondRun !== undefined || result.findings.every(({ subject }) => subject !== undefined);
   const verified = verify
     ? verifySeed(scenario, seed, isWhole ? result.hash : null, beat, result.events)
     : null;
@@ -113,6 +130,11 @@ export function runJob(
     seedEpoch,
     difference: verified?.same === false ? verified.message : null,
   };
+}
+
+/** If a second run never ends, the main thread needs its plan for the repro. */
+function announcing(send: WorkerTools['send']): (plan: ScenarioPlan) => void {
+  return (plan) => send({ type: 'second-run-begins', plan });
 }
 
 /** The last explorer is kept, because it remembers the runs that it has seen. */

@@ -2,7 +2,7 @@
  * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
  * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
-import type { Finding, WarningLines } from '../../../properties/finding.ts';
+import type { Finding, Suspicion, WarningLines } from '../../../properties/finding.ts';
 import type { RecordedOperation } from '../../../properties/history/history.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { BusiestFunction } from '../../../reports/result/tally.ts';
@@ -94,7 +94,11 @@ type TestbedRequest =
       readonly finding: Finding;
       readonly findIsolation: boolean;
       readonly seeks?: ScenarioPlan['seeks'];
+      /** As in `ExplainedViolation`. */
+      readonly secondWorld?: object | undefined;
     }
+  /** Run a seed as a campaign does, to learn what becomes of its near misses. */
+  | { readonly type: 'second-run'; readonly ref: ScenarioRef; readonly seed: number }
   | {
       readonly type: 'plan';
       readonly ref: ScenarioRef;
@@ -103,6 +107,8 @@ type TestbedRequest =
       readonly isShown?: boolean;
       /** Asks for the plan of the run that ends at one of the seed's findings. */
       readonly seeks?: ScenarioPlan['seeks'];
+      /** Asks for the plan of the second run that has this world. */
+      readonly secondWorld?: object | undefined;
     }
   /** With `trace`, events come in `traced` messages before the answer. */
   | {
@@ -125,6 +131,8 @@ type TestbedRequest =
       readonly print?: readonly PrintPoint[] | undefined;
       /** The results of experiments on the run with this hash. */
       readonly explained?: (Explained & { readonly hash: string | null }) | undefined;
+      /** A replay is one run, so it takes this from the reply to `second-run`. */
+      readonly nearMisses?: NearMissOutcome | undefined;
       /** As in `run`. */
       readonly locate?: boolean;
     }
@@ -202,6 +210,7 @@ type TestbedReply =
   /** `test`: null if no test shows the violation. `rule`: what must hold, as a sentence. */
   | { readonly type: 'test-written'; readonly test: ExactTest | null; readonly rule: string }
   | { readonly type: 'planned'; readonly plan: ScenarioPlan; readonly seedEpoch: number }
+  | { readonly type: 'second-run'; readonly nearMisses: NearMissOutcome }
   /** Bad input: a file that does not load. */
   | { readonly type: 'refused'; readonly problem: InputProblem }
   /** An error outside the simulated world. */
@@ -217,8 +226,15 @@ export type Part =
   /** A seed of trials has a new finding, and goes on. */
   | { readonly type: 'found'; readonly soFar: SeedResult; readonly seedEpoch: number }
   | (SmallerRun & { readonly type: 'smaller' })
+  | { readonly type: 'second-run-begins'; readonly plan: ScenarioPlan }
   | { readonly type: 'known'; readonly known: Explained }
   | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };
+
+/** The result of a seed's near misses: a violation in a second run, or warnings. */
+export interface NearMissOutcome {
+  readonly secondRun?: SeedResult['secondRun'] | undefined;
+  readonly warnings?: readonly Suspicion[];
+}
 
 /** `busy`: a process left work in this thread; comes before the reply. `rested`: that work has ended. */
 export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' };

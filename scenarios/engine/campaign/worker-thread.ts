@@ -236,7 +236,9 @@ class WorkerThread implements RunWorker {
 }
 
 function isPart(message: Reply | Part | ThreadState): message is Part {
-  return ['traced', 'status', 'found', 'smaller', 'known', 'seed-begins'].includes(message.type);
+  return ['traced', 'status', 'found', 'smaller', 'known', 'seed-begins', 'second-run-begins'].includes(
+    message.type,
+  );
 }
 
 function entry(): string {

@@ -4,6 +4,7 @@
  */
 import type { Decision, Episode, Resolution, WorldPlan } from '../../../sim/plan.ts';
 import { selectorOf } from '../../../sim/targets.ts';
+import { knownFaults } from '../author/faults.ts';
 import { missingSelector } from '../author/missing-selector.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
@@ -64,7 +65,7 @@ export function misfit(scenario: Scenario, { plan, decisions, resolutions }: Pin
 }
 
 function misfitOf({ id, fault, target, when }: Episode, scenario: Scenario, world: WorldPlan): string | null {
-  if (!scenario.faults.some((known) => known.id === fault)) {
+  if (!knownFaults(scenario).some((known) => known.id === fault)) {
     return `its episode ${id} is of the fault class "${fault}", which the scenario "${scenario.name}" no longer has`;
   }
   const selector = selectorOf(target);

@@ -12,7 +12,7 @@ import { runSeed } from '../run/run-seed.ts';
 /** All that decides a run. It is plain data, and a change makes a copy. */
 export interface RunInputs extends Pick<
   RunOptions,
-  'decisions' | 'resolutions' | 'heldBack' | 'reseedAt' | 'untilUs'
+  'decisions' | 'resolutions' | 'heldBack' | 'reseedAt' | 'untilUs' | 'secondRuns'
 > {
   readonly plan: ScenarioPlan;
 }

@@ -73,10 +73,18 @@ export function shrunkViolation(
 
 /** Collects what a run itself tells of a violation. The story is that of the first one. */
 export function violationOf(
-  { scenario, seed, findings, inForce, lastEvents, story, isolation, explanation }: SeedResult,
+  { scenario, seed, findings, inForce, lastEvents, story, isolation, explanation, secondRun }: SeedResult,
   run: RunHosts,
   finding = findings[0]!,
 ): Omit<ExplainedViolation, 'repro' | 'file'> {
-  const reported = { scenario, seed, ...hostsOf(run), finding, inForce, lastEvents };
+  const reported = {
+    scenario,
+    seed,
+    ...hostsOf(run),
+    finding,
+    inForce,
+    lastEvents,
+    nearMiss: secondRun?.nearMiss,
+  };
   return finding === findings[0] ? { ...reported, story, isolation, explanation } : reported;
 }

@@ -24,7 +24,7 @@ import type { Story } from '../../../reports/story/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
 import { planLengthUs, type Decision, type Episode, type Resolution } from '../../../sim/plan.ts';
 import type { ReseedAt } from '../../../sim/world.ts';
-import { faultsOf, withWorld } from '../author/plan-parts.ts';
+import { calmFrom, faultsOf, strikeOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
@@ -206,18 +206,6 @@ function agoOf({ fromUs, episode }: { fromUs: number; episode: Episode }, atUs: 
   return Math.max(0, atUs - fromUs - episode.durationUs);
 }
 
-/** When and where an episode struck; null if it did not. */
-function strikeOf(
-  { id, when, target }: Episode,
-  resolutions: readonly Resolution[],
-): { readonly fromUs: number; readonly hosts: readonly number[] } | null {
-  const resolution = resolutions.find(({ episode }) => episode === id);
-  if (resolution !== undefined) {
-    return resolution.hosts.length === 0 ? null : { fromUs: resolution.atUs, hosts: resolution.hosts };
-  }
-  return 'atUs' in when && 'hosts' in target ? { fromUs: when.atUs, hosts: target.hosts } : null;
-}
-
 interface Instant {
   readonly seq: number;
   readonly atUs: number;
@@ -353,16 +341,6 @@ function reseededInputs(
     resolutions: resolutions.filter((resolution) => resolution.atUs <= atUs),
     reseedAt,
   };
-}
-
-/** The plan without faults after an instant. Before it, the run stays the same. */
-function calmFrom(atUs: number, plan: ScenarioPlan, resolutions: readonly Resolution[]): ScenarioPlan {
-  const episodes = plan.world.episodes.flatMap((episode) => {
-    const strike = strikeOf(episode, resolutions);
-    if (strike === null || strike.fromUs > atUs) return [];
-    return [{ ...episode, durationUs: Math.min(episode.durationUs, atUs + 1 - strike.fromUs) }];
-  });
-  return withWorld(plan, { episodes });
 }
 
 /** Adds up the results of the runs, in the order of `tasks`. */

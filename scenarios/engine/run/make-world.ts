@@ -3,6 +3,7 @@ import type { Envelope, Observation } from '../../../core/observe.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import { World, type WorldSpec } from '../../../sim/world.ts';
+import { knownFaults } from '../author/faults.ts';
 import { Clients } from './clients.ts';
 import { Revival } from './ignoring.ts';
 import { leakDetector } from './leak-detector.ts';
@@ -47,7 +48,7 @@ export function worldSpecOf(
       return isServer ? system.process(ports, plan.configuration, groups) : clients.boot(ports);
     },
     codec: system.codec ?? plainCodec,
-    faults: scenario.faults,
+    faults: knownFaults(scenario),
     runtime: leakDetector,
     scout: options.scout,
     selectors,

@@ -28,6 +28,13 @@ export interface RunOptions {
   readonly reseedAt?: ReseedAt;
   /** Stop at this virtual time in microseconds, and judge what happened until then. */
   readonly untilUs?: number;
+  /**
+   * If a run of Raft passes but has a near miss, run the seed again with the faults that finish it. Default:
+   * true, unless another option changes, records or listens to the run, as `plan` and `listener` do.
+   */
+  readonly secondRuns?: boolean;
+  /** Called before each second run. @internal */
+  readonly onSecondRun?: (plan: ScenarioPlan) => void;
   /** Run a seed again after a violation, to tell what led to it; default true. */
   readonly tellStory?: boolean;
   /**
@@ -95,6 +102,11 @@ export interface SeedResult extends SeedOutcome {
   readonly views?: readonly HostView[];
   /** The data found for each pattern of `dumpData`. @internal */
   readonly data?: readonly FoundData[];
+  /**
+   * Set if the finding comes from a second run. The hash and the counts above are those of the first run,
+   * which has passed. To repeat the second run, pass its `plan` to `runSeed`.
+   */
+  readonly secondRun?: { readonly nearMiss: string; readonly plan: ScenarioPlan; readonly hash: string };
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];
   /** The checks with other findings than the one that the plan seeks. @internal */

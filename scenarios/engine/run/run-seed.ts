@@ -12,6 +12,8 @@ import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
+import { hasSecondRuns, withSecondRuns } from './second-runs.ts';
+import type { Run } from './system-runtime.ts';
 import { whatLedTo, type LedTo } from './what-led-to.ts';
 
 /**
@@ -26,6 +28,18 @@ import { whatLedTo, type LedTo } from './what-led-to.ts';
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
+  const { secondRuns = asksOnlyForVerdict(options) } = options;
+  return secondRuns && hasSecondRuns(scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
+}
+
+/** Other options mean one particular run. Their caller could make no sense of the finding of another one. */
+function asksOnlyForVerdict(options: RunOptions): boolean {
+  const ofVerdict = ['tellStory', 'findIsolation', 'onProgress', 'eachSecond'];
+  return Object.entries(options).every(([name, value]) => value === undefined || ofVerdict.includes(name));
+}
+
+function runOnce(run: Run): SeedResult {
+  const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
   const runtime = runtimeOf(scenario.system);
   if (runtime !== undefined) return runtime.run(run);

@@ -7,6 +7,7 @@ import type { Story, StoryCalls } from '../../../reports/story/step.ts';
 import { buildStory } from '../../../reports/story/story.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { linksCut } from '../../../sim/nemesis/partitions.ts';
+import { knownFaults } from '../author/faults.ts';
 import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { SourceFiles } from '../sources/source-files.ts';
@@ -71,7 +72,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
   const codec = scenario.system.codec ?? plainCodec;
   const hosts = world.servers + world.clients;
   const episodes = new Map(world.episodes.map((episode) => [episode.id, episode]));
-  const faults = new Map(scenario.faults.map((fault) => [fault.id, fault]));
+  const faults = new Map(knownFaults(scenario).map((fault) => [fault.id, fault]));
   const { tracesRequests } = traitsOf(scenario.system);
   const recorder = new RunRecorder(
     hosts,

@@ -16,6 +16,7 @@ import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { withoutHost, withPhases } from '../replay/reduce.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { Sought } from '../run/same-violation.ts';
+import { hasSecondRuns, isOfLostEntry } from '../run/second-runs.ts';
 import { aimedKills } from './aimed-kill.ts';
 import { cutAtViolation, judgesLast } from './cut.ts';
 import { searchExcerpts } from './excerpt-search.ts';
@@ -127,6 +128,7 @@ class Shrinking {
     const { isSlow } = traitsOf(this.#scenario.system);
     if (hasStages) this.#fewerStages();
     else if (isSlow) this.#cut();
+    if (!isSlow) this.#shrinkWhileAimed();
     this.#pinFaults(isSlow);
     this.#step(0, failuresMax, () => this.#fewerLaterCalls());
     // Without their stages, the calls have other ids than in the story.
@@ -147,6 +149,34 @@ class Shrinking {
     this.#repeat(1, Infinity);
     this.#step(0, Infinity, () => this.#calmMessages());
     return { shown: this.#best, isSmallest: this.#limit === null, limit: this.#limit, runs: this.#runs };
+  }
+
+  /**
+   * Losing a committed entry takes a chain of certain leaders, which almost any change breaks. Faults that
+   * still aim at leaders may find such a chain with other random numbers, and a second run finishes it.
+   */
+  #shrinkWhileAimed(): void {
+    const { run, result } = this.#best;
+    const isAimed = result.resolutions.length > 0 && run.decisions.length === 0;
+    if (!isAimed || !isOfLostEntry(this.#sought.property) || !hasSecondRuns(this.#scenario)) return;
+    const keeps = (plan: ScenarioPlan, share: number): boolean =>
+      this.#keepsRun({ ...run, plan, resolutions: [] }, share);
+    const keepsFirst = (client: number, count: number): boolean =>
+      keeps(smaller.withFirstOperations(this.#plan, client, count), 0.1);
+    // Without its last operations, a client leaves all that came before them as it was.
+    const fewerLastOperations = (): void => {
+      for (const client of run.plan.clients.keys()) {
+        const begun = (): number => this.#best.taken[client]!.size;
+        keepsFirst(client, begun());
+        for (let less = begun(); less >= 1; less >>>= 1)
+          if (less <= begun()) keepsFirst(client, begun() - less);
+      }
+    };
+    this.#step(0, Infinity, fewerLastOperations);
+    this.#step(1, failuresMax, () => {
+      fewest(faultsOf(this.#plan), (rest, share) => keeps(smaller.withFaults(this.#plan, rest), share));
+    });
+    this.#step(0, Infinity, fewerLastOperations);
   }
 
   /**
@@ -219,10 +249,16 @@ class Shrinking {
 
   #try(run: Pinned): boolean {
     if (this.#eventsLeft <= 0 || this.#wasTried(run)) return false;
-    const tried = this.#run(run);
-    if (tried === null || !isShown(tried)) return false;
+    const tried = this.#run(run, true);
+    if (tried === null || !isShown(tried) || this.#undoesStep(run, tried)) return false;
     this.#take(tried);
     return true;
+  }
+
+  /** Whether a second run has added as many faults as the step had removed. */
+  #undoesStep(proposed: Pinned, { run }: Shown): boolean {
+    const before = faultsOf(this.#plan).length;
+    return faultsOf(proposed.plan).length < before && faultsOf(run.plan).length >= before;
   }
 
   #take(shown: Shown): void {
@@ -231,15 +267,25 @@ class Shrinking {
     this.#options.onSmaller?.(shown);
   }
 
-  /** Null: a limit has ended the search. */
-  #run(run: Pinned): Shown | Held | null {
+  /**
+   * Null: a limit has ended the search.
+   * @param mayFinish the faults that finish a near miss fit only one run, so a smaller run may get its own
+   */
+  #run(run: Pinned, mayFinish = false): Shown | Held | null {
     if (this.#eventsLeft <= 0) return null;
     if (this.#options.isLate?.() === true) {
       this.#limit = 'time';
       this.#eventsLeft = 0;
       return null;
     }
-    const tried = tryRun(this.#scenario, this.#sought, run, this.#options.onProgress ?? (() => {}));
+    const secondRuns = mayFinish && run.decisions.length + run.resolutions.length === 0;
+    const tried = tryRun(
+      this.#scenario,
+      this.#sought,
+      run,
+      this.#options.onProgress ?? (() => {}),
+      secondRuns,
+    );
     this.#runs += 1;
     this.#eventsLeft -= workOf(this.#scenario, run.plan, isShown(tried) ? tried.result.events : tried.events);
     if (this.#eventsLeft <= 0) this.#limit = 'work';
@@ -267,7 +313,7 @@ class Shrinking {
   #keepExcerpt(): void {
     searchExcerpts({
       best: () => this.#best,
-      run: (plan) => this.#run({ ...this.#best.run, plan }),
+      run: (plan) => this.#run({ ...this.#best.run, plan }, true),
       take: (shown) => this.#take(shown),
       trim: () => {
         this.#cut();

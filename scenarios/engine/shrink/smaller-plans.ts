@@ -17,7 +17,9 @@ export function plainFaults(plan: ScenarioPlan, resolutions: readonly Resolution
     if (chosen === undefined) return [episode];
     if (chosen.hosts.length === 0) return [];
     if (needsRequest(episode)) return [episode];
-    return [{ ...episode, when: { atUs: chosen.atUs }, target: { hosts: chosen.hosts } }];
+    const { until: _, ...timed } = episode;
+    const durationUs = chosen.endUs === undefined ? episode.durationUs : chosen.endUs - chosen.atUs;
+    return [{ ...timed, when: { atUs: chosen.atUs }, durationUs, target: { hosts: chosen.hosts } }];
   });
   return withWorld(plan, { episodes });
 }
@@ -61,7 +63,8 @@ export function lackingOne(
 }
 
 export function withFaults(plan: ScenarioPlan, faults: readonly Episode[]): ScenarioPlan {
-  const isLeft = (episode: Episode): boolean => episode.fault === restCutOff.id || faults.includes(episode);
+  const isLeft = (episode: Episode): boolean =>
+    episode.fault === restCutOff.id || faults.some(({ id }) => id === episode.id);
   return withWorld(plan, { episodes: plan.world.episodes.filter(isLeft) });
 }
 
@@ -210,6 +213,15 @@ export function withOperations(
     return { ...client, operations };
   });
   return { ...plan, clients };
+}
+
+/** One client has only its first operations. Unlike `withOperations`, this moves none of them at all. */
+export function withFirstOperations(plan: ScenarioPlan, client: number, count: number): ScenarioPlan {
+  const own = plan.clients[client]!;
+  return {
+    ...plan,
+    clients: plan.clients.with(client, { ...own, operations: own.operations.slice(0, count) }),
+  };
 }
 
 /**

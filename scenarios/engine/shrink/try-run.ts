@@ -9,6 +9,7 @@ import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
+import { secondRunsOf } from '../run/second-runs.ts';
 import { ServerTraffic } from './busiest-server.ts';
 
 /** Setting up a world costs as much as this many events. */
@@ -47,6 +48,7 @@ export function isShown(tried: Shown | Held): tried is Shown {
 
 /**
  * @param onProgress called now and then, so that a worker can show that it is alive
+ * @param secondRuns whether a run that only has a near miss is finished. Then another plan may be shown
  * @throws what a scenario throws if its processes cannot take this plan
  */
 export function tryRun(
@@ -54,13 +56,14 @@ export function tryRun(
   sought: Sought,
   run: Pinned,
   onProgress: () => void,
+  secondRuns = false,
 ): Shown | Held {
-  if (traitsOf(scenario.system).isSlow) return judged(scenario, sought, run, onProgress);
+  if (traitsOf(scenario.system).isSlow) return judged(scenario, sought, run, onProgress, secondRuns);
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes
   // first.
-  const tried = judged(watching(scenario, sought.property), sought, run, onProgress);
+  const tried = judged(watching(scenario, sought.property), sought, run, onProgress, secondRuns);
   if (!isShown(tried)) return tried;
-  return judged(scenario, sought, run, onProgress);
+  return judged(scenario, sought, tried.run, onProgress, false);
 }
 
 /** The scenario with one property. */
@@ -68,7 +71,13 @@ export function watching(scenario: Scenario, property: string): Scenario {
   return { ...scenario, properties: scenario.properties.filter(({ id }) => id === property), reach: [] };
 }
 
-function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () => void): Shown | Held {
+function judged(
+  scenario: Scenario,
+  sought: Sought,
+  run: Pinned,
+  onProgress: () => void,
+  secondRuns: boolean,
+): Shown | Held {
   const { plan, decisions, resolutions } = run;
   const { servers } = plan.world;
   const taken = plan.clients.map(() => new Map<number, Taken>());
@@ -91,7 +100,7 @@ function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () 
     },
   };
   const isSought = (finding: Finding): boolean => isSameViolation(soughtOf(finding), sought);
-  const again = rerun(scenario, { plan, decisions, resolutions }, isSought, {
+  const again = rerun(scenario, { plan, decisions, resolutions, secondRuns }, isSought, {
     listener,
     onProgress,
     ...(traitsOf(scenario.system).isSlow && { onSend }),
@@ -100,6 +109,12 @@ function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () 
     throwUnlessUnsupported(again.error);
     return { events: 0, hasOther: true };
   }
-  if (again.verdict === 'same') return { run, finding: again.finding, result: again.result, taken, busiest };
-  return { events: again.result.events, hasOther: again.verdict === 'other', busiest };
+  const { result } = again;
+  const second = result.secondRun?.plan;
+  if (again.verdict === 'same')
+    return second === undefined
+      ? { run, finding: again.finding, result, taken, busiest }
+      : judged(scenario, sought, { ...run, plan: second }, onProgress, false);
+  const hasOther = again.verdict === 'other' && second === undefined;
+  return { events: result.events * (1 + secondRunsOf(result)), hasOther, busiest };
 }

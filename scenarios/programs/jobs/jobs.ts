@@ -1,6 +1,7 @@
 /** The jobs of a worker for scenarios of programs. Those that are not here are the testbed's. */
 import type { Explained } from '../../../reports/story/explanation.ts';
 import { seedEpoch } from '../../engine/author/draw-plan.ts';
+import { planOf } from '../../engine/author/plan-parts.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { runJob, testbedJob } from '../../engine/campaign/worker-jobs.ts';
 import type { FoundRun, Reply, Request } from '../../engine/campaign/worker-messages.ts';
@@ -40,7 +41,7 @@ export async function programJob(
     case 'plan':
       return () => {
         const { seed, isShown = false, seeks } = request;
-        const plan = isShown ? shownPlan(scenario, seed, { onProgress }) : scenario.plan(seed);
+        const plan = isShown ? shownPlan(scenario, seed, { onProgress }) : planOf(scenario, request);
         return { type: 'planned', plan: withSeeks(plan, seeks), seedEpoch };
       };
     case 'run':

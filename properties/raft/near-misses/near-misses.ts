@@ -1,0 +1,114 @@
+/** Collects the near misses of one run, from the observations of our core, from notes and from messages. */
+import { madeAt } from '../../map-entries.ts';
+import type { Handlers, Property, WatchContext } from '../../property.ts';
+import { namesOf } from '../../words.ts';
+import { heard } from '../heard/follow-raft.ts';
+import { notedIn, type Noted } from '../noted/notes.ts';
+import { CoreLogs } from './core-logs.ts';
+import type { NearMiss } from './near-miss.ts';
+import { ProgramLogs } from './program-logs.ts';
+import { ProgramVotes } from './program-votes.ts';
+import { UnsyncedCommits } from './unsynced-commits.ts';
+import { UnsyncedReplies } from './unsynced-replies.ts';
+
+interface ProgramGroup {
+  readonly logs: ProgramLogs;
+  readonly votes: ProgramVotes;
+  readonly replies: UnsyncedReplies;
+  readonly commits: UnsyncedCommits;
+}
+
+export class NearMisses {
+  /** Add it to the properties of the run. It reports nothing there. */
+  readonly property: Property = {
+    id: 'near-misses',
+    sentence: 'Collects the states that a correct Raft never reaches.',
+    assumes: [],
+    needs: 'nothing',
+    watch: (context) => ({
+      on: context.programs === undefined ? this.#watchCore(context) : this.#watchPrograms(context),
+    }),
+  };
+
+  /** When the first leader was elected. That takes at least an election timeout. */
+  firstElectionUs: number | null = null;
+  readonly #ofCore: CoreLogs[] = [];
+  readonly #groups = new Map<string | null, ProgramGroup>();
+  /** Set if a note is invalid, or if messages may mean something else than they seem to. */
+  #isInDoubt = false;
+
+  /** Call it after the run. The earliest one comes first. */
+  list(): readonly NearMiss[] {
+    const ofPrograms = this.#isInDoubt ? [] : [...this.#groups.values()];
+    const finders = [
+      ...this.#ofCore,
+      ...ofPrograms.flatMap(({ logs, votes, replies, commits }) => [logs, votes, replies, commits]),
+    ];
+    return finders.flatMap(({ misses }) => misses).sort((a, b) => a.seq - b.seq);
+  }
+
+  /** Whether a replica of a program was elected without a committed entry, and still lacks it. */
+  get hasLeaderWithoutEntry(): boolean {
+    return [...this.#groups.values()].some(({ logs }) => logs.hasLeaderWithoutEntry);
+  }
+
+  #watchCore(context: WatchContext): Handlers {
+    const logs = new CoreLogs(context);
+    this.#ofCore.push(logs);
+    return {
+      ...logs.on,
+      leaderElected: (observation, envelope) => {
+        this.firstElectionUs ??= envelope.at;
+        logs.on.leaderElected?.(observation, envelope);
+      },
+    };
+  }
+
+  #watchPrograms(context: WatchContext): Handlers {
+    const nameOf = namesOf(context);
+    const groupOf = (name: string | null): ProgramGroup =>
+      madeAt(this.#groups, name, () => ({
+        logs: new ProgramLogs(nameOf),
+        votes: new ProgramVotes(context.servers.map(nameOf)),
+        replies: new UnsyncedReplies(nameOf),
+        commits: new UnsyncedCommits(nameOf),
+      }));
+    const hear = (note: Noted, seq: number): void => {
+      if (!('group' in note)) return;
+      if (note.name === 'raft.leads') this.firstElectionUs ??= note.at;
+      const { logs, votes, commits } = groupOf(note.group);
+      logs.hear(note, seq);
+      votes.hear(note, seq);
+      commits.hear(note, seq);
+    };
+    /** The hosts whose notes name groups. Their messages may name the same groups in another way, or not. */
+    const naming = new Set<number>();
+    return {
+      recorded: (observation, envelope) => {
+        const { protocol: note } = observation;
+        if (note?.name === 'invalid') this.#isInDoubt = true;
+        else if (note !== undefined) hear(notedIn(note, observation, envelope), envelope.seq);
+        if (note !== undefined && 'group' in note && note.group !== null) naming.add(envelope.node);
+      },
+      raftSent: (sent, envelope) => {
+        const { to, message, doubt, breach, shows } = sent;
+        const { node, at, seq } = envelope;
+        if (to === node) return;
+        this.#isInDoubt ||= doubt === 'groups';
+        const { logs, votes, replies } = groupOf(message.group);
+        replies.sent(sent, envelope);
+        if (naming.has(node)) return;
+        logs.hasBreach ||= breach?.entries != null;
+        logs.sent(node, to, message, seq);
+        votes.sent(node, to, message, at);
+        if (doubt !== 'indexes') for (const note of shows) hear(heard(note, sent, envelope, context), seq);
+      },
+      raftGot: (got, envelope) => {
+        const { replies, commits } = groupOf(got.message.group);
+        replies.got(got, envelope);
+        commits.got(got, envelope);
+      },
+      started: (_, { node, seq }) => this.#groups.forEach(({ logs }) => logs.restarted(node, seq)),
+    };
+  }
+}
