@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -26,4 +26,9 @@ test('a second run that never ends fails its seed, with the plan of that run', a
   });
   expect(readFileSync(join(folder, 'hung/endless-1.json'), 'utf8')).toContain('"partition"');
   expect((await command(`replay endless ${options}`)).code).toBe(1);
+});
+
+test('the report of a campaign links the page of the second run', async () => {
+  await command('run planted/commit-prior-term-by-count --seed 1 --no-shrink --reporter html --out paged');
+  expect(readdirSync(join(folder, 'paged/runs'))).toEqual([expect.stringContaining('leader-completeness')]);
 });

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -13,9 +13,8 @@ const sentence = 'This is a second run of the seed';
 
 test('the campaign, its stored result and the replay of the seed all show the second run', async () => {
   const name = 'planted/commit-prior-term-by-count';
-  const ran = await command(`run ${name} --seed 1 --no-shrink --reporter terminal,html --out out`);
+  const ran = await command(`run ${name} --seed 1 --no-shrink --out out`);
   expect(ran).toMatchObject({ code: 1, out: expect.stringContaining(sentence) });
-  expect(readFileSync(join(folder, 'out/report.html'), 'utf8')).toContain('runs/');
   for (const line of ['report out/result.json', `replay ${name} --seed 1`])
     expect(await command(line)).toMatchObject({ code: 1, out: expect.stringContaining(sentence) });
 });

@@ -90,7 +90,12 @@ describe('in the observations of the core', () => {
     new Run(servers, false).see(names.slice(0, servers).join(''), recovered(0, []));
   const recovered = (base: number, terms: number[], repairing = false): Observation => ({
     kind: 'recovered',
-    ...{ term: 1, base, baseTerm: Math.min(base, 1), terms, sums: terms, repairing },
+    term: 1,
+    base,
+    baseTerm: Math.min(base, 1),
+    terms,
+    sums: terms,
+    repairing,
   });
   const entry = (index: number, term: number): Observation => ({
     kind: 'entryAppended',
@@ -101,7 +106,10 @@ describe('in the observations of the core', () => {
   const committed = (index: number): Observation => ({ kind: 'committed', index, term: 3, leading: true });
   const members = (voters: number[], outgoing: number[] = []): Observation => ({
     kind: 'membersChanged',
-    ...{ since: 0, voters, outgoing, learners: [] },
+    since: 0,
+    voters,
+    outgoing,
+    learners: [],
   });
 
   test('figure 8 is one, because the rival has the later term', () => {
@@ -273,7 +281,9 @@ describe('in messages', () => {
   ])('a leader that applies an entry with %s', (_, followers, syncedBytes, kinds) => {
     const got = (from: string, message: object, disk: object) => ({
       kind: 'raftGot',
-      ...{ from: names.indexOf(from), message: { group: null, ...message }, disk },
+      from: names.indexOf(from),
+      message: { group: null, ...message },
+      disk,
     });
     const run = new Run().see('abc', got('b', grants(1), { writtenBytes: 100, syncedBytes: 100 }));
     run.note('a', 'leads', { term: 1 }).appended('a', 1, 1);

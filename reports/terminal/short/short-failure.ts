@@ -21,16 +21,13 @@ import { oneLine } from '../../words/visible-text.ts';
 import { formatCodeFrame, type Sources } from './code-frame.ts';
 import { paragraph, width } from './width.ts';
 
-const linesMax = 30;
-/** The steps of a Raft are messages, most of which take two lines. */
-const raftLinesMax = 50;
+const usualLimits = { lines: 30, steps: keyStepsMax, stepLines: 3 };
+/** The steps of a Raft are messages of two lines, and one that breaks a rule comes with the reason. */
+const raftLimits = { lines: 50, steps: raftKeyStepsMax, stepLines: 5 };
 /** With the heading, the cause ends within the first ten lines. */
 const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
 const waitsMax = 3;
-const stepLinesMax = 3;
-/** A message that breaks a rule of Raft comes with the reason. */
-const raftStepLinesMax = 5;
 const detailsMax = 12;
 /** Without the lookbehind, a long word would take quadratic time. */
 const placeInText = /(?<![^\s(])[^\s(]+:\d+/g;
@@ -53,13 +50,14 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const edits = (finding.details ?? []).filter(isEditLine).flatMap((line) => paragraph('  ', line, 3));
   const pending = [...pendingLines(run, sources), ...edits];
   const middle = [
-    ...whatHappened(
-      run,
-      (citesRaftMessages(finding) ? raftLinesMax : linesMax) - before.length - pending.length - after.length,
-    ),
+    ...whatHappened(run, limitsOf(run).lines - before.length - pending.length - after.length),
     ...pending,
   ];
   return [...before, ...middle, ...after.slice(middle.length === 0 ? 1 : 0)];
+}
+
+function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {
+  return citesRaftMessages(finding) ? raftLimits : usualLimits;
 }
 
 /** The lines to change, and the way to them if the details do not have it. */
@@ -125,18 +123,15 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
       .filter((line) => !isEditLine(line))
       .slice(0, Math.min(room, detailsMax))
       .map((line) => `  ${line}`);
-  const steps = story
-    .filter(({ isMinor }) => isMinor !== true)
-    .slice(-Math.min(citesRaftMessages(finding) ? raftKeyStepsMax : keyStepsMax, room));
+  const limits = limitsOf(run);
+  const steps = story.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(limits.steps, room));
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
   const headOf = ({ at, decides }: StoryStep): string =>
     `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
   const linesOf = (step: StoryStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
   // The longest steps are cut first, and among those the earliest.
-  const allowed = steps.map(
-    (step) => linesOf(step, citesRaftMessages(finding) ? raftStepLinesMax : stepLinesMax).length,
-  );
+  const allowed = steps.map((step) => linesOf(step, limits.stepLines).length);
   while (allowed.reduce((sum, count) => sum + count, 0) > room)
     allowed[allowed.indexOf(Math.max(...allowed))]! -= 1;
   return steps.flatMap((step, i) => linesOf(step, allowed[i]!));

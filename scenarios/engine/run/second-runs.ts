@@ -123,7 +123,9 @@ function triesFor(
     .slice(0, RUNS_MAX);
 }
 
-/** Other faults may lead a program to something that is not simulated. The first run's verdict stands then. */
+/**
+ * Other faults may lead a program to something that is not simulated. The first run's verdict stands then.
+ */
 function unlessRefused(run: () => SeedResult): SeedResult | null {
   try {
     return run();
