@@ -129,3 +129,27 @@ test.each<[string, string, () => Changing]>([
   expect(found.rule).toBe(rule);
   expect(found.proof.join()).not.toContain('not observed');
 });
+
+test.each([
+  [[], [], 'NO_VOTERS'],
+  [[0, 1], [1], 'MEMBER_TWICE'],
+  [[...Array(52).keys()], [], 'TOO_MANY_MEMBERS'],
+])(
+  'the voters %j with the learners %j are refused with %s, and a valid list is not',
+  (voters, learners, error) => {
+    const founders = told(0, [0, 1, 2]);
+    const invalid = () => new Changing().ask(1, 0, voters, learners);
+    expect(invalid().hear(1, { error, ...founders }).findings).toEqual([]);
+    expect(
+      invalid()
+        .hear(1, { error: 'NO_QUORUM', ...founders })
+        .only().rule,
+    ).toBe('invalid-list');
+    expect(
+      new Changing()
+        .ask(1, 0, [0, 1])
+        .hear(1, { error, ...founders })
+        .only().rule,
+    ).toBe('false-refusal');
+  },
+);

@@ -38,6 +38,18 @@ interface Answer extends Roles {
 /** The leader had begun the change, and stopped it. */
 const givenUp: ReadonlySet<unknown> = new Set(['LEARNER_BEHIND', 'NO_QUORUM']);
 
+const flawCodes: ReadonlySet<unknown> = new Set(['NO_VOTERS', 'MEMBER_TWICE', 'TOO_MANY_MEMBERS']);
+
+/** The errors that a list of members deserves, whatever the state of the group. */
+function flawsOf({ voters, learners }: Roles): readonly unknown[] {
+  const all = [...voters, ...learners];
+  return [
+    ...(voters.length === 0 ? ['NO_VOTERS'] : []),
+    ...(new Set(all).size < all.length ? ['MEMBER_TWICE'] : []),
+    ...(voters.length > 51 || learners.length > 51 ? ['TOO_MANY_MEMBERS'] : []),
+  ];
+}
+
 class ChangeWatch implements Watch {
   readonly on: Watch['on'];
   readonly #context: WatchContext;
@@ -185,6 +197,10 @@ class ChangeWatch implements Watch {
   #untruth(request: Request, answer: Answer): Untruth | null {
     const { error, since } = answer;
     const wished = this.#format(request);
+    const flaws = flawsOf(request);
+    if (flaws.length > 0 && !flaws.includes(error) && error !== 'MEMBERS_FIXED')
+      return ['invalid-list', `its list is invalid (${flaws.join(', ')})`];
+    if (flaws.length === 0 && flawCodes.has(error)) return ['false-refusal', `${wished} is a valid list`];
     if (error === undefined) {
       const isDone =
         isSameRoles(answer, request) &&

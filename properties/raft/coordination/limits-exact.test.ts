@@ -19,7 +19,7 @@ class Script extends ObservedRun {
 
   queued(times: number): this {
     for (let number = 1; number <= times; number += 1)
-      this.entry('lockQueued', { lock: 'red', session: 9, holder: 'h', number });
+      this.entry('lockQueued', { lock: 'red', session: 9, holder: `h${number}`, number });
     return this;
   }
 
@@ -259,4 +259,48 @@ test('limits-exact reports a forgotten outcome that must be remembered', () => {
   };
   expect(arrived(4).violated).toEqual([]);
   expect(arrived(5).only().rule).toBe('refused-below-limit');
+});
+
+const create = { f: 'createBarrier', barrier: 'b' };
+
+test.each([
+  [{ minParticipants: 256 }, { minParticipants: 257 }, 'BAD_MIN_PARTICIPANTS'],
+  [{ minParticipants: 1 }, { minParticipants: 0 }, 'BAD_MIN_PARTICIPANTS'],
+  [{ numerator: 2, denominator: 2 }, { numerator: 3, denominator: 2 }, 'BAD_RATIO'],
+  [{ numerator: 1 }, { numerator: 0 }, 'BAD_RATIO'],
+  [{ denominator: 1_000_000 }, { denominator: 1_000_001 }, 'BAD_RATIO'],
+])('limits-exact lets a barrier have %j, but not %j', (valid, invalid, error) => {
+  const rules = (setting: object, value: object): unknown[] =>
+    new Script()
+      .asked(1, { ...create, ...setting })
+      .heard(1, value)
+      .findings.map(({ rule }) => rule);
+  expect([...rules(valid, { creation: 1 }), ...rules(invalid, { error })]).toEqual([]);
+  expect(rules(valid, { error })).toEqual(['refused-below-limit']);
+  expect(rules(invalid, { creation: 1 })).toEqual(['beyond-limit']);
+});
+
+test('limits-exact lets a holder wait with one request, and refuses only its second', () => {
+  const refused = (holder: string): Script =>
+    new Script()
+      .queued(1)
+      .asked(1, { ...acquire, holder })
+      .heard(2, { error: 'ALREADY_QUEUED' });
+  expect(refused('h1').violated).toEqual([]);
+  expect(refused('h2').only()).toMatchObject({ rule: 'refused-below-limit' });
+  expect(new Script().queued(1).granted('red', 1).queued(1).violated).toEqual([]);
+  expect(new Script().queued(1).queued(1).only()).toMatchObject({ rule: 'beyond-limit' });
+});
+
+test('limits-exact keeps a lease at the length that was asked for, or else within its session', () => {
+  const renewed = (asked: object, ttlUs: number): readonly string[] =>
+    new Script()
+      .opened()
+      .asked(1, { ...acquire, ...asked })
+      .heard(2, { token: 2, count: 1, ttlUs: 2_000_000 })
+      .asked(1, { f: 'renew', lock: 'red', holder: 'h', token: 2 })
+      .heard(3, { token: 2, ttlUs }).violated;
+  expect([...renewed({ ttlUs: 2_000_000 }, 2_000_000), ...renewed({}, 30_000_000)]).toEqual([]);
+  expect(renewed({ ttlUs: 2_000_000 }, 3_000_000)).toEqual(['limits-exact']);
+  expect(renewed({}, 30_000_001)).toEqual(['limits-exact']);
 });

@@ -11,6 +11,7 @@ import type { Answer, Fields, Limit } from './limits-answers.ts';
 import { AskedLimit, longest, time } from './limits-asked.ts';
 import type { RequestedAmount } from './limits-asked.ts';
 import { CountedLimit } from './limits-counted.ts';
+import { LeaseLengths, OneWaitLimit } from './limits-holders.ts';
 import { KeyLimit } from './limits-keys.ts';
 import { WindowLimit } from './limits-window.ts';
 import { LogOrder } from './log-order.ts';
@@ -69,6 +70,27 @@ function limitsOf(context: WatchContext, { ttlOfSession, firstGeneration }: Know
   } satisfies { readonly [L in MachineLimit]: Limit };
 }
 
+/** The settings of a barrier and the lengths of leases, which are no lines of the machine's table. */
+function rangesOf(context: WatchContext, { ttlOfSession }: Known): readonly Limit[] {
+  const leases = new LeaseLengths();
+  const setting = (op: Fields, field: string, to: number): RequestedAmount | null => {
+    const amount = Number(op[field] ?? 1);
+    return op['f'] === 'createBarrier' ? { amount, from: 1, to, clause: `its ${field} is ${amount}` } : null;
+  };
+  return [
+    new AskedLimit(context, ['BAD_MIN_PARTICIPANTS'], ({ op }) => setting(op, 'minParticipants', 256)),
+    new AskedLimit(context, ['BAD_RATIO'], ({ op }) => {
+      const denominator = Number(op['denominator'] ?? 1);
+      return denominator < 1 || denominator > 1_000_000
+        ? setting(op, 'denominator', 1_000_000)
+        : setting(op, 'numerator', denominator);
+    }),
+    new AskedLimit(context, [], (answer) =>
+      leases.of(answer, second, Math.min(60 * second, ttlOfSession.get(answer.o.session) ?? Infinity)),
+    ),
+  ];
+}
+
 const noFields: Fields = {};
 const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : noFields;
@@ -99,7 +121,8 @@ export const limitsExact: Property = {
     const known: Known = { ttlOfSession: new Map(), firstGeneration: new Map() };
     const limits = limitsOf(context, known);
     const { lockQueue, locksHeld, lockReentries, barriers, barrierParticipants } = limits;
-    const all: readonly Limit[] = Object.values(limits);
+    const oneWait = new OneWaitLimit(context);
+    const all: readonly Limit[] = [...Object.values(limits), ...rangesOf(context, known), oneWait];
     const byCode = new Map(all.flatMap((limit) => limit.codes.map((code) => [code as unknown, limit])));
     const judgingAccepted = all.filter((limit) => limit.accepted !== undefined);
     const open = new Map<number, Open>();
@@ -144,10 +167,17 @@ export const limitsExact: Property = {
           else limits.sessionTtl.judge(lifetime(ttlUs), decision);
         }),
         sessionEnded: order.first((o, e) => limits.sessions.add('', -1, o, e)),
-        lockQueued: order.first((o, e) => lockQueue.add(o.lock, 1, o, e)),
-        lockWaitEnded: order.first((o, e) => lockQueue.add(o.lock, -1, o, e)),
+        lockQueued: order.first((o, e) => {
+          lockQueue.add(o.lock, 1, o, e);
+          oneWait.queued(o, e);
+        }),
+        lockWaitEnded: order.first((o, e) => {
+          lockQueue.add(o.lock, -1, o, e);
+          oneWait.left(o, e);
+        }),
         lockGranted: order.first((o, e) => {
           if (o.queuedAt > 0) lockQueue.add(o.lock, -1, o, e);
+          oneWait.left(o, e);
           locksHeld.add('', 1, o, e);
           lockReentries.set(o.lock, 1, o, e);
         }),

@@ -56,3 +56,26 @@ export const cascadeChildFirst: PlantedBug = {
   scenarios: ['barriers-under-crashes', 'barrier-churn', 'barrier-resets'],
   parts: barrierRule({ mayFollow: () => true }),
 };
+
+/**
+ * The leader proposes the timeout of one generation. Entries before it end that generation and start the next
+ * one, which the timeout then breaks long before its time.
+ */
+export const barrierObeysOldTimeout: PlantedBug = {
+  id: 'barrier-obeys-old-timeout',
+  mistake: 'The timeout of an earlier generation breaks the current one.',
+  source: 'a mechanical mutant of Stormglass, which no campaign caught',
+  breaks: ['barrier-not-early'],
+  scenarios: ['pipelined-requests'],
+  parts: barrierRule({ timeoutHolds: () => true }),
+};
+
+/** A barrier that needs three halves of its participants never trips. */
+export const barrierRatioUnchecked: PlantedBug = {
+  id: 'barrier-ratio-unchecked',
+  mistake: 'A barrier is created with a share of participants that can never arrive.',
+  source: 'a mechanical mutant of Stormglass',
+  breaks: ['limits-exact'],
+  scenarios: ['any-barrier-request'],
+  parts: barrierRule({ ratioIsAllowed: () => true }),
+};

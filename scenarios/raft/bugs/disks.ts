@@ -123,8 +123,9 @@ export const repairingVotes: PlantedBug = {
     'committed-durable',
     'linearizable-register',
     'exactly-once',
+    'repair-abstains',
   ],
-  scenarios: ['corrupt-minority'],
+  scenarios: ['copies-on-bad-disks', 'corrupt-minority'],
   parts: raftRule({ mayVoteInRepair: () => true }),
 };
 
@@ -139,4 +140,14 @@ export const repairMatchKept: PlantedBug = {
   breaks: ['progress'],
   scenarios: ['corrupt-minority'],
   parts: raftRule({ matchAfterRepair: (match) => match }),
+};
+
+/** The replica votes again with a log that lacks what it had acknowledged. */
+export const rejoinsAtOnce: PlantedBug = {
+  id: 'rejoins-at-once',
+  mistake: 'A replica ends its repair before it has the lost entries again.',
+  source: 'a mechanical mutant of Stormglass',
+  breaks: ['repair-abstains'],
+  scenarios: ['copies-on-bad-disks'],
+  parts: raftRule({ mayRejoin: () => true }),
 };

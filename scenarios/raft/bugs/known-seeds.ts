@@ -14,6 +14,8 @@ export const proofs = [
   ['state-machine-safety', 'apply-reads-clock', 'leader-crash', 1],
   ['configuration-order', 'change-before-own-commit', 'members-replaced', 1],
   ['change-answers', 'old-request-undoes-change', 'changes-asked-again', 1],
+  ['removed-retires', 'removal-ignored', 'removed-stay-up', 1],
+  ['repair-abstains', 'rejoins-at-once', 'copies-on-bad-disks', 1],
   ['leader-stays', 'leader-left-asleep', 'one-link-down-asleep', 1],
   ['idle-groups-rest', 'sleeps-without-leader', 'groups-left-alone', 62],
   ['committed-durable', 'storage-ack-aba', 'crash-during-fsync', 152],
@@ -154,6 +156,9 @@ export const others = [
   ['idle-groups-rest', 'sleeps-without-quorum', 'falling-asleep', 1],
   ['idle-groups-rest', 'gone-member-agrees', 'falling-asleep', 5],
   ['idle-groups-rest', 'empty-append-wakes', 'falling-asleep', 1],
+  ['barrier-not-early', 'barrier-obeys-old-timeout', 'pipelined-requests', 1],
+  ['limits-exact', 'barrier-ratio-unchecked', 'any-barrier-request', 1],
+  ['limits-exact', 'longest-wait-refused', 'any-lock-request', 1],
 ] as const;
 
 /** The first row of a bug. @throws Error if it has none */

@@ -269,3 +269,12 @@ export const sessionCloseKeepsLock: PlantedBug = {
   scenarios: ['waiters-die', 'lock-storm'],
   parts: lockRule({ holdingsEndWithSession: (closed) => !closed }),
 };
+
+export const longestWaitRefused: PlantedBug = {
+  id: 'longest-wait-refused',
+  mistake: 'A request that would wait for exactly the longest time that is allowed is refused.',
+  source: 'a mechanical mutant of Stormglass',
+  breaks: ['limits-exact'],
+  scenarios: ['any-lock-request'],
+  parts: lockRule({ waitIsAllowed: (waitUs) => waitUs >= 0 && waitUs < 600_000_000 }),
+};

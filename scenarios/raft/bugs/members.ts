@@ -244,3 +244,21 @@ export const removedIdForgotten: PlantedBug = {
   source: 'etcd guards against it with the bucket members_removed',
   parts: raftRule({ membersInSnapshot: (members) => ({ ...members, voted: votersOf(members) }) }),
 };
+
+/** On a real host, such a replica would never end with `REMOVED`. */
+export const removalIgnored: PlantedBug = {
+  id: 'removal-ignored',
+  mistake: 'A replica that is told of its removal ignores that, and goes on asking for votes.',
+  source: 'a mechanical mutant of Stormglass, which no campaign caught',
+  breaks: ['removed-retires'],
+  scenarios: ['removed-stay-up', ...scenarios],
+  parts: {
+    make(ports, options) {
+      const replica = new Replica(ports, options);
+      replace(replica, 'receive', (receive) => (from, message) => {
+        if ((message as { readonly type: string }).type !== 'removed') receive(from, message);
+      });
+      return replica;
+    },
+  },
+};

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { agentProperties, changeAnswers, configurationOrder } from '../../../properties/index.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
+import { removedRetires } from '../../../properties/raft/removed-retires.ts';
+import { repairAbstains } from '../../../properties/raft/repair-abstains.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
 import { bugs } from './all.ts';
 import { catalogued, catchBug, withoutBug } from './catch.ts';
@@ -19,6 +21,8 @@ const judged = [
   changeAnswers,
   idleGroupsRest,
   leaderStays,
+  removedRetires,
+  repairAbstains,
 ];
 const ids = [...new Set(judged.map((property) => property.id))];
 

@@ -5,6 +5,7 @@ import { barriers } from './barriers.ts';
 import { coordination } from './coordination.ts';
 import conflictingWrites from './conflicting-writes.ts';
 import coordinationChaos from './coordination-chaos.ts';
+import copiesOnBadDisks from './copies.ts';
 import { disks } from './disks.ts';
 import { followers } from './followers.ts';
 import { leaders } from './leaders.ts';
@@ -13,6 +14,7 @@ import { links } from './links.ts';
 import { locks } from './locks.ts';
 import { many } from './many.ts';
 import { members } from './members.ts';
+import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
 import { slices } from './slices.ts';
 import standardChaos from './standard-chaos.ts';
@@ -47,7 +49,15 @@ export const catalogue: readonly CatalogueEntry[] = [
     ...coordination,
     ...agentScenarios,
   ],
-  ...[...members, conflictingWrites, coordinationChaos, standardChaos, ...many],
+  ...[
+    ...members,
+    conflictingWrites,
+    coordinationChaos,
+    standardChaos,
+    ...many,
+    ...requests,
+    copiesOnBadDisks,
+  ],
 ].map((scenario) => ({
   name: scenario.name,
   file: new URL(`../../catalogue/${scenario.name}.${extension}`, import.meta.url).href,

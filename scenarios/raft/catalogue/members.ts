@@ -1,6 +1,7 @@
 /** Groups whose members change while clients work and servers fail. */
 import { changeAnswers } from '../../../properties/raft/change-answers.ts';
 import { configurationOrder } from '../../../properties/raft/configuration-order.ts';
+import { removedRetires } from '../../../properties/raft/removed-retires.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
@@ -11,6 +12,9 @@ import { inTurn, mix } from '../../engine/author/workload.ts';
 import { memberChanges, rivalChanges } from '../replica/member-changes.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated, safety, safetyAndProgress } from './standards.ts';
+
+/** Further properties of groups whose members change. */
+export const memberProperties = [configurationOrder, changeAnswers, removedRetires];
 
 /**
  * A client that knows only the first servers needs one of them to find the group. A healed quorum may have
@@ -39,7 +43,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [1_500, 4_000], downMs: [100, 1_000], leader: 0.5, power: 0.5 }),
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-changed', 'leader-removed', 'removed-unaware', 'promoted-in-failure', 're-elected'],
   }),
   replicated({
@@ -58,7 +62,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [2_000, 5_000], downMs: [100, 1_000], leader: 0.5 }),
       lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-changed', 're-elected'],
   }),
   /** A new voter may have to vote before it knows that it is one. */
@@ -74,7 +78,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [200, 1_200], downMs: [50, 400], leader: 0.9, power: 0.3 }),
       lossyLinks({ everyMs: [1_000, 3_000], lastMs: [500, 2_000] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-changed', 'leader-removed', 're-elected'],
   }),
   replicated({
@@ -93,7 +97,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [800, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 }),
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-disjoint', 'leader-removed', 're-elected'],
   }),
   replicated({
@@ -108,7 +112,7 @@ export const members: readonly Scenario[] = [
       mix({ put: 4, get: 4, cas: 1 }, { thinkMs: [20, 200] }),
     ),
     faults: [crashes({ everyMs: [300, 1_000], downMs: [50, 600], aimedAtChange: 1 })],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['crashed-in-learners-step', 'crashed-in-joint-step', 'crashed-in-final-step'],
   }),
   /**
@@ -137,7 +141,7 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [500, 1_500], lastMs: [500, 1_200], kinds: { isolatedAtChange: 1 } }),
       crashes({ everyMs: [100, 500], downMs: [20, 200], power: 0.3 }),
     ],
-    properties: [...safety, configurationOrder, changeAnswers],
+    properties: [...safety, ...memberProperties],
     reach: ['members-changed', 'log-truncated', 're-elected'],
   }),
   /** Some messages take so long that a copy of a request arrives when later changes are done. */
@@ -163,7 +167,7 @@ export const members: readonly Scenario[] = [
       }),
       pauses({ everyMs: [1_000, 3_000], lastMs: [400, 1_500], leader: 1 }),
     ],
-    properties: [...safety, configurationOrder, changeAnswers],
+    properties: [...safety, ...memberProperties],
     reach: ['members-changed', 'leader-removed', 're-elected'],
   }),
   replicated({
@@ -180,7 +184,7 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [1_000, 3_000], lastMs: [300, 3_000] }),
       lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-changed', 'leader-removed', 'removed-unaware'],
   }),
   /** No links fail: a client that is cut off while all its servers leave has no way to find the group. */
@@ -197,7 +201,7 @@ export const members: readonly Scenario[] = [
       readerSleeperWriter,
     ),
     faults: [crashes({ everyMs: [1_500, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 })],
-    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
+    properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-disjoint', 'leader-removed', 'removed-unaware'],
   }),
 ];

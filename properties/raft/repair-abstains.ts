@@ -1,0 +1,76 @@
+/**
+ * A replica that has lost part of its log may have helped to commit those entries. If it voted before it has
+ * them again, it could elect a leader without them ("Protocol-Aware Recovery for Consensus-Based Storage",
+ * FAST 2018, section 3.4). That loss needs much luck, so this property checks the rule itself.
+ */
+import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import { evidence, side, type Evidence } from '../finding.ts';
+import { judgedCount } from '../judged.ts';
+import type { Property } from '../property.ts';
+import { namesOf } from '../words.ts';
+
+interface Repair {
+  readonly began: Evidence;
+  /** The highest entry that was committed in the group by then. */
+  readonly committed: number;
+}
+
+/** Checks that a replica with a damaged log takes no part in elections until it is repaired. */
+export const repairAbstains: Property = {
+  id: 'repair-abstains',
+  sentence:
+    'A replica that has lost entries neither votes nor campaigns until it has all that was committed.',
+  family: 'raft',
+  assumes: ['damage<=f'],
+  needs: 'global-order',
+  watch(context) {
+    const judged = judgedCount(context, 'repairs');
+    const nameOf = namesOf(context);
+    const repairs = new Map<number, Repair>();
+    let committed = 0;
+
+    const tookPart = (o: ObservationOf<'voted'> | ObservationOf<'campaigned'>, e: Envelope): void => {
+      const repair = repairs.get(e.node);
+      if (repair === undefined) return;
+      const name = nameOf(e.node);
+      context.fail({
+        rule: 'took-part',
+        message: `${name} ${o.kind} in term ${o.term}, although it had lost entries and was not repaired yet.`,
+        about: { term: o.term },
+        expected: side('it abstains', `The log of ${name} no longer shows what it had acknowledged.`),
+        observed: side(`it ${o.kind}`, `${name} took part in the election of term ${o.term}.`),
+        evidence: [repair.began, evidence(o, e, `${o.kind} in term ${o.term}`)],
+      });
+    };
+
+    return {
+      on: {
+        committed({ index }) {
+          committed = Math.max(committed, index);
+        },
+        recovered(o, e) {
+          repairs.delete(e.node);
+          if (!o.repairing) return;
+          judged.count += 1;
+          repairs.set(e.node, { began: evidence(o, e, 'started with a damaged log'), committed });
+        },
+        voted: tookPart,
+        campaigned: tookPart,
+        rejoined(o, e) {
+          const repair = repairs.get(e.node);
+          repairs.delete(e.node);
+          if (repair === undefined || o.index >= repair.committed) return;
+          const name = nameOf(e.node);
+          context.fail({
+            rule: 'rejoined-early',
+            message: `${name} ended its repair with a log up to entry ${o.index}, although entry ${repair.committed} was committed before the repair began.`,
+            about: { entry: repair.committed },
+            expected: side(`≥ ${repair.committed}`, `${name} may have helped to commit that entry.`),
+            observed: side(String(o.index), `The durable log of ${name} ends there.`),
+            evidence: [repair.began, evidence(o, e, `ended its repair at entry ${o.index}`)],
+          });
+        },
+      },
+    };
+  },
+};

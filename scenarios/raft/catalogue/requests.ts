@@ -1,0 +1,83 @@
+/** Requests that a well-behaved client would not send, or not in this order. */
+import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
+import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
+import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
+import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
+import { slowLinks } from '../../../sim/nemesis/links.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { inTurn, mix } from '../../engine/author/workload.ts';
+import { replica } from '../replica/replica-system.ts';
+import {
+  anyBarrierRequest,
+  anyLockRequest,
+  anyOperatorRequest,
+  drawnRequests,
+  secondThoughts,
+} from '../replica/request-workloads.ts';
+import { memberProperties } from './members.ts';
+import { barrierSafety, lockSafety, safety } from './standards.ts';
+
+/** Servers often restart from a snapshot, or get one, so that every odd state also passes through one. */
+const fromSnapshots = {
+  nodes: 3,
+  clients: [3, 4],
+  durationMs: 30_000,
+  process: replica({ snapshotEvery: [5, 40], keptBehind: 0 }),
+  faults: [
+    crashes({ everyMs: [1_500, 5_000], downMs: [200, 1_500], leader: 0.3 }),
+    majorityRestarts({ everyMs: [5_000, 15_000], downMs: [50, 300] }),
+  ],
+} as const;
+
+/** Progress is not checked in these scenarios, because a client may wait for something that nobody does. */
+const isSafety = ({ id }: { readonly id: string }): boolean => id !== 'progress';
+
+export const requests: readonly Scenario[] = [
+  scenario({
+    ...fromSnapshots,
+    name: 'any-lock-request',
+    summary: 'Clients send requests about locks in any order, with values at every limit and beyond it.',
+    workload: drawnRequests('closed', 100, anyLockRequest(30_000_000)),
+    properties: lockSafety.filter(isSafety),
+    reach: ['granted-from-queue', 'lease-expired', 'waiter-timed-out', 'restarted-from-snapshot'],
+  }),
+  scenario({
+    ...fromSnapshots,
+    name: 'any-barrier-request',
+    summary: 'Clients send requests about trees of barriers in any order, with valid and invalid settings.',
+    workload: drawnRequests('closed', 50, anyBarrierRequest),
+    properties: barrierSafety.filter(isSafety),
+    reach: ['barrier-tripped', 'barrier-timed-out', 'barrier-broken-by-parent', 'restarted-from-snapshot'],
+  }),
+  scenario({
+    ...fromSnapshots,
+    name: 'any-operator-request',
+    summary: 'Operators ask for any members and any leader, also for lists and targets that are invalid.',
+    nodes: 9,
+    durationMs: 12_000,
+    process: replica({ founders: 3, snapshotEvery: [5, 40], keptBehind: 0 }),
+    workload: inTurn(drawnRequests('closed', 200, anyOperatorRequest(9)), mix({ put: 1, get: 1 })),
+    properties: [...safety, ...memberProperties],
+    reach: ['members-changed', 're-elected'],
+  }),
+  /** The histories are not searched, because many requests are open at once. */
+  scenario({
+    name: 'pipelined-requests',
+    summary:
+      'Clients do not wait for responses, and commits are slow, so deadlines pass behind their requests.',
+    nodes: 3,
+    clients: [2, 5],
+    durationMs: 20_000,
+    network: { delay: { minUs: 20_000, maxUs: 30_000, tailPpm: 0, tailMaxUs: 0 } },
+    process: replica({ batchEntries: [8, 64], uncommittedBytes: 16_777_216, batchBytes: 262_144 }),
+    workload: drawnRequests('open', 250, secondThoughts),
+    faults: [
+      fsyncStalls({ everyMs: [300, 1_000], lastMs: [50, 250], leader: 0.3, inVote: 0 }),
+      slowLinks({ everyMs: [300, 1_500], lastMs: [500, 3_000], delayUs: [20_000, 60_000] }),
+    ],
+    properties: [...raftSafety, ...lockProperties, ...barrierProperties, limitsExact, deadlineNotLate],
+    reach: ['barrier-tripped', 'barrier-timed-out', 'lease-expired', 'waiter-timed-out'],
+  }),
+];
