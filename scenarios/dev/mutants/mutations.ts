@@ -107,7 +107,8 @@ export async function bundleWith(mutants: readonly Mutant[]): Promise<Bundle> {
     format: 'cjs',
     target: 'node20.19',
     banner: { js: "'use strict';" },
-    define: { 'import.meta.url': JSON.stringify(pathToFileURL(resolve(entry)).href) },
+    // CommonJS has no URL of a module. The name is in pieces, because our own build replaces it in any text.
+    define: { [['import', 'meta', 'url'].join('.')]: JSON.stringify(pathToFileURL(resolve(entry)).href) },
     plugins: [instrumented],
     logLevel: 'error',
   });

@@ -43,7 +43,7 @@ async function outcomeOf(job: Job): Promise<Outcome> {
 async function runUnmutated(code: string, only?: Run): Promise<readonly Surveyed[]> {
   const outcome = await outcomeOf({ code, cpuSecondsMax: Number.MAX_VALUE, task: { kind: 'survey', only } });
   if (outcome.ending.kind === 'surveyed') return outcome.ending.surveyed;
-  throw new Error(`The core fails without any mutant, so mend that first. It was ${formatOutcome(outcome)}.`);
+  throw new Error(`The catalogue fails without any mutant, so mend that first: ${formatOutcome(outcome)}.`);
 }
 
 /** Runs seed 1 of every scenario on the core as it is, to learn which scenarios reach each mutant. */

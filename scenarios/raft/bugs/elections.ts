@@ -168,3 +168,13 @@ export const transferVoteUnforced: PlantedBug = {
   scenarios: ['transfer-under-load', 'transfer-storm'],
   parts: raftRule({ voteRequestIsForced: () => false }),
 };
+
+/** The target deposes the leader, and may then be refused the votes that it needs. */
+export const transferToStraggler: PlantedBug = {
+  id: 'transfer-to-straggler',
+  mistake: 'A leader tells the target of a transfer to campaign before that server has the whole log.',
+  source: 'a mechanical mutant of Stormglass, which no campaign caught',
+  breaks: ['caught-up-first'],
+  scenarios: ['copies-on-bad-disks'],
+  parts: raftRule({ targetIsUpToDate: () => true }),
+};

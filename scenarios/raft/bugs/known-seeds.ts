@@ -16,6 +16,7 @@ export const proofs = [
   ['change-answers', 'old-request-undoes-change', 'changes-asked-again', 1],
   ['removed-retires', 'removal-ignored', 'removed-stay-up', 1],
   ['repair-abstains', 'rejoins-at-once', 'copies-on-bad-disks', 1],
+  ['caught-up-first', 'transfer-to-straggler', 'copies-on-bad-disks', 1],
   ['leader-stays', 'leader-left-asleep', 'one-link-down-asleep', 1],
   ['idle-groups-rest', 'sleeps-without-leader', 'groups-left-alone', 62],
   ['committed-durable', 'storage-ack-aba', 'crash-during-fsync', 152],
@@ -159,6 +160,7 @@ export const others = [
   ['barrier-not-early', 'barrier-obeys-old-timeout', 'pipelined-requests', 1],
   ['limits-exact', 'barrier-ratio-unchecked', 'any-barrier-request', 1],
   ['limits-exact', 'longest-wait-refused', 'any-lock-request', 1],
+  ['caught-up-first', 'learner-promoted-early', 'group-grows-and-shrinks', 4],
 ] as const;
 
 /** The first row of a bug. @throws Error if it has none */

@@ -262,3 +262,15 @@ export const removalIgnored: PlantedBug = {
     },
   },
 };
+
+/** The group then needs, for its quorum, a voter that has yet to get the log. */
+export const learnerPromotedEarly: PlantedBug = {
+  id: 'learner-promoted-early',
+  mistake: 'A learner without any entry counts as caught up, as long as the log is short.',
+  source: 'a mechanical mutant of Stormglass, which no campaign caught',
+  breaks: ['caught-up-first'],
+  scenarios: ['group-grows-and-shrinks'],
+  parts: raftRule({
+    learnerIsClose: (match, since, lastIndex, window) => match >= since || lastIndex - match <= window,
+  }),
+};

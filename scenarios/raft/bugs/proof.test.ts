@@ -1,6 +1,7 @@
 /** A sample of the planted bugs. proof.long.test.ts runs the others. */
 import { describe, expect, test } from 'vitest';
 import { agentProperties, changeAnswers, configurationOrder } from '../../../properties/index.ts';
+import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { removedRetires } from '../../../properties/raft/removed-retires.ts';
@@ -23,6 +24,7 @@ const judged = [
   leaderStays,
   removedRetires,
   repairAbstains,
+  caughtUpFirst,
 ];
 const ids = [...new Set(judged.map((property) => property.id))];
 

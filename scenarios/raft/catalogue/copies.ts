@@ -1,4 +1,5 @@
 /** Faults of the network and of disks together. */
+import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
 import { repairAbstains } from '../../../properties/raft/repair-abstains.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { damage } from '../../../sim/nemesis/disk-trouble.ts';
@@ -31,6 +32,6 @@ export default replicated({
     damage({ everyMs: [1_500, 4_000], downMs: [5, 200] }),
     partitions({ everyMs: [1_500, 4_000], lastMs: [200, 900], kinds: { isolatedLeader: 1 } }),
   ],
-  properties: [...safetyAndProgress, repairAbstains],
+  properties: [...safetyAndProgress, repairAbstains, caughtUpFirst],
   reach: ['crashed-in-fsync', 'repaired', 'snapshot-installed', 're-elected'],
 });

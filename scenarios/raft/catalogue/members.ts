@@ -1,4 +1,5 @@
 /** Groups whose members change while clients work and servers fail. */
+import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
 import { changeAnswers } from '../../../properties/raft/change-answers.ts';
 import { configurationOrder } from '../../../properties/raft/configuration-order.ts';
 import { removedRetires } from '../../../properties/raft/removed-retires.ts';
@@ -14,7 +15,7 @@ import { replica } from '../replica/replica-system.ts';
 import { replicated, safety, safetyAndProgress } from './standards.ts';
 
 /** Further properties of groups whose members change. */
-export const memberProperties = [configurationOrder, changeAnswers, removedRetires];
+export const memberProperties = [configurationOrder, changeAnswers, removedRetires, caughtUpFirst];
 
 /**
  * A client that knows only the first servers needs one of them to find the group. A healed quorum may have
