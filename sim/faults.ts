@@ -6,7 +6,7 @@
 import type { FaultExcuse } from '../core/fault-excuse.ts';
 import type { CallToRepeat, Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
-import type { Episode, WorldPlan } from './plan.ts';
+import type { DelaySpec, Episode, NetworkPlan, WorldPlan } from './plan.ts';
 import type { AnsweredRequest } from './request-match.ts';
 import type { ConnectionFacts } from './streams/connection-faults.ts';
 import type { Deployment } from './supervisor.ts';
@@ -198,6 +198,16 @@ export interface Nemesis {
   readonly faults: readonly Fault[];
   /** The episodes of a run. Each names one of `faults`. */
   drawEpisodes(context: DrawContext): readonly (EpisodeDraft & { readonly fault: string })[];
+  /** @internal */
+  conditions?(seed: number): FaultConditions;
+}
+
+/**
+ * The network and the disks that the faults of a seed need. The scenario's own settings come first. @internal
+ */
+export interface FaultConditions {
+  readonly network?: Partial<NetworkPlan>;
+  readonly fsync?: DelaySpec;
 }
 
 /** The selectors of a scenario. They receive every observation through `observe`. */

@@ -19,7 +19,7 @@ function draw(nemesis: Nemesis, seed: number) {
 test('every second seed of the default faults follows the elections', () => {
   const follows = (seed: number) =>
     draw(raftFaults()[0]!, seed).some(({ fault }) => fault === leaderLinkCut.id);
-  expect([1, 2, 3, 4, 5, 6].filter(follows)).toEqual([2, 4, 6]);
+  expect([1, 2, 3, 4, 5, 6].filter(follows)).toEqual([1, 3, 5]);
 });
 
 test('a Raft without a disk gets no fault that takes a replica down', () => {

@@ -1,11 +1,11 @@
 /** The faults for a Raft that nobody has tuned them for. All times are multiples of its election timeout. */
 import { oneOf } from '../distributions.ts';
-import type { Nemesis } from '../faults.ts';
+import type { FaultConditions, Nemesis } from '../faults.ts';
 import { atVote } from '../targets.ts';
 import { aimedKind, crashes, majorityRestarts, powerCutInVote } from './crashes.ts';
 import { fsyncStalls } from './disks.ts';
 import { leaderChurn } from './leader-churn.ts';
-import { lossyLinks, slowLinks } from './links.ts';
+import { slowLinks } from './links.ts';
 import { partitions } from './partitions.ts';
 import { pauses } from './pauses.ts';
 import { checkElectionMs, storm, withDefaults } from './storm.ts';
@@ -29,65 +29,84 @@ export interface ChoosingNemesis extends Nemesis {
  * Frequent faults find most bugs of a Raft that recovers quickly, but they starve a slow one. So a seed draws
  * for each kind of fault by which of these factors it is rarer.
  */
-const RARITIES = [1, 1, 2, 5];
+const RARITIES = [1, 1, 1, 3];
+
+/** A range of so many election timeouts, in milliseconds. */
+type Timeouts = (from: number, to: number, plusMs?: number) => [number, number];
 
 /**
  * Crashes, power cuts, pauses, partitions, slow disks and late messages, at the pace of a Raft's elections.
- * Every second seed has `leaderChurn()` in place of the faults that follow the clock and need a long term.
+ * Odd seeds have `leaderChurn()`. Even seeds have partitions and pauses instead, and a slow network and slow
+ * disks, unless the scenario sets `network` and `fsync` itself.
  * @throws BadFaultError for an unknown or invalid option
  */
 export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] {
   const defaults = { electionMs: 200, startMs: 0, crashes: true };
   const { electionMs, startMs, crashes: mayCrash } = withDefaults('raftFaults()', options, defaults);
   checkElectionMs(electionMs);
-  const span = (from: number, to: number, plusMs = 0): [number, number] => [
+  const span: Timeouts = (from, to, plusMs = 0) => [
     Math.ceil(from * electionMs + plusMs),
     Math.ceil(to * electionMs + plusMs),
   ];
-  const spanUs = (from: number, to: number): [number, number] => span(from * 1_000, to * 1_000);
-  const kinds = { split: 1, isolated: 1, isolatedLeader: 2, isolatedAtElection: 4, bridge: 1 };
-  const aims = { power: 0.8, leader: 0.1, aimedAtFsync: 0.3 };
-  const atVotes = [aimedKind(powerCutInVote, 1, [atVote])];
-
-  const churn = leaderChurn({ electionMs });
-  const insteadOfChurn = [
-    varying((n) =>
-      slowLinks({ everyMs: span(4 * n, 12 * n), lastMs: span(4, 12), delayUs: spanUs(0.02, 0.2) }),
-    ),
-    varying((n) =>
-      lossyLinks({ everyMs: span(6 * n, 18 * n), lastMs: span(1, 6), lossPpm: [20_000, 300_000] }),
-    ),
-    varying((n) => pauses({ everyMs: span(6 * n, 24 * n), lastMs: span(1, 5), leader: 0.5 })),
-    varying((n) => partitions({ everyMs: span(2 * n, 6 * n), lastMs: span(1.5, 6), kinds })),
-  ];
-  // When a short delay ends, newer messages overtake those that it has held.
-  const lateMessages = varying((n) =>
-    slowLinks({ everyMs: span(n / 2, 3 * n), lastMs: span(0.05, 0.5), delayUs: spanUs(0.1, 2) }),
-  );
-  // While a round trip takes longer than the timeout, several replicas campaign in one term.
-  const slowElections = varying((n) =>
-    slowLinks({ everyMs: span(4 * n, 16 * n), lastMs: span(1.5, 4), delayUs: spanUs(0.5, 1.5) }),
-  );
-  const ofDisks = [
-    varying((n) => crashes({ everyMs: span(4 * n, 12 * n, startMs), downMs: [1, 30], ...aims })),
-    varying((n) => storm({ everyMs: span(2 * n, 6 * n, startMs), lastMs: [1, 30], kinds: atVotes })),
-    varying((n) => majorityRestarts({ everyMs: span(7 * n, 20 * n, startMs), downMs: [10, 100] })),
-    varying((n) =>
-      fsyncStalls({ everyMs: span(2 * n, 8 * n), lastMs: span(0.25, 3), leader: 0.5, inVote: 0 }),
-    ),
-  ];
-  const always = [lateMessages, slowElections, ...(mayCrash ? ofDisks : [])];
+  const ofDisks = mayCrash ? diskFaults(span, startMs) : [];
+  const byElections = [leaderChurn({ electionMs }), ...lateMessages(span), ...ofDisks];
+  const byClock = [...cutsAndPauses(span), ...ofDisks];
+  // Short terms find most bugs sooner. In more than half of the seeds, they would delay those of long terms.
+  const followsElections = (seed: number): boolean => seed % 2 === 1;
   const all: ChoosingNemesis = {
     choosesFaults: true,
-    faults: [...new Set([churn, ...insteadOfChurn, ...always].flatMap(({ faults }) => faults))],
+    faults: [...new Set([...byElections, ...byClock].flatMap(({ faults }) => faults))],
+    conditions: (seed) => (followsElections(seed) ? {} : slowConditions(electionMs)),
     drawEpisodes(context) {
-      // Short terms find some bugs much sooner. In more of the seeds, they would delay those of long terms.
       const { seed = context.random.below(2) } = context;
-      const chosen = seed % 2 === 0 ? [churn] : insteadOfChurn;
-      return [...chosen, ...always].flatMap((nemesis) => nemesis.drawEpisodes(context));
+      return (followsElections(seed) ? byElections : byClock).flatMap((one) => one.drawEpisodes(context));
     },
   };
   return [all];
+}
+
+function diskFaults(span: Timeouts, startMs: number): readonly Nemesis[] {
+  const aims = { power: 0.8, leader: 0.1, aimedAtFsync: 0.4 };
+  const atVotes = [aimedKind(powerCutInVote, 1, [atVote])];
+  return [
+    varying((n) => crashes({ everyMs: span(3 * n, 9 * n, startMs), downMs: [1, 30], ...aims })),
+    varying((n) => storm({ everyMs: span(3 * n, 9 * n, startMs), lastMs: [1, 30], kinds: atVotes })),
+    varying((n) => majorityRestarts({ everyMs: span(5 * n, 15 * n, startMs), downMs: [10, 100] })),
+    varying((n) =>
+      fsyncStalls({ everyMs: span(2 * n, 6 * n), lastMs: span(0.25, 3), leader: 0.5, inVote: 0 }),
+    ),
+  ];
+}
+
+function cutsAndPauses(span: Timeouts): readonly Nemesis[] {
+  const kinds = { split: 1, isolated: 1, isolatedLeader: 2, isolatedAtElection: 4, bridge: 1 };
+  return [
+    varying((n) => pauses({ everyMs: span(5 * n, 20 * n), lastMs: span(1, 4), leader: 0.5 })),
+    varying((n) => partitions({ everyMs: span(1.5 * n, 5 * n), lastMs: span(1, 5), kinds })),
+  ];
+}
+
+function lateMessages(span: Timeouts): readonly Nemesis[] {
+  const spanUs: Timeouts = (from, to) => span(from * 1_000, to * 1_000);
+  return [
+    // When a short delay ends, newer messages overtake those that it has held.
+    varying((n) =>
+      slowLinks({ everyMs: span(n / 2, 3 * n), lastMs: span(0.05, 0.5), delayUs: spanUs(0.1, 2) }),
+    ),
+    // While a round trip takes longer than the timeout, several replicas campaign in one term.
+    varying((n) =>
+      slowLinks({ everyMs: span(6 * n, 18 * n), lastMs: span(1.5, 4), delayUs: spanUs(0.5, 1.5) }),
+    ),
+  ];
+}
+
+/** Slow messages and disks make rare moments longer, so that faults which follow the clock hit them. */
+function slowConditions(electionMs: number): FaultConditions {
+  const us = (timeouts: number): number => Math.max(1_000, Math.round(timeouts * electionMs * 1_000));
+  return {
+    network: { delay: { minUs: 500, maxUs: us(1 / 14), tailPpm: 80_000, tailMaxUs: us(2) }, lossPpm: 10_000 },
+    fsync: { minUs: 1_000, maxUs: us(1 / 20), tailPpm: 50_000, tailMaxUs: us(1 / 2) },
+  };
 }
 
 function varying(make: (rarity: number) => Nemesis): Nemesis {

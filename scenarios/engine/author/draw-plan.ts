@@ -84,6 +84,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
   }
 
   const { conditions } = traitsOf(system);
+  const wanted = source.nemeses.find((one): one is Nemesis => 'conditions' in one)?.conditions?.(seed) ?? {};
   const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
   const loads = drawLoads(source, seed, { servers, clients, ...(groups !== undefined && { groups }) });
   return {
@@ -95,10 +96,14 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
         hostNames: hostNamesOf(system.hostNames, servers, clients),
       }),
       wire: bytes && canTravel ? 'bytes' : 'structured',
-      network: drawNetwork(source.network, conditions, streamOf(seed, 'plan/network')),
+      network: drawNetwork(
+        { ...wanted.network, ...source.network },
+        conditions,
+        streamOf(seed, 'plan/network'),
+      ),
       ...(system.services !== undefined && { tcpVersion: 2 as const }),
       disk: {
-        fsync: source.fsync ?? usualFsync,
+        fsync: source.fsync ?? wanted.fsync ?? usualFsync,
         ...conditions.disk,
         ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
       },

@@ -68,7 +68,8 @@ export class Breaches {
 
   asks(request: Heard<'RequestVote'>): Breach | null {
     this.#lastRequest.set(request.from, request);
-    const held = this.#newerThan(request, request);
+    // A pre-vote may be sent late, when its sender has long taken more entries in the same term.
+    const held = request.message.isPreVote ? undefined : this.#newerThan(request, request);
     if (held?.shownBy.message.type !== 'AppendReply') return null;
     this.#held.delete(request.from);
     const words = `it had acknowledged entry ${held.index} (term ${held.term}), and no leader has replaced that${sinceThen(held, request)}`;

@@ -13,7 +13,6 @@ import { callerFolder } from '../services/caller-folder.ts';
 import { calls, type CallContext } from '../services/calls.ts';
 import { folderAt } from '../services/services.ts';
 import type { ClientOptions, Operation } from './client.ts';
-import { networkFor } from './network.ts';
 import { checkOptions, LENGTH, type RaftOptions } from './options.ts';
 import { raftSystem } from './raft-system.ts';
 import { hasKeys, needsNumbers } from './request-template.ts';
@@ -41,7 +40,8 @@ export function raftScenario(options: RaftOptions): Scenario {
     process: system,
     durationMs,
     ...(clients !== null && { clients: CLIENTS, workload: loadOf(clients) }),
-    network: networkFor(options),
+    // A client's request over UDP would be applied twice, which Raft alone does not prevent.
+    network: { duplicationPpm: 0 },
     faults,
     properties: [
       electionSafety,
