@@ -71,10 +71,15 @@ function votesOf(election: Evidence, term: number, book: Book, nameOf: NameOf): 
 
 /** Those of the last term before this commit in which any index was acknowledged. */
 function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf: NameOf): Account | null {
+  // A deposed leader may still commit. The acknowledgements of later terms have nothing to do with that.
+  const shownBy = commit.observation?.kind === 'raftSent' ? commit.observation['number'] : undefined;
+  const termMax = book.sent.find(({ number }) => number === shownBy)?.message.term ?? Infinity;
   const placed = book.sent.flatMap((sent) => {
     const { at, node, message } = sent;
     if (message.type !== 'AppendReply' || !message.isSuccess || message.upTo === null) return [];
-    return at <= commit.at ? { sent, node, term: message.term, upTo: message.upTo } : [];
+    return at <= commit.at && message.term <= termMax
+      ? { sent, node, term: message.term, upTo: message.upTo }
+      : [];
   });
   const covering = placed.filter(({ upTo }) => upTo >= index);
   const all = covering.length > 0 ? covering : placed.toSorted((a, b) => b.upTo - a.upTo);
