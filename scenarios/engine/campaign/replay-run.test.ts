@@ -19,6 +19,7 @@ function pretend(...answers: readonly ((request: Request & { type: 'replay' }) =
   const limits: number[] = [];
   const acquire: AcquireWorker = () => ({
     async ask(request, watchdogMs) {
+      if (request.type === 'second-run') return { type: 'second-run', nearMisses: {} };
       if (request.type !== 'replay') return { type: 'planned', plan, seedEpoch: 1 } as unknown as Reply;
       const answer = answers[limits.length]!(request);
       limits.push(watchdogMs);

@@ -68,23 +68,18 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
     const result = resultUpTo(repro.violation as Finding, ref, seed, watchdogMs);
     return recordBefore(result, options, pinned, drawn, acquire);
   }
+  // The verdict of a seed may come from a second run. Then that run is shown.
+  const { secondPlan, nearMisses } = repro === null ? await secondRunOf(options, acquire) : {};
   const worker = acquire();
   try {
     if (drawn === null) {
       const planned = await worker.ask({ type: 'plan', ref, seed, isShown: true }, watchdogMs);
       if (planned.type !== 'planned') throw unexpected(planned);
-      drawn = { plan: planned.plan, seedEpoch: planned.seedEpoch };
-      if (planned.plan.trials !== undefined) pinned = { plan: planned.plan, decisions: [], resolutions: [] };
+      const plan = secondPlan ?? planned.plan;
+      drawn = { plan, seedEpoch: planned.seedEpoch };
+      if (secondPlan !== undefined || plan.trials !== undefined)
+        pinned = { plan, decisions: [], resolutions: [] };
     }
-    const { seedEpoch } = drawn;
-    const own = drawn;
-    // The seed's verdict may come from a second run. Then that run is shown, also if it never ends.
-    const show = (plan: ScenarioPlan | undefined): void => {
-      drawn = plan === undefined ? own : { plan, seedEpoch };
-      pinned = plan === undefined ? null : { plan, decisions: [], resolutions: [] };
-    };
-    const nearMisses = pinned === null ? await askNearMisses(worker, options, show) : undefined;
-    if (nearMisses !== undefined) show(nearMisses.secondRun?.plan);
     const { world } = drawn.plan;
     const request = { ...requestOf(options, pinned, drawn.plan), nearMisses };
     const reply = await worker.ask(request, watchdogMs, (part) => {
@@ -101,16 +96,25 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
   }
 }
 
-async function askNearMisses(
-  worker: RunWorker,
+/** If a run of the seed never ends, the replay shows that one, and finds out where it hangs. */
+async function secondRunOf(
   { ref, seed, watchdogMs }: ReplayOptions,
-  onSecondRun: (plan: ScenarioPlan) => void,
-): Promise<NearMissOutcome> {
-  const reply = await worker.ask({ type: 'second-run', ref, seed }, watchdogMs, (part) => {
-    if (part.type === 'second-run-begins') onSecondRun(part.plan);
-  });
-  if (reply.type !== 'second-run') throw unexpected(reply);
-  return reply.nearMisses;
+  acquire: AcquireWorker,
+): Promise<{ readonly secondPlan?: ScenarioPlan | undefined; readonly nearMisses?: NearMissOutcome }> {
+  const worker = acquire();
+  let begun: ScenarioPlan | undefined;
+  try {
+    const reply = await worker.ask({ type: 'second-run', ref, seed }, watchdogMs, (part) => {
+      if (part.type === 'second-run-begins') begun = part.plan;
+    });
+    if (reply.type !== 'second-run') throw unexpected(reply);
+    worker.release();
+    return { secondPlan: reply.nearMisses.secondRun?.plan, nearMisses: reply.nearMisses };
+  } catch (error) {
+    await worker.stop();
+    if (error instanceof WorkerLost) return { secondPlan: begun };
+    throw error;
+  }
 }
 
 function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>): Replayed {
