@@ -203,7 +203,7 @@ export interface Nemesis {
 }
 
 /**
- * The network and the disks that the faults of a seed need. The scenario's own settings come first. @internal
+ * The network and the disks that the faults of a seed need. The scenario's own settings come first.
  */
 export interface FaultConditions {
   readonly network?: Partial<NetworkPlan>;
