@@ -9,6 +9,7 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
 import { judgedCount } from '../judged.ts';
+import { madeAt } from '../map-entries.ts';
 import type { Property } from '../property.ts';
 import { namesOf } from '../words.ts';
 
@@ -49,11 +50,7 @@ export const removedRetires: Property = {
     const voterSince = new Map<number, number>();
     let isHealed = false;
 
-    const serverAt = (node: number): Server => {
-      const server = servers.get(node) ?? fresh();
-      servers.set(node, server);
-      return server;
-    };
+    const serverAt = (node: number): Server => madeAt(servers, node, fresh);
 
     /** The configuration of a server, if it knows that this is committed. */
     const settled = ({ members, committed }: Server): Configuration | null =>

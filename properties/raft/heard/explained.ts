@@ -16,7 +16,7 @@ interface Account {
 }
 
 const BREACHES_MAX = 2;
-const listed = new Intl.ListFormat('en-GB');
+export const listed = new Intl.ListFormat('en-GB');
 
 export function explained(violation: Violation, messages: MessageBook, nameOf: NameOf): Violation {
   const book = { sent: messages.listSent(), readAtUs: messages.readAtUs };

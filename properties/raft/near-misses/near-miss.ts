@@ -44,8 +44,3 @@ const APART_US = 500_000;
 export function isAnother(earlier: readonly Moment[], atUs: number): boolean {
   return atUs - (earlier.at(-1)?.atUs ?? -Infinity) >= APART_US;
 }
-
-/** `a`, `a and b`, `a, b and c` */
-export function listed(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)!}`;
-}

@@ -4,11 +4,10 @@
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import { madeAt } from '../../map-entries.ts';
+import { listed } from '../heard/explained.ts';
+import { LATE_US } from '../noted/lateness.ts';
 import { noteEvidence, type Noted } from '../noted/notes.ts';
-import { listed, type NearMiss } from './near-miss.ts';
-
-/** A process that makes a note this long after an election has made all its notes about that election. */
-const LATE_US = 1_000_000;
+import type { NearMiss } from './near-miss.ts';
 
 interface Campaign {
   readonly sinceUs: number;
@@ -148,7 +147,7 @@ export class ProgramVotes {
       seq,
       sinceUs: campaign.sinceUs,
       leader,
-      message: `${this.#nameOf(leader)} became leader of term ${term} without a majority: ${listed(against.map(this.#nameOf))} did not vote for it in that term.`,
+      message: `${this.#nameOf(leader)} became leader of term ${term} without a majority: ${listed.format(against.map(this.#nameOf))} did not vote for it in that term.`,
       about: { term },
       evidence: [...otherVotes.filter((vote) => vote.at <= at), election].map(noteEvidence),
       isCertain,

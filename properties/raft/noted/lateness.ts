@@ -3,7 +3,7 @@ import type { Handlers, Watch, WatchContext } from '../../property.ts';
 import type { Noted } from './notes.ts';
 
 /** Without a fault, a note is at most this late. TCP repeats a lost response twice in that time. */
-const LATE_US = 1_000_000;
+export const LATE_US = 1_000_000;
 /** Above this rate of losses, a response may need more tries, and so any time. */
 const LOSS_MAX_PPM = 1_000;
 
