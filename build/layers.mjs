@@ -6,6 +6,7 @@ export const lowerLayers = {
     'sim/guest',
     'sim/servers',
     'sim/wire',
+    'properties/card',
     'properties/notes',
     'properties/requests',
     'properties/services',

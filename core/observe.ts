@@ -5,6 +5,7 @@
  * Your own processes may emit kinds of their own: any object with a string `kind` is an observation. Fields
  * are integers, booleans and short strings; an index or term of 0 means "none".
  */
+import type { CardObservation } from './observe-card.ts';
 import type { MessageObservation } from './observe-messages.ts';
 import type { DetailObservation, ProgramObservation } from './observe-programs.ts';
 
@@ -389,6 +390,7 @@ export type KnownObservation =
   | ProgramObservation
   | DetailObservation
   | MessageObservation
+  | CardObservation
   | WorldObservation;
 /** `emit` accepts a known kind, or your own. */
 export type Observation = KnownObservation | CustomObservation;

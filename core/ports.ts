@@ -7,6 +7,7 @@
  * event that never returns. Time is an integer number of microseconds (`…Us`, `…At`). Numbers that reach a
  * message, a disk or an observation are integers, so that a run hashes the same on every machine.
  */
+import type { ProcessHit } from './observe-card.ts';
 import type { Observation } from './observe.ts';
 
 /** All that a world needs to know of observations. */
@@ -236,6 +237,12 @@ export interface Process {
    * @returns whether there was one
    */
   killChild?(random: Random): boolean;
+  /**
+   * A fault hits one of the workers that this process has started for a report card.
+   * @returns whether there was one
+   * @internal
+   */
+  hitProcess?(hit: ProcessHit): boolean;
   /**
    * A fault lets a client send a call again. Called outside of its events.
    * @param onRepeated called when the call goes out for the second time

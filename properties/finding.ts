@@ -3,6 +3,7 @@
  * them parses a sentence. The property that finds a violation also writes its sentences, next to its rule.
  */
 import type { Envelope, Observation } from '../core/observe.ts';
+import type { CardLimit } from './data/card.ts';
 import type { Fixes } from './data/fixes.ts';
 import type { Former, Mistake } from './data/mistake.ts';
 import type { TrialReport } from './data/trial-report.ts';
@@ -141,6 +142,8 @@ export interface Violation {
   readonly variant?: string;
   /** Other errors of its route may have the same `variant`, as the log has no stack of it. @internal */
   readonly hasNoStack?: boolean;
+  /** Set for a limit on a report card. It fails no run, unless the plan seeks it. @internal */
+  readonly limit?: CardLimit;
   /** The table or the kind of key. One line that writes two of them has two findings. @internal */
   readonly data?: string;
 }

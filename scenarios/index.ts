@@ -190,6 +190,8 @@ export { catalogue } from './raft/catalogue/index.ts';
 export { variedScenario } from './raft/catalogue/varied.ts';
 export type { Variation } from './engine/project/variation.ts';
 export { plantedScenario } from './raft/bugs/planted-scenario.ts';
+export { barrierScenario, electionScenario, lockScenario } from './programs/card/card-scenario.ts';
+export type { BarrierOptions, CardOptions, ElectionOptions, LockOptions } from './programs/card/options.ts';
 export { serveScenario } from './serve/scenario.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';

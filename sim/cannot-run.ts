@@ -14,6 +14,7 @@ export class CannotRun extends Error {
     | 'BAD_STUB'
     | 'BAD_HEADERS'
     | 'BAD_MESSAGE'
+    | 'BAD_ADAPTER'
     | 'UNSUPPORTED'
     | 'UNSUPPORTED_NODE'
     | 'CANNOT_RUN';

@@ -5,6 +5,7 @@
  * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them,
  * recover. The rest stays broken until everything is healed.
  */
+import type { ProcessHit } from '../core/observe-card.ts';
 import type { CallToRepeat, Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
 import type { ConnectionFacts, FaultControl, LinkWeather, Trouble } from './faults.ts';
@@ -190,6 +191,12 @@ export class EpisodeControl implements FaultControl {
     this.hasActed = true;
     this.effects.on(number, ({ process }) => {
       if (process?.killChild?.(this.random) === true) this.touches();
+    });
+  }
+  hitProcess(number: number, hit: ProcessHit): void {
+    this.hasActed = true;
+    this.effects.on(number, ({ process }) => {
+      if (process?.hitProcess?.(hit) === true) this.touches();
     });
   }
   repeatCall(number: number, which: CallToRepeat): void {

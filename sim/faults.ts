@@ -4,6 +4,7 @@
  * because the world runs any object of this type.
  */
 import type { FaultExcuse } from '../core/fault-excuse.ts';
+import type { ProcessHit } from '../core/observe-card.ts';
 import type { CallToRepeat, Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
 import type { DelaySpec, Episode, NetworkPlan, WorldPlan } from './plan.ts';
@@ -93,6 +94,8 @@ export interface FaultControl {
    * none.
    */
   killChild(host: number): void;
+  /** Hits one of the workers that share a host in a report card. The effect ends by itself. @internal */
+  hitProcess?(host: number, hit: ProcessHit): void;
   /**
    * Replaces the programs of these hosts, one after another. The episode ends when the last one is ready.
    * @internal

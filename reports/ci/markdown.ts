@@ -4,6 +4,7 @@
  * characters.
  */
 import { boundedKind, withoutMiddle } from './bounded-violation.ts';
+import { cardMarkdown } from './card-markdown.ts';
 import { counted, exact } from '../words/figures.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { codeName, fenced } from './markdown-text.ts';
@@ -62,7 +63,8 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
     `## ${titleOf(campaign)}`,
     verdictSentence(campaign),
     `${codeSpan(formatHeader(campaign))} · commit ${codeName(commit)} · hash ${codeName(campaignHash(campaign))}`,
-    ...matrix(scenarios),
+    ...scenarios.flatMap(cardMarkdown),
+    ...(scenarios.every(({ about }) => about.card !== undefined) ? [] : matrix(scenarios)),
     block(formatFigures(campaign)),
     ...(troubles.length === 0 ? [] : [block(troubles)]),
     ...(suspicions.length === 0 ? [] : ['### ? Warnings', block(suspicions.slice(0, -1))]),

@@ -3,6 +3,7 @@
  * long run, the story shows the failing call or value and the faults that touched it. Neither claims a cause:
  * only an experiment can mark a step as the one that decides.
  */
+import { isOfCard } from '../../properties/data/card.ts';
 import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import {
@@ -13,6 +14,7 @@ import {
   storyStepsMax,
   type Story,
 } from '../story/step.ts';
+import { cardRows } from './card-story.ts';
 import { keySteps, mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
 import { callsIn, focusOf, isTouched, someRequests, type Focus } from './focus.ts';
@@ -60,6 +62,7 @@ export function programStory(
   finding: Finding,
   findings: Findings | null = null,
 ): ProgramStory {
+  if (isOfCard(finding)) return wholeStory(cardRows(record, all));
   const log = finding.subject === undefined ? all : ofTrial(all, finding);
   const focus = focusOf(record, log, finding);
   const isCited: IsPinned = ({ id, isEvidence }) =>
@@ -114,6 +117,16 @@ export function programStory(
     };
   });
   return { story, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
+}
+
+/** Shows each row, also in the short form. */
+function wholeStory(rows: readonly Row[]): ProgramStory {
+  const letters: Letters = new Map();
+  return {
+    story: rows.map((row, i) => stepOf(withNewLines(row, rows.slice(0, i)), i + 1, letters)),
+    letters,
+    numbers: new Map(rows.map(({ id }, i) => [id, i + 1])),
+  };
 }
 
 /** A trial begins with its request A. The calls before it have only made its state. */

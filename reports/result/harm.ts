@@ -16,6 +16,8 @@ const byRule = new Map<string | undefined, Harm>([
   ['no-end', 'hang'],
   ['pools', 'hang'],
   ['deadlocks', 'error'],
+  ['rejects-after-work', 'error'],
+  ['not-reentrant', 'error'],
 ]);
 
 const byProperty = new Map<string, Harm>([
@@ -26,6 +28,8 @@ const byProperty = new Map<string, Harm>([
   ['handlers-end', 'hang'],
   ['background-resumes', 'hang'],
   ['progress', 'hang'],
+  ['card-progress', 'hang'],
+  ['card-errors', 'crash'],
   ['no-errors', 'error'],
   ['logged-errors', 'error'],
   ['no-leaks', 'leak'],

@@ -1,5 +1,7 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
+import type { CardLayout } from '../../properties/data/card.ts';
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
+import { cellsOfCard } from './card.ts';
 import { zeroCounts, addCounters, ignoredIn } from './counters.ts';
 import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';
@@ -105,6 +107,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     families,
     ofPrograms: tally.about.ofPrograms,
     optionalFaults: tally.about.optionalFaults,
+    card: tally.about.card && { ...tally.about.card, limits: tally.limits ?? [], cells: cellsOfCard(tally) },
     progressBoundUs: tally.about.progressBoundUs ?? null,
     reachSentences: tally.about.reachSentences ?? [],
     test,
@@ -218,6 +221,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
       families,
       ofPrograms: document.ofPrograms,
       optionalFaults: document.optionalFaults,
+      ...(document.card !== undefined && { card: layoutIn(document.card) }),
       test,
       reachSentences,
       progressBoundUs,
@@ -244,6 +248,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     counters: document.counters,
     ...(document.sample !== undefined && { sample: document.sample }),
     suspicions: document.suspicions as ScenarioTally['suspicions'],
+    ...(document.card !== undefined && { limits: document.card.limits }),
     measures: document.measures,
     ...(document.envFiles !== undefined && { envFiles: document.envFiles }),
     ...(document.folders !== undefined && { folders: document.folders }),
@@ -256,6 +261,10 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     violations,
     undecided,
   };
+}
+
+function layoutIn({ limits: _, cells: __, ...layout }: NonNullable<ScenarioDocument['card']>): CardLayout {
+  return layout;
 }
 
 /** Readers that were written for 0.5.0 look for these two among the counters. */

@@ -4,6 +4,7 @@
  * that reports tell, so that shards can be added up, and told, later.
  */
 import { z } from 'zod';
+import { cardColumns, limitCauses } from '../../properties/data/card.ts';
 import { fixKinds, fixVerdicts } from '../../properties/data/fixes.ts';
 import { binCount } from './histogram.ts';
 import { byMeasure } from './measures.ts';
@@ -194,6 +195,30 @@ const selection = z.strictObject({
   skippedSeeds: count,
 });
 
+const column = z.enum(cardColumns);
+const cause = z.enum(limitCauses);
+
+/** As `CardLayout`, with its results. `cells` follows from the counters, so readers do not use it. */
+const card = z.strictObject({
+  kind: z.enum(['lock', 'election', 'barrier']),
+  promise: z.string(),
+  rows: z.array(z.strictObject({ id: z.string(), title: z.string() })).min(1),
+  columns: z.array(z.strictObject({ id: column, unchecked: z.string().optional() })),
+  blind: z.array(z.strictObject({ title: z.string(), why: z.string() })),
+  limits: z.array(z.strictObject({ row: z.string(), column, cause, seed, repro: z.string().nullable() })),
+  cells: z.array(
+    z.strictObject({
+      row: z.string(),
+      column,
+      answer: z.enum(['passed', 'mistake', 'limit', 'not checked']),
+      runs: count,
+      of: count,
+      causes: z.array(cause),
+      why: z.string().optional(),
+    }),
+  ),
+});
+
 const scenario = z.strictObject({
   name: z.string(),
   /** The user's file that holds it, and the line; null for the catalogue's. */
@@ -230,6 +255,8 @@ const scenario = z.strictObject({
   ofPrograms: z.literal(true).optional(),
   /** Fault classes that coverage does not require. */
   optionalFaults: z.array(z.string()).optional(),
+  /** Set for `lockScenario()`, `electionScenario()` and `barrierScenario()`. */
+  card: card.optional(),
   /** Bound of `progress`; null where that is not watched. */
   progressBoundUs: us.nullable(),
   /** A sentence explains each reach that has one. */

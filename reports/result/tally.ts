@@ -2,6 +2,7 @@
  * The sums of a campaign for each scenario, as plain data. Seeds are added one by one, and their order does
  * not matter. For each kind of violation, the details are those of the lowest seed.
  */
+import type { CardLayout, SeenLimit } from '../../properties/data/card.ts';
 import { kindOfViolation, type Finding, type Suspicion } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../story/explanation.ts';
@@ -10,6 +11,7 @@ import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
+import { addLimits } from './card.ts';
 import { whyCallsFailed } from './call-errors.ts';
 import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
@@ -205,6 +207,8 @@ export interface ScenarioAbout {
   readonly ofPrograms?: true | undefined;
   /** Fault classes that coverage does not require. */
   readonly optionalFaults?: readonly string[] | undefined;
+  /** Set if its result is a report card. @internal */
+  readonly card?: CardLayout | undefined;
   /**
    * Digest of the code that runs it, hex: shards of another one are not added up. Null where nobody will ask.
    */
@@ -283,6 +287,8 @@ export interface ScenarioTally {
   counts: typeof noCounts;
   counters?: Counters | undefined;
   suspicions?: readonly SuspicionKind[] | undefined;
+  /** The limits of a report card, each with its lowest seed. @internal */
+  limits?: readonly SeenLimit[] | undefined;
   unserved?: Unserved | undefined;
   measures: Measures;
   /** Slowest first, `maxSlowest` at most. */
@@ -407,6 +413,7 @@ export function addSeed(
   ];
   addTally(tally, {
     ...outcome,
+    limits: undefined,
     seeds: 1,
     verified: 0,
     troubled: 0,
@@ -480,6 +487,7 @@ export function addTally(
   if (from.folders !== undefined) into.folders = from.folders;
   if (from.isBaselineIdle) into.isBaselineIdle = true;
   into.suspicions = addSuspicions(into.suspicions, from.suspicions);
+  if (from.limits !== undefined) into.limits = addLimits(into.limits, from.limits);
   into.unserved = lowest(into.unserved, from.unserved);
   into.slowest = slowestOf(into.slowest, from.slowest);
   if (from.sample !== undefined) into.sample = betterSample(into.sample, from.sample);

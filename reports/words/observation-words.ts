@@ -8,6 +8,7 @@ import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { clientName, sessionName } from '../../properties/run/session-hosts.ts';
+import { cardEvents } from './card-events.ts';
 import { counted, exact, preciseDuration } from './figures.ts';
 import { fileLossWords } from './file-loss-words.ts';
 
@@ -261,7 +262,7 @@ const world = {
       : `threw: ${shortValue(o.message)}`,
 } satisfies Partial<Words>;
 
-const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, ...world };
+const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, ...cardEvents, ...world };
 
 /**
  * Tells an observation, without its host's name; one of an unknown kind by its fields. Values are cut at 40

@@ -29,12 +29,12 @@ const variation = under('For built-in scenarios:', {
 export const commands = {
   init: {
     words: '[example]',
-    about: 'write a scenario: for your own Raft (init raft) or backend (init app), or an example',
+    about: 'write a scenario: for your own Raft (init raft), lock (init lock) or backend (init app), or an example',
     options: {
       example: {
         describe:
-          'app: the backend in this folder; services: an example with a shop and a lock; raft: your Raft, or without options a small one with one mistake; protocol: an example of processes that exchange messages (protocol)',
-        choices: ['app', 'services', 'raft', 'protocol'],
+          'app: the backend in this folder; services: an example with a shop and a lock; raft: your Raft, or without options a small one with one mistake; lock: the report card of a lock with one mistake; protocol: an example of processes that exchange messages (protocol)',
+        choices: ['app', 'services', 'raft', 'lock', 'protocol'],
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
       node: repeated('with raft: the line that starts one replica, or forks them all; may be repeated'),

@@ -8,10 +8,11 @@ import { exitCodes } from '../../reports/result/exit-codes.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
 import { protocol, type Example } from './init-templates.ts';
+import { lock } from './lock-template.ts';
 import { payments } from './payments-template.ts';
 import { raft } from './raft-template.ts';
 
-export const examples = { protocol: (): Example => protocol, services: payments, raft } as const;
+export const examples = { protocol: (): Example => protocol, services: payments, raft, lock } as const;
 
 interface PackageFile {
   readonly dependencies?: { readonly [name: string]: string };

@@ -1,4 +1,6 @@
 /** `stormglass run`: runs a campaign. */
+import type { CardLayout } from '../../properties/data/card.ts';
+import { usualSeedsOf } from '../../reports/result/card.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
@@ -57,6 +59,8 @@ import { thoseThatVary, variationOf, withVariation } from './vary.ts';
 
 /** Processor time of the search for smaller runs. */
 const standardShrinkMs = 30_000;
+/** The commands of a lock explain its mistake, so a report card needs no experiments to find a cause. */
+const cardLimits: { cpuMs: number; experiments?: number } = { cpuMs: 5_000, experiments: 0 };
 const totalPerShrinkMs = 4;
 /** Runs of programs are long. So long after `--time-limit`, seeds are cut off, and then all other runs. */
 const GRACE_MS = { seeds: 25_000, all: 45_000 };
@@ -68,9 +72,11 @@ export async function run(
 ): Promise<number> {
   tuneEngine();
   const args = { ...written, 'until-covered': isUntilCovered(written) };
-  const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
-  const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
+  const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
+  const experiments = experimentRuns(args.experiments);
   const { options: given, plan, entries, changed } = await prepare(args);
+  const usual: typeof cardLimits = cardsOf(given.scenarios) === null ? { cpuMs: standardShrinkMs } : cardLimits;
+  const limits = { cpuMs: shrinkMs ?? usual.cpuMs, experiments: experiments ?? usual.experiments };
   const coverage = args.coverage
     ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)
     : null;
@@ -262,11 +268,12 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
   const files = asksForFiles(reporters, args.out);
   const plan = { reporters, out, files, json, color, resultName };
+  const cards = cardsOf(scenarios);
   // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
   const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
   const range = args['until-covered']
     ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
-    : { seeds };
+    : { seeds: cards === null ? seeds : seedRange(args, Math.max(...cards.map(usualSeedsOf)), () => 0).seeds };
   const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
   // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
   // programs, however, has to keep all their programs and databases in memory.
@@ -277,6 +284,12 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     entries,
     changed,
   };
+}
+
+/** Null unless each scenario has a report card. */
+function cardsOf(scenarios: CampaignOptions['scenarios']): readonly CardLayout[] | null {
+  const cards = scenarios.flatMap(({ card }) => card ?? []);
+  return cards.length > 0 && cards.length === scenarios.length ? cards : null;
 }
 
 async function perform(

@@ -38,12 +38,23 @@ export interface ServerDefinition<Request = unknown> {
   readonly script?: ScriptFacts;
   /** The server passes requests on. Stories follow them through it, as through any program. */
   readonly isProxy?: boolean;
+  /** For the report card of a lock that is kept there. @param argv the arguments of its program */
+  lockFacts?(argv: readonly string[]): LockFacts;
   /** Loads what the server needs from the real machine, before its first run. */
   readonly prepare?: () => void;
   /** Makes `simulator().host`: the part of the server that runs in the simulator, outside its program. */
   makeHost?(guest: Guest): unknown;
   /** Checks a service of this kind against the other hosts of its system. Null: it fits. */
   problemOf?(service: string, programs: readonly Program[]): SystemProblem | null;
+}
+
+export interface LockFacts {
+  /** No crash and no power cut loses a write that it has acknowledged, whatever a client has asked for. */
+  readonly isDurable?: boolean;
+  /** How long after its time it may still keep a record that has expired. */
+  readonly expiresLateMs?: number;
+  /** From `readyMs` on, it replaces the host `master` if that is away for `afterMs`. */
+  readonly failover?: { readonly master: string; readonly readyMs: number; readonly afterMs: number };
 }
 
 export interface Condition {

@@ -8,3 +8,4 @@ export { kindOf, serverProgram } from './programs.ts';
 export { withServers } from './run-scope.ts';
 export { withOverrides } from './overrides.ts';
 export type { ServerOverrides } from './overrides.ts';
+export type { LockFacts } from './definition.ts';

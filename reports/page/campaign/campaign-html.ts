@@ -6,6 +6,7 @@ import type { CampaignTally } from '../../result/tally.ts';
 import { cut } from '../../words/visible-text.ts';
 import { campaignFiguresHtml, distributionsHtml, faultsHtml } from './campaign-figures-html.ts';
 import { kindsHtml } from './campaign-kinds-html.ts';
+import { cardHtml } from './card-html.ts';
 import { matrixHtml } from './campaign-matrix-html.ts';
 import { campaignPageOf, type CampaignPageOptions } from './campaign-page-of.ts';
 import type { CampaignPage, CampaignVerdict, ShownTrouble } from './campaign-page.ts';
@@ -52,6 +53,7 @@ function bodyHtml(page: CampaignPage): Html {
         ${verdictHtml(page)}${commandHtml(page.command, 'command')}${countsHtml(page)}
       </section>
       ${troublesHtml(page)} ${page.advice.map((text) => html`<pre class="advice">${cut(text, 2_000)}</pre>`)}
+      ${page.cards.map(cardHtml)}
       ${
         matrix.rows.length === 0
           ? null

@@ -1,6 +1,7 @@
 /** Makes the page of a campaign from its tally. */
 import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unjudged-lines.ts';
+import { shownCard } from '../../words/card-words.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { campaignHash, coverageJudged, missedNotes, slowestOf } from '../../result/tally.ts';
@@ -55,6 +56,7 @@ export function campaignPageOf(
     counts: countsOf(tally, matrix.violatingRuns, faults, reaches),
     troubles: troubles.slice(0, maxTroubles),
     troublesLeft: Math.max(0, troubles.length - maxTroubles),
+    cards: scenarios.flatMap((one) => shownCard(one) ?? []),
     matrix,
     judged: judgedTotals(
       scenarios,

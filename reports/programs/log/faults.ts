@@ -38,7 +38,7 @@ function lengthOf({ fromUs, toUs }: RecordedFault): string {
 /** Faults of any name can crash or pause a process, so the observations of their event decide. */
 function onProcess(record: RunRecord, fault: RecordedFault): Effect | null {
   const found = observedIn(record, fault.seq).filter(({ observation: { kind } }) =>
-    /^(crashed|paused|childKilled)$/.test(kind),
+    /^(crashed|paused|childKilled|processHit)$/.test(kind),
   );
   const [first] = found;
   if (first === undefined) return null;
@@ -50,6 +50,7 @@ function onProcess(record: RunRecord, fault: RecordedFault): Effect | null {
   const subject =
     found.length === 1 ? { host: first.host, what: did } : { host: null, what: `${names} ${did}` };
   if (kind === 'paused') return { ...subject, lasts: '' };
+  if (kind === 'processHit') return { ...subject, lasts: null };
   return { ...subject, lasts: kind === 'crashed' ? ', and stayed down' : null, kills: true };
 }
 
@@ -87,6 +88,15 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
       return `${names}'s clock ran ${exact(Math.abs(amount))} ppm ${amount < 0 ? 'slower' : 'faster'}`;
     case 'slow':
       return `${links} took ${preciseDuration(amount)} longer`;
+    case 'cut-off':
+      return `${names} was cut off`;
+    case 'responses-cut':
+      return `messages to ${names} were lost`;
+    case 'cut-from-some':
+      return `the network was cut between ${names.replace(/, | and /, ' and the servers ')}`;
+    case 'response-lost':
+    case 'renewal-lost':
+      return `${names} lost its responses, and then its connections,`;
     case 'slow-inbound':
       return `messages to ${names} took ${preciseDuration(amount)} longer`;
     case 'lossy':

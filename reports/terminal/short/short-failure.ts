@@ -1,4 +1,5 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
+import { isOfCard } from '../../../properties/data/card.ts';
 import { isEditLine } from '../../../properties/data/edit-line.ts';
 import { wayLines } from '../../../properties/data/trial-report.ts';
 import { citesRaftMessages } from '../../../properties/finding.ts';
@@ -24,6 +25,8 @@ import { paragraph, width } from './width.ts';
 const usualLimits = { lines: 30, steps: keyStepsMax, stepLines: 3 };
 /** The steps of a Raft are messages of two lines, and one that breaks a rule comes with the reason. */
 const raftLimits = { lines: 50, steps: raftKeyStepsMax, stepLines: 5 };
+/** A mistake of a lock is told by all commands that touched it. */
+const cardLimits = { lines: 100, steps: 50, stepLines: 3 };
 /** With the heading, the cause ends within the first ten lines. */
 const [messageLinesMax, causeLinesMax] = [3, 6];
 const frameLinesMax = 4;
@@ -37,9 +40,9 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const top = [
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${exact((shrunkFrom ?? run).seed)}`,
     ...paragraph('  ', finding.message, messageLinesMax),
-    // These details say who voted and who acknowledged.
-    ...(citesRaftMessages(finding) ? (finding.details ?? []) : []).flatMap((line) =>
-      paragraph('  ', line, 2),
+    // These details say who voted and who acknowledged, or what the leases of two holders were.
+    ...(citesRaftMessages(finding) || isOfCard(finding) ? (finding.details ?? []) : []).flatMap((line) =>
+      paragraph('  ', line, 3),
     ),
     ...causeLines(run),
     ...(run.nearMiss === undefined ? [] : paragraph('  ', nearMissSentence(run.nearMiss), 4)),
@@ -57,6 +60,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
 }
 
 function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {
+  if (isOfCard(finding)) return cardLimits;
   return citesRaftMessages(finding) ? raftLimits : usualLimits;
 }
 

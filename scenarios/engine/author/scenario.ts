@@ -7,6 +7,7 @@ import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
+import type { CardLayout } from '../../../properties/data/card.ts';
 import type { Property, Rotation } from '../../../properties/property.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
@@ -76,6 +77,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly hostNames?: readonly string[];
   /** The system's services, if it is a system of ordinary programs. */
   readonly services?: readonly ServiceFacts[];
+  /** Without one of its hosts, a run would fail for another reason, so shrinking keeps all. @internal */
+  readonly keepsAllHosts?: boolean;
   /** Most servers that it can run; absent: any number. */
   readonly serversMax?: number;
   /** Draws the system's configuration for a seed (batch limit …). */
@@ -259,6 +262,8 @@ export interface Scenario {
   readonly spec?: ScenarioSpec;
   /** @internal */
   readonly mixed?: Mixed | undefined;
+  /** Set if its result is a report card. @internal */
+  readonly card?: CardLayout;
   readonly reach: readonly Reach[];
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */

@@ -1,6 +1,7 @@
 /** Adds the results of a campaign's tasks to its tally, and keeps the repros of their violations. */
 import assert from 'node:assert';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
+import { isSameLimit } from '../../../reports/result/card.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {
   addSeed,
@@ -88,6 +89,13 @@ export class Totals {
     };
     const path = result.runs?.map(keep) ?? (hasRepro ? keep({ plan, result }, 0) : null);
     addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
+    for (const run of result.limits ?? []) {
+      const limit = run.result.findings[0]?.limit;
+      if (limit === undefined || tally.limits?.some((one) => isSameLimit(one, limit)) === true) continue;
+      const repro = (): Repro => makeRepro(ref, run.result, run.plan, seedEpoch, arrival.ended);
+      const path = this.#keep(repro, `limit ${limit.column} ${limit.cause}`);
+      tally.limits = [...(tally.limits ?? []), { ...limit, seed, repro: path }];
+    }
     return arrival.ended ? result : undefined;
   }
 

@@ -1,4 +1,5 @@
 /** References to scenarios, for workers and files: functions can be neither sent nor stored. */
+import type { CardLayout } from '../../../properties/data/card.ts';
 import type { Range } from '../author/scenario.ts';
 
 /** `file`: an absolute path, or a path within the package for the catalogue. */
@@ -49,6 +50,8 @@ export interface ScenarioDescription {
   readonly families?: readonly { readonly property: string; readonly family: string }[];
   /** Set if its hosts run programs. */
   readonly ofPrograms?: true;
+  /** Set if its result is a report card. */
+  readonly card?: CardLayout;
   /** The real folders from which the places of its programs are named. */
   readonly folders?: readonly string[];
   readonly faults: readonly string[];

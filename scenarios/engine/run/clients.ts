@@ -45,6 +45,11 @@ export class Clients {
         : new FinalCalls(plan.atEnd, plan, this.#loads, world, loadIsOver, framesOf);
   }
 
+  /** Whether the time for planned calls is over. */
+  protected get isClosed(): boolean {
+    return this.#world().nowUs >= this.#closedAtUs;
+  }
+
   /** Never in a plan that does not settle. Calls that hang are not waited for, but a deployment is. */
   get loadIsOver(): boolean {
     const sinceUs = this.#world().nowUs - this.#closedAtUs;

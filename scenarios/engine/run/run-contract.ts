@@ -109,6 +109,8 @@ export interface SeedResult extends SeedOutcome {
   readonly secondRun?: { readonly nearMiss: string; readonly plan: ScenarioPlan; readonly hash: string };
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];
+  /** For each limit of a report card that the run has shown, the run that ends at it. @internal */
+  readonly limits?: readonly OwnRun[];
   /** The checks with other findings than the one that the plan seeks. @internal */
   readonly wentPast?: readonly string[];
   /** Set for a run that may get a repro, and for a replay. @internal */

@@ -499,6 +499,7 @@ class Shrinking {
   #fewerServices(): void {
     // The members of a Raft keep calling one that is left out, which would look like one more fault.
     if (this.#scenario.properties.some(({ hearsMessages }) => hearsMessages === true)) return;
+    if (this.#scenario.system.keepsAllHosts === true) return;
     const { servers, absent = [] } = this.#plan.world;
     const all = Array.from({ length: servers }, (_, host) => host);
     // If replicas are equal, the first one is kept.

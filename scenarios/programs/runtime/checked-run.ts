@@ -31,14 +31,19 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const installation = installationOf(scenario.system);
   const review = installation.beginWorld(options.listener);
   const all = options.goesOn === true ? new AllFindings(scenario, endingAt) : null;
+  const limits = new AllFindings(scenario, endingAt);
   const wentPast = new Set<string>();
+  const goesPast =
+    all?.add ?? (plan.seeks && seeking(scenario, plan.seeks, (one) => wentPast.add(one.property)));
   const checkers = new Checkers(
     { ...run, options: { ...options, ...(review.listener && { listener: review.listener }) } },
     propertiesOfPrograms(run),
     {
       programs: programsPlanOf(scenario.system, plan, scenario.faults),
-      goesPast:
-        all?.add ?? (plan.seeks && seeking(scenario, plan.seeks, (one) => wentPast.add(one.property))),
+      goesPast: (finding) =>
+        finding.limit !== undefined && plan.seeks?.property !== finding.property
+          ? limits.add(finding)
+          : goesPast?.(finding) === true,
     },
   );
   const { count } = checkers.watchers.counters;
@@ -47,13 +52,17 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
 
   const simulation = makeProgramWorld(run, checkers.observe);
   const { world } = simulation;
-  world.betweenEvents = all?.look ?? null;
+  const look = (): void => {
+    all?.look();
+    limits.look();
+  };
+  world.betweenEvents = all === null && scenario.card === undefined ? null : look;
   const stopTiming = countLongComputations(plan.world, count);
   runToEnd(run, simulation, checkers);
   stopTiming();
   checkListener(world);
 
-  all?.look();
+  look();
   for (const property of all?.unchecked ?? []) count('unchecked', property);
   const found =
     all?.findings ?? checkers.watchers.findings.map((one) => (plan.seeks ? withId(scenario, one) : one));
@@ -63,7 +72,8 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const [first] = checked.findings;
   const ledTo = first && explain?.(first);
   // A trial gets its finding later, and a replay is compared with its repro.
-  const mayHaveRepro = first !== undefined || plan.trials !== undefined || options.resolutions !== undefined;
+  const hasLimits = limits.findings.length > 0;
+  const mayHaveRepro = first !== undefined || hasLimits || plan.trials !== undefined || options.resolutions !== undefined;
   const files = mayHaveRepro ? installation.digestsOfFiles?.() : undefined;
   const result = {
     ...checked,
@@ -71,7 +81,11 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
     ...(files && { files }),
     ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
   };
-  return all === null || first === undefined ? result : { ...result, runs: all.runsOf(plan, result) };
+  return {
+    ...result,
+    ...(all !== null && first !== undefined && { runs: all.runsOf(plan, result) }),
+    ...(hasLimits && { limits: limits.runsOf(plan, { ...result, findings: limits.findings }) }),
+  };
 
   function endingAt(finding: Finding): Ending {
     return endingOf(world, checkers.faultsAround(finding));

@@ -77,11 +77,13 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
 class ProgramClients extends Clients {
   readonly afterwards: AfterwardsDriver | null;
   readonly #steered: SteeredWorld | null;
+  readonly #isCard: boolean;
 
   constructor(run: Run, world: () => World, stages: LoadStages | null, steered: SteeredWorld | null) {
     super(run, world, (client) => stages?.gateOf(client));
     const closedAtUs = settlesFromUs(run.plan);
     this.#steered = steered;
+    this.#isCard = run.scenario.card !== undefined;
     this.afterwards =
       closedAtUs === null
         ? null
@@ -89,6 +91,8 @@ class ProgramClients extends Clients {
   }
 
   override get loadIsOver(): boolean {
+    // The checkers of a card know which open calls can still end, and keep the run going for those.
+    if (this.#isCard) return this.isClosed;
     return this.afterwards?.isOver !== false && super.loadIsOver;
   }
 

@@ -171,12 +171,19 @@ function prepareServers(kinds: readonly string[]): void {
   }
 }
 
+interface ServiceConfiguration {
+  readonly restartMs?: number;
+  /** A harness runs its own code in this program. No plan can hold that. */
+  readonly overrides?: Partial<Program>;
+}
+
 /**
  * The plan may restart the user's programs that have no `restartMs`. A script that has done its work, such as
  * a migration, stays down.
  */
 function configured(program: Program, configuration: unknown): Program {
-  const { restartMs } = (configuration ?? {}) as { readonly restartMs?: number };
+  const { restartMs, overrides } = (configuration ?? {}) as ServiceConfiguration;
+  if (overrides !== undefined) return { ...program, ...overrides };
   if (restartMs === undefined || program.restartMs !== null || kindOf(program) !== 'program') return program;
   return { ...program, restartMs, restartsOnlyOnFailure: true };
 }

@@ -310,6 +310,7 @@ export class Kernel implements Process, ProgramHost {
         service.run(work);
         this.#arm(ports.clock.monotonicUs());
       },
+      wake: () => this.#arm(ports.clock.monotonicUs()),
       later: (us, callback) => this.networkStack.alarm(us, () => stops === this.#stops && callback()),
     };
   }

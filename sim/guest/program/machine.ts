@@ -39,4 +39,6 @@ export interface Machine {
   betweenEvents(work: () => void): void;
   /** Sets a deadline of the machine. Its callback runs as no program. */
   later(us: number, callback: () => void): Alarm;
+  /** Gives its programs a turn, after code outside of its events has scheduled a callback for them. */
+  wake(): void;
 }

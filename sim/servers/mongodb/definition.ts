@@ -18,6 +18,8 @@ export const mongodb: ServerDefinition<ParsedCommand> = {
     monitorLines: /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/,
   },
   faults: { role: 'database' },
+  // A TTL index removes documents once a minute.
+  lockFacts: () => ({ expiresLateMs: 60_000 }),
   conditionsOf,
   fixes: { uniqueIndexes, isCount },
   detection,

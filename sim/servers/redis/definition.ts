@@ -15,6 +15,7 @@ export const redis: ServerDefinition<ParsedCommand> = {
     describeAnswer,
   },
   faults: { role: 'database' },
+  lockFacts: (argv) => ({ isDurable: /--appendonly yes/.test(argv.join(' ')) && /--appendfsync always/.test(argv.join(' ')) }),
   describeChange,
   detection,
   script,

@@ -82,7 +82,7 @@ export function runLater<T>(guest: Guest, steps: Steps<T>, ended: (error: unknow
 function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unknown) => void): void {
   const random = timingOf(guest.ports);
   const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : CALL_US;
-  guest.work(random.between(min, max), () => {
+  guest.work(random.between(min, max) + (guest.program.beforeFileCall?.() ?? 0), () => {
     let value: unknown;
     try {
       if (step.kind === 'fsync') {

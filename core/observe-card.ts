@@ -1,0 +1,50 @@
+/**
+ * The observations of the harness that makes report cards. The harness owns the critical section, so each of
+ * them is made at the instant of its event. `worker` numbers the processes that load the user's adapter, from
+ * 0. `call` is the `id` of a caller's operation.
+ */
+
+/** What a worker was doing when it sent something to a server, or began an asynchronous call of `fs`. */
+export type StepKind =
+  /** It asked for a lock that had room, or had just arrived at a barrier. */
+  | 'stepToTake'
+  | 'stepToWait'
+  /** It only held the lock, so the step is most likely a renewal. */
+  | 'stepToKeep'
+  | 'stepToRelease';
+
+/** What a fault does to one worker among several on the same host. `slow` hits the files of all of them. */
+export type ProcessHit = { how: 'pause' | 'kill' | 'slow'; us: number };
+
+export type CardObservation =
+  /**
+   * The harness called the adapter. It calls again, with the same `call`, until the work has run. `process`
+   * names the worker for people. A barrier has one name, and no work.
+   */
+  | {
+      kind: 'cardAsked';
+      call: number;
+      caller: number;
+      worker: number;
+      process: string;
+      names: readonly string[];
+      mode: 'write' | 'read';
+      workMs: number;
+      generation: number;
+    }
+  /** The adapter called `work`. `token`: its digits. */
+  | { kind: 'cardEntered'; call: number; token: string | null }
+  /** The signal that `work` got has aborted. */
+  | { kind: 'cardTold'; call: number }
+  /** The work asks for the lock that it holds. */
+  | { kind: 'cardNests'; call: number }
+  | { kind: 'cardNested'; call: number; hasEntered: boolean; error: string | null }
+  | { kind: 'cardLeft'; call: number; threw: boolean }
+  /** The promise of the adapter has settled. `error`: null unless it rejected with an error of its own. */
+  | { kind: 'cardSettled'; call: number; error: string | null }
+  /** The harness no longer waits for this call of a barrier, because another participant has failed. */
+  | { kind: 'cardAbandoned'; call: number }
+  /** A worker ended by itself, after it had loaded the adapter. `place`: the innermost frame, or empty. */
+  | { kind: 'cardCrashed'; worker: number; process: string; error: string; place: string }
+  | ({ kind: 'processHit'; worker: number; process: string } & ProcessHit)
+  | { [Kind in StepKind]: { kind: Kind; worker: number } }[StepKind];

@@ -1,0 +1,124 @@
+/**
+ * The rule that tells a mistake from a limit. A holder is *covered* while any correct lock of the stated kind
+ * would certainly still be its own. Whatever is in doubt ends the cover, and so accuses nobody.
+ */
+import { limitCauses, type LimitCause } from '../data/card.ts';
+import type { Call, Hold } from './calls.ts';
+import type { Terms } from './terms.ts';
+import { hindranceOf, type Trouble, type Troubles } from './troubles.ts';
+
+/** Servers round deadlines to milliseconds, and libraries such as Redlock keep 1 % back for drift. */
+const SURE_SHARE = 0.98;
+/** Clients take up to a second to connect again, and a renewal is due after half a lease at the latest. */
+const RECONNECTS_WITHIN_LEASE_US = 2_000_000;
+
+export interface Run {
+  readonly terms: Terms;
+  readonly troubles: Troubles;
+  /** In the order in which they began. */
+  readonly holds: readonly Hold[];
+}
+
+/** From this time on, a correct lock may belong to another. */
+export interface Lapse {
+  readonly fromUs: number;
+  readonly cause: LimitCause;
+}
+
+/** The longest time between a library's look at its clock and the grant of that same try, without a fault. */
+export function tryUs({ unitUs }: Terms): number {
+  return 50_000 + unitUs / 10;
+}
+
+/** Whether the two may not be inside together, unless the lock has several permits. */
+export function competes(a: Call, b: Call, name: string): boolean {
+  return a !== b && b.names.includes(name) && (a.mode === 'write' || b.mode === 'write');
+}
+
+/**
+ * The earliest time at which the lease of a call that enters now can have begun. That is after the start of
+ * the call. It is also after the last moment at which covered holders filled the lock, because a correct
+ * lock grants nothing then. But a fault may hold up the news of a grant for longer than the turns of others
+ * take, so only moments before the first fault count.
+ */
+export function earliestGrantUs(call: Call, name: string, nowUs: number, run: Run): number {
+  const faults = run.troubles.feltSince(call.worker, call.askedUs).filter((one) => hindranceOf(one) !== null);
+  const untilUs = Math.min(nowUs, ...faults.map(({ fromUs }) => fromUs));
+  const spans = run.holds
+    .filter((other) => other.leftUs > call.askedUs && competes(call, other.call, name))
+    .map((other) => {
+      // Otherwise nobody would be covered while a clock is wrong, and the clock could never be named.
+      const lapses = lapsesOf(other, name, run).filter(({ cause }) => !cause.endsWith('-clock'));
+      return { fromUs: other.enteredUs, toUs: Math.min(untilUs, other.leftUs, firstOf(lapses)) };
+    });
+  const isFullAt = (us: number): boolean =>
+    spans.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs).length >= run.terms.permits;
+  const fullUs = Math.max(...spans.map(({ toUs }) => toUs).filter(isFullAt));
+  return Math.max(call.askedUs, fullUs - tryUs(run.terms));
+}
+
+/** Infinity: nothing so far ends its cover. */
+export function coveredUntilUs(hold: Hold, name: string, run: Run): number {
+  return firstOf(lapsesOf(hold, name, run));
+}
+
+/** Null: all these holders are covered now, under each of these names. */
+export function whyUncovered(
+  holds: readonly Hold[],
+  names: readonly string[],
+  nowUs: number,
+  run: Run,
+): LimitCause | null {
+  const lapses = holds.flatMap((hold) => names.flatMap((name) => lapsesOf(hold, name, run)));
+  // A clock comes late in this order, so it is only named if nothing else explains the run.
+  return limitCauses.find((cause) => lapses.some((one) => one.cause === cause && one.fromUs <= nowUs)) ?? null;
+}
+
+function firstOf(lapses: readonly Lapse[]): number {
+  return Math.min(...lapses.map(({ fromUs }) => fromUs));
+}
+
+function lapsesOf(hold: Hold, name: string, run: Run): readonly Lapse[] {
+  const grantUs = hold.grantsUs.get(name) ?? hold.call.askedUs;
+  const felt = run.troubles.feltSince(hold.call.worker, grantUs);
+  const isExcused = felt.some(({ fromUs }) => fromUs <= hold.toldUs);
+  return [
+    ...endsOfLease(hold, grantUs, felt, run.terms),
+    ...losses(grantUs, run),
+    ...(isExcused ? [{ fromUs: hold.toldUs, cause: 'signal' as const }] : []),
+  ];
+}
+
+function endsOfLease(hold: Hold, grantUs: number, felt: readonly Trouble[], terms: Terms): readonly Lapse[] {
+  const { ttlUs, renews } = terms;
+  const hindrances = felt.flatMap((one) => {
+    const cause = hindranceOf(one);
+    return cause === null ? [] : [{ fromUs: one.fromUs, cause, effect: one.effect }];
+  });
+  // Such a lock may live in a connection. A pause does not end one.
+  if (ttlUs === Infinity) return hindrances.filter(({ cause }) => cause !== 'pause');
+  const leaseEndUs = grantUs + ttlUs * SURE_SHARE;
+  const afterLease = hindrances.map(({ fromUs, cause }) => ({ fromUs: Math.max(fromUs, leaseEndUs), cause }));
+  if (renews) {
+    const [first] = hindrances;
+    const mustSurvive =
+      first?.effect === 'lost-renewal' &&
+      first.fromUs > hold.enteredUs &&
+      ttlUs >= RECONNECTS_WITHIN_LEASE_US &&
+      (terms.retryMaxUs ?? 0) <= ttlUs / 2;
+    return afterLease.slice(mustSurvive ? 1 : 0);
+  }
+  const outlastsUs = Math.max(leaseEndUs, hold.enteredUs + ttlUs - tryUs(terms));
+  const longWork: readonly Lapse[] =
+    hold.call.workMs * 1_000 >= ttlUs ? [{ fromUs: outlastsUs, cause: 'long-work' }] : [];
+  return [...longWork, ...afterLease, { fromUs: leaseEndUs, cause: 'late-start' }];
+}
+
+/** After a failover, clients may use two masters for a long time, so its loss never ends. */
+function losses(grantUs: number, { troubles, terms }: Run): readonly Lapse[] {
+  return troubles.all.flatMap((one) => {
+    const cause = troubles.lossOf(one);
+    const isOver = one.toUs < grantUs && !(cause === 'server-forgot' && terms.failsOver);
+    return cause === null || isOver ? [] : [{ fromUs: one.fromUs, cause }];
+  });
+}

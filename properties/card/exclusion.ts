@@ -1,0 +1,66 @@
+/** Decides whether a holder that enters is one too many, and whether a correct lock could have let it in. */
+import { side } from '../finding.ts';
+import { seconds } from '../words.ts';
+import { callerName, citing, citingEntry, isInside, type Hold } from './calls.ts';
+import type { Verdict } from './cells.ts';
+import { competes, coveredUntilUs, whyUncovered, type Run } from './cover.ts';
+
+/** @param entering the last of the run's holds */
+export function overlapsOf(entering: Hold, run: Run): readonly Verdict[] {
+  const { call, enteredUs: nowUs } = entering;
+  const { permits } = run.terms;
+  return call.names.flatMap((name) => {
+    const inside = run.holds.filter((one) => isInside(one) && competes(call, one.call, name));
+    if (inside.length < permits) return [];
+    const covered = inside.filter((one) => coveredUntilUs(one, name, run) > nowUs);
+    const holds = [...(covered.length >= permits ? covered : inside), entering];
+    return [{ ...described(holds, name, run), excuse: whyUncovered(holds, [name], nowUs, run) }];
+  });
+}
+
+function described(holds: readonly Hold[], name: string, run: Run): Omit<Verdict, 'excuse'> {
+  const { kind, permits } = run.terms;
+  const entering = holds.at(-1)!;
+  const others = holds.slice(0, -1);
+  const names = new Intl.ListFormat('en-GB').format(others.map(({ call }) => callerName(call)));
+  const [began, were] =
+    kind === 'election'
+      ? ['began to lead', 'still led']
+      : [`entered the lock "${name}"`, `${others.length === 1 ? 'was' : 'were'} inside`];
+  const allowed = permits === 1 ? '' : ` The lock has ${permits} permits.`;
+  const isOneProcess = permits === 1 && others.every(({ call }) => call.worker === entering.call.worker);
+  const told = others.filter(({ toldUs }) => toldUs <= entering.enteredUs);
+  return {
+    column: 'exclusion',
+    rule: 'overlap',
+    message: `At ${seconds(entering.enteredUs)}, ${callerName(entering.call)} ${began} while ${names} ${were}.${allowed}`,
+    about: { lock: name },
+    expected: side(`at most ${permits}`, 'That is what the scenario states.'),
+    observed: side(`${holds.length} at once`, 'The harness runs the work itself, so it sees who is inside.'),
+    details: [
+      ...holds.map((hold) => leaseOf(hold, name, run)),
+      ...(isOneProcess
+        ? ['These callers share a process. If the lock belongs to a whole process, state perProcess: true.']
+        : []),
+    ],
+    evidence: [
+      ...holds.map(citingEntry),
+      ...told.map(({ call, toldUs }) => citing(call, 'cardTold', toldUs, 'was told that it had lost the lock')),
+    ],
+  };
+}
+
+function leaseOf(hold: Hold, name: string, run: Run): string {
+  const { call, enteredUs, toldUs } = hold;
+  const { ttlUs } = run.terms;
+  const untilUs = coveredUntilUs(hold, name, run);
+  const grantUs = hold.grantsUs.get(name)!;
+  const lease =
+    ttlUs === Infinity ? '' : ` Its lease of ${seconds(ttlUs)} began at ${seconds(grantUs)} or later.`;
+  const cover =
+    untilUs === Infinity
+      ? `No fault has hit it that would let a correct lock ${ttlUs === Infinity ? 'end' : 'miss a renewal'}.`
+      : `A correct lock is certainly its own until ${seconds(untilUs)}.`;
+  const told = toldUs === Infinity ? '' : ` The lock told it of a loss at ${seconds(toldUs)}.`;
+  return `Caller ${call.caller} asked at ${seconds(call.askedUs)}, and entered at ${seconds(enteredUs)}.${lease} ${cover}${told}`;
+}

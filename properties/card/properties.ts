@@ -1,0 +1,52 @@
+/** The properties of a report card: one for the mistakes of each column, and one for all limits. */
+import { CARD_LIMITS, cardProperties, type CardColumn } from '../data/card.ts';
+import { judgedCount } from '../judged.ts';
+import type { Property, WatchContext } from '../property.ts';
+import { CardWatch } from './card-watch.ts';
+import type { CardRow } from './cells.ts';
+import type { Terms } from './terms.ts';
+
+const sentences: { readonly [Column in CardColumn]: string } = {
+  exclusion: 'No more callers work at once than the lock allows, while a correct lock would be theirs.',
+  fencing: 'Fencing tokens rise in the order of the grants.',
+  early: 'A barrier releases nobody before all parties have arrived.',
+  generations: 'A barrier that is used again waits for all parties in each round.',
+  progress: 'Callers do not wait for long while nothing holds them up.',
+  errors: 'No worker crashes, and no call rejects after its work, unless it may have lost the lock.',
+};
+
+/** In leases, and in milliseconds besides. No deadline of `stalls.ts` is as long. */
+const SETTLE = { leases: 100, ms: 600_000 };
+
+/** The properties for the runs of one row. Those of all rows have the same ids. */
+export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], row: CardRow): Property[] {
+  const join = (column: CardColumn | 'limits', context: WatchContext): CardWatch => {
+    const card = context.shared('card', () => new CardWatch(terms, row, context));
+    card.cells.reporters.set(column, context);
+    return card;
+  };
+  const common = { family: 'card', assumes: [], needs: 'virtual-time', goesOn: true } as const;
+  const ofColumn = (column: CardColumn): Property => ({
+    ...common,
+    id: cardProperties[column],
+    sentence: sentences[column],
+    watch(context) {
+      const card = join(column, context);
+      const judged = judgedCount(context, 'runs');
+      // The card itself says which cells were not checked, and why.
+      context.count('may-judge-nothing', cardProperties[column]);
+      return { on: {}, end: () => void (judged.count = card.hasTried(column) ? 1 : 0) };
+    },
+  });
+  const limits: Property = {
+    ...common,
+    id: CARD_LIMITS,
+    sentence: 'It lists what no lock of the stated kind could prevent, and fails no run.',
+    settleMs: Math.ceil((SETTLE.leases * terms.unitUs + 4 * (terms.retryMaxUs ?? 0)) / 1_000) + SETTLE.ms,
+    watch(context) {
+      const card = join('limits', context);
+      return { on: {}, waits: (nowUs) => card.isBusy(nowUs) };
+    },
+  };
+  return [...columns.map(ofColumn), limits];
+}

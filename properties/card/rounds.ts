@@ -1,0 +1,46 @@
+/** Decides whether a barrier has left somebody waiting. The checker of barriers finds an early release. */
+import { side, type Violation } from '../finding.ts';
+import { seconds } from '../words.ts';
+import { callerName, citing, type Call } from './calls.ts';
+import type { Verdict } from './cells.ts';
+import { deadlineUs, excuseForWaiting, retryAdvice, type Waits } from './stalls.ts';
+
+/** The calls of one generation of one barrier. */
+export type Round = readonly Call[];
+
+export function roundKey({ names, generation }: Call): string {
+  return `${generation} ${names[0]}`;
+}
+
+/** The calls that still wait although all parties have arrived. */
+export function dueIn(round: Round, { open, terms }: Waits): readonly Call[] {
+  return round.length < terms.permits ? [] : round.filter((call) => open.has(call));
+}
+
+/** In a later generation, arrivals or the release of an earlier one may have counted. */
+export function earlyRelease(violation: Violation, run: Waits): Verdict {
+  const column = violation.about?.generation === 0 ? 'early' : 'generations';
+  return { ...violation, column, excuse: run.troubles.anyLoss };
+}
+
+export function stalledRound(round: Round, nowUs: number, run: Waits): Verdict | null {
+  const waiting = dueIn(round, run);
+  const [first] = waiting;
+  const arrivedUs = round.at(-1)?.askedUs ?? 0;
+  if (first === undefined || nowUs <= deadlineUs(arrivedUs, waiting, run)) return null;
+  const names = new Intl.ListFormat('en-GB').format(waiting.map(callerName));
+  return {
+    column: 'progress',
+    rule: 'not-released',
+    excuse: excuseForWaiting(waiting, run),
+    message: `All ${round.length} participants had arrived at the barrier "${first.names[0]}" by ${seconds(arrivedUs)}, but ${names} still waited at ${seconds(nowUs)}.`,
+    about: { barrier: first.names[0]!, generation: first.generation },
+    expected: side('all are released', 'All had arrived, and no fault was in force.'),
+    observed: side(`${waiting.length} still waited`, `That was ${seconds(nowUs - arrivedUs)} later.`),
+    details: [retryAdvice(run)],
+    evidence: [
+      ...round.map((call) => citing(call, 'cardAsked', call.askedUs, 'arrived at the barrier')),
+      { at: nowUs, node: first.host, text: `still waited (caller ${first.caller})` },
+    ],
+  };
+}

@@ -1,0 +1,130 @@
+/** Decides whether callers have waited for longer than any correct lock or barrier makes them wait. */
+import type { LimitCause } from '../data/card.ts';
+import { side } from '../finding.ts';
+import { seconds } from '../words.ts';
+import { callerName, citing, citingEntry, citingExit, isInside, type Call } from './calls.ts';
+import type { Verdict } from './cells.ts';
+import type { Run } from './cover.ts';
+import { hindranceOf } from './troubles.ts';
+
+/** Drivers of databases look for a server that is back every ten seconds or more often. */
+const RECONNECT_US = 15_000_000;
+/** In leases. A lock that was not given back stays taken for longer, and a first try never takes as long. */
+const PROMPT_SHARE = 0.6;
+
+export interface Waits extends Run {
+  readonly open: ReadonlySet<Call>;
+  /** When a holder last entered or left, or a worker died. */
+  readonly changedUs: number;
+  readonly deaths: number;
+  /** When a try first ended without the work; Infinity: none has. */
+  readonly firstRefusalUs: number;
+  /** By worker: when it last sent something, or used a file. */
+  readonly stepsUs: ReadonlyMap<number, number>;
+}
+
+/**
+ * When calls that can go on from `fromUs` must have done so. Each worker that has died may have left a lease
+ * or a place in a queue, and a lost response may have left a grant that nobody knows of.
+ */
+export function deadlineUs(fromUs: number, calls: readonly Call[], run: Waits): number {
+  const { unitUs, retryMaxUs, expiresLateUs } = run.terms;
+  const freeUs = Math.max(fromUs, run.troubles.calmUs) + (2 + run.deaths) * unitUs + expiresLateUs;
+  // A backoff that doubles sleeps at most as long as it has waited so far.
+  const waitedUs = freeUs - Math.min(...calls.map(({ firstAskedUs }) => firstAskedUs));
+  return freeUs + (retryMaxUs === null ? waitedUs : 2 * retryMaxUs) + RECONNECT_US;
+}
+
+/** Null: nothing excuses that these calls still wait. */
+export function excuseForWaiting(calls: readonly Call[], run: Waits): LimitCause | null {
+  const { troubles, terms, stepsUs } = run;
+  const isHindered = troubles.all.some((one) => hindranceOf(one) !== null);
+  const hasGivenUp = ({ refusal, worker }: Call): boolean =>
+    refusal !== null && (stepsUs.get(worker) ?? 0) < troubles.calmUs;
+  if (isHindered && terms.serverHosts.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
+  const mayBeOrphaned = run.deaths > 0 || troubles.all.some((one) => hindranceOf(one) !== null && one.effect !== 'pause');
+  const hasNoLease = terms.kind !== 'barrier' && terms.ttlUs === Infinity;
+  return hasNoLease && mayBeOrphaned ? 'never-freed' : troubles.anyLoss;
+}
+
+export function stallOf(nowUs: number, run: Waits): Verdict | null {
+  const calls = [...run.open];
+  if (calls.length === 0 || calls.some(works)) return null;
+  const fromUs = Math.max(run.changedUs, Math.min(...calls.map(waitsFromUs)));
+  if (nowUs > deadlineUs(fromUs, calls, run))
+    return { ...described(calls, fromUs, nowUs, run), rule: 'stall', excuse: excuseForWaiting(calls, run) };
+  return isTakenByNobody(calls, nowUs, run)
+    ? { ...described(calls, fromUs, nowUs, run), rule: 'taken-by-nobody', excuse: null }
+    : null;
+}
+
+function works({ hold, nestedUs }: Call): boolean {
+  return hold !== null && isInside(hold) && nestedUs === null;
+}
+
+function waitsFromUs({ nestedUs, firstAskedUs }: Call): number {
+  return nestedUs ?? firstAskedUs;
+}
+
+/**
+ * A lease soon ends a deadlock, or frees a lock that was not given back, so the long deadline misses both.
+ * But before any fault, a call that finds the lock free must get it about as fast as the first call did.
+ */
+function isTakenByNobody(calls: readonly Call[], nowUs: number, run: Waits): boolean {
+  const { kind, unitUs, retryMaxUs, hasSeveralNames, serverHosts } = run.terms;
+  const [first] = run.holds;
+  const isUndisturbed = run.troubles.all.length + run.deaths === 0 && run.firstRefusalUs >= run.changedUs;
+  // A leader need not resign. Callers that split the votes of several servers may all fail for a while.
+  const isFair = kind === 'lock' && (calls.length === 1 || (hasSeveralNames && serverHosts.length <= 1));
+  const isReleasing = calls.some(({ hold }) => hold !== null && !isInside(hold));
+  if (first === undefined || !isUndisturbed || !isFair || isReleasing) return false;
+  const freshUs = Math.min(...calls.map(waitsFromUs).filter((us) => us >= run.changedUs));
+  const sleptUs = freshUs - Math.min(...calls.map(waitsFromUs));
+  const usualUs = first.enteredUs - first.call.firstAskedUs;
+  const retriesUs = retryMaxUs === null ? 2 * sleptUs : 3 * retryMaxUs;
+  return nowUs > freshUs + usualUs + PROMPT_SHARE * unitUs + retriesUs;
+}
+
+function described(
+  calls: readonly Call[],
+  fromUs: number,
+  nowUs: number,
+  run: Waits,
+): Omit<Verdict, 'rule' | 'excuse'> {
+  const last = run.holds.at(-1);
+  const [first] = calls as [Call];
+  const nobody = run.terms.kind === 'election' ? 'Nobody led' : 'Nobody worked in the lock';
+  const who = calls.length === 1 ? callerName(first) : `${calls.length} callers`;
+  return {
+    column: 'progress',
+    message: `${nobody} from ${seconds(fromUs)} to ${seconds(nowUs)}, although ${who} waited.`,
+    expected: side('a caller gets in', 'Nobody was inside, and no fault was in force.'),
+    observed: side(`none for ${seconds(nowUs - fromUs)}`, `Meanwhile, ${who} waited.`),
+    details: [...calls.map(whatItWaitsFor), retryAdvice(run)],
+    evidence: [
+      ...(last === undefined ? [] : [citingEntry(last), ...(last.call.hasSettled ? citingExit(last) : [])]),
+      ...calls.map((call) => citing(call, 'cardAsked', call.firstAskedUs, `asked for ${namesOf(call)}`)),
+      { at: nowUs, node: first.host, text: `still waited (caller ${first.caller})` },
+    ],
+  };
+}
+
+export function retryAdvice({ terms: { retryMaxUs } }: Run): string {
+  return retryMaxUs === null
+    ? 'If the library sleeps for this long between two tries on purpose, state that time as retryMaxMs.'
+    : `The scenario states that the library tries again within ${seconds(retryMaxUs)}.`;
+}
+
+function namesOf({ names }: Call): string {
+  return names.map((name) => `"${name}"`).join(' and ');
+}
+
+function whatItWaitsFor(call: Call): string {
+  const { caller, hold, nestedUs, refusal, firstAskedUs } = call;
+  if (nestedUs !== null)
+    return `Caller ${caller} holds the lock, and asked for it again at ${seconds(nestedUs)}.`;
+  if (hold !== null)
+    return `Caller ${caller} ended its work at ${seconds(hold.leftUs)}, but its call has not returned.`;
+  const lastTry = refusal === null || refusal === '' ? '' : ` Its last try rejected with ${refusal}`;
+  return `Caller ${caller} has asked for ${namesOf(call)} since ${seconds(firstAskedUs)}.${lastTry}`;
+}

@@ -1,0 +1,41 @@
+/** What the checkers of a card know before a run. */
+import type { CardLayout } from '../data/card.ts';
+
+/** What a fault does to the hosts or the process that it hits. */
+export type FaultEffect =
+  /** So short that every lock must cope with it. */
+  | 'delay'
+  | 'pause'
+  | 'cut'
+  | 'reset'
+  /** A reset after a request of a holder has reached its server. */
+  | 'lost-renewal'
+  | 'kill'
+  | 'clock';
+
+/** What the user has stated, and what follows from the servers. Times are in microseconds. */
+export interface Terms {
+  readonly kind: CardLayout['kind'];
+  /** Infinity: the lock cannot expire. */
+  readonly ttlUs: number;
+  /** The lease, or a usual one if there is none. Work and faults are multiples of it. */
+  readonly unitUs: number;
+  readonly renews: boolean;
+  /** For a barrier, the number of its parties. */
+  readonly permits: number;
+  readonly hasSeveralNames: boolean;
+  /** Null: it is not stated. */
+  readonly retryMaxUs: number | null;
+  readonly dependsOnClocks: boolean;
+  /** The host of each worker. */
+  readonly workerHosts: readonly number[];
+  readonly serverHosts: readonly number[];
+  /** Whether a restart of a server certainly loses nothing. */
+  readonly isDurable: boolean;
+  /** Whether another server may take the place of one that is away, without its latest writes. */
+  readonly failsOver: boolean;
+  /** How long after its time a server may still keep a record that has expired. */
+  readonly expiresLateUs: number;
+  /** By the id of a fault. */
+  readonly effects: ReadonlyMap<string, FaultEffect>;
+}

@@ -1,0 +1,187 @@
+/** The hosts of a card: the user's servers, the workers that load the adapter, and the callers. */
+import type { ProcessHit } from '../../../core/observe-card.ts';
+import type { Outcome } from '../../../core/observe.ts';
+import type { Ports, Process } from '../../../core/ports.ts';
+import { isError } from '../../../core/text/realms.ts';
+import { madeAt } from '../../../properties/map-entries.ts';
+import { CannotRun } from '../../../sim/cannot-run.ts';
+import { framesIn, startProcess, timingOf, type Guest, type Kernel, type Program } from '../../../sim/guest/index.ts';
+import type { ClientProcess, Done, System } from '../../engine/author/scenario.ts';
+import { services } from '../services/services.ts';
+import { Crew } from './crew.ts';
+import type { CardCall } from './load.ts';
+import { adapterExports, MACHINE, WORKER, type Stated } from './options.ts';
+import { errorText, Worker, type Adapter } from './worker.ts';
+
+/** A worker that has ended by itself starts again after this time, as under a supervisor. */
+const RESTART_MS = 200;
+/** An adapter may fail to load while its server starts, but not for this long. */
+const LOADS_WITHIN_US = 3_000_000;
+/** The first program of a host whose workers are its child processes. */
+const SUPERVISOR = { file: '/app/supervisor.cjs', text: '' };
+/** Slow files take up to this share of a lease for each call, and never longer than this. */
+const SLOW_FILES = { leases: 0.01, maxUs: 25_000 };
+
+export interface Staffing {
+  readonly stated: Stated;
+  readonly workers: number;
+  readonly unitUs: number;
+}
+
+/** By the object that stands for the network of a world. */
+const crews = new WeakMap<object, Crew>();
+
+/** The workers' service is the last one. @param from the folder for relative paths */
+export function cardSystem(staffing: Staffing, from: string): System {
+  const { stated, workers } = staffing;
+  const { adapter: run, servers = {}, setup, node, modules = {}, addons = [] } = stated;
+  const hasServers = Object.keys(servers).length > 0;
+  const env = (replica: number): { WORKER: string } => ({ WORKER: String(replica) });
+  const service = { run, modules, addons, restartMs: RESTART_MS };
+  const plain = services(
+    hasServers ? { ...servers, [WORKER]: { ...service, replicas: workers, env } } : { [MACHINE]: service },
+    { from, ...(setup && { setup }), ...(node !== undefined && { node }) },
+  );
+  const { hosts } = plain.services!.at(-1)!;
+  const crewOf = (ports: Ports): Crew => madeAt(crews, ports.lan as object, () => new Crew(stated));
+  return {
+    ...plain,
+    keepsAllHosts: true,
+    process(ports, configuration, groups) {
+      const make = (overrides: Partial<Program>): Kernel =>
+        plain.process(ports, { overrides }, groups) as Kernel;
+      const number = hosts.indexOf(ports.node);
+      if (number < 0) return plain.process(ports, configuration, groups);
+      const crew = crewOf(ports);
+      return hasServers ? hostOfWorker(make, number, crew, staffing) : hostOfAll(make, crew, staffing);
+    },
+    client: (ports, _, done) => callerOf(ports, crewOf(ports), done),
+  };
+}
+
+type MakeKernel = (overrides: Partial<Program>) => Kernel;
+
+function hostOfWorker(make: MakeKernel, number: number, crew: Crew, staffing: Staffing): Process {
+  const kernel = make(asWorker(number, crew, staffing));
+  kernel.endpoints.watcher = {
+    sent: (_, { data }) => data !== null && crew.stepped(number),
+    received() {},
+  };
+  const killed = kernel.killed.bind(kernel);
+  return Object.assign(kernel, {
+    killed() {
+      crew.leave(number);
+      return killed();
+    },
+  });
+}
+
+function hostOfAll(make: MakeKernel, crew: Crew, staffing: Staffing): Process {
+  const slowUs = Math.round(Math.min(SLOW_FILES.leases * staffing.unitUs, SLOW_FILES.maxUs));
+  let slowUntilUs = 0;
+  /** By worker: how long it stays down when it ends next. */
+  const downUs = new Map<number, number>();
+  const start = (parent: Guest, number: number, afterUs: number): void => {
+    const beforeFileCall = (): number => {
+      crew.stepped(number);
+      return parent.ports.clock.monotonicUs() < slowUntilUs ? timingOf(parent.ports).below(slowUs) : 0;
+    };
+    const own = { ...asWorker(number, crew, staffing), env: { WORKER: String(number + 1) }, beforeFileCall };
+    startProcess(parent, own, afterUs, () => {
+      start(parent, number, downUs.get(number) ?? RESTART_MS * 1_000);
+      downUs.delete(number);
+    });
+  };
+  const kernel = make({
+    entryModule: SUPERVISOR,
+    staysAlive: true,
+    prepare(parent) {
+      for (let number = 0; number < staffing.workers; number += 1) start(parent, number, 0);
+    },
+  });
+  return Object.assign(kernel, {
+    hitProcess({ how, us }: ProcessHit): boolean {
+      const nowUs = kernel.ports.clock.monotonicUs();
+      const worker = crew.aimedAt(nowUs);
+      if (how !== 'slow' && worker === undefined) return false;
+      const { number = 0, process = '' } = worker ?? {};
+      kernel.ports.emit({ kind: 'processHit', worker: number, process, how, us });
+      if (how === 'slow') slowUntilUs = nowUs + us;
+      else if (how === 'pause') worker?.guest.spend(us);
+      else {
+        downUs.set(number, us);
+        crew.leave(number);
+        worker?.guest.program.process?.signal('SIGKILL');
+      }
+      kernel.machine.wake();
+      return true;
+    },
+  });
+}
+
+/** What makes the program of the adapter a worker. */
+function asWorker(number: number, crew: Crew, { stated, unitUs }: Staffing): Partial<Program> {
+  let life: { guest: Guest; worker: Worker | null; error: unknown };
+  const loaded = (guest: Kernel['service']): void => {
+    const { name, parameters } = adapterExports[stated.kind];
+    const adapter = (guest.main?.exports as { readonly [name: string]: unknown } | undefined)?.[name];
+    if (typeof adapter !== 'function') {
+      const next = `Write export async function ${name}(${parameters}) { … } there.`;
+      return guest.cannotRun(new CannotRun('BAD_ADAPTER', `${stated.adapter} exports no function "${name}".`, next));
+    }
+    life.worker = new Worker(guest, number, adapter as Adapter, stated, unitUs);
+    crew.join(life.worker);
+  };
+  const ended = (): void => {
+    const { guest, worker, error } = life;
+    const text = error === undefined ? 'a call of process.exit()' : errorText(error);
+    const [frame = ''] = isError(error) ? framesIn(error.stack) : [];
+    const place = /([^\s(]+:\d+)(:\d+)?\)?$/.exec(frame)?.[1]?.replace(/^.*(\/node_modules|\/app)\//, '') ?? '';
+    if (worker !== null && crew.has(worker))
+      guest.ports.emit({ kind: 'cardCrashed', worker: number, process: worker.process, error: text, place });
+    crew.leave(number);
+    if (!crew.hasLoaded && guest.ports.clock.monotonicUs() > (stated.startMs ?? 0) * 1_000 + LOADS_WITHIN_US)
+      guest.cannotRun(
+        new CannotRun(
+          'BAD_ADAPTER',
+          `${stated.adapter} ends each time that it is loaded, with ${text}${place === '' ? '' : ` (${place})`}`,
+          'Correct the adapter. It reaches each server by the name that the server has in the option servers.',
+        ),
+      );
+  };
+  return {
+    staysAlive: true,
+    prepare(guest) {
+      const program = guest as Kernel['service'];
+      life = { guest, worker: null, error: undefined };
+      guest.life.atEnd(ended);
+      guest.immediate(() => {
+        void Promise.resolve(program.main?.ready).then(
+          () => loaded(program),
+          () => {},
+        );
+      });
+    },
+    failed(error) {
+      life.error = error;
+      life.guest.print('error', `Uncaught ${errorText(error)}`);
+    },
+  };
+}
+
+/** A caller learns of the end of its call in an event of its own. */
+function callerOf(ports: Ports, crew: Crew, done: Done): ClientProcess {
+  const ended: [id: number, outcome: Outcome][] = [];
+  return {
+    invoke(id, operation) {
+      crew.hand(id, operation as CardCall, (outcome) => {
+        ended.push([id, outcome]);
+        ports.timers.set(0, ports.clock.monotonicUs());
+      });
+    },
+    wake() {
+      for (const [id, outcome] of ended.splice(0)) done(id, outcome, null);
+    },
+    receive() {},
+  };
+}

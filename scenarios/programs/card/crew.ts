@@ -1,0 +1,132 @@
+/** The workers of one world, and the calls that its callers have handed to them. */
+import { greatest } from 'd3-array';
+import type { Outcome } from '../../../core/observe.ts';
+import type { StepKind } from '../../../core/observe-card.ts';
+import type { CardCall } from './load.ts';
+import type { Stated } from './options.ts';
+import type { Round, Task, Worker } from './worker.ts';
+
+/** A barrier that can be used again gets a new name after this many rounds, so faults meet new ones, too. */
+const GENERATIONS = 3;
+/** The first steps of a call at a barrier tell of its arrival. */
+const ARRIVAL_STEPS = 3;
+
+export class Crew {
+  /** Whether any worker has ever loaded the adapter. */
+  hasLoaded = false;
+  readonly #stated: Stated;
+  /** By number: those that are alive, and have loaded the adapter. */
+  readonly #workers = new Map<number, Worker>();
+  /** The calls that have not ended, each with the function that tells its caller. */
+  readonly #tasks = new Map<Task, (outcome: Outcome) => void>();
+  /** By worker: how many rounds of barriers it has passed since `#firstRound`. */
+  readonly #passed = new Map<number, number>();
+  #firstRound = 0;
+
+  constructor(stated: Stated) {
+    this.#stated = stated;
+  }
+
+  /**
+   * The worker for a fault that begins now: the one that has made a step at this very instant, or else the
+   * one that has last begun its work or arrived at a barrier.
+   */
+  aimedAt(nowUs: number): Worker | undefined {
+    const all = [...this.#workers.values()];
+    return greatest(all, ({ steppedUs, beganUs }) => (steppedUs >= nowUs - 1 ? Infinity : beganUs));
+  }
+
+  has(worker: Worker): boolean {
+    return this.#workers.get(worker.number) === worker;
+  }
+
+  /** The call waits until its worker is up. */
+  hand(id: number, call: CardCall, ended: (outcome: Outcome) => void): void {
+    const task: Task = { id, call, phase: 'queued', steps: 0 };
+    this.#tasks.set(task, ended);
+    const worker = this.#workers.get(call.worker);
+    if (worker !== undefined) this.#schedule(worker, task);
+  }
+
+  join(worker: Worker): void {
+    this.hasLoaded = true;
+    this.#workers.set(worker.number, worker);
+    for (const task of this.#tasksOf(worker.number)) this.#schedule(worker, task);
+  }
+
+  /** The process of this worker has ended. */
+  leave(number: number): void {
+    if (!this.#workers.delete(number)) return;
+    for (const task of this.#tasksOf(number)) if (task.phase !== 'queued') this.#end(task, 'info');
+    if (this.#stated.kind === 'barrier') this.#abandonBarrier();
+  }
+
+  /** The worker sends something, or begins an asynchronous call of `fs`. */
+  stepped(number: number): void {
+    const tasks = this.#tasksOf(number);
+    const kind = this.#stepOf(tasks);
+    for (const task of tasks) task.steps += 1;
+    if (kind !== null) this.#workers.get(number)?.step(kind);
+  }
+
+  #stepOf(tasks: readonly Task[]): StepKind | null {
+    const { kind, permits = 1 } = this.#stated;
+    const has = (wanted: Task['phase']): boolean => tasks.some(({ phase }) => phase === wanted);
+    if (has('releasing')) return 'stepToRelease';
+    if (!has('asking')) return has('inside') ? 'stepToKeep' : null;
+    const inside = [...this.#tasks.keys()].filter(({ phase }) => phase === 'inside');
+    const mayTake = kind === 'barrier' ? tasks[0]!.steps < ARRIVAL_STEPS : inside.length < permits;
+    return mayTake ? 'stepToTake' : 'stepToWait';
+  }
+
+  #tasksOf(number: number): readonly Task[] {
+    return [...this.#tasks.keys()].filter(({ call }) => call.worker === number);
+  }
+
+  /** Through the event loop of the worker, because a fault may have paused it. */
+  #schedule(worker: Worker, task: Task): void {
+    worker.guest.io(task, () => {
+      if (this.#stated.kind === 'barrier') void this.#wait(worker, task);
+      else void worker.hold(task).then(() => this.#end(task, 'ok'));
+    });
+    worker.guest.machine.wake();
+  }
+
+  async #wait(worker: Worker, task: Task): Promise<void> {
+    const passed = this.#passed.get(worker.number) ?? 0;
+    const isReleased = await worker.wait(task, this.#roundAt(this.#firstRound + passed));
+    if (!this.#tasks.has(task)) return;
+    if (isReleased) this.#passed.set(worker.number, passed + 1);
+    this.#end(task, isReleased ? 'ok' : 'info');
+    if (!isReleased) this.#abandonBarrier();
+  }
+
+  get #generations(): number {
+    return this.#stated.reusable === true ? GENERATIONS : 1;
+  }
+
+  #roundAt(round: number): Round {
+    const name = `start-${Math.floor(round / this.#generations) + 1}`;
+    return { name, generation: round % this.#generations };
+  }
+
+  /** Nobody knows whether the arrival of a call that has failed counts. So all go on with a new name. */
+  #abandonBarrier(): void {
+    const furthest = this.#firstRound + Math.max(0, ...this.#passed.values());
+    this.#firstRound = (Math.floor(furthest / this.#generations) + 1) * this.#generations;
+    this.#passed.clear();
+    for (const task of this.#tasks.keys()) {
+      const { abandon, call } = task;
+      const guest = this.#workers.get(call.worker)?.guest;
+      if (abandon === undefined || guest === undefined) continue;
+      this.#end(task, 'info');
+      guest.io(task, abandon);
+      guest.machine.wake();
+    }
+  }
+
+  #end(task: Task, outcome: Outcome): void {
+    this.#tasks.get(task)?.(outcome);
+    this.#tasks.delete(task);
+  }
+}

@@ -1,0 +1,119 @@
+/** The faults of report cards, each with what it means to the checkers. */
+import type { ProcessHit } from '../../../core/observe-card.ts';
+import type { FaultEffect } from '../../../properties/card/terms.ts';
+import type { Fault, FaultControl } from '../../../sim/faults.ts';
+import { wallJump } from '../../../sim/nemesis/clocks.ts';
+import { pausing } from '../../../sim/nemesis/pauses.ts';
+import { onEachHost } from '../../../sim/nemesis/storm.ts';
+
+type OnLink = (control: FaultControl, host: number, other: number) => void;
+
+function onLinks(id: string, sentence: string, start: OnLink, stop: OnLink): Fault {
+  const onEach = (act: OnLink) => (control: FaultControl, host: number) => {
+    for (let other = 0; other < control.servers; other += 1) if (other !== host) act(control, host, other);
+  };
+  return onEachHost({ id, sentence }, onEach(start), onEach(stop));
+}
+
+const cutIn: OnLink = (control, host, other) => control.cut(other, host);
+const mendIn: OnLink = (control, host, other) => control.mend(other, host);
+const cutBoth: OnLink = (control, host, other) => {
+  control.cut(host, other);
+  control.cut(other, host);
+};
+const mendBoth: OnLink = (control, host, other) => {
+  control.mend(host, other);
+  control.mend(other, host);
+};
+
+/** The worker's request still arrives. Its response does not, and at the end its connections break. */
+function losingResponses(id: string, sentence: string): Fault {
+  const cut = onLinks(id, sentence, cutIn, mendIn);
+  return {
+    ...cut,
+    stop(control, hosts, episode) {
+      cut.stop(control, hosts, episode);
+      for (const { name } of hosts.flatMap((host) => control.connectionsOf(host)))
+        control.resetConnection(name);
+    },
+  };
+}
+
+function killing(id: string, sentence: string, power: boolean): Fault {
+  return onEachHost(
+    { id, sentence },
+    (control, host) => control.crash(host, power),
+    (control, host) => control.restart(host),
+  );
+}
+
+function slowing(sign: number): Fault['start'] {
+  return (control, hosts, { args }) => {
+    const change = { delayUs: sign * Number(args['amount']) };
+    for (const from of hosts) for (const to of hosts) if (from !== to) control.weather(from, to, change);
+  };
+}
+
+/** For workers with a host each, and for their servers. */
+export const hostFaults = {
+  slow: {
+    id: 'slow',
+    sentence: 'All messages take a little longer.',
+    start: slowing(1),
+    stop: slowing(-1),
+  },
+  shortPause: pausing('short-pause', 'A worker stands still for a small part of the lease.'),
+  longPause: pausing('long-pause', 'A worker stands still for longer than the lease.'),
+  kill: killing('kill', 'A process is killed, and started again.', false),
+  powerCut: killing('power-cut', 'A server loses power, and starts again.', true),
+  cutOff: onLinks('cut-off', 'A host can reach no other one.', cutBoth, mendBoth),
+  deaf: onLinks('responses-cut', 'A worker can send, but receives nothing.', cutIn, mendIn),
+  split: {
+    id: 'cut-from-some',
+    sentence: 'A worker reaches only some of the servers.',
+    start: (control, [worker, ...servers]) => servers.forEach((one) => cutBoth(control, worker!, one)),
+    stop: (control, [worker, ...servers]) => servers.forEach((one) => mendBoth(control, worker!, one)),
+  },
+  lostResponse: losingResponses('response-lost', "A worker's connections break before a response arrives."),
+  lostRenewal: losingResponses('renewal-lost', "The same happens to a holder's request during its work."),
+  wallJump,
+} satisfies { readonly [name: string]: Fault };
+
+function onProcess(id: string, sentence: string, how: ProcessHit['how']): Fault {
+  return onEachHost(
+    { id, sentence },
+    (control, host, { durationUs }) => control.hitProcess?.(host, { how, us: durationUs }),
+    () => {},
+  );
+}
+
+/** For workers that are processes of one host. */
+export const processFaults = {
+  slow: onProcess('slow-files', 'Asynchronous calls of fs take a little longer.', 'slow'),
+  shortPause: onProcess('process-short-pause', 'A worker stands still for a small part of the lease.', 'pause'),
+  longPause: onProcess('process-long-pause', 'A worker stands still for longer than the lease.', 'pause'),
+  kill: onProcess('process-kill', 'A worker is killed, and started again.', 'kill'),
+  wallJump,
+};
+
+const effectsByName: { readonly [Name in keyof typeof hostFaults]: FaultEffect } = {
+  slow: 'delay',
+  shortPause: 'delay',
+  longPause: 'pause',
+  kill: 'kill',
+  powerCut: 'kill',
+  cutOff: 'cut',
+  deaf: 'cut',
+  split: 'cut',
+  lostResponse: 'reset',
+  lostRenewal: 'lost-renewal',
+  wallJump: 'clock',
+};
+
+/** By the id of a fault. */
+export const effects: ReadonlyMap<string, FaultEffect> = new Map(
+  [...Object.entries(hostFaults), ...Object.entries(processFaults)].map(([name, { id }]) => [
+    id,
+    effectsByName[name as keyof typeof hostFaults],
+  ]),
+);

@@ -1,0 +1,93 @@
+/** Works out the terms and the shape of a card from what its user has stated. */
+import { resolve } from 'node:path';
+import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
+import { duration } from '../../../reports/words/figures.ts';
+import { definitionOf, kindOf, type LockFacts } from '../../../sim/servers/index.ts';
+import type { System } from '../../engine/author/scenario.ts';
+import type { Staffing } from './card-system.ts';
+import { effects } from './faults.ts';
+import type { Stated } from './options.ts';
+import type { Row, Setting } from './rows.ts';
+
+/** Work and faults are scaled to this time if there is no lease. */
+const USUAL_LEASE_MS = 2_000;
+/** The adapter has connected by then. */
+const CONNECTED_MS = 300;
+const WORKERS = 3;
+
+/** Two callers share the first worker, because some locks cannot tell the tasks of one process apart. */
+export function staffingOf(stated: Stated): Staffing & { readonly callers: number } {
+  const { kind, ttlMs = Infinity, permits = 1, parties = WORKERS, perProcess = kind !== 'lock' } = stated;
+  const callers = kind === 'barrier' ? parties : permits + (perProcess ? 2 : 3);
+  const unitUs = 1_000 * (ttlMs === Infinity ? USUAL_LEASE_MS : ttlMs);
+  return { stated, callers, workers: perProcess ? callers : WORKERS, unitUs };
+}
+
+export function settingOf({ stated, workers, unitUs }: Staffing, system: System, from: string): Setting {
+  const { kind, ttlMs = Infinity, renews = kind === 'election', retryMaxMs, startMs = 0 } = stated;
+  const all = system.services ?? [];
+  const own = all.at(-1)!.hosts;
+  const facts = Object.values(stated.servers ?? {}).map((given): LockFacts => {
+    const { run, args = [] } = typeof given === 'string' ? { run: given } : given;
+    return definitionOf(kindOf({ entry: resolve(from, run) }))?.lockFacts?.(args) ?? {};
+  });
+  const failover = facts.find((one) => one.failover !== undefined)?.failover;
+  return {
+    kind,
+    ttlUs: ttlMs * 1_000,
+    unitUs,
+    renews: renews && ttlMs !== Infinity,
+    permits: (kind === 'barrier' ? workers : stated.permits) ?? 1,
+    hasSeveralNames: stated.severalNames ?? false,
+    retryMaxUs: retryMaxMs === undefined ? null : retryMaxMs * 1_000,
+    dependsOnClocks: stated.dependsOnClocks ?? true,
+    workerHosts: Array.from({ length: workers }, (_, number) => own[number] ?? own[0]!),
+    serverHosts: all.slice(0, -1).flatMap(({ hosts }) => hosts),
+    isDurable: stated.durable ?? facts.every(({ isDurable }) => isDurable === true),
+    failsOver: failover !== undefined,
+    expiresLateUs: 1_000 * Math.max(0, ...facts.map(({ expiresLateMs = 0 }) => expiresLateMs)),
+    effects,
+    startUs: 1_000 * (CONNECTED_MS + Math.max(startMs, failover?.readyMs ?? 0)),
+    failoverUs: 1_000 * (failover?.afterMs ?? 0),
+    masterHost: Math.max(0, system.hostNames?.indexOf(failover?.master ?? '') ?? 0),
+  };
+}
+
+export function layoutOf(stated: Stated, setting: Setting, rows: readonly Row[]): CardLayout {
+  const synchronous = {
+    title: 'races of synchronous calls',
+    why: 'Simulated processes take turns between callbacks, so no other one runs between two calls such as existsSync and writeFileSync.',
+  };
+  return {
+    kind: stated.kind,
+    promise: promiseOf(stated, setting),
+    rows: rows.map(({ id, title }) => ({ id, title })),
+    columns: columnsOf(stated, setting),
+    blind: setting.serverHosts.length === 0 ? [synchronous] : [],
+  };
+}
+
+function columnsOf({ kind, reusable }: Stated, { permits, hasSeveralNames }: Setting): CardLayout['columns'] {
+  const column = (id: CardColumn, unchecked: string | false = false): CardLayout['columns'][number] =>
+    unchecked === false ? { id } : { id, unchecked };
+  const ofAll = [column('progress'), column('errors')];
+  if (kind === 'barrier') {
+    const why = reusable !== true && 'Each round had a new name, because reusable: true is not stated.';
+    return [column('early'), column('generations', why), ...ofAll];
+  }
+  const hasNoOrder = permits > 1 || hasSeveralNames;
+  const why = hasNoOrder && 'Grants of several permits or names have no single order for tokens to follow.';
+  return [column('exclusion'), column('fencing', why), ...ofAll];
+}
+
+function promiseOf(stated: Stated, { ttlUs, renews, permits }: Setting): string {
+  const { kind, readers, reentrant, severalNames, reusable, dependsOnClocks } = stated;
+  if (kind === 'barrier') return `a ${reusable === true ? 'reusable ' : ''}barrier for ${permits} parties`;
+  const lock = permits > 1 ? `semaphore of ${permits} permits` : readers === true ? 'read-write lock' : 'lock';
+  const what = kind === 'election' ? 'an election' : `a ${reentrant === true ? 're-entrant ' : ''}${lock}`;
+  const lease = `with a lease of ${duration(ttlUs)} that it ${renews ? 'renews' : 'does not renew'}`;
+  return [
+    `${what}${severalNames === true ? ' on several names' : ''} ${ttlUs === Infinity ? 'without a lease' : lease}`,
+    ...(dependsOnClocks === false ? ["independent of the workers' clocks"] : []),
+  ].join(', ');
+}

@@ -1,0 +1,146 @@
+/** The options of `lockScenario()`, `electionScenario()` and `barrierScenario()`, and their checks. */
+import { inspect } from 'node:util';
+import type { CardLayout } from '../../../properties/data/card.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { Service, ServicesOptions } from '../services/services.ts';
+
+/** The options that all report cards have. Paths are relative to the file of the scenario. */
+export interface CardOptions
+  extends Pick<ServicesOptions, 'from' | 'node' | 'setup'>, Pick<Service, 'modules' | 'addons'> {
+  /** The name of the scenario (default `lock`, `election` or `barrier`). */
+  readonly name?: string;
+  /** The module that calls your library. Each worker process loads it. */
+  readonly adapter: string;
+  /**
+   * The servers, by their host names, as in `services()`. Without any, the workers are processes of one host,
+   * and share its files.
+   */
+  readonly servers?: { readonly [host: string]: string | Service };
+  /** The longest time that the library sleeps between two tries. Default: as long as it has waited so far. */
+  readonly retryMaxMs?: number;
+  /** False states that the library works although the workers' wall clocks jump. Default: true. */
+  readonly dependsOnClocks?: boolean;
+  /**
+   * True states that a restart of a server loses nothing that the library was told is stored. Default: only
+   * if the options of all servers prove that.
+   */
+  readonly durable?: boolean;
+  /** How long the servers need before the first call. Default: 0. */
+  readonly startMs?: number;
+}
+
+/** Options of `electionScenario()`. The adapter exports `lead(name, work, { owner })`. */
+export interface ElectionOptions extends CardOptions {
+  /** The lease, from 500 ms to ten minutes. `Infinity` states that it cannot expire. */
+  readonly ttlMs: number;
+  /** Whether the library renews the lease during the work. Default: true for an election, else false. */
+  readonly renews?: boolean;
+}
+
+/** Options of `lockScenario()`. The adapter exports `withLock(name, work, { owner, mode })`. */
+export interface LockOptions extends ElectionOptions {
+  /** How many callers a semaphore admits at once, up to 8. Default: 1. */
+  readonly permits?: number;
+  /** It is a read-write lock, so `mode` is `'read'` or `'write'`. Default: false. */
+  readonly readers?: boolean;
+  /** A holder may ask for its lock again. The nested call has the same `owner`. Default: false. */
+  readonly reentrant?: boolean;
+  /** `name` is a list of names, and a call needs all of them. Default: false. */
+  readonly severalNames?: boolean;
+  /** The lock belongs to a whole process, so each worker gets only one call at a time. Default: false. */
+  readonly perProcess?: boolean;
+}
+
+/**
+ * Options of `barrierScenario()`. The adapter exports
+ * `wait(name, { parties, participant, generation, signal })`.
+ */
+export interface BarrierOptions extends CardOptions {
+  /** The number of participants, from 2 to 8. Default: 3. */
+  readonly parties?: number;
+  /** One name serves several rounds, which `generation` counts from 0. Default: false. */
+  readonly reusable?: boolean;
+}
+
+/** What the user has stated of any kind of card. */
+export type Stated = Omit<LockOptions, 'ttlMs'> &
+  BarrierOptions & { readonly kind: CardLayout['kind']; readonly ttlMs?: number };
+
+/** The host names of the workers: each has its own, or all share one. */
+export const [WORKER, MACHINE] = ['worker', 'machine'];
+
+/** The function that the adapter exports. */
+export const adapterExports = {
+  lock: { name: 'withLock', parameters: 'name, work' },
+  election: { name: 'lead', parameters: 'name, work' },
+  barrier: { name: 'wait', parameters: 'name, { parties, participant }' },
+} as const;
+
+const ofAll = ['name', 'adapter', 'servers', 'retryMaxMs', 'dependsOnClocks', 'durable', 'startMs'];
+const ofServices = ['from', 'node', 'setup', 'modules', 'addons'];
+const ofKind = {
+  lock: ['ttlMs', 'renews', 'permits', 'readers', 'reentrant', 'severalNames', 'perProcess'],
+  election: ['ttlMs', 'renews'],
+  barrier: ['parties', 'reusable'],
+};
+const flags = [
+  'renews',
+  'readers',
+  'reentrant',
+  'severalNames',
+  'perProcess',
+  'reusable',
+  'durable',
+  'dependsOnClocks',
+] as const;
+/** Each with its least and its greatest value, and an example. */
+const numbers = [
+  ['permits', 1, 8, 2],
+  ['parties', 2, 8, 3],
+  ['retryMaxMs', 0, 3_600_000, 500],
+  ['startMs', 0, 3_600_000, 1_000],
+] as const;
+/** Below this lease, the usual delays of the simulated machines would make a renewal late. */
+const TTL_MS = [500, 600_000] as const;
+
+/** @throws ScenarioError */
+export function checkedOptions(kind: Stated['kind'], options: CardOptions): Stated {
+  const refuse = (what: string, next: string): never => {
+    throw new ScenarioError(`${kind}Scenario(): ${what}.`, next);
+  };
+  const example = `Write ${kind}Scenario({ adapter: './${kind}.mjs'${kind === 'barrier' ? '' : ', ttlMs: 2_000'} }).`;
+  if (typeof options !== 'object' || options === null)
+    refuse(`it needs options; got ${inspect(options)}`, example);
+  const known = Object.fromEntries([...ofAll, ...ofServices, ...ofKind[kind]].map((name) => [name, true]));
+  checkNames<object>(`options of ${kind}Scenario()`, options, known);
+  const stated: Stated = { ...options, kind };
+  const { adapter, servers = {}, ttlMs, permits = 1, readers } = stated;
+  if (typeof adapter !== 'string')
+    refuse(`adapter must be the path of a module; got ${inspect(adapter)}`, example);
+  if (typeof servers !== 'object' || servers === null || Array.isArray(servers) || typeof servers['run'] === 'string')
+    refuse('servers must give each server a host name', 'Write servers: { db: …, cache: … }.');
+  if (WORKER in servers)
+    refuse(`a server is called "${WORKER}", like the workers`, 'Give that server another name.');
+  if (kind !== 'barrier' && ttlMs !== Infinity && !isWithin(ttlMs, ...TTL_MS))
+    refuse(
+      `ttlMs must be a whole number from ${TTL_MS.join(' to ')}, or Infinity; got ${inspect(ttlMs)}`,
+      'Write the lease that the adapter asks for, such as ttlMs: 2_000, or Infinity if the lock cannot expire.',
+    );
+  for (const name of flags)
+    if (typeof (stated[name] ?? false) !== 'boolean')
+      refuse(`${name} must be true or false; got ${inspect(stated[name])}`, `Write ${name}: true.`);
+  for (const [name, least, most, usual] of numbers)
+    if (!isWithin(stated[name] ?? least, least, most))
+      refuse(
+        `${name} must be a whole number from ${least} to ${most}; got ${inspect(stated[name])}`,
+        `Write ${name}: ${usual}.`,
+      );
+  if (readers === true && permits > 1)
+    refuse(`it has readers, and also ${permits} permits`, 'State either a read-write lock or a semaphore.');
+  return stated;
+}
+
+function isWithin(value: unknown, least: number, most: number): boolean {
+  return typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most;
+}
