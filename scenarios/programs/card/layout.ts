@@ -15,10 +15,10 @@ const USUAL_LEASE_MS = 2_000;
 const CONNECTED_MS = 300;
 const WORKERS = 3;
 
-/** Two callers share the first worker, because some locks cannot tell the tasks of one process apart. */
+/** Some mistakes need two callers besides the holders. More would only cost time, because they poll. */
 export function staffingOf(stated: Stated): Staffing & { readonly callers: number } {
   const { kind, ttlMs = Infinity, permits = 1, parties = WORKERS, perProcess = kind !== 'lock' } = stated;
-  const callers = kind === 'barrier' ? parties : permits + (perProcess ? 2 : 3);
+  const callers = kind === 'barrier' ? parties : permits + 2;
   const unitUs = 1_000 * (ttlMs === Infinity ? USUAL_LEASE_MS : ttlMs);
   return { stated, callers, workers: perProcess ? callers : WORKERS, unitUs };
 }

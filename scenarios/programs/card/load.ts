@@ -20,7 +20,7 @@ export interface CardCall {
 
 type Leases = readonly [min: number, max: number];
 
-const THINK: Leases = [0.02, 0.5];
+const THINK: Leases = [0.02, 0.4];
 const BRIEF: Leases = [0.05, 0.15];
 const USUAL: Leases = [0.05, 0.6];
 const ALMOST_A_LEASE: Leases = [0.6, 0.9];
@@ -42,8 +42,10 @@ export function loadOf(stated: Stated, setting: Setting, row: Row, f: string): W
   const { startUs, unitUs, workerHosts } = setting;
   const count = Math.ceil((CALLS_PER_LEASE * row.lengthUs) / unitUs);
   return {
-    draw({ client, random }) {
-      const plain = { f, caller: client + 1, worker: client % workerHosts.length };
+    draw({ client, random, common }) {
+      // Some locks cannot tell two tasks of one process apart, so in some runs two callers share a worker.
+      const isShared = stated.kind === 'lock' && stated.perProcess !== true && common.below(5) < 2;
+      const plain = { f, caller: client + 1, worker: client % (isShared ? 2 : workerHosts.length) };
       const next = (work?: Leases): CardCall =>
         stated.kind === 'barrier'
           ? plain

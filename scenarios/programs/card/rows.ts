@@ -35,7 +35,7 @@ type Aim = 'inside' | 'stepToTake' | 'stepToWait' | 'stepToKeep' | 'stepToReleas
 /** Draws the faults that begin at one moment, from this time on. */
 type Draw = (random: Random, afterUs: number, isFirst: boolean) => readonly Draft[];
 
-const LENGTH = 7;
+const LENGTH = 6;
 const LONG: Leases = [1.1, 2.2];
 /** A lock that renews must have this much to spare several times. Fixed margins get no longer with it. */
 const SHORT = { leases: 0.04, maxUs: 100_000 };
@@ -181,7 +181,8 @@ function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw } {
         return { fault: hostFaults.split.id, when: { atUs: afterUs }, durationUs, target, args: {} };
       });
     },
-    workerClock: jump(workerHosts),
+    // The third worker has no caller in some runs.
+    workerClock: jump(workerHosts.slice(0, 2)),
     serverClock: jump(serverHosts),
   };
 }
