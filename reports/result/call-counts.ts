@@ -9,6 +9,8 @@ export interface FunctionCalls {
   readonly info: number;
   /** They still hung at the end of a run. */
   readonly open: number;
+  /** Those of `fail` and `info` that ended before the first fault of their run. */
+  readonly withoutFaults: { readonly fail: number; readonly info: number };
   /** It was called while the system was learnt, and never succeeded there. */
   readonly wasRefused: boolean;
 }
@@ -16,6 +18,7 @@ export interface FunctionCalls {
 /** Sorted by name. The keys of the section have an outcome and a function: `ok pay`. */
 export function callsByFunction(counters: Counters = {}): readonly FunctionCalls[] {
   const counts = counters['calls'] ?? {};
+  const early = counters['failed-without-faults'] ?? {};
   const refused = refusedRoutes(counters);
   const names = new Set(Object.keys(counts).map((key) => key.slice(key.indexOf(' ') + 1)));
   return [...names].sort().map((name) => {
@@ -26,9 +29,14 @@ export function callsByFunction(counters: Counters = {}): readonly FunctionCalls
       fail: times('fail'),
       info: times('info'),
       open: times('open'),
+      withoutFaults: { fail: early[`fail ${name}`] ?? 0, info: early[`info ${name}`] ?? 0 },
       wasRefused: refused.has(name),
     };
   });
+}
+
+export function failedWithoutFaults({ withoutFaults }: FunctionCalls): number {
+  return withoutFaults.fail + withoutFaults.info;
 }
 
 export function wasCalled({ ok, fail, info, open, wasRefused }: FunctionCalls): boolean {

@@ -1,6 +1,12 @@
 /** The lines of the summary about calls, hidden crashes, grace times and ignored findings. */
+import { sum } from 'd3-array';
 import { isRoute, shownCall } from '../../core/text/call-names.ts';
-import { callsByFunction, wasCalled } from '../result/call-counts.ts';
+import {
+  callsByFunction,
+  failedWithoutFaults,
+  wasCalled,
+  type FunctionCalls,
+} from '../result/call-counts.ts';
 import { usualError } from '../result/call-errors.ts';
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
@@ -24,6 +30,7 @@ export function callLines(_: Counts, { counters }: ScenarioTally): Lines {
   return [
     ...routeLines(functions.filter(({ name }) => isRoute(name))),
     ...some(figures).map((text, i) => [i === 0 ? 'calls' : '', text] as const),
+    ...failedWithoutFaultsLines(functions),
     ...warnings(
       functions
         .filter(({ ok }) => ok === 0)
@@ -39,6 +46,28 @@ export function callLines(_: Counts, { counters }: ScenarioTally): Lines {
         .map(
           ({ name, open }) =>
             `${counted(open, 'call')} of ${name} never ended: ${open === 1 ? 'it' : 'they'} still hung at the end of a run`,
+        ),
+    ),
+  ];
+}
+
+/**
+ * A call that was refused, as with a 404, is part of most workloads, so it is only counted. One that threw
+ * gets a warning, unless its function never succeeded, which has a warning of its own.
+ */
+function failedWithoutFaultsLines(functions: readonly FunctionCalls[]): Lines {
+  const failed = sum(functions, failedWithoutFaults);
+  if (failed === 0) return [];
+  const ended = ({ ok, fail, info }: FunctionCalls): number => ok + fail + info;
+  const share = (part: number, all: number): string => `${exact(part)} of ${counted(all, 'call')}`;
+  return [
+    ['', `${share(failed, sum(functions, ended))} failed without any fault`],
+    ...warnings(
+      functions
+        .filter(({ ok, withoutFaults }) => ok > 0 && withoutFaults.info > 0)
+        .map(
+          (one) =>
+            `${share(failedWithoutFaults(one), ended(one))} of ${one.name} failed although no fault had been injected. A replay with --trace shows the errors`,
         ),
     ),
   ];

@@ -4,6 +4,7 @@ import type { Counters } from '../../result/counters.ts';
 import { exitCodes } from '../../result/exit-codes.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { style } from '../../words/style.ts';
+import { counterLines } from '../counter-lines.ts';
 import { formatShortEnd } from './short-summary.ts';
 
 const triedWith = (counters: Counters): string =>
@@ -17,6 +18,17 @@ test('a function that was not called does not look like one that has failed', ()
     /1 of 2 functions succeeded, .*; 1 function not called;/,
   );
   expect(triedWith({ calls: { 'ok pay': 3, 'fail refund': 1 } })).not.toContain('not called');
+});
+
+test('calls that fail without any fault are counted, and those that threw get a warning', () => {
+  const failed = { 'info work': 11, 'fail find': 2 };
+  const counters = { calls: { 'ok work': 49, 'ok find': 8, ...failed }, 'failed-without-faults': failed };
+  const tally = campaign([{ ...outcome(1), counters }]);
+  const short = formatShortEnd(tally, style(false), { traces: false, listsUntried: false }).join('\n');
+  expect(short).toContain('warning  11 of 60 calls of work() failed although no fault had been injected');
+  expect(short).toContain('See the warning.');
+  expect(short).toContain('; 13 calls failed without any fault;');
+  expect(counterLines(tally).join('\n')).toContain('13 of 70 calls failed without any fault');
 });
 
 test('the number of pairs may grow while a kind of experiment has had no seed', () => {

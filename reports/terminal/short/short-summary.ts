@@ -1,5 +1,6 @@
 /** The end of a campaign in a few lines: the verdict, what was really tried, and what was left out. */
 import { sum } from 'd3-array';
+import { callsByFunction, failedWithoutFaults } from '../../result/call-counts.ts';
 import { newFindingsOf } from '../../result/findings.ts';
 import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
 import { leftToTry } from '../../result/left-to-try.ts';
@@ -92,6 +93,9 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     leftToTry(campaign);
   const leftOut = leftOutSentence(campaign.scenarios);
   const calls = sum(campaign.scenarios, ({ counts }) => counts.operationsOk);
+  const failed = sum(campaign.scenarios, ({ counters }) =>
+    sum(callsByFunction(counters), failedWithoutFaults),
+  );
   // A kind of experiment lists its pairs only in its first seed.
   const soFar = kindsLeft.some((kind) => kind !== 'storms') ? ' listed so far' : '';
   const tried = [
@@ -103,6 +107,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
       : [
           `${exact(functions - neverSucceeded.length - notCalled.length)} of ${counted(functions, 'function')} succeeded, in ${counted(calls, 'call')}`,
         ]),
+    ...(failed === 0 ? [] : [`${counted(failed, 'call')} failed without any fault`]),
     ...(notCalled.length === 0 ? [] : [`${counted(notCalled.length, 'function')} not called`]),
     ...(dropped.length === 0 ? [] : [`${counted(dropped.length, 'recorded write')} dropped`]),
     `hash ${campaignHash(campaign)}`,

@@ -22,9 +22,14 @@ export function serviceCounters(
     : [callCounter(count, holdsLastCall), crashCounter(services, count), stubCounter(count)];
 }
 
-/** Section `calls`: `ok pay`, `fail pay`, `info pay`, and `open pay` for calls that hang at the end. */
+/**
+ * Section `calls`: `ok pay`, `fail pay`, `info pay`, and `open pay` for calls that hang at the end. Section
+ * `failed-without-faults`: `fail pay` and `info pay` for those that ended before the first fault of the run.
+ */
 function callCounter(count: Count, holdsLastCall: boolean): Counter {
   let lastId = -1;
+  // A trial of `atomicCalls()` delays requests on purpose, which disturbs calls as a fault does.
+  let isDisturbed = holdsLastCall;
   const open = new Map<number, { readonly name: string; readonly node: number; readonly at: number }>();
   const forget = (_: unknown, { node }: { readonly node: number }): void => {
     for (const [id, call] of open) if (call.node === node) open.set(id, { ...call, at: Infinity });
@@ -40,8 +45,12 @@ function callCounter(count: Count, holdsLastCall: boolean): Counter {
       completed({ id, outcome }) {
         const call = open.get(id);
         open.delete(id);
-        if (call !== undefined) count('calls', `${outcome} ${call.name}`);
+        if (call === undefined) return;
+        count('calls', `${outcome} ${call.name}`);
+        if (outcome !== 'ok' && !isDisturbed) count('failed-without-faults', `${outcome} ${call.name}`);
       },
+      faultStarted: () => (isDisturbed = true),
+      stubFailed: () => (isDisturbed = true),
       crashed: forget,
       threw: forget,
     },
