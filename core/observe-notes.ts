@@ -20,6 +20,10 @@ export type LockNote = { lock: string } & (
       token: string | null;
       ttlUs: number | null;
       waitedUs: number | null;
+      /** These three are absent if the program gave no value, as in the records of earlier releases. */
+      permits?: number;
+      shared?: true;
+      reentrant?: true;
     }
   | { name: 'lock.releasing'; holder: string | null }
   | { name: 'lock.released'; holder: string | null }

@@ -105,6 +105,18 @@ export interface GrantNoteOptions extends HolderNoteOptions {
   readonly ttlMs?: number;
   /** `Date.now()` before the request. The lease cannot have begun earlier. */
   readonly askedAt?: number;
+  /** How many may hold the lock at once, as in a semaphore: a whole number from 1 (default 1). */
+  readonly permits?: number;
+  /**
+   * This holder is a reader. Readers may hold the lock together, but not with a holder that lacks this
+   * option. Their number is unlimited, unless they give `permits`.
+   */
+  readonly shared?: boolean;
+  /**
+   * The lock is re-entrant, so this holder keeps it until it has noted one release for each such note. Leave
+   * the option out of the note of a renewal, because a renewal has no release.
+   */
+  readonly reentrant?: boolean;
 }
 
 /** Options of `lock.written()`. */

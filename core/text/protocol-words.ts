@@ -26,7 +26,10 @@ function actionWords(note: ProtocolNote): string {
     case 'lock.acquired': {
       const lease = note.ttlUs === null || note.ttlUs === Infinity ? '' : ` for ${note.ttlUs / 1_000} ms`;
       const token = optional(' with token ', note.token);
-      return `acquired lock ${note.lock}${token}${lease}${optional(' as ', note.holder)}`;
+      const share =
+        note.permits === undefined || note.permits === 1 ? '' : `one of ${note.permits} permits of `;
+      const mode = note.shared === true ? ' in shared mode' : '';
+      return `acquired ${share}lock ${note.lock}${mode}${token}${lease}${optional(' as ', note.holder)}`;
     }
     case 'lock.releasing':
       return `began to release lock ${note.lock}${optional(' as ', note.holder)}`;

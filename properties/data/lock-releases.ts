@@ -24,3 +24,33 @@ export function releasedBy<T extends { readonly grant: LockUser }>(
     holder === null || grant.holder === null ? grant.process === process : grant.holder === holder,
   );
 }
+
+/** Counts how often one holder has entered a re-entrant lock. It starts with the first grant. */
+export class Entries {
+  #depth = 1;
+  /** The notes `releasing` that a note `released` may still repeat. */
+  #announced = 0;
+  #hasLeftInner = false;
+
+  /** Whether the holder has noted a release, and still holds the lock. */
+  get hasLeftInner(): boolean {
+    return this.#hasLeftInner;
+  }
+
+  /** Takes a further grant to the holder. Without `reentrant`, that is a renewal. */
+  enter({ reentrant }: { readonly reentrant?: true }): void {
+    if (reentrant === true) this.#depth += 1;
+  }
+
+  /** @returns whether this release is the outermost one, which ends the holding */
+  leave({ name }: { readonly name: 'lock.releasing' | 'lock.released' }): boolean {
+    if (name === 'lock.released' && this.#announced > 0) {
+      this.#announced -= 1;
+      return false;
+    }
+    if (name === 'lock.releasing') this.#announced += 1;
+    this.#depth -= 1;
+    if (this.#depth > 0) this.#hasLeftInner = true;
+    return this.#depth === 0;
+  }
+}

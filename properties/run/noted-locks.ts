@@ -1,7 +1,7 @@
 /** The locks of a recorded run of programs, as their holders noted them. */
 import type { NoteNamed } from '../../core/observe-notes.ts';
 import { processName, type OfSubprocess } from '../../core/text/subprocess.ts';
-import { isSameUser, releasedBy, type LockUser } from '../data/lock-releases.ts';
+import { Entries, isSameUser, releasedBy, type LockUser } from '../data/lock-releases.ts';
 import { madeAt } from '../map-entries.ts';
 import { hostName } from './hosts.ts';
 import type { Holding, LockHistory } from './lock-history.ts';
@@ -18,6 +18,7 @@ type NotedHolding = { -readonly [K in keyof Holding]: Holding[K] } & {
 interface Open {
   readonly grant: LockUser;
   readonly holding: NotedHolding;
+  readonly entries: Entries;
 }
 
 export interface NotedLock extends LockHistory {
@@ -58,6 +59,7 @@ export function notedLocks(record: RunRecord): NotedLock[] {
     };
     if (leftUs < Infinity) leases.push({ atUs, token, ttlUs: leftUs });
     const earlier = [...open].find(({ grant }) => isSameUser(grant, note));
+    earlier?.entries.enter(note);
     if (earlier?.holding.token === token && atUs <= earlier.holding.toUs) {
       Object.assign(earlier.holding, lease);
       return;
@@ -75,7 +77,7 @@ export function notedLocks(record: RunRecord): NotedLock[] {
       believedUntilUs: endUs,
     };
     holdings.push(holding);
-    open.add({ grant: note, holding });
+    open.add({ grant: note, holding, entries: earlier?.entries ?? new Entries() });
   };
   for (const { step, observation } of record.observations) {
     const host = record.steps.host[step]!;
@@ -90,7 +92,11 @@ export function notedLocks(record: RunRecord): NotedLock[] {
     const process = recorderIn(observation, host);
     if (note.name === 'lock.acquired')
       acquire({ ...note, process, subprocess: subprocessIn(observation) }, host, atUs);
-    else for (const one of releasedBy({ ...note, process }, open)) close(one, atUs, 'released');
+    else
+      for (const one of releasedBy({ ...note, process }, open)) {
+        const isOutermost = one.entries.leave(note);
+        if (isOutermost) close(one, atUs, 'released');
+      }
   }
   return [...locks.values()];
 }

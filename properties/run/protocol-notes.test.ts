@@ -57,6 +57,20 @@ test('a holding ends with its renewed lease, and its holder goes on until its re
   ]);
 });
 
+test('a re-entrant holding ends with its outermost release', () => {
+  const grant = {
+    name: 'lock.acquired',
+    lock: 'door',
+    holder: null,
+    token: null,
+    ttlUs: null,
+    reentrant: true,
+  };
+  const release = { ...grant, name: 'lock.releasing' };
+  const record = recordOf([0, grant], [0, grant], [0, release], [0, release]);
+  expect(notedLocks(record)[0]!.holdings).toMatchObject([{ fromUs: 1_000, toUs: 4_000 }]);
+});
+
 test('a release may lack the name of its holder, or come from another host', () => {
   const grant = { name: 'lock.acquired', lock: 'door', holder: 'x', token: null, ttlUs: null };
   const release = { ...grant, name: 'lock.releasing' };

@@ -52,6 +52,8 @@ function whyNothing({ property, things }: Judged, runs: CountedRuns): string {
     .flatMap(([id, names]) => (id === property ? [names.split('|')] : []))
     .find((names) => !names.some((name) => heard.includes(name)));
   if (missing !== undefined) return missingNote(missing, heard);
+  const late = whyNotedTooLate(property, runs);
+  if (late !== undefined) return late;
   const none =
     violatedIn(runs).length > 0
       ? `It had seen no ${things} when the runs ended.`
@@ -65,6 +67,16 @@ function whyNothing({ property, things }: Judged, runs: CountedRuns): string {
   return calls === undefined
     ? none
     : `${none} It needs ${new Intl.ListFormat('en-GB').format(calls)} of stormglass/notes.`;
+}
+
+/** For a property that has judged nothing. Undefined unless notes of grants came after their lease. */
+export function whyNotedTooLate(property: string, { counters }: CountedRuns): string | undefined {
+  if (counters?.['noted-after-lease']?.[property] === undefined) return undefined;
+  return (
+    'The notes of lock.acquired() came, but each after its lease, which counts from askedAt. ' +
+    'So two holders can only be a warning. ' +
+    'If the library retries or waits in a queue, take askedAt before its last request, or leave askedAt out.'
+  );
 }
 
 /** The groups of which the scenario lists checkers, and none of them has judged anything. */

@@ -9,6 +9,7 @@ import {
   unjudgedGroups,
   unjudgedIn,
   unnotedRoles,
+  whyNotedTooLate,
   type CountedRuns,
 } from '../result/unjudged.ts';
 import { counted, hanging, label } from '../words/figures.ts';
@@ -50,13 +51,25 @@ export function formatUnjudged(runs: CountedRuns, whose = ''): string[] {
   ];
 }
 
-/** A sentence, and lines of code. Empty unless a whole group of checkers, or a fault, lacks notes. */
+/** Sentences, and lines of code. Empty unless a whole group of checkers, or a fault, lacks usable notes. */
 export function notesToAdd(runs: CountedRuns): string[] {
+  const groups = unjudgedGroups(runs);
+  const whyLate = ({ lines }: CheckerGroup): string[] =>
+    [...lines.keys()].flatMap((property) => whyNotedTooLate(property, runs) ?? []);
+  return [
+    ...groups.flatMap(whyLate).flatMap((text) => hanging(label(''), text).map((line) => line.trimStart())),
+    ...missingNotes(
+      runs,
+      groups.filter((group) => whyLate(group).length === 0),
+    ),
+  ];
+}
+
+function missingNotes(runs: CountedRuns, unjudged: readonly CheckerGroup[]): string[] {
   // A checker that is undecided has got notes, and says itself what is wrong with them.
   const isUndecided = ({ lines }: CheckerGroup): boolean =>
     runs.undecided?.some(({ property }) => lines.has(property)) === true;
-  const blind =
-    runs.about?.ofPrograms === true ? unjudgedGroups(runs).filter((one) => !isUndecided(one)) : [];
+  const blind = runs.about?.ofPrograms === true ? unjudged.filter((one) => !isUndecided(one)) : [];
   const aimedAt = checkerGroups.filter(({ roles }) => unnotedRoles(runs).some((role) => roles.has(role)));
   const groups = [...new Set([...blind, ...aimedAt])];
   if (groups.length === 0) return [];

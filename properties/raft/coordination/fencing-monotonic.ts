@@ -6,7 +6,7 @@ import { side, type Evidence, type Violation } from '../../finding.ts';
 import { judgedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
-import { holderOf } from '../noted/holders.ts';
+import { holderOf } from '../noted/holder-findings.ts';
 import { noteEvidence, onNotes, report } from '../noted/notes.ts';
 import { followGrants, type FencedGrant } from '../noted/tokens.ts';
 import { grantEvidence } from './lock-words.ts';

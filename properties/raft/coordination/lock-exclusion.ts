@@ -3,12 +3,10 @@
  * believe that they hold it: fencing tokens are for that.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
-import { evidence, side, type Violation } from '../../finding.ts';
+import { evidence, side } from '../../finding.ts';
 import { judgedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
-import { holderOf, Holders, type TwoHolders } from '../noted/holders.ts';
-import { noteEvidence, report, withHint } from '../noted/notes.ts';
+import { Holders } from '../noted/holders.ts';
 import { grantEvidence } from './lock-words.ts';
 import { LogOrder } from './log-order.ts';
 import { seen, type SeenKind } from './seen.ts';
@@ -20,22 +18,6 @@ const howFreed = {
   'session-ended': 'was freed with the session of',
 } as const;
 
-function twoHolders({ first, second, release }: TwoHolders, nameOf: (host: number) => string): Violation {
-  const { lock, ttlUs } = first;
-  const one = holderOf(first, nameOf);
-  const other = holderOf(second, nameOf);
-  const lease = ttlUs === null || ttlUs === Infinity ? '' : `, for ${seconds(ttlUs)}`;
-  return {
-    rule: 'two-holders',
-    message: `Lock ${lock} was granted to ${other}, while ${one} held it.`,
-    about: { lock },
-    expected: side('no grant', `${one} had acquired ${lock} at ${seconds(first.at)}${lease}.`),
-    observed: side(`granted to ${other}`, `${other} acquired it at ${seconds(second.at)}.`),
-    evidence: [noteEvidence(first), noteEvidence(second)],
-    details: release === undefined ? [] : [`${one} kept it until ${seconds(release.at)}.`],
-  };
-}
-
 /** Judges that a lock has one holder at a time, with an open session. */
 export const lockExclusion: Property = {
   id: 'lock-exclusion',
@@ -45,12 +27,7 @@ export const lockExclusion: Property = {
   needs: 'global-order',
   watch(context) {
     const judged = judgedCount(context, 'grants');
-    if (context.programs !== undefined)
-      return new Holders(context, judged, (two, doubt) => {
-        const lacksLease = doubt === null && two.first.ttlUs === null;
-        const hint = 'If this lock can expire, add ttlMs and askedAt to its notes.';
-        report(context, withHint(twoHolders(two, namesOf(context)), lacksLease && hint), doubt);
-      });
+    if (context.programs !== undefined) return new Holders(context, judged);
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const grants = new Map<string, SeenKind<'lockGranted'>>();

@@ -5,7 +5,7 @@ import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { protocolWords } from '../../../core/text/protocol-words.ts';
 import { bySubprocess, withoutSubprocesses, type OfSubprocess } from '../../../core/text/subprocess.ts';
 import { processOf } from '../../data/process-of.ts';
-import type { Evidence, Violation } from '../../finding.ts';
+import type { Evidence, SuspicionAdvice, Violation } from '../../finding.ts';
 import { reworded } from '../../former-messages.ts';
 import type { Handler, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
@@ -76,12 +76,22 @@ export interface Doubt {
   /** The end of a sentence: `a note may be late`. */
   readonly reason: string;
   readonly line: string;
+  /** Replaces the usual advice, which is to add `line`. */
+  readonly advice?: Partial<SuspicionAdvice>;
 }
 
-/** Reports a violation, or a warning if there is a doubt. */
-export function report(context: WatchContext, found: Violation, doubt: Doubt | null): void {
+/**
+ * Reports a violation, or a warning if there is a doubt.
+ * @param former the message of earlier releases
+ */
+export function report(
+  context: WatchContext,
+  found: Violation,
+  doubt: Doubt | null,
+  former = found.message,
+): void {
   if (undecided.has(context)) return;
-  const violation = { ...found, ...reworded(found.message, withoutSubprocesses(found.message)) };
+  const violation = { ...found, ...reworded(found.message, former, withoutSubprocesses(former)) };
   if (doubt === null) return context.fail(violation);
   const { rule, about = {}, evidence = [], rewordings } = violation;
   const message = `Not proved: ${violation.message} But ${doubt.reason}.`;
@@ -91,6 +101,12 @@ export function report(context: WatchContext, found: Violation, doubt: Doubt | n
       subject: doubt.line,
       toRule: doubt.line,
       toSilence: 'with these notes, a correct program gets no warning',
+      ...doubt.advice,
     },
   );
+}
+
+/** Reports what the notes prove, but what a correct program may do, too. */
+export function warn(context: WatchContext, found: Violation, advice: SuspicionAdvice): void {
+  if (!undecided.has(context)) context.suspect(found, advice);
 }

@@ -59,7 +59,8 @@ export function followGrants(
   const firstGrants = new Map<string, FencedGrant>();
   return {
     'lock.acquired'({ token, ...rest }) {
-      if (token === null) return;
+      // Readers may all get the token of the last writer.
+      if (token === null || rest.shared === true) return;
       const grant = { ...rest, token };
       const first = madeAt(firstGrants, `${token} ${grant.lock}`, () => grant);
       // A renewal keeps its token, and so may a holder that has restarted.
@@ -67,6 +68,8 @@ export function followGrants(
       if (first === grant) judged.count += 1;
       else if (!isRenewal) return onOlder(first, grant, null);
       else if (first.node !== grant.node) onOlder(first, grant, nameDoubt);
+      // The holder of one permit renews its token while later holders have higher ones.
+      if (first !== grant && (first.permits ?? 1) > 1) return;
       const tokens = madeAt(highest, grant.lock, () => new HighestTokens());
       tokens.compare(grant, lateness.earliestUs(grant), onOlder);
     },

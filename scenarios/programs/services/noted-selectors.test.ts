@@ -13,7 +13,7 @@ test.each<[string, Nemesis, string, string]>([
     'a holder',
     clientFaults({ ...times, holderPause: 1 }),
     "lock.acquired('x', { ttlMs: 0 }); lock.acquired('y', { holder: 1 }); lock.releasing('y')",
-    "lock.acquired('x')",
+    "for (const _ of [1, 2]) lock.acquired('x', { reentrant: true }); lock.releasing('x')",
   ],
   [
     'a waiter',

@@ -3,7 +3,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
-import { isSameUser, releasedBy, type LockUser } from '../../../properties/data/lock-releases.ts';
+import { Entries, isSameUser, releasedBy, type LockUser } from '../../../properties/data/lock-releases.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import {
   endsPrograms,
@@ -29,6 +29,7 @@ interface Lease {
   readonly grant: LockUser;
   readonly host: number;
   readonly untilUs: number;
+  readonly entries: Entries;
 }
 
 export class NotedSelectors implements Selectors {
@@ -61,10 +62,13 @@ export class NotedSelectors implements Selectors {
     } else if ('holder' in note) {
       const user = { ...note, process: recorderIn(observation, node) };
       if (user.name === 'lock.acquired') {
-        this.#endLeases(({ grant }) => isSameUser(grant, user));
-        this.#leases.push({ grant: user, host: node, untilUs: at + (user.ttlUs ?? Infinity) });
+        const earlier = this.#leases.find(({ grant }) => isSameUser(grant, user));
+        earlier?.entries.enter(user);
+        this.#endLeases((lease) => lease === earlier);
+        const entries = earlier?.entries ?? new Entries();
+        this.#leases.push({ grant: user, host: node, untilUs: at + (user.ttlUs ?? Infinity), entries });
       } else {
-        const ended = releasedBy(user, this.#leases);
+        const ended = releasedBy(user, this.#leases).filter(({ entries }) => entries.leave(user));
         this.#endLeases((lease) => ended.includes(lease));
       }
     } else if ('barrier' in note) {

@@ -33,12 +33,24 @@ test('a grant has its token as digits, and the time since its request', () => {
   expect(note('lock.acquired', 'door', { askedAt: 6_000 })).toMatchObject({ waitedUs: null });
 });
 
+test('a grant states permits, readers and re-entrance, and its release takes the same options', () => {
+  const options = { permits: 2, shared: true, reentrant: true };
+  expect(note('lock.acquired', 'door', options)).toMatchObject(options);
+  expect(note('lock.acquired', 'door', { shared: false })).toEqual(note('lock.acquired', 'door'));
+  expect(note('lock.releasing', 'door', options)).toEqual(note('lock.releasing', 'door'));
+});
+
 test.each([
   [note('raft.leads', undefined), 'term is undefined, and must be a whole number from 0'],
   [note('raft.appended', [{ term: 1 }]), 'index is undefined, and must be a whole number from 0'],
   [note('raft.applied', { index: 1, data: 'x' }), 'the entry needs a command or a term'],
   [applied(cycle), 'command is [object Object], and must be data without cycles'],
-  [note('lock.acquired', 'door', { ttl: 5 }), 'there is no option ttl, only token, ttlMs, askedAt, holder'],
+  [
+    note('lock.acquired', 'door', { ttl: 5 }),
+    'there is no option ttl, only token, ttlMs, askedAt, holder, permits, shared, reentrant',
+  ],
+  [note('lock.acquired', 'door', { permits: 0 }), 'permits is 0, and must be a whole number from 1'],
+  [note('lock.acquired', 'door', { shared: 'read' }), 'shared is "read", and must be true or false'],
   [
     protocolNote('lock.acquired', ['door', { askedAt: 5 }], () => 1.7e12),
     'askedAt is 5, and must be a value of Date.now()',

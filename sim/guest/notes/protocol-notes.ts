@@ -48,6 +48,7 @@ function read(
     }
     case 'lock.acquired': {
       const options = optionsOf(second, grantOptions);
+      const permits = optional(options, 'permits', positive);
       return {
         name,
         lock: text('name', first),
@@ -55,6 +56,9 @@ function read(
         token: optional(options, 'token', digits),
         ttlUs: optional(options, 'ttlMs', microseconds),
         waitedUs: waitedUs(options, wallMs),
+        ...(permits !== null && { permits }),
+        ...(optional(options, 'shared', flag) === true && { shared: true }),
+        ...(optional(options, 'reentrant', flag) === true && { reentrant: true }),
       };
     }
     case 'lock.releasing':
@@ -88,7 +92,7 @@ function read(
 }
 
 /** A program may pass the same object to its release. */
-const grantOptions = ['token', 'ttlMs', 'askedAt', 'holder'];
+const grantOptions = ['token', 'ttlMs', 'askedAt', 'holder', 'permits', 'shared', 'reentrant'];
 
 /** An option that is ignored could accuse a correct program: `ttl` would leave a lease without an end. */
 function optionsOf(given: unknown, known: readonly string[]): Fields {
@@ -153,6 +157,15 @@ function whole(name: string, value: unknown): number {
   if (Number.isSafeInteger(value) && (value as number) > 0) return value as number;
   const number = Number(digits(name, value));
   return Number.isSafeInteger(number) ? number : refuse(name, value, 'less than 2^53');
+}
+
+function positive(name: string, value: unknown): number {
+  const isPositive = typeof value === 'number' && Number.isSafeInteger(value) && value > 0;
+  return isPositive ? value : refuse(name, value, 'a whole number from 1');
+}
+
+function flag(name: string, value: unknown): boolean {
+  return typeof value === 'boolean' ? value : refuse(name, value, 'true or false');
 }
 
 function microseconds(name: string, ms: unknown): number {
