@@ -114,11 +114,19 @@ function endsOfLease(hold: Hold, grantUs: number, felt: readonly Trouble[], term
   return [...longWork, ...afterLease, { fromUs: leaseEndUs, cause: 'late-start' }];
 }
 
-/** After a failover, clients may use two masters for a long time, so its loss never ends. */
-function losses(grantUs: number, { troubles, terms }: Run): readonly Lapse[] {
-  return troubles.all.flatMap((one) => {
-    const cause = troubles.lossOf(one);
-    const isOver = one.toUs < grantUs && !(cause === 'server-forgot' && terms.failsOver);
-    return cause === null || isOver ? [] : [{ fromUs: one.fromUs, cause }];
+function losses(grantUs: number, run: Run): readonly Lapse[] {
+  return run.troubles.all.flatMap((one) => {
+    const cause = run.troubles.lossOf(one);
+    return cause === null || lastsUntilUs(one, cause, run) < grantUs ? [] : [{ fromUs: one.fromUs, cause }];
   });
+}
+
+/** A lock that is granted later is safe from this loss. */
+function lastsUntilUs({ toUs }: Trouble, cause: LimitCause, { terms, holds }: Run): number {
+  // After a failover, clients may use two masters for a long time.
+  if (cause === 'server-forgot' && terms.failsOver) return Infinity;
+  if (cause !== 'worker-clock') return toUs;
+  // A holder that has read the wrong time may go by it until it gives the lock back.
+  const misled = holds.filter(({ call }) => call.askedUs <= toUs);
+  return Math.max(toUs, ...misled.map(({ leftUs }) => leftUs + tryUs(terms)));
 }

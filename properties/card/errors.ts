@@ -23,7 +23,7 @@ export function crashOf(
     rule: 'crash',
     // To end the process is a way to stop work that has lost its lock, and some libraries choose it.
     excuse: holds.map((hold) => excuseFor(hold, envelope.at, 'ends-process', run)).find(Boolean) ?? null,
-    message: `The worker ${process} ended with ${error}${where}`,
+    message: `The process of a worker (${process}) ended with ${error}${where}`,
     expected: side('the call rejects, or goes on', 'A caller cannot catch an error outside of its call.'),
     observed: side(error, 'It ended the whole process.'),
     evidence: [...holds.map(citingEntry), evidence(crash, envelope, `ended with ${error}`)],

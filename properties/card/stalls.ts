@@ -38,11 +38,12 @@ export function deadlineUs(fromUs: number, calls: readonly Call[], run: Waits): 
 /** Null: nothing excuses that these calls still wait. */
 export function excuseForWaiting(calls: readonly Call[], run: Waits): LimitCause | null {
   const { troubles, terms, stepsUs } = run;
-  const isHindered = troubles.all.some((one) => hindranceOf(one) !== null);
-  const hasGivenUp = ({ refusal, worker }: Call): boolean =>
-    refusal !== null && (stepsUs.get(worker) ?? 0) < troubles.calmUs;
-  if (isHindered && terms.serverHosts.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
-  const mayBeOrphaned = run.deaths > 0 || troubles.all.some((one) => hindranceOf(one) !== null && one.effect !== 'pause');
+  const hindrances = troubles.all.filter((one) => hindranceOf(one) !== null);
+  const isSilent = ({ worker }: Call): boolean => (stepsUs.get(worker) ?? 0) < troubles.calmUs;
+  const hasGivenUp = (call: Call): boolean => call.refusal !== null && isSilent(call);
+  if (hindrances.length > 0 && terms.serverHosts.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
+  if (hindrances.some(({ effect }) => effect === 'power-cut') && calls.some(isSilent)) return 'half-open';
+  const mayBeOrphaned = run.deaths > 0 || hindrances.some(({ effect }) => effect !== 'pause');
   const hasNoLease = terms.kind !== 'barrier' && terms.ttlUs === Infinity;
   return hasNoLease && mayBeOrphaned ? 'never-freed' : troubles.anyLoss;
 }

@@ -11,6 +11,8 @@ export type FaultEffect =
   /** A reset after a request of a holder has reached its server. */
   | 'lost-renewal'
   | 'kill'
+  /** A server ends without closing its connections. */
+  | 'power-cut'
   | 'clock';
 
 /** What the user has stated, and what follows from the servers. Times are in microseconds. */

@@ -67,7 +67,7 @@ export const limitWords = {
     'Let NTP slew the clocks of servers, and never step them.',
   ],
   'worker-clock': [
-    "It depends on the workers' wall clocks, and one of those jumped.",
+    "This happened only after a worker's wall clock had jumped, so the library may depend on that clock.",
     'Keep the clocks of all workers in step, or use a library that goes by the clock of the server.',
   ],
   signal: [
@@ -77,6 +77,10 @@ export const limitWords = {
   'never-freed': [
     'A holder died or lost its connection, and a lock without a lease stayed taken.',
     'Give the lock a lease, or be ready to free it by hand.',
+  ],
+  'half-open': [
+    'A server lost power, and a client went on waiting on a connection that the server had forgotten.',
+    'Switch on TCP keep-alive in the client, or give its requests a timeout.',
   ],
   'no-reconnect': [
     'A connection broke, and the client rejected all later calls without connecting again.',

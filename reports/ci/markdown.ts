@@ -46,7 +46,7 @@ function titleOf(campaign: CampaignTally): string {
   const verdict = verdictOf(campaign);
   if (verdict !== 'held') return titles[verdict];
   const title = noFailureTitle(campaign);
-  return title === 'Passed' ? titles.held : `? ${title}`;
+  return `${['Passed', 'No mistake'].includes(title) ? '✓' : '?'} ${title}`;
 }
 
 interface Section {

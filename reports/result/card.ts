@@ -34,7 +34,7 @@ export interface CardCell {
   readonly why?: string;
 }
 
-export const TOO_FEW_RUNS = `Fewer than ${CARD_RUNS_MIN} runs had a fault of this row that hit a call, and something to check.`;
+export const TOO_FEW_RUNS = `Fewer than ${CARD_RUNS_MIN} runs had a fault of this row that hit a call, and something to check. More seeds may check it.`;
 const NO_TOKENS = 'The adapter gave the work no fencing token.';
 
 /** Row by row. Empty unless the scenario has a card. */
@@ -59,11 +59,6 @@ export function cellsOfCard({ about: { card }, counters }: CardRuns): readonly C
 /** The number of cells that more seeds could check. */
 export function cellsLeft(runs: CardRuns): number {
   return cellsOfCard(runs).filter(({ why }) => why === TOO_FEW_RUNS).length;
-}
-
-/** One more than a cell needs, because a fault may miss. */
-export function usualSeedsOf({ rows }: CardLayout): number {
-  return (CARD_RUNS_MIN + 1) * rows.length;
 }
 
 /** Whether this violation is a mistake of that cell. */

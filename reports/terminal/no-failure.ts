@@ -1,6 +1,7 @@
 /** The verdict of a campaign without a new failure. It says "Passed" only of what was tried. */
 import { sum } from 'd3-array';
 import { shownCall } from '../../core/text/call-names.ts';
+import { cellsLeft } from '../result/card.ts';
 import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
 import { isPartial, isSkipped } from '../result/selection.ts';
@@ -24,9 +25,12 @@ export function noFailureTitle(campaign: CampaignTally): string {
   if (isCut || !isSelectionCovered(campaign)) return hasKnown ? 'No new failure so far' : 'No failure so far';
   if (scenarios.some(isPartial)) return `No ${hasKnown ? 'new ' : ''}failure in what was selected`;
   if (hasKnown) return 'No new failure';
+  if (scenarios.some((one) => cellsLeft(one) > 0)) return 'Not all was checked';
   if (isUnjudged || uncalledChecks(campaign).length > 0) return 'Not all was checked';
   const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
-  return ignored > 0 ? 'All but the ignored findings passed' : 'Passed';
+  if (ignored > 0) return 'All but the ignored findings passed';
+  // A card may have limits, and cells that no run can check.
+  return scenarios.some(({ about }) => about.card !== undefined) ? 'No mistake' : 'Passed';
 }
 
 /** Sentences, each after a space. Empty: nothing is left. */

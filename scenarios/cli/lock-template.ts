@@ -43,9 +43,9 @@ import { expectHolds } from 'stormglass';
 import { test } from 'vitest';
 import myLock from './lock.scenario.js';
 
-// The card has eleven rows, and the seeds take turns. So each row gets six runs.
+// The card has eleven rows, and the seeds take turns. So each row gets five runs.
 test('my lock has no mistake', async () => {
-  await expectHolds(myLock, { seeds: 66 });
+  await expectHolds(myLock, { seeds: 55 });
 }, 180_000);
 `;
 

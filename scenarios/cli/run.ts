@@ -1,6 +1,4 @@
 /** `stormglass run`: runs a campaign. */
-import type { CardLayout } from '../../properties/data/card.ts';
-import { usualSeedsOf } from '../../reports/result/card.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
@@ -75,7 +73,7 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
   const experiments = experimentRuns(args.experiments);
   const { options: given, plan, entries, changed } = await prepare(args);
-  const usual: typeof cardLimits = cardsOf(given.scenarios) === null ? { cpuMs: standardShrinkMs } : cardLimits;
+  const usual: typeof cardLimits = areCards(given.scenarios) ? cardLimits : { cpuMs: standardShrinkMs };
   const limits = { cpuMs: shrinkMs ?? usual.cpuMs, experiments: experiments ?? usual.experiments };
   const coverage = args.coverage
     ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)
@@ -268,12 +266,14 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
   const files = asksForFiles(reporters, args.out);
   const plan = { reporters, out, files, json, color, resultName };
-  const cards = cardsOf(scenarios);
+  // Without --seeds, a report card gets as many as its cells need.
+  const isUsual = args.seeds === undefined && args.seed === undefined;
+  const count = isUsual && areCards(scenarios) ? Math.max(...scenarios.map(({ minSeeds }) => minSeeds)) : seeds;
   // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
   const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
   const range = args['until-covered']
     ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
-    : { seeds: cards === null ? seeds : seedRange(args, Math.max(...cards.map(usualSeedsOf)), () => 0).seeds };
+    : { seeds: count };
   const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
   // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
   // programs, however, has to keep all their programs and databases in memory.
@@ -286,10 +286,8 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   };
 }
 
-/** Null unless each scenario has a report card. */
-function cardsOf(scenarios: CampaignOptions['scenarios']): readonly CardLayout[] | null {
-  const cards = scenarios.flatMap(({ card }) => card ?? []);
-  return cards.length > 0 && cards.length === scenarios.length ? cards : null;
+function areCards(scenarios: CampaignOptions['scenarios']): boolean {
+  return scenarios.length > 0 && scenarios.every(({ card }) => card !== undefined);
 }
 
 async function perform(

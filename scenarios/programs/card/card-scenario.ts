@@ -4,6 +4,7 @@ import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Nemesis } from '../../../sim/faults.ts';
 import { scenario } from '../../engine/author/define.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { PlanReader } from '../runtime/checked-run.ts';
 import { callerFolder } from '../services/caller-folder.ts';
@@ -11,7 +12,7 @@ import { folderAt } from '../services/services.ts';
 import { cardSystem } from './card-system.ts';
 import { hostFaults, processFaults } from './faults.ts';
 import { layoutOf, settingOf, staffingOf } from './layout.ts';
-import { loadOf } from './load.ts';
+import { loadOf, type CardCall } from './load.ts';
 import {
   adapterExports,
   checkedOptions,
@@ -104,7 +105,15 @@ function cardScenario(kind: Stated['kind'], options: CardOptions, called: (...gi
     ),
     plan(seed) {
       const at = (seed - 1) % rows.length;
-      return { ...ofRows[at]!.plan(seed), configuration: { row: rows[at]!.id } };
+      const plan = withoutIdleWorkers(ofRows[at]!.plan(seed), setting.workerHosts);
+      return { ...plan, configuration: { row: rows[at]!.id } };
     },
   };
+}
+
+/** To load a client library takes a good part of a run's time. */
+function withoutIdleWorkers(plan: ScenarioPlan, workerHosts: readonly number[]): ScenarioPlan {
+  const calls = plan.clients.flatMap(({ operations }) => operations.map(({ op }) => op as CardCall));
+  const absent = workerHosts.filter((host) => !calls.some(({ worker }) => workerHosts[worker] === host));
+  return absent.length === 0 ? plan : withWorld(plan, { absent });
 }

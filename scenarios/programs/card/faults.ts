@@ -101,7 +101,7 @@ const effectsByName: { readonly [Name in keyof typeof hostFaults]: FaultEffect }
   shortPause: 'delay',
   longPause: 'pause',
   kill: 'kill',
-  powerCut: 'kill',
+  powerCut: 'power-cut',
   cutOff: 'cut',
   deaf: 'cut',
   split: 'cut',

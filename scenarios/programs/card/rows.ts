@@ -1,4 +1,5 @@
 /** The rows of a card, and how each draws its faults. All times are in leases. */
+import type { StepKind } from '../../../core/observe-card.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { CardRow } from '../../../properties/card/cells.ts';
 import type { Terms } from '../../../properties/card/terms.ts';
@@ -31,7 +32,7 @@ export interface Setting extends Terms {
  * The moments at which a fault begins. A random instant would hardly ever fall between two steps of a
  * library, such as its `GET` and its `DEL`.
  */
-type Aim = 'inside' | 'stepToTake' | 'stepToWait' | 'stepToKeep' | 'stepToRelease';
+type Aim = 'inside' | 'cardLeft' | StepKind;
 /** Draws the faults that begin at one moment, from this time on. */
 type Draw = (random: Random, afterUs: number, isFirst: boolean) => readonly Draft[];
 
@@ -124,13 +125,13 @@ function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw } {
     const match = { on: 'observation', kind: aim === 'inside' ? inside : aim } as const;
     // The shortest work takes longer than this delay.
     const delayUs = aim === 'inside' ? drawUs([0, 0.04], unitUs, random) : 0;
-    const nth = aim === 'inside' ? 1 : oneOf([1, 1, 2, 3], random);
+    const nth = aim.startsWith('step') ? oneOf([1, 1, 2, 3], random) : 1;
     return { fault: fault.id, when: { match, nth, afterUs, delayUs }, durationUs, target: matched, args: {} };
   };
   const onWorker =
-    (faults: readonly Fault[], length: Leases, ofUs = unitUs): Draw =>
+    (fault: Fault, length: Leases, ofUs = unitUs): Draw =>
     (random, afterUs, isFirst) => [
-      aimed(oneOf(faults, random), drawAim(random, isFirst), afterUs, drawUs(length, ofUs, random), random),
+      aimed(fault, drawAim(random, isFirst), afterUs, drawUs(length, ofUs, random), random),
     ];
   const jump =
     (among: readonly number[]): Draw =>
@@ -155,10 +156,16 @@ function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw } {
         args: { amount: Math.round(shortUs / 8) },
       },
     ],
-    shortPause: onWorker([ofWorkers.shortPause], [0.3, 1], shortUs),
-    longPause: onWorker([ofWorkers.longPause], LONG),
-    kill: onWorker([ofWorkers.kill], [0.1, 0.5]),
-    partition: onWorker([hostFaults.cutOff, hostFaults.deaf], LONG),
+    shortPause: onWorker(ofWorkers.shortPause, [0.3, 1], shortUs),
+    longPause: onWorker(ofWorkers.longPause, LONG),
+    kill: onWorker(ofWorkers.kill, [0.1, 0.5]),
+    partition(random, afterUs, isFirst) {
+      // The release of a worker that is cut off at the end of its work arrives when the lock has moved on.
+      const isAtEnd = kind !== 'barrier' && (isFirst && !renews ? random.below(4) > 0 : random.below(4) === 0);
+      const aim = isAtEnd ? 'cardLeft' : drawAim(random, isFirst);
+      const fault = aim.startsWith('step') && random.below(3) === 0 ? hostFaults.deaf : hostFaults.cutOff;
+      return [aimed(fault, aim, afterUs, drawUs(LONG, unitUs, random), random)];
+    },
     lostResponse(random, afterUs, isFirst) {
       const aim = drawAim(random, isFirst);
       const fault = aim === 'stepToKeep' ? hostFaults.lostRenewal : hostFaults.lostResponse;

@@ -146,6 +146,8 @@ export class Worker {
     task.phase = 'releasing';
     for (const name of names) this.#note('lock.releasing', name, { holder });
     this.emit({ kind: 'cardLeft', call: id, threw: throws });
+    // A fault that this observation sets off begins before the library sends its release.
+    await this.#sleep(1);
     if (throws) throw thrown;
   }
 

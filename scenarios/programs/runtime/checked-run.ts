@@ -126,7 +126,8 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   if (system.services !== undefined) for (const role of roles) count('aimed-at', role);
   return [
     ...mixes.map((mix) => mix.counter(scenario, plan, count)),
-    ...serviceCounters(system.services, count, hasTrials),
+    // A report card has a column of its own for crashes and calls that fail.
+    ...(scenario.card === undefined ? serviceCounters(system.services, count, hasTrials) : []),
     raftCounter(system, count),
   ];
 }
