@@ -186,7 +186,7 @@ const orders = {
   properties: [
     ['data'],
     ['run', 'history', 'raft'],
-    ['requests', 'notes'],
+    ['requests', 'notes', 'card'],
     ['services'],
     ['health'],
     ['suspicions'],
@@ -220,7 +220,7 @@ const orders = {
     ['runtime'],
     ['services', 'start', 'explain', 'coverage'],
     ['servers', 'set-up', 'self-test', 'jobs'],
-    ['try-start', 'own-raft'],
+    ['try-start', 'own-raft', 'card'],
     ['init-raft'],
   ],
   'scenarios/backend': [
@@ -405,8 +405,8 @@ export default tseslint.config(
       'sim/servers/list.ts',
       'scenarios/index.ts',
       'core/released-protocols.ts',
-      // The text of the example of `init services`.
-      'scenarios/cli/payments-template.ts',
+      // The texts of the examples of `init services` and `init lock`.
+      'scenarios/cli/{payments,lock}-template.ts',
       // Parts of the file of options of PostgreSQL.
       'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
       // Prisma names its providers, and the stand-in for its engine is a client of PostgreSQL.

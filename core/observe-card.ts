@@ -32,8 +32,8 @@ export type CardObservation =
       workMs: number;
       generation: number;
     }
-  /** The adapter called `work`. `token`: its digits. */
-  | { kind: 'cardEntered'; call: number; token: string | null }
+  /** The adapter called `work`. `token`: its digits. `signal`: the state of the one that it passed. */
+  | { kind: 'cardEntered'; call: number; token: string | null; signal: 'none' | 'live' | 'aborted' }
   /** The signal that `work` got has aborted. */
   | { kind: 'cardTold'; call: number }
   /** The work asks for the lock that it holds. */

@@ -25,6 +25,7 @@ export interface Hold {
   readonly token: bigint | null;
   /** Infinity while it is inside. The death of its process ends a hold, too. */
   leftUs: number;
+  readonly hasSignal: boolean;
   /** When the lock said that it was lost; Infinity: it has not. */
   toldUs: number;
   threw: boolean;
@@ -54,6 +55,10 @@ export function citingEntry({ call, enteredUs, token }: Hold): Evidence {
   const to = call.mode === 'read' ? ' to read' : '';
   const withToken = token === null ? '' : ` with token ${token}`;
   return citing(call, 'cardEntered', enteredUs, `began its work in the lock${to}${withToken}`);
+}
+
+export function citingWait({ call, caller, host }: Call, at: number): Evidence {
+  return { at, node: host, text: `still waited (caller ${caller})`, operation: call };
 }
 
 /** Empty while the holder is inside. */

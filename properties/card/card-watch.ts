@@ -111,7 +111,7 @@ export class CardWatch implements Watch, Waits {
     if (this.terms.kind === 'barrier') madeAt(this.#rounds, roundKey(call), () => []).push(call);
   }
 
-  #entered({ call: id, token }: ObservationOf<'cardEntered'>, nowUs: number): void {
+  #entered({ call: id, token, signal }: ObservationOf<'cardEntered'>, nowUs: number): void {
     this.#checkProgress(nowUs);
     const call = this.#callOf(id);
     const hold: Hold = {
@@ -120,7 +120,8 @@ export class CardWatch implements Watch, Waits {
       grantsUs: new Map(call.names.map((name) => [name, earliestGrantUs(call, name, nowUs, this)])),
       token: token === null ? null : BigInt(token),
       leftUs: Infinity,
-      toldUs: Infinity,
+      hasSignal: signal !== 'none',
+      toldUs: signal === 'aborted' ? nowUs : Infinity,
       threw: false,
     };
     call.hold = hold;

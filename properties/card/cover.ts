@@ -82,8 +82,14 @@ function lapsesOf(hold: Hold, name: string, run: Run): readonly Lapse[] {
   const grantUs = hold.grantsUs.get(name) ?? hold.call.askedUs;
   const felt = run.troubles.feltSince(hold.call.worker, grantUs);
   const isExcused = felt.some(({ fromUs }) => fromUs <= hold.toldUs);
+  // The timer of a signal cannot run while its process stands still.
+  const isAwake = felt.every(({ effect, isOfServer }) => isOfServer || (effect !== 'pause' && effect !== 'delay'));
+  const owedUntilUs = run.terms.signalsInTime && isAwake ? hold.toldUs : 0;
   return [
-    ...endsOfLease(hold, grantUs, felt, run.terms),
+    ...endsOfLease(hold, grantUs, felt, run.terms).map(({ fromUs, cause }) => ({
+      fromUs: Math.max(fromUs, owedUntilUs),
+      cause,
+    })),
     ...losses(grantUs, run),
     ...(isExcused ? [{ fromUs: hold.toldUs, cause: 'signal' as const }] : []),
   ];

@@ -1,4 +1,5 @@
 /** Decides whether a holder that enters is one too many, and whether a correct lock could have let it in. */
+import type { LimitCause } from '../data/card.ts';
 import { side } from '../finding.ts';
 import { seconds } from '../words.ts';
 import { callerName, citing, citingEntry, isInside, type Hold } from './calls.ts';
@@ -14,8 +15,17 @@ export function overlapsOf(entering: Hold, run: Run): readonly Verdict[] {
     if (inside.length < permits) return [];
     const covered = inside.filter((one) => coveredUntilUs(one, name, run) > nowUs);
     const holds = [...(covered.length >= permits ? covered : inside), entering];
-    return [{ ...described(holds, name, run), excuse: whyUncovered(holds, [name], nowUs, run) }];
+    return [{ ...described(holds, name, run), excuse: excuseFor(holds, name, nowUs, run) }];
   });
+}
+
+/** A user whose lock has a signal needs to know whether that signal would have stopped the work in time. */
+function excuseFor(holds: readonly Hold[], name: string, nowUs: number, run: Run): LimitCause | null {
+  const cause = whyUncovered(holds, [name], nowUs, run);
+  if (cause !== 'cut-off' && cause !== 'broken-connection') return cause;
+  const lapsed = holds.filter((one) => coveredUntilUs(one, name, run) <= nowUs);
+  if (lapsed.some(({ toldUs }) => toldUs <= nowUs)) return 'signal';
+  return lapsed.every(({ hasSignal }) => hasSignal) ? 'late-signal' : cause;
 }
 
 function described(holds: readonly Hold[], name: string, run: Run): Omit<Verdict, 'excuse'> {
@@ -52,14 +62,16 @@ function described(holds: readonly Hold[], name: string, run: Run): Omit<Verdict
 
 function leaseOf(hold: Hold, name: string, run: Run): string {
   const { call, enteredUs, toldUs } = hold;
-  const { ttlUs } = run.terms;
+  const { ttlUs, signalsInTime } = run.terms;
   const untilUs = coveredUntilUs(hold, name, run);
   const grantUs = hold.grantsUs.get(name)!;
   const lease =
     ttlUs === Infinity ? '' : ` Its lease of ${seconds(ttlUs)} began at ${seconds(grantUs)} or later.`;
   const cover =
     untilUs === Infinity
-      ? `No fault has hit it that would let a correct lock ${ttlUs === Infinity ? 'end' : 'miss a renewal'}.`
+      ? signalsInTime
+        ? 'The lock has not signalled a loss, so it must still be its own.'
+        : `No fault has hit it that would let a correct lock ${ttlUs === Infinity ? 'end' : 'miss a renewal'}.`
       : `A correct lock is certainly its own until ${seconds(untilUs)}.`;
   const told = toldUs === Infinity ? '' : ` The lock told it of a loss at ${seconds(toldUs)}.`;
   return `Caller ${call.caller} asked at ${seconds(call.askedUs)}, and entered at ${seconds(enteredUs)}.${lease} ${cover}${told}`;

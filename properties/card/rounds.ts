@@ -1,7 +1,7 @@
 /** Decides whether a barrier has left somebody waiting. The checker of barriers finds an early release. */
 import { side, type Violation } from '../finding.ts';
 import { seconds } from '../words.ts';
-import { callerName, citing, type Call } from './calls.ts';
+import { callerName, citing, citingWait, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';
 import { deadlineUs, excuseForWaiting, retryAdvice, type Waits } from './stalls.ts';
 
@@ -40,7 +40,7 @@ export function stalledRound(round: Round, nowUs: number, run: Waits): Verdict |
     details: [retryAdvice(run)],
     evidence: [
       ...round.map((call) => citing(call, 'cardAsked', call.askedUs, 'arrived at the barrier')),
-      { at: nowUs, node: first.host, text: `still waited (caller ${first.caller})` },
+      ...waiting.map((call) => citingWait(call, nowUs)),
     ],
   };
 }

@@ -2,7 +2,7 @@
 import type { LimitCause } from '../data/card.ts';
 import { side } from '../finding.ts';
 import { seconds } from '../words.ts';
-import { callerName, citing, citingEntry, citingExit, isInside, type Call } from './calls.ts';
+import { callerName, citing, citingEntry, citingExit, citingWait, isInside, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';
 import type { Run } from './cover.ts';
 import { hindranceOf } from './troubles.ts';
@@ -104,8 +104,10 @@ function described(
     details: [...calls.map(whatItWaitsFor), retryAdvice(run)],
     evidence: [
       ...(last === undefined ? [] : [citingEntry(last), ...(last.call.hasSettled ? citingExit(last) : [])]),
-      ...calls.map((call) => citing(call, 'cardAsked', call.firstAskedUs, `asked for ${namesOf(call)}`)),
-      { at: nowUs, node: first.host, text: `still waited (caller ${first.caller})` },
+      ...calls
+        .filter(({ firstAskedUs }) => firstAskedUs >= (last?.enteredUs ?? 0))
+        .map((call) => citing(call, 'cardAsked', call.firstAskedUs, `asked for ${namesOf(call)}`)),
+      ...calls.map((call) => citingWait(call, nowUs)),
     ],
   };
 }

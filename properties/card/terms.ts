@@ -29,6 +29,8 @@ export interface Terms {
   /** Null: it is not stated. */
   readonly retryMaxUs: number | null;
   readonly dependsOnClocks: boolean;
+  /** A holder that is awake is told of a loss before another can get the lock. */
+  readonly signalsInTime: boolean;
   /** The host of each worker. */
   readonly workerHosts: readonly number[];
   readonly serverHosts: readonly number[];

@@ -74,6 +74,10 @@ export const limitWords = {
     'A fault hit a holder, the lock signalled its loss, and the holder worked on.',
     'Stop the work when the signal aborts.',
   ],
+  'late-signal': [
+    'A holder could not reach a server, and its signal had not aborted when another got the lock.',
+    'Do not rely on this signal alone, but let the resource check a fencing token.',
+  ],
   'never-freed': [
     'A holder died or lost its connection, and a lock without a lease stayed taken.',
     'Give the lock a lease, or be ready to free it by hand.',

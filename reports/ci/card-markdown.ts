@@ -1,6 +1,6 @@
 /** A report card in Markdown, for the summary of a job. */
 import type { ScenarioTally } from '../result/tally.ts';
-import { shownCard, type CardNote, type ShownCell } from '../words/card-words.ts';
+import { shownCard, type CardNote, type ShownCell } from '../result/shown-card.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { codeName, fenced } from './markdown-text.ts';
 

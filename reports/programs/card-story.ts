@@ -1,61 +1,58 @@
 /**
  * Chooses the steps for a finding of a report card. The workers do nothing but use the lock, so each of their
- * requests is the lock's own, and no key has to be found out.
+ * requests and system calls is the lock's own, and no key has to be found out.
  */
-import { group } from 'd3-array';
+import type { Finding } from '../../properties/finding.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
+import { changesData } from './data.ts';
 import { foldAlike, foldRepeats } from './fold.ts';
 import { joinAnswers, joinToFaults } from './join.ts';
-import { keysWrittenBy } from './lock-keys.ts';
 import type { Line } from './log/line.ts';
 import type { Row } from './rows.ts';
 
 /** A library may read, write and commit before its caller enters. */
 const LEADING_MAX = 3;
+/** With more rows, changes are folded, too. */
 const ROWS_MAX = 40;
 
-export function cardRows(record: RunRecord, log: readonly Line[]): readonly Row[] {
+export function cardRows(record: RunRecord, log: readonly Line[], { evidence }: Finding): readonly Row[] {
   const cited = log.filter(({ isEvidence }) => isEvidence === true);
-  const byProcess = group(
-    log.filter(({ kind, isRoutine }) => kind === 'request' && isRoutine !== true),
-    ({ request }) => `${request?.asker} ${request?.askerSubprocess}`,
+  const entries = cited.filter(({ at, host }) =>
+    evidence.some((one) => one.at === at && one.node === host && one.observation?.kind === 'cardEntered'),
   );
-  const leading = new Set(cited.flatMap((line) => leadingTo(line, byProcess)));
+  const commands = log.filter(isCommand);
+  const leading = new Set(entries.flatMap((entry) => leadingTo(entry, commands)));
   const fromUs = Math.min(...[...cited, ...leading].map(({ at }) => at));
-  const requests = new Set([...byProcess.values()].flat());
-  const faults = new Set(record.faults.filter(({ toUs }) => toUs >= fromUs).map(({ seq }) => seq));
+  const inForce = new Set(record.faults.filter(({ toUs }) => toUs >= fromUs).map(({ seq }) => seq));
   // An earlier fault may have left something behind, such as a key that never expires.
   const before = log.findLast(({ kind, at }) => kind === 'fault' && at < fromUs);
   const lines = log.filter((line) => {
-    if (line.kind === 'fault') return line === before || line.at >= fromUs || faults.has(line.seq);
-    return line.isEvidence === true || (line.at >= fromUs && (requests.has(line) || isOfState(line)));
+    if (line.kind === 'fault') return line === before || line.at >= fromUs || inForce.has(line.seq);
+    const isOfLock = isCommand(line) || line.kind === 'answer' || line.kind === 'expiry';
+    return line.isEvidence === true || (line.at >= fromUs && isOfLock);
   });
   const isPinned = (line: Line): boolean => line.isEvidence === true || leading.has(line);
-  const isChange = (line: Line): boolean => isPinned(line) || writes(line);
+  const isKept = (line: Line): boolean => isPinned(line) || changes(line);
   const joined = joinAnswers(joinToFaults(lines), isPinned, true);
-  const rows = foldRepeats(joined, isChange, true);
-  const fewer = rows.length <= ROWS_MAX ? rows : foldAlike(rows, isChange);
-  return fewer.length <= ROWS_MAX ? fewer : foldAlike(rows, isPinned);
+  const rows = foldAlike(foldRepeats(joined, isKept, true), isKept);
+  return rows.length <= ROWS_MAX ? rows : foldAlike(rows, isPinned);
 }
 
-/** The last write of this process before the line, and the few different requests that came before that. */
-function leadingTo(line: Line, byProcess: ReadonlyMap<string, readonly Line[]>): readonly Line[] {
-  const own = byProcess.get(`${line.host} ${line.subprocess}`) ?? [];
-  const last = own.filter(({ seq }) => seq <= line.seq).slice(-LEADING_MAX);
-  const [write] = last.filter(writes).slice(-1);
-  const isOfTry = (one: Line): boolean =>
-    one.strand?.key === write?.strand?.key && !last.some((later) => later.seq > one.seq && isAlike(one, later));
-  return write === undefined ? last.slice(-1) : last.filter(isOfTry);
+/** The requests of kind `file` are reads and writes of whole files, which the system calls show, too. */
+function isCommand({ kind, request, isRoutine, fileCall }: Line): boolean {
+  return fileCall !== undefined || (kind === 'request' && isRoutine !== true && request?.facts.kind !== 'file');
 }
 
-function isAlike(a: Line, b: Line): boolean {
-  return a.request?.facts.shape === b.request?.facts.shape;
+function changes({ request, fileCall }: Line): boolean {
+  return fileCall?.changes ?? (request !== undefined && changesData(request));
 }
 
-function writes({ request }: Line): boolean {
-  return request !== undefined && keysWrittenBy(request).length > 0;
-}
-
-function isOfState({ kind }: Line): boolean {
-  return kind === 'expiry' || kind === 'answer' || kind === 'host';
+/** The commands of the try that let a caller in. An earlier try begins where a command comes again. */
+function leadingTo(entry: Line, commands: readonly Line[]): readonly Line[] {
+  const isOwn = ({ request, host, subprocess }: Line): boolean =>
+    (request?.asker ?? host) === entry.host && (request?.askerSubprocess ?? subprocess) === entry.subprocess;
+  const last = commands.filter((one) => one.seq <= entry.seq && isOwn(one)).slice(-LEADING_MAX);
+  const work = (last.findLast(changes) ?? last.at(-1))?.strand?.key;
+  const isRepeated = (one: Line, i: number): boolean => last.slice(i + 1).some(({ shape }) => shape === one.shape);
+  return last.slice(last.findLastIndex(isRepeated) + 1).filter(({ strand }) => strand?.key === work);
 }

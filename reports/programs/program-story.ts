@@ -62,7 +62,7 @@ export function programStory(
   finding: Finding,
   findings: Findings | null = null,
 ): ProgramStory {
-  if (isOfCard(finding)) return wholeStory(cardRows(record, all));
+  if (isOfCard(finding)) return wholeStory(cardRows(record, all, finding));
   const log = finding.subject === undefined ? all : ofTrial(all, finding);
   const focus = focusOf(record, log, finding);
   const isCited: IsPinned = ({ id, isEvidence }) =>

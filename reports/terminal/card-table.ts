@@ -1,6 +1,6 @@
 /** A report card for the terminal. */
 import type { ScenarioTally } from '../result/tally.ts';
-import { shownCard, type CardNote, type ShownCell } from '../words/card-words.ts';
+import { shownCard, type CardNote, type ShownCell } from '../result/shown-card.ts';
 import type { Style } from '../words/style.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { paragraph } from './short/width.ts';

@@ -1,7 +1,7 @@
 /** Makes the page of a campaign from its tally. */
 import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unjudged-lines.ts';
-import { shownCard } from '../../words/card-words.ts';
+import { shownCard } from '../../result/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { campaignHash, coverageJudged, missedNotes, slowestOf } from '../../result/tally.ts';

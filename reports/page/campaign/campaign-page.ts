@@ -3,7 +3,7 @@
  * itself decides nothing: what is counted, grouped, sorted or left out is decided when this is made. Times
  * are virtual microseconds unless they say "wall".
  */
-import type { ShownCard } from '../../words/card-words.ts';
+import type { ShownCard } from '../../result/shown-card.ts';
 import type { Measure } from '../../result/measures.ts';
 import type { CampaignTally, SlowSeed, Trouble } from '../../result/tally.ts';
 import type { Verdict } from '../../result/verdict.ts';

@@ -1,5 +1,5 @@
 /** A report card on the page of its campaign. */
-import type { CardNote, ShownCard, ShownCell } from '../../words/card-words.ts';
+import type { CardNote, ShownCard, ShownCell } from '../../result/shown-card.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { commandHtml } from '../html/command-html.ts';
 import { html, type Html } from '../html/html.ts';

@@ -60,6 +60,8 @@ export interface Entry {
   readonly isClosed?: boolean;
   /** Only for the kind `error`. `isOwn`: the program's own code threw it. */
   readonly error?: { readonly isOwn: boolean; readonly isCaught: boolean; readonly isFatal: boolean };
+  /** Only for a system call of a lock on files. */
+  readonly fileCall?: { readonly changes: boolean };
   /** The files that it writes or syncs, or that a power cut has changed on the host `peer`. */
   readonly files?: readonly string[];
   /** Only for a `note` of `record()`. `values`: its fields, each as `index 7`. */

@@ -10,6 +10,7 @@ import { connectionEntries } from './connections.ts';
 import { detailEntries } from './details.ts';
 import { errorEntries } from './errors.ts';
 import { faultEntries } from './faults.ts';
+import { fileCallEntries } from './file-calls.ts';
 import { fileEntries, lossEntries, powerCutNotes } from './files.ts';
 import { inOrderOfRun, loopMin, timeless, type Draft, type Line, type Strand } from './line.ts';
 import { notesOf } from './notes.ts';
@@ -46,6 +47,7 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
     ...trafficEntries(record),
     ...errorEntries(record),
     ...fileEntries(record),
+    ...fileCallEntries(record),
     ...lossEntries(record),
     ...detailEntries(record),
     ...recordedEntries(record),
@@ -143,11 +145,13 @@ function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Fin
   const cited = new Set(stepsOfEvidence(record, finding).map(entryOf));
   const added = conflict
     .filter((one) => entryOf(one) === undefined)
-    .map(({ step, evidence }): Draft => {
+    .map(({ step, evidence, observation }): Draft => {
       const [seq, host] = [steps.seq[step]!, steps.host[step]!];
       const text = evidence?.text ?? `was found wrong: ${finding.message}`;
       const at = evidence?.at ?? finding.at;
-      return { kind: 'check', seq, at, order: Number.MAX_SAFE_INTEGER, host, text, isEvidence: true };
+      const { subprocess } = (observation ?? {}) as { readonly subprocess?: string };
+      const line = { seq, at, order: Number.MAX_SAFE_INTEGER, host, text, ...(subprocess && { subprocess }) };
+      return { kind: 'check', ...line, isEvidence: true };
     });
   const last = conflict.at(-1);
   const lastSeq = last?.evidence == null ? finding.seq : steps.seq[last.step]!;

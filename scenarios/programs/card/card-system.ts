@@ -10,7 +10,7 @@ import type { ClientProcess, Done, System } from '../../engine/author/scenario.t
 import { services } from '../services/services.ts';
 import { Crew } from './crew.ts';
 import type { CardCall } from './load.ts';
-import { adapterExports, MACHINE, WORKER, type Stated } from './options.ts';
+import { adapterExports, WORKER, type Stated } from './options.ts';
 import { errorText, Worker, type Adapter } from './worker.ts';
 
 /** A worker that has ended by itself starts again after this time, as under a supervisor. */
@@ -39,7 +39,7 @@ export function cardSystem(staffing: Staffing, from: string): System {
   const env = (replica: number): { WORKER: string } => ({ WORKER: String(replica) });
   const service = { run, modules, addons, restartMs: RESTART_MS };
   const plain = services(
-    hasServers ? { ...servers, [WORKER]: { ...service, replicas: workers, env } } : { [MACHINE]: service },
+    hasServers ? { ...servers, [WORKER]: { ...service, replicas: workers, env } } : { machine: service },
     { from, ...(setup && { setup }), ...(node !== undefined && { node }) },
   );
   const { hosts } = plain.services!.at(-1)!;
@@ -86,7 +86,8 @@ function hostOfAll(make: MakeKernel, crew: Crew, staffing: Staffing): Process {
       crew.stepped(number);
       return parent.ports.clock.monotonicUs() < slowUntilUs ? timingOf(parent.ports).below(slowUs) : 0;
     };
-    const own = { ...asWorker(number, crew, staffing), env: { WORKER: String(number + 1) }, beforeFileCall };
+    const env = { WORKER: String(number + 1) };
+    const own = { ...asWorker(number, crew, staffing), env, beforeFileCall, notesFileCalls: true as const };
     startProcess(parent, own, afterUs, () => {
       start(parent, number, downUs.get(number) ?? RESTART_MS * 1_000);
       downUs.delete(number);
@@ -138,7 +139,7 @@ function asWorker(number: number, crew: Crew, { stated, unitUs }: Staffing): Par
     const [frame = ''] = isError(error) ? framesIn(error.stack) : [];
     const place = /([^\s(]+:\d+)(:\d+)?\)?$/.exec(frame)?.[1]?.replace(/^.*(\/node_modules|\/app)\//, '') ?? '';
     if (worker !== null && crew.has(worker))
-      guest.ports.emit({ kind: 'cardCrashed', worker: number, process: worker.process, error: text, place });
+      worker.crashed(text, place);
     crew.leave(number);
     if (!crew.hasLoaded && guest.ports.clock.monotonicUs() > (stated.startMs ?? 0) * 1_000 + LOADS_WITHIN_US)
       guest.cannotRun(

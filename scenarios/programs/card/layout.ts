@@ -41,6 +41,7 @@ export function settingOf({ stated, workers, unitUs }: Staffing, system: System,
     hasSeveralNames: stated.severalNames ?? false,
     retryMaxUs: retryMaxMs === undefined ? null : retryMaxMs * 1_000,
     dependsOnClocks: stated.dependsOnClocks ?? true,
+    signalsInTime: stated.signalsInTime ?? false,
     workerHosts: Array.from({ length: workers }, (_, number) => own[number] ?? own[0]!),
     serverHosts: all.slice(0, -1).flatMap(({ hosts }) => hosts),
     isDurable: stated.durable ?? facts.every(({ isDurable }) => isDurable === true),
@@ -88,6 +89,7 @@ function promiseOf(stated: Stated, { ttlUs, renews, permits }: Setting): string 
   const lease = `with a lease of ${duration(ttlUs)} that it ${renews ? 'renews' : 'does not renew'}`;
   return [
     `${what}${severalNames === true ? ' on several names' : ''} ${ttlUs === Infinity ? 'without a lease' : lease}`,
+    ...(stated.signalsInTime === true ? ['signalling a loss in time'] : []),
     ...(dependsOnClocks === false ? ["independent of the workers' clocks"] : []),
   ].join(', ');
 }

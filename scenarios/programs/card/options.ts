@@ -36,6 +36,8 @@ export interface ElectionOptions extends CardOptions {
   readonly ttlMs: number;
   /** Whether the library renews the lease during the work. Default: true for an election, else false. */
   readonly renews?: boolean;
+  /** The signal aborts before another can get the lock, unless the holder is paused. Default: false. */
+  readonly signalsInTime?: boolean;
 }
 
 /** Options of `lockScenario()`. The adapter exports `withLock(name, work, { owner, mode })`. */
@@ -67,8 +69,8 @@ export interface BarrierOptions extends CardOptions {
 export type Stated = Omit<LockOptions, 'ttlMs'> &
   BarrierOptions & { readonly kind: CardLayout['kind']; readonly ttlMs?: number };
 
-/** The host names of the workers: each has its own, or all share one. */
-export const [WORKER, MACHINE] = ['worker', 'machine'];
+/** The name of the service whose replicas are the workers. */
+export const WORKER = 'worker';
 
 /** The function that the adapter exports. */
 export const adapterExports = {
@@ -80,12 +82,13 @@ export const adapterExports = {
 const ofAll = ['name', 'adapter', 'servers', 'retryMaxMs', 'dependsOnClocks', 'durable', 'startMs'];
 const ofServices = ['from', 'node', 'setup', 'modules', 'addons'];
 const ofKind = {
-  lock: ['ttlMs', 'renews', 'permits', 'readers', 'reentrant', 'severalNames', 'perProcess'],
-  election: ['ttlMs', 'renews'],
+  lock: ['ttlMs', 'renews', 'signalsInTime', 'permits', 'readers', 'reentrant', 'severalNames', 'perProcess'],
+  election: ['ttlMs', 'renews', 'signalsInTime'],
   barrier: ['parties', 'reusable'],
 };
 const flags = [
   'renews',
+  'signalsInTime',
   'readers',
   'reentrant',
   'severalNames',

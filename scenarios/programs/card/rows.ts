@@ -123,8 +123,8 @@ function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw } {
   const aimed = (fault: Fault, aim: Aim, afterUs: number, durationUs: number, random: Random): Draft => {
     const inside = kind === 'barrier' ? 'cardAsked' : 'cardEntered';
     const match = { on: 'observation', kind: aim === 'inside' ? inside : aim } as const;
-    // The shortest work takes longer than this delay.
-    const delayUs = aim === 'inside' ? drawUs([0, 0.04], unitUs, random) : 0;
+    // The shortest work takes longer than this delay. The last one at a barrier passes it at once.
+    const delayUs = aim === 'inside' && kind !== 'barrier' ? drawUs([0, 0.04], unitUs, random) : 0;
     const nth = aim.startsWith('step') ? oneOf([1, 1, 2, 3], random) : 1;
     return { fault: fault.id, when: { match, nth, afterUs, delayUs }, durationUs, target: matched, args: {} };
   };

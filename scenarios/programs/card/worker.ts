@@ -61,7 +61,17 @@ export class Worker {
 
   /** Code that runs when a process ends goes on to its next `await`, but has no effect. */
   emit(observation: CardObservation): void {
-    if (!this.guest.hasEnded) this.guest.ports.emit(observation);
+    if (!this.guest.hasEnded) this.#tell(observation);
+  }
+
+  crashed(error: string, place: string): void {
+    this.#tell({ kind: 'cardCrashed', worker: this.number, process: this.process, error, place });
+  }
+
+  /** Timelines tell the processes of one host apart by `subprocess`. */
+  #tell(observation: CardObservation): void {
+    const { ports, program } = this.guest;
+    ports.emit(program.process === undefined ? observation : { ...observation, subprocess: this.process });
   }
 
   step(kind: StepKind): void {
@@ -137,8 +147,8 @@ export class Worker {
     task.phase = 'inside';
     this.beganUs = this.guest.ports.clock.monotonicUs();
     for (const name of names) this.#note('lock.acquired', name, { holder, token: token ?? undefined });
-    this.emit({ kind: 'cardEntered', call: id, token });
-    if (signal?.aborted === true) told();
+    const state = signal === undefined ? 'none' : signal.aborted ? 'aborted' : 'live';
+    this.emit({ kind: 'cardEntered', call: id, token, signal: state });
     signal?.addEventListener('abort', told);
     if (nests === true) await this.#nest(task, workMs * 200);
     await this.#sleep(workMs * (nests === true ? 800 : 1_000));
@@ -153,13 +163,15 @@ export class Worker {
 
   async #nest(task: Task, workUs: number): Promise<void> {
     let hasEntered = false;
-    const work = (): Promise<void> => {
+    const work = async (): Promise<void> => {
       hasEntered = true;
       this.emit({ kind: 'cardNested', call: task.id, hasEntered, error: null });
-      return this.#sleep(workUs);
+      await this.#sleep(workUs);
+      task.phase = 'releasing';
     };
     this.emit({ kind: 'cardNests', call: task.id });
     const error = await this.#errorOf(() => this.#callAdapter(task, work));
+    task.phase = 'inside';
     if (!hasEntered) this.emit({ kind: 'cardNested', call: task.id, hasEntered, error });
   }
 

@@ -7,13 +7,14 @@ import type { DiskError } from '../../../../core/ports.ts';
 import { stopIfEnded } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
 import { timingOf } from '../../program/timing.ts';
+import { noted, type SystemCall } from './noted-calls.ts';
 import type { Sync } from './open-files.ts';
 import { named, systemCall } from './problems.ts';
 
 export type Steps<T> = Generator<Step, T, unknown>;
 
 type Step =
-  | { readonly kind: 'call'; readonly name: string; readonly act: () => unknown }
+  | ({ readonly kind: 'call' } & SystemCall)
   | { readonly kind: 'fsync'; readonly name: string; readonly find: () => Sync };
 
 /** The duration of a system call in microseconds. Mostly the data is in memory. */
@@ -25,7 +26,7 @@ const BLOCKING_US = 10;
 
 /** One system call. */
 export function* call<T>(name: string, act: () => T, path?: string, dest?: string): Steps<T> {
-  return (yield { kind: 'call', name, act: () => systemCall(name, act, path, dest) }) as T;
+  return (yield { kind: 'call', name, path, dest, act: () => systemCall(name, act, path, dest) }) as T;
 }
 
 /** An fsync. The disk decides its duration. */
@@ -46,7 +47,7 @@ export function runNow<T>(guest: Guest, steps: Steps<T>, isFree: (name: string) 
     try {
       if (step.kind === 'fsync') guest.spend(systemCall(step.name, step.find().now));
       else {
-        value = step.act();
+        value = noted(guest, step)();
         if (!isFree(step.name)) guest.spend(BLOCKING_US);
       }
     } catch (error) {
@@ -80,6 +81,7 @@ export function runLater<T>(guest: Guest, steps: Steps<T>, ended: (error: unknow
 }
 
 function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unknown) => void): void {
+  const act = step.kind === 'call' ? noted(guest, step) : null;
   const random = timingOf(guest.ports);
   const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : CALL_US;
   guest.work(random.between(min, max) + (guest.program.beforeFileCall?.() ?? 0), () => {
@@ -89,7 +91,7 @@ function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unkn
         startSync(guest, step.name, step.find(), resume);
         return;
       }
-      value = step.act();
+      value = act?.();
     } catch (error) {
       resume(error);
       return;

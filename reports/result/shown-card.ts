@@ -7,10 +7,10 @@ import {
   type CardColumn,
   type CardLayout,
 } from '../../properties/data/card.ts';
-import { cellsOfCard, isInCell, type CardCell } from '../result/card.ts';
-import type { ScenarioTally } from '../result/tally.ts';
-import { shellWord } from './commands.ts';
-import { counted, exact } from './figures.ts';
+import { cellsOfCard, isInCell, type CardCell } from './card.ts';
+import type { ScenarioTally } from './tally.ts';
+import { shellWord } from '../words/commands.ts';
+import { counted, exact } from '../words/figures.ts';
 
 export interface ShownCell {
   readonly answer: CardCell['answer'];

@@ -1,0 +1,378 @@
+import { describe, expect, test } from 'vitest';
+import type { Observation } from '../../core/observe.ts';
+import type { CardColumn } from '../data/card.ts';
+import type { Finding } from '../finding.ts';
+import { Watchers } from '../watchers.ts';
+import type { CardRow } from './cells.ts';
+import { propertiesOfCard } from './properties.ts';
+import type { FaultEffect, Terms } from './terms.ts';
+
+const SERVER = 0;
+const effects: FaultEffect[] = ['delay', 'pause', 'cut', 'reset', 'lost-renewal', 'kill', 'power-cut', 'clock'];
+const plainLease: Terms = {
+  kind: 'lock',
+  ttlUs: 2_000_000,
+  unitUs: 2_000_000,
+  renews: false,
+  permits: 1,
+  hasSeveralNames: false,
+  retryMaxUs: null,
+  dependsOnClocks: true,
+  signalsInTime: false,
+  workerHosts: [1, 2, 3, 4],
+  serverHosts: [SERVER],
+  isDurable: false,
+  failsOver: false,
+  expiresLateUs: 0,
+  effects: new Map(effects.map((effect) => [effect, effect])),
+};
+const renewing = { renews: true };
+const noLease = { ttlUs: Infinity };
+const columns: CardColumn[] = ['exclusion', 'fencing', 'early', 'generations', 'progress', 'errors'];
+
+/** At this second, this host observes this. Caller n runs on host n. */
+type Event = readonly [seconds: number, host: number, observation: Observation];
+
+interface Asked {
+  id?: number;
+  names?: string[];
+  mode?: string;
+  workMs?: number;
+  generation?: number;
+}
+
+function asks(at: number, caller: number, { id = caller, ...rest }: Asked = {}): Event[] {
+  const who = { call: id, caller, worker: caller - 1, process: `worker-${caller}` };
+  const usual = { names: ['orders'], mode: 'write', workMs: 500, generation: 0 };
+  return [[at, caller, { kind: 'cardAsked', ...who, ...usual, ...rest }]];
+}
+
+/** The caller asks, enters, and leaves if `to` is given. */
+function holds(
+  caller: number,
+  [asked, from, to]: [number, number, number?],
+  { token, signal = 'none', ...more }: Asked & { token?: number; signal?: string } = {},
+): Event[] {
+  const call = more.id ?? caller;
+  return [
+    ...asks(asked, caller, more),
+    [from, caller, { kind: 'cardEntered', call, token: token?.toString() ?? null, signal }],
+    ...(to === undefined ? [] : [[to, caller, { kind: 'cardLeft', call, threw: false }] as Event]),
+    ...(to === undefined ? [] : settles(to, caller, null, call)),
+  ];
+}
+
+function settles(at: number, caller: number, error: string | null, call = caller): Event[] {
+  return [[at, caller, { kind: 'cardSettled', call, error }]];
+}
+
+const told = (at: number, caller: number): Event[] => [[at, caller, { kind: 'cardTold', call: caller }]];
+const step = (at: number, caller: number): Event[] => [[at, caller, { kind: 'stepToWait', worker: caller - 1 }]];
+const crashes = (at: number, caller: number): Event[] => [
+  [at, caller, { kind: 'cardCrashed', worker: caller - 1, process: 'worker', error: 'Error: x', place: '' }],
+];
+
+function fault(effect: FaultEffect, host: number, from: number, to: number): Event[] {
+  const named = { episode: from, fault: effect };
+  return [
+    [from, host, { kind: 'faultStarted', ...named, targets: [host] }],
+    [to, host, { kind: 'faultEnded', ...named }],
+  ];
+}
+
+function play(terms: Partial<Terms>, events: Event[][], needs: CardRow['needs'] = 'long-work') {
+  const findings: Finding[] = [];
+  const programs = { services: [], episodes: [], network: { lossPpm: 0, delay: { maxUs: 0 } }, working: [], rotations: [] };
+  const watchers = new Watchers(propertiesOfCard({ ...plainLease, ...terms }, columns, { id: 'row', needs }), {
+    servers: [0, 1, 2, 3, 4],
+    hosts: 5,
+    progressBoundUs: 0,
+    rhoPpm: 0,
+    maxStates: 0,
+    searchAnyway: false,
+    programs,
+    goesPast: (finding) => findings.push(finding) > 0,
+  });
+  const envelopeAt = (seconds: number, node: number) => ({ at: Math.round(seconds * 1e6), node, group: 0, boot: 1, seq: 0 });
+  const all = events.flat().sort((a, b) => a[0] - b[0]);
+  for (const [seconds, node, observation] of all) watchers.observe(observation, envelopeAt(seconds, node));
+  watchers.end(envelopeAt(all.at(-1)![0], 0));
+  return { findings, watchers, counts: watchers.counters.taken()?.['card'] ?? {} };
+}
+
+/** `exclusion: overlap` for a mistake, `exclusion: limit pause` for a limit. */
+function verdicts(terms: Partial<Terms>, ...events: Event[][]): string[] {
+  return play(terms, events).findings.map(({ property, rule, limit }) =>
+    limit === undefined ? `${property.slice('card-'.length)}: ${rule}` : `${limit.column}: limit ${limit.cause}`,
+  );
+}
+
+const OVERLAP = ['exclusion: overlap'];
+const limit = (cause: string) => [`exclusion: limit ${cause}`];
+
+describe('a plain lease', () => {
+  test('holders that take turns pass, and two within one lease are a mistake', () => {
+    expect(verdicts({}, holds(1, [0, 0.1, 0.5]), holds(2, [0, 0.6, 1]))).toEqual([]);
+    const [finding] = play({}, [holds(1, [0, 0.1]), holds(2, [1, 1.1])]).findings;
+    expect(finding!.message).toBe(
+      'At 1.100 s, caller 2 (worker-2) entered the lock "orders" while caller 1 (worker-1) was inside.',
+    );
+    expect(finding!.details![0]).toBe(
+      'Caller 1 asked at 0.000 s, and entered at 0.100 s. Its lease of 2.000 s began at 0.000 s or later. A correct lock is certainly its own until 1.960 s.',
+    );
+  });
+
+  test('work that outlasts it is a limit, which only the rows without faults show', () => {
+    const events = [holds(1, [0, 0.1], { workMs: 3_000 }), holds(2, [1, 2.2])];
+    expect(verdicts({}, ...events)).toEqual(limit('long-work'));
+    expect(play({}, events, 'fault').findings).toEqual([]);
+  });
+
+  test('it counts from the start of the call, however late the work begins', () => {
+    expect(verdicts({}, holds(1, [0, 1.5]), holds(2, [2, 2.1]))).toEqual(limit('late-start'));
+  });
+
+  test('for a caller that has waited, it begins after the turn of the one before', () => {
+    const before = [holds(1, [0, 0.1, 1.5]), holds(1, [1.5, 1.6, 3], { id: 9 })];
+    expect(verdicts({}, ...before, holds(2, [0, 3.1]), holds(3, [4, 4.1]))).toEqual(OVERLAP);
+  });
+
+  test('but a fault may have held up the news of an earlier grant', () => {
+    const late = [holds(1, [0, 3.2]), fault('pause', 1, 0.001, 3.1)];
+    expect(verdicts({}, ...late, holds(2, [2.5, 2.6]))).toEqual(limit('pause'));
+  });
+
+  test('a fault does not excuse an overlap within the lease', () => {
+    expect(verdicts({}, holds(1, [0, 0.1]), fault('cut', 1, 0.2, 4), holds(2, [1, 1.1]))).toEqual(OVERLAP);
+  });
+
+  test('the death of a holder ends its hold', () => {
+    expect(verdicts({}, holds(1, [0, 0.1]), fault('kill', 1, 0.2, 0.3), holds(2, [0, 0.4, 0.5]))).toEqual([]);
+  });
+});
+
+describe('a renewed lease', () => {
+  const overlapAfter = (terms: Partial<Terms>, ...more: Event[][]) =>
+    verdicts({ ...renewing, ...terms }, holds(1, [0, 0.1]), holds(2, [1, 5]), ...more);
+
+  test.each([
+    ['no fault', [], OVERLAP],
+    ['a short delay', fault('delay', 1, 1, 1.05), OVERLAP],
+    ['a fault of a third worker', fault('pause', 3, 1, 4), OVERLAP],
+    ['one lost response to a renewal', fault('lost-renewal', 1, 1, 1.04), OVERLAP],
+    ['two of them', [...fault('lost-renewal', 1, 1, 1.04), ...fault('lost-renewal', 1, 2, 2.04)], limit('broken-connection')],
+    ['another reset', fault('reset', 1, 1, 1.04), limit('broken-connection')],
+    ['a pause', fault('pause', 1, 1, 4), limit('pause')],
+    ['a cut', fault('cut', 1, 1, 4), limit('cut-off')],
+    ['a signal without a fault', told(2, 1), OVERLAP],
+    ['a signal after a fault', [...fault('lost-renewal', 1, 1, 1.04), ...told(2, 1)], limit('signal')],
+  ])('an overlap after %s', (_, events, expected) => expect(overlapAfter({}, events)).toEqual(expected));
+
+  test('a worker is cut off until a later call of its own has got the lock', () => {
+    const cut = fault('cut', 1, 0, 1);
+    const overlap = [holds(1, [10, 10.1]), holds(2, [15, 15.1])];
+    expect(verdicts(renewing, cut, ...overlap)).toEqual(limit('cut-off'));
+    expect(verdicts(renewing, cut, holds(1, [5, 5.1, 5.2], { id: 9 }), ...overlap)).toEqual(OVERLAP);
+  });
+
+  test('a late signal is a limit with a name, and a mistake if the lock promises more', () => {
+    const events = (effect: FaultEffect) => [holds(1, [0, 0.1], { signal: 'live' }), fault(effect, 1, 1, 6), holds(2, [1, 5])];
+    const inTime = { ...renewing, signalsInTime: true };
+    expect(verdicts(renewing, ...events('cut'))).toEqual(limit('late-signal'));
+    expect(verdicts(inTime, ...events('cut'))).toEqual(OVERLAP);
+    expect(verdicts(inTime, ...events('cut'), told(2.5, 1))).toEqual(limit('signal'));
+    expect(verdicts(inTime, ...events('pause'))).toEqual(limit('pause'));
+  });
+});
+
+describe('servers and clocks', () => {
+  const overlapAfter = (terms: Partial<Terms>, events: Event[]) =>
+    verdicts(terms, holds(1, [0, 0.1]), events, holds(2, [1, 1.1]));
+
+  test('a restart is a limit, unless the server is durable', () => {
+    expect(overlapAfter({}, fault('kill', SERVER, 0.2, 0.3))).toEqual(limit('server-forgot'));
+    expect(overlapAfter({ isDurable: true }, fault('kill', SERVER, 0.2, 0.3))).toEqual(OVERLAP);
+  });
+
+  test('a restart excuses no later grant, but a failover does', () => {
+    const later = [fault('kill', SERVER, 0.2, 0.3), holds(1, [5, 5.1]), holds(2, [5.5, 5.6])];
+    expect(verdicts({}, ...later)).toEqual(OVERLAP);
+    expect(verdicts({ failsOver: true }, ...later)).toEqual(limit('server-forgot'));
+  });
+
+  test("a worker's clock is a limit, unless the lock is stated not to depend on it", () => {
+    expect(overlapAfter({}, fault('clock', 3, 0.5, 2))).toEqual(limit('worker-clock'));
+    expect(overlapAfter({ dependsOnClocks: false }, fault('clock', 3, 0.5, 2))).toEqual(OVERLAP);
+    expect(overlapAfter({ dependsOnClocks: false }, fault('clock', SERVER, 0.5, 2))).toEqual(limit('server-clock'));
+  });
+
+  test('a clock is not named for an overlap that long work explains', () => {
+    const events = [holds(1, [0, 0.1], { workMs: 3_000 }), fault('clock', 2, 0.5, 3), holds(2, [1, 2.2])];
+    expect(verdicts({}, ...events)).toEqual(limit('long-work'));
+  });
+
+  test('a lock without a lease survives a pause, but may end with its connection', () => {
+    expect(overlapAfter(noLease, fault('pause', 1, 0.2, 4))).toEqual(OVERLAP);
+    expect(overlapAfter(noLease, fault('reset', 1, 0.2, 0.3))).toEqual(limit('broken-connection'));
+  });
+});
+
+describe('permits, readers and names', () => {
+  test('a semaphore admits as many as it has permits', () => {
+    const two = [holds(1, [0, 0.1]), holds(2, [0, 0.2])];
+    expect(verdicts({ permits: 2 }, ...two)).toEqual([]);
+    expect(verdicts({ permits: 2 }, ...two, holds(3, [0, 0.3]))).toEqual(OVERLAP);
+  });
+
+  test('readers share the lock, but not with a writer', () => {
+    const readers = [holds(1, [0, 0.1], { mode: 'read' }), holds(2, [0, 0.2], { mode: 'read' })];
+    expect(verdicts({}, ...readers)).toEqual([]);
+    expect(verdicts({}, ...readers, holds(3, [0, 0.3]))).toEqual(OVERLAP);
+  });
+
+  test('calls compete only for the names that they share', () => {
+    const first = holds(1, [0, 0.1], { names: ['a', 'b'] });
+    expect(verdicts({}, first, holds(2, [0, 0.2], { names: ['c'] }))).toEqual([]);
+    expect(verdicts({}, first, holds(2, [0, 0.2], { names: ['c', 'b'] }))).toEqual(OVERLAP);
+  });
+});
+
+describe('fencing', () => {
+  const FALLS = ['fencing: token-out-of-order'];
+  const inTurn = (first: number, second: number) => [
+    holds(1, [0, 0.1, 0.2], { token: first }),
+    holds(2, [1, 1.1, 1.2], { token: second }),
+  ];
+
+  test('tokens must rise, unless the server may have lost them', () => {
+    expect(verdicts({}, ...inTurn(1, 2))).toEqual([]);
+    expect(verdicts({}, ...inTurn(2, 2))).toEqual(FALLS);
+    expect(verdicts({}, ...inTurn(2, 1))).toEqual(FALLS);
+    expect(verdicts({}, ...inTurn(2, 1), fault('kill', SERVER, 0.3, 0.4))).toEqual(['fencing: limit server-forgot']);
+  });
+
+  test('the resource refuses a holder that wakes up with an old token', () => {
+    const paused = (token: number) => [
+      holds(1, [0, 3.2, 3.3], { token }),
+      fault('pause', 1, 0.001, 3.1),
+      holds(2, [2.5, 2.6, 3.5], { token: 2 }),
+    ];
+    expect(verdicts({}, ...paused(1))).toEqual(limit('pause'));
+    expect(play({}, paused(1)).counts['refused writes']).toBe(2);
+    // This one has drawn its token after the pause.
+    expect(verdicts({}, ...paused(3))).toEqual([...limit('pause'), ...FALLS]);
+  });
+});
+
+describe('progress', () => {
+  const STALL = ['progress: stall'];
+  const afterDeath = (untilSeconds: number) => [
+    holds(1, [0, 0.1]),
+    fault('kill', 1, 0.2, 0.3),
+    asks(0.15, 2),
+    step(untilSeconds, 2),
+  ];
+
+  test('a dead holder may block others for a while, but not for ever', () => {
+    expect(verdicts({}, ...afterDeath(20))).toEqual([]);
+    expect(verdicts({}, ...afterDeath(40))).toEqual(STALL);
+    expect(verdicts({ retryMaxUs: 15_000_000 }, ...afterDeath(40))).toEqual([]);
+    expect(verdicts(noLease, ...afterDeath(40))).toEqual(['progress: limit never-freed']);
+  });
+
+  test('a client that gives up its connection, or waits on a forgotten one, is a limit', () => {
+    const waits = [holds(1, [0, 0.1, 0.2]), asks(1, 2), step(60, 3)];
+    const durable = { isDurable: true };
+    expect(verdicts(durable, ...waits, fault('reset', 2, 0.5, 0.6))).toEqual(STALL);
+    expect(verdicts(durable, ...waits, fault('reset', 2, 0.5, 0.6), settles(2, 2, 'Error: closed'))).toEqual([
+      'progress: limit no-reconnect',
+    ]);
+    expect(verdicts(durable, ...waits, fault('power-cut', SERVER, 1.1, 1.2))).toEqual(['progress: limit half-open']);
+  });
+
+  test('a lock that is not given back is found before its lease frees it', () => {
+    const events = [holds(1, [0, 0.01, 0.2]), holds(2, [0.6, 2.05, 2.2])];
+    expect(verdicts({}, ...events)).toEqual(['progress: taken-by-nobody']);
+    expect(verdicts({ kind: 'election' }, ...events)).toEqual([]);
+    // This library is as slow for its first caller.
+    expect(verdicts({}, holds(1, [0, 1.4, 1.5]), holds(2, [2, 3.45, 3.6]))).toEqual([]);
+  });
+
+  test('so is a deadlock over several names', () => {
+    const crossed = [asks(1, 2, { names: ['a', 'b'] }), asks(1, 3, { names: ['b', 'a'] }), step(2.5, 2)];
+    expect(verdicts({ hasSeveralNames: true }, holds(1, [0, 0.01, 0.2]), ...crossed)).toEqual([
+      'progress: taken-by-nobody',
+    ]);
+  });
+
+  test('an adapter with which nobody ever gets in leaves the run undecided', () => {
+    const { findings, watchers } = play({}, [asks(0, 1), settles(0.1, 1, 'TypeError: x'), step(60, 1)]);
+    expect(findings).toEqual([]);
+    expect(watchers.undecided.map(({ message }) => message)).toEqual([
+      'No call ran its work, although there was no fault. The last error was TypeError: x',
+    ]);
+  });
+});
+
+describe('crashes and rejections', () => {
+  const reset = fault('reset', 1, 0.2, 0.3);
+
+  test('a crash is a mistake, unless it stops a holder that a fault has hit', () => {
+    expect(verdicts({}, asks(0, 1), reset, crashes(0.4, 1))).toEqual(['errors: crash']);
+    expect(verdicts({}, holds(1, [0, 0.1]), crashes(0.4, 1))).toEqual(['errors: crash']);
+    expect(verdicts({}, holds(1, [0, 0.1]), reset, crashes(0.4, 1))).toEqual(['errors: limit ends-process']);
+  });
+
+  test('a rejection before the work is nothing, and one after it needs a fault', () => {
+    const rejects = settles(0.4, 1, 'Error: x');
+    expect(verdicts({}, asks(0, 1), rejects)).toEqual([]);
+    expect(verdicts({}, holds(1, [0, 0.1]), rejects)).toEqual(['errors: rejects-after-work']);
+    expect(verdicts({}, holds(1, [0, 0.1]), reset, rejects)).toEqual(['errors: limit rejects-after-work']);
+  });
+
+  test('a re-entrant lock may not refuse its holder', () => {
+    const refused: Event[] = [[0.4, 1, { kind: 'cardNested', call: 1, hasEntered: false, error: null }]];
+    expect(verdicts({}, holds(1, [0, 0.1]), refused)).toEqual(['errors: not-reentrant']);
+    expect(verdicts({}, holds(1, [0, 0.1]), reset, refused)).toEqual([]);
+  });
+});
+
+describe('a barrier', () => {
+  const barrier = { kind: 'barrier', permits: 2, ttlUs: Infinity } as const;
+  const noted = (at: number, caller: number, name: string, generation: number): Event[] => {
+    const protocol = { name, barrier: 'start', generation, participant: `caller-${caller}`, parties: 2 };
+    return [[at, caller, { kind: 'recorded', name, fields: {}, number: 1, program: 1, protocol }]];
+  };
+  const arrives = (at: number, caller: number, generation = 0): Event[] => [
+    ...asks(at, caller, { names: ['start'], generation }),
+    ...noted(at, caller, 'barrier.arriving', generation),
+  ];
+  const passes = (at: number, caller: number, generation = 0): Event[] => [
+    ...noted(at, caller, 'barrier.released', generation),
+    ...settles(at, caller, null),
+  ];
+
+  test('releases all once all have arrived, and nobody before', () => {
+    const both = [arrives(0, 1), arrives(1, 2), passes(1.1, 2)];
+    expect(verdicts(barrier, ...both, passes(1.2, 1), step(60, 1))).toEqual([]);
+    expect(verdicts(barrier, ...both, step(60, 1))).toEqual(['progress: not-released']);
+    expect(verdicts(barrier, arrives(0, 1), passes(0.1, 1))).toEqual(['not-early: too-few-arrivals']);
+    expect(verdicts(barrier, arrives(0, 1, 1), passes(0.1, 1, 1))).toEqual(['generations: too-few-arrivals']);
+  });
+
+  test('may wait for ever for a party that never comes, or for arrivals that its server has lost', () => {
+    expect(verdicts(barrier, arrives(0, 1), step(60, 1))).toEqual([]);
+    const forgets = [arrives(0, 1), fault('kill', SERVER, 0.5, 0.6), arrives(1, 2), passes(1.1, 2), step(60, 1)];
+    expect(verdicts(barrier, ...forgets)).toEqual(['progress: limit server-forgot']);
+  });
+});
+
+test('a run counts for a cell only if its fault has hit a call', () => {
+  const turns = [holds(1, [0, 0.1, 0.5]), holds(2, [0, 0.6, 1])];
+  const checked = (events: Event[]) => play({}, [...turns, events], 'fault').counts['row exclusion checked'];
+  expect([checked([]), checked(fault('pause', 3, 0.2, 0.3)), checked(fault('pause', 1, 0.2, 0.3))]).toEqual([
+    undefined,
+    undefined,
+    1,
+  ]);
+});

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { lockProject } from './lock-card.test-support.ts';
+
+const project = lockProject();
+
+test('the example has the card that its page shows, and no mistake with its fix', async () => {
+  await project.expectAsShown('run', 1);
+  project.mend();
+  expect((await project.run('run --seeds 220')).out).toMatch(/^No mistake: 220 runs/m);
+});
+
+test('the resource refuses the old tokens of the fenced lock', async () => {
+  await project.expectAsShown('run --scenario fenced.scenario.ts', 0);
+});
+
+test("the core's lock has the card that the page shows", async () => {
+  await project.expectAsShown('run lock --scenario core.scenario.ts', 0);
+});
+
+test.each(['election', 'barrier'])("the core's %s has no mistake", async (name) => {
+  expect((await project.run(`run ${name} --scenario core.scenario.ts`)).out).toMatch(/^No mistake: 60 runs/m);
+});

@@ -1,0 +1,98 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { projectOf } from '../../dev/documents/manual.test-support.ts';
+import { barrierScenario, electionScenario, lockScenario, redis, sentinel } from '../../index.ts';
+
+const adapter = './options.ts';
+
+describe('the options', () => {
+  test.each([
+    [{ adapter }, 'ttlMs must be a whole number from 500 to 600000, or Infinity; got undefined'],
+    [{ ttlMs: 2_000 }, 'adapter must be the path of a module; got undefined'],
+    [{ adapter: './none.js', ttlMs: 2_000 }, 'there is no file ./none.js'],
+    [{ adapter, ttlMs: 2_000, renews: 'yes' }, "renews must be true or false; got 'yes'"],
+    [{ adapter, ttlMs: 2_000, permits: 0 }, 'permits must be a whole number from 1 to 8; got 0'],
+    [{ adapter, ttlMs: 2_000, permits: 2, readers: true }, 'it has readers, and also 2 permits'],
+    [{ adapter, ttlMs: 2_000, servers: redis() }, 'servers must give each server a host name'],
+    [{ adapter, ttlMs: 2_000, parties: 3 }, 'parties'],
+  ])('%j are refused', (options, message) => expect(() => lockScenario(options as never)).toThrow(message));
+
+  test('decide the rows and the columns', () => {
+    const rowsOf = (servers: object) =>
+      electionScenario({ adapter, ttlMs: 2_000, servers: servers as never }).card!.rows.map(({ title }) => title);
+    const failover = { a: redis(), b: redis({ replicaOf: 'a' }), s: sentinel({ master: 'a' }) };
+    expect(rowsOf({})).not.toContain('partitions');
+    expect(rowsOf({ a: redis() })).toHaveLength(11);
+    expect(rowsOf({ a: { ...redis(), replicas: 3 } })).toContain('some servers cut off');
+    expect(rowsOf(failover)).toContain('failover');
+    const columns = barrierScenario({ adapter }).card!.columns;
+    expect(columns.map(({ id }) => id)).toEqual(['early', 'generations', 'progress', 'errors']);
+  });
+});
+
+describe('on files', () => {
+  const project = projectOf([]);
+  const write = (kind: string, options: string, code: string): void => {
+    const imports = `import * as fs from 'node:fs/promises';\nimport { setTimeout as sleep } from 'node:timers/promises';`;
+    project.write('adapter.mjs', `${imports}\n${code}`);
+    project.write(
+      'card.mjs',
+      `import { ${kind}Scenario } from 'stormglass';
+      export default ${kind}Scenario({ adapter: './adapter.mjs', ${options} });`,
+    );
+  };
+  const run = (flags: string) => project.run(`run --scenario card.mjs ${flags}`);
+  const lock = (takes: string): string => `export async function withLock(name, work) {
+    const path = '/tmp/' + name;
+    ${takes}
+    try { await work(); } finally { await fs.rm(path, { force: true }); }
+  }`;
+
+  test('a lock that looks before it writes has a mistake, which shrinks and replays', async () => {
+    const takes = `while (await fs.stat(path).catch(() => null)) await sleep(100);
+    await fs.writeFile(path, String(process.pid));`;
+    write('lock', 'ttlMs: Infinity', lock(takes));
+    const { code, out } = await run('--seeds 1');
+    expect(out).toMatch(/^ {2}no faults +MISTAKE 1\/1 \[a\]/m);
+    expect(out).toMatch(/^ {2}races of synchronous calls +not checked/m);
+    expect(out).toMatch(/\/tmp\/orders.*\(adapter\.mjs:6\)/);
+    expect(code).toBe(1);
+    await project.expectToReplay('lock-1.shrunk.json');
+  });
+
+  test('a limit fails no run, is stored with the result, and has a repro', async () => {
+    const takes = `while (await fs.writeFile(path, '', { flag: 'wx' }).then(() => false, () => true)) await sleep(100);`;
+    write('lock', 'ttlMs: Infinity', lock(takes));
+    const { code, out } = await run('--seed 5 --reporter terminal,markdown --out stormglass-out');
+    expect(out).toMatch(/^ {2}worker killed .* limit 1\/1 \[a\]/m);
+    expect(out).toMatch(/^Not all was checked: 1 run/m);
+    expect(code).toBe(0);
+    const [, repro] = /replay stormglass-out\/(\S+)/.exec(out)!;
+    await project.expectToReplay(repro!);
+    expect(readFileSync(join(project.folder, 'stormglass-out/summary.md'), 'utf8')).toContain('△ limit, 1 of 1 (a)');
+    expect((await project.run('report stormglass-out')).out).toContain(`replay stormglass-out/${repro}`);
+  });
+
+  test('a barrier that is never reset mixes its generations', async () => {
+    const wait = `export async function wait(name, { parties, participant }) {
+      await fs.mkdir('/tmp/' + name + '/' + participant, { recursive: true });
+      while ((await fs.readdir('/tmp/' + name)).length < parties) await sleep(100);
+    }`;
+    write('barrier', 'reusable: true', wait);
+    expect((await run('--seeds 1 --no-shrink')).out).toContain('✗ card-generations');
+    write('barrier', '', wait);
+    expect((await run('--seeds 7')).code).toBe(0);
+  });
+
+  test.each([
+    ['export const lock = 1;', './adapter.mjs exports no function "withLock"'],
+    ['throw new Error("no config");', './adapter.mjs ends each time that it is loaded, with Error: no config'],
+    ['export const withLock = (_, work) => work({ token: "a1" });', "the token 'a1'"],
+  ])('%s is an error of the input', async (adapterCode, message) => {
+    write('lock', 'ttlMs: 2_000', adapterCode);
+    const { code, out } = await run('--seeds 1');
+    expect(out.replace(/\s+/g, ' ')).toContain(message);
+    expect(code).toBe(2);
+  });
+});
