@@ -11,7 +11,8 @@ import { earliestGrantUs } from './cover.ts';
 import { crashOf, refusedNesting, rejectionOf } from './errors.ts';
 import { overlapsOf } from './exclusion.ts';
 import { isFenced, isRefused, tokenOutOfOrder } from './fencing.ts';
-import { dueIn, earlyRelease, roundKey, stalledRound } from './rounds.ts';
+import { FirstWrites } from './first-writes.ts';
+import { dueIn, earlyRelease, roundKey, stalledRound, timedOut } from './rounds.ts';
 import { stallOf, type Waits } from './stalls.ts';
 import type { Terms } from './terms.ts';
 import { Troubles, type Trouble } from './troubles.ts';
@@ -21,6 +22,7 @@ export class CardWatch implements Watch, Waits {
   readonly cells: Cells;
   readonly terms: Terms;
   readonly troubles: Troubles;
+  readonly writes = new FirstWrites();
   readonly holds: Hold[] = [];
   readonly open = new Set<Call>();
   readonly stepsUs = new Map<number, number>();
@@ -55,6 +57,7 @@ export class CardWatch implements Watch, Waits {
     this.on = {
       ...(terms.kind === 'barrier' && this.#earlyReleases()),
       ...this.troubles.on,
+      ...(terms.tracesWrites && this.writes.on),
       cardAsked: (o, e) => this.#asked(o, e),
       cardEntered: (o, e) => this.#entered(o, e.at),
       cardTold: (o, e) => this.#told(o.call, e.at),
@@ -135,11 +138,12 @@ export class CardWatch implements Watch, Waits {
     if (!isFenced(hold, this)) return;
     if (this.holds.length > 1) this.#tried.add('fencing');
     this.cells.report(tokenOutOfOrder(hold, this));
-    this.#writes(hold);
+    this.#usesResource(hold);
   }
 
-  #writes(hold: Hold): void {
-    if (isFenced(hold, this)) this.#context.count(CARD_SECTION, REFUSED_WRITES, isRefused(hold, this) ? 1 : 0);
+  #usesResource(hold: Hold): void {
+    if (isFenced(hold, this))
+      this.#context.count(CARD_SECTION, REFUSED_WRITES, isRefused(hold, this) ? 1 : 0);
   }
 
   #told(id: number, nowUs: number): void {
@@ -164,8 +168,8 @@ export class CardWatch implements Watch, Waits {
     const call = this.#callOf(id);
     const hold = Object.assign(call.hold!, { leftUs: nowUs, threw });
     this.changedUs = nowUs;
-    this.#isHit ||= this.#row.needs === 'long-work' && call.workMs * 1_000 >= this.terms.unitUs;
-    this.#writes(hold);
+    this.#isHit ||= this.#row.needs === 'long-work' && nowUs - hold.enteredUs >= this.terms.unitUs;
+    this.#usesResource(hold);
     if (call.hasSettled) this.open.delete(call);
   }
 
@@ -174,13 +178,14 @@ export class CardWatch implements Watch, Waits {
     const call = this.#callOf(id);
     const { hold } = call;
     this.#lastError = error ?? this.#lastError;
-    if (this.terms.kind === 'barrier') return this.#passed(call, error);
+    if (this.terms.kind === 'barrier') return this.#passed(call, error, nowUs);
     if (hold === null) {
       call.refusal = error ?? '';
       this.firstRefusalUs = Math.min(this.firstRefusalUs, nowUs);
       return;
     }
     call.hasSettled = true;
+    this.changedUs = nowUs;
     if (!isInside(hold)) this.open.delete(call);
     if (error === null || hold.threw) return;
     this.cells.report(rejectionOf(hold, error, nowUs, this));
@@ -188,12 +193,13 @@ export class CardWatch implements Watch, Waits {
     this.#told(id, nowUs);
   }
 
-  #passed(call: Call, error: string | null): void {
+  #passed(call: Call, error: string | null, nowUs: number): void {
+    const round = this.#rounds.get(roundKey(call))!;
+    if (error !== null) this.cells.report(timedOut(call, round, error, nowUs, this));
     this.open.delete(call);
     if (error !== null) return;
     this.#tried.add(call.generation === 0 ? 'early' : 'generations');
     this.#tried.add('progress').add('errors');
-    const round = this.#rounds.get(roundKey(call))!;
     const lateUs = round.at(-1)!.askedUs - round[0]!.askedUs;
     this.#isHit ||= this.#row.needs === 'long-work' && lateUs >= this.terms.unitUs;
   }

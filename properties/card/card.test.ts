@@ -8,7 +8,16 @@ import { propertiesOfCard } from './properties.ts';
 import type { FaultEffect, Terms } from './terms.ts';
 
 const SERVER = 0;
-const effects: FaultEffect[] = ['delay', 'pause', 'cut', 'reset', 'lost-renewal', 'kill', 'power-cut', 'clock'];
+const effects: FaultEffect[] = [
+  'delay',
+  'pause',
+  'cut',
+  'reset',
+  'lost-renewal',
+  'kill',
+  'power-cut',
+  'clock',
+];
 const plainLease: Terms = {
   kind: 'lock',
   ttlUs: 2_000_000,
@@ -21,6 +30,8 @@ const plainLease: Terms = {
   signalsInTime: false,
   workerHosts: [1, 2, 3, 4],
   serverHosts: [SERVER],
+  tracesWrites: true,
+  mayEndWithConnection: false,
   isDurable: false,
   failsOver: false,
   expiresLateUs: 0,
@@ -67,7 +78,9 @@ function settles(at: number, caller: number, error: string | null, call = caller
 }
 
 const told = (at: number, caller: number): Event[] => [[at, caller, { kind: 'cardTold', call: caller }]];
-const step = (at: number, caller: number): Event[] => [[at, caller, { kind: 'stepToWait', worker: caller - 1 }]];
+const step = (at: number, caller: number): Event[] => [
+  [at, caller, { kind: 'stepToWait', worker: caller - 1 }],
+];
 const crashes = (at: number, caller: number): Event[] => [
   [at, caller, { kind: 'cardCrashed', worker: caller - 1, process: 'worker', error: 'Error: x', place: '' }],
 ];
@@ -82,18 +95,33 @@ function fault(effect: FaultEffect, host: number, from: number, to: number): Eve
 
 function play(terms: Partial<Terms>, events: Event[][], needs: CardRow['needs'] = 'long-work') {
   const findings: Finding[] = [];
-  const programs = { services: [], episodes: [], network: { lossPpm: 0, delay: { maxUs: 0 } }, working: [], rotations: [] };
-  const watchers = new Watchers(propertiesOfCard({ ...plainLease, ...terms }, columns, { id: 'row', needs }), {
-    servers: [0, 1, 2, 3, 4],
-    hosts: 5,
-    progressBoundUs: 0,
-    rhoPpm: 0,
-    maxStates: 0,
-    searchAnyway: false,
-    programs,
-    goesPast: (finding) => findings.push(finding) > 0,
+  const programs = {
+    services: [],
+    episodes: [],
+    network: { lossPpm: 0, delay: { maxUs: 0 } },
+    working: [],
+    rotations: [],
+  };
+  const watchers = new Watchers(
+    propertiesOfCard({ ...plainLease, ...terms }, columns, { id: 'row', needs }),
+    {
+      servers: [0, 1, 2, 3, 4],
+      hosts: 5,
+      progressBoundUs: 0,
+      rhoPpm: 0,
+      maxStates: 0,
+      searchAnyway: false,
+      programs,
+      goesPast: (finding) => findings.push(finding) > 0,
+    },
+  );
+  const envelopeAt = (seconds: number, node: number) => ({
+    at: Math.round(seconds * 1e6),
+    node,
+    group: 0,
+    boot: 1,
+    seq: 0,
   });
-  const envelopeAt = (seconds: number, node: number) => ({ at: Math.round(seconds * 1e6), node, group: 0, boot: 1, seq: 0 });
   const all = events.flat().sort((a, b) => a[0] - b[0]);
   for (const [seconds, node, observation] of all) watchers.observe(observation, envelopeAt(seconds, node));
   watchers.end(envelopeAt(all.at(-1)![0], 0));
@@ -103,7 +131,9 @@ function play(terms: Partial<Terms>, events: Event[][], needs: CardRow['needs'] 
 /** `exclusion: overlap` for a mistake, `exclusion: limit pause` for a limit. */
 function verdicts(terms: Partial<Terms>, ...events: Event[][]): string[] {
   return play(terms, events).findings.map(({ property, rule, limit }) =>
-    limit === undefined ? `${property.slice('card-'.length)}: ${rule}` : `${limit.column}: limit ${limit.cause}`,
+    limit === undefined
+      ? `${property.slice('card-'.length)}: ${rule}`
+      : `${limit.column}: limit ${limit.cause}`,
   );
 }
 
@@ -137,6 +167,16 @@ describe('a plain lease', () => {
     expect(verdicts({}, ...before, holds(2, [0, 3.1]), holds(3, [4, 4.1]))).toEqual(OVERLAP);
   });
 
+  test('or with its first write to the server, but not with a later one', () => {
+    const writes = (at: number): Event[] => [
+      [at, SERVER, { kind: 'requestTaken', request: `r${at}`, from: 1 }],
+      [at, SERVER, { kind: 'dataUsed', request: `r${at}`, key: 'orders', before: null, after: 'x' }],
+    ];
+    const overlap = [holds(1, [0, 3.1]), holds(2, [4, 4.1])];
+    expect(verdicts({}, writes(3), ...overlap)).toEqual(OVERLAP);
+    expect(verdicts({}, writes(2), writes(3), ...overlap)).toEqual(limit('late-start'));
+  });
+
   test('but a fault may have held up the news of an earlier grant', () => {
     const late = [holds(1, [0, 3.2]), fault('pause', 1, 0.001, 3.1)];
     expect(verdicts({}, ...late, holds(2, [2.5, 2.6]))).toEqual(limit('pause'));
@@ -144,6 +184,12 @@ describe('a plain lease', () => {
 
   test('a fault does not excuse an overlap within the lease', () => {
     expect(verdicts({}, holds(1, [0, 0.1]), fault('cut', 1, 0.2, 4), holds(2, [1, 1.1]))).toEqual(OVERLAP);
+  });
+
+  test('except a broken connection, on a server that could free the lock with it', () => {
+    const events = [holds(1, [0, 0.1]), fault('reset', 1, 0.2, 0.3), holds(2, [1, 1.1])];
+    expect(verdicts({}, ...events)).toEqual(OVERLAP);
+    expect(verdicts({ mayEndWithConnection: true }, ...events)).toEqual(limit('broken-connection'));
   });
 
   test('the death of a holder ends its hold', () => {
@@ -160,13 +206,23 @@ describe('a renewed lease', () => {
     ['a short delay', fault('delay', 1, 1, 1.05), OVERLAP],
     ['a fault of a third worker', fault('pause', 3, 1, 4), OVERLAP],
     ['one lost response to a renewal', fault('lost-renewal', 1, 1, 1.04), OVERLAP],
-    ['two of them', [...fault('lost-renewal', 1, 1, 1.04), ...fault('lost-renewal', 1, 2, 2.04)], limit('broken-connection')],
+    [
+      'two of them',
+      [...fault('lost-renewal', 1, 1, 1.04), ...fault('lost-renewal', 1, 2, 2.04)],
+      limit('broken-connection'),
+    ],
     ['another reset', fault('reset', 1, 1, 1.04), limit('broken-connection')],
     ['a pause', fault('pause', 1, 1, 4), limit('pause')],
     ['a cut', fault('cut', 1, 1, 4), limit('cut-off')],
     ['a signal without a fault', told(2, 1), OVERLAP],
     ['a signal after a fault', [...fault('lost-renewal', 1, 1, 1.04), ...told(2, 1)], limit('signal')],
   ])('an overlap after %s', (_, events, expected) => expect(overlapAfter({}, events)).toEqual(expected));
+
+  test('it may be that of an older session, so only a part of it is certain after a fault', () => {
+    const paused = [holds(1, [0, 0.1]), fault('pause', 1, 0.2, 4)];
+    expect(verdicts(renewing, ...paused, holds(2, [0.5, 0.6]))).toEqual(OVERLAP);
+    expect(verdicts(renewing, ...paused, holds(2, [0.5, 1.4]))).toEqual(limit('pause'));
+  });
 
   test('a worker is cut off until a later call of its own has got the lock', () => {
     const cut = fault('cut', 1, 0, 1);
@@ -176,7 +232,11 @@ describe('a renewed lease', () => {
   });
 
   test('a late signal is a limit with a name, and a mistake if the lock promises more', () => {
-    const events = (effect: FaultEffect) => [holds(1, [0, 0.1], { signal: 'live' }), fault(effect, 1, 1, 6), holds(2, [1, 5])];
+    const events = (effect: FaultEffect) => [
+      holds(1, [0, 0.1], { signal: 'live' }),
+      fault(effect, 1, 1, 6),
+      holds(2, [1, 5]),
+    ];
     const inTime = { ...renewing, signalsInTime: true };
     expect(verdicts(renewing, ...events('cut'))).toEqual(limit('late-signal'));
     expect(verdicts(inTime, ...events('cut'))).toEqual(OVERLAP);
@@ -203,7 +263,9 @@ describe('servers and clocks', () => {
   test("a worker's clock is a limit, unless the lock is stated not to depend on it", () => {
     expect(overlapAfter({}, fault('clock', 3, 0.5, 2))).toEqual(limit('worker-clock'));
     expect(overlapAfter({ dependsOnClocks: false }, fault('clock', 3, 0.5, 2))).toEqual(OVERLAP);
-    expect(overlapAfter({ dependsOnClocks: false }, fault('clock', SERVER, 0.5, 2))).toEqual(limit('server-clock'));
+    expect(overlapAfter({ dependsOnClocks: false }, fault('clock', SERVER, 0.5, 2))).toEqual(
+      limit('server-clock'),
+    );
   });
 
   test('a clock is not named for an overlap that long work explains', () => {
@@ -248,7 +310,9 @@ describe('fencing', () => {
     expect(verdicts({}, ...inTurn(1, 2))).toEqual([]);
     expect(verdicts({}, ...inTurn(2, 2))).toEqual(FALLS);
     expect(verdicts({}, ...inTurn(2, 1))).toEqual(FALLS);
-    expect(verdicts({}, ...inTurn(2, 1), fault('kill', SERVER, 0.3, 0.4))).toEqual(['fencing: limit server-forgot']);
+    expect(verdicts({}, ...inTurn(2, 1), fault('kill', SERVER, 0.3, 0.4))).toEqual([
+      'fencing: limit server-forgot',
+    ]);
   });
 
   test('the resource refuses a holder that wakes up with an old token', () => {
@@ -287,7 +351,9 @@ describe('progress', () => {
     expect(verdicts(durable, ...waits, fault('reset', 2, 0.5, 0.6), settles(2, 2, 'Error: closed'))).toEqual([
       'progress: limit no-reconnect',
     ]);
-    expect(verdicts(durable, ...waits, fault('power-cut', SERVER, 1.1, 1.2))).toEqual(['progress: limit half-open']);
+    expect(verdicts(durable, ...waits, fault('power-cut', SERVER, 1.1, 1.2))).toEqual([
+      'progress: limit half-open',
+    ]);
   });
 
   test('a lock that is not given back is found before its lease frees it', () => {
@@ -299,7 +365,7 @@ describe('progress', () => {
   });
 
   test('so is a deadlock over several names', () => {
-    const crossed = [asks(1, 2, { names: ['a', 'b'] }), asks(1, 3, { names: ['b', 'a'] }), step(2.5, 2)];
+    const crossed = [asks(1, 2, { names: ['a', 'b'] }), asks(1, 3, { names: ['b', 'a'] }), step(1.8, 2)];
     expect(verdicts({ hasSeveralNames: true }, holds(1, [0, 0.01, 0.2]), ...crossed)).toEqual([
       'progress: taken-by-nobody',
     ]);
@@ -328,6 +394,12 @@ describe('crashes and rejections', () => {
     expect(verdicts({}, asks(0, 1), rejects)).toEqual([]);
     expect(verdicts({}, holds(1, [0, 0.1]), rejects)).toEqual(['errors: rejects-after-work']);
     expect(verdicts({}, holds(1, [0, 0.1]), reset, rejects)).toEqual(['errors: limit rejects-after-work']);
+  });
+
+  test('a library may give up some time before its lease ends', () => {
+    expect(verdicts({}, holds(1, [0, 0.1]), settles(1.7, 1, 'Error: x'))).toEqual([
+      'errors: limit late-start',
+    ]);
   });
 
   test('a re-entrant lock may not refuse its holder', () => {
@@ -360,9 +432,21 @@ describe('a barrier', () => {
     expect(verdicts(barrier, arrives(0, 1, 1), passes(0.1, 1, 1))).toEqual(['generations: too-few-arrivals']);
   });
 
+  test('may time out while a party is missing, but not long after the last has come', () => {
+    const both = [arrives(0, 1), arrives(1, 2), passes(1.1, 2)];
+    expect(verdicts(barrier, ...both, settles(1.5, 1, 'Error: timed out'))).toEqual([]);
+    expect(verdicts(barrier, ...both, settles(6, 1, 'Error: timed out'))).toEqual(['progress: not-released']);
+  });
+
   test('may wait for ever for a party that never comes, or for arrivals that its server has lost', () => {
     expect(verdicts(barrier, arrives(0, 1), step(60, 1))).toEqual([]);
-    const forgets = [arrives(0, 1), fault('kill', SERVER, 0.5, 0.6), arrives(1, 2), passes(1.1, 2), step(60, 1)];
+    const forgets = [
+      arrives(0, 1),
+      fault('kill', SERVER, 0.5, 0.6),
+      arrives(1, 2),
+      passes(1.1, 2),
+      step(60, 1),
+    ];
     expect(verdicts(barrier, ...forgets)).toEqual(['progress: limit server-forgot']);
   });
 });

@@ -1,11 +1,5 @@
 /** Passes each verdict to the property of its column, and counts the runs of each cell. */
-import {
-  CARD_SECTION,
-  cellKey,
-  limitWords,
-  type CardColumn,
-  type LimitCause,
-} from '../data/card.ts';
+import { CARD_SECTION, cellKey, limitWords, type CardColumn, type LimitCause } from '../data/card.ts';
 import type { Violation } from '../finding.ts';
 import type { WatchContext } from '../property.ts';
 

@@ -4,17 +4,21 @@
  */
 import { limitCauses, type LimitCause } from '../data/card.ts';
 import type { Call, Hold } from './calls.ts';
+import type { FirstWrites } from './first-writes.ts';
 import type { Terms } from './terms.ts';
 import { hindranceOf, type Trouble, type Troubles } from './troubles.ts';
 
 /** Servers round deadlines to milliseconds, and libraries such as Redlock keep 1 % back for drift. */
 const SURE_SHARE = 0.98;
+/** A session is kept alive at least twice in each lease, so almost half of one is left at any grant. */
+const LEFT_OF_SESSION = 0.45;
 /** Clients take up to a second to connect again, and a renewal is due after half a lease at the latest. */
 const RECONNECTS_WITHIN_LEASE_US = 2_000_000;
 
 export interface Run {
   readonly terms: Terms;
   readonly troubles: Troubles;
+  readonly writes: FirstWrites;
   /** In the order in which they began. */
   readonly holds: readonly Hold[];
 }
@@ -37,9 +41,9 @@ export function competes(a: Call, b: Call, name: string): boolean {
 
 /**
  * The earliest time at which the lease of a call that enters now can have begun. That is after the start of
- * the call. It is also after the last moment at which covered holders filled the lock, because a correct
- * lock grants nothing then. But a fault may hold up the news of a grant for longer than the turns of others
- * take, so only moments before the first fault count.
+ * the call, and not before its first write to a server. It is also after the last moment at which covered
+ * holders filled the lock, because a correct lock grants nothing then. But a fault may hold up a request or
+ * its response for any time, so only moments before the first fault count.
  */
 export function earliestGrantUs(call: Call, name: string, nowUs: number, run: Run): number {
   const faults = run.troubles.feltSince(call.worker, call.askedUs).filter((one) => hindranceOf(one) !== null);
@@ -54,7 +58,8 @@ export function earliestGrantUs(call: Call, name: string, nowUs: number, run: Ru
   const isFullAt = (us: number): boolean =>
     spans.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs).length >= run.terms.permits;
   const fullUs = Math.max(...spans.map(({ toUs }) => toUs).filter(isFullAt));
-  return Math.max(call.askedUs, fullUs - tryUs(run.terms));
+  const wroteUs = Math.min(untilUs, run.writes.since(call.host, call.firstAskedUs));
+  return Math.max(call.askedUs, Math.max(fullUs, wroteUs) - tryUs(run.terms));
 }
 
 /** Infinity: nothing so far ends its cover. */
@@ -71,7 +76,9 @@ export function whyUncovered(
 ): LimitCause | null {
   const lapses = holds.flatMap((hold) => names.flatMap((name) => lapsesOf(hold, name, run)));
   // A clock comes late in this order, so it is only named if nothing else explains the run.
-  return limitCauses.find((cause) => lapses.some((one) => one.cause === cause && one.fromUs <= nowUs)) ?? null;
+  return (
+    limitCauses.find((cause) => lapses.some((one) => one.cause === cause && one.fromUs <= nowUs)) ?? null
+  );
 }
 
 function firstOf(lapses: readonly Lapse[]): number {
@@ -83,7 +90,9 @@ function lapsesOf(hold: Hold, name: string, run: Run): readonly Lapse[] {
   const felt = run.troubles.feltSince(hold.call.worker, grantUs);
   const isExcused = felt.some(({ fromUs }) => fromUs <= hold.toldUs);
   // The timer of a signal cannot run while its process stands still.
-  const isAwake = felt.every(({ effect, isOfServer }) => isOfServer || (effect !== 'pause' && effect !== 'delay'));
+  const isAwake = felt.every(
+    ({ effect, isOfServer }) => isOfServer || (effect !== 'pause' && effect !== 'delay'),
+  );
   const owedUntilUs = run.terms.signalsInTime && isAwake ? hold.toldUs : 0;
   return [
     ...endsOfLease(hold, grantUs, felt, run.terms).map(({ fromUs, cause }) => ({
@@ -103,13 +112,20 @@ function endsOfLease(hold: Hold, grantUs: number, felt: readonly Trouble[], term
   });
   // Such a lock may live in a connection. A pause does not end one.
   if (ttlUs === Infinity) return hindrances.filter(({ cause }) => cause !== 'pause');
-  const leaseEndUs = grantUs + ttlUs * SURE_SHARE;
-  const afterLease = hindrances.map(({ fromUs, cause }) => ({ fromUs: Math.max(fromUs, leaseEndUs), cause }));
+  // A renewed lease may belong to a session that is older than the grant.
+  const leaseEndUs = renews
+    ? Math.min(grantUs, firstOf(hindrances)) + ttlUs * LEFT_OF_SESSION
+    : grantUs + ttlUs * SURE_SHARE;
+  const afterLease = hindrances.map(({ fromUs, cause, effect }) => {
+    const endsAtOnce = terms.mayEndWithConnection && effect !== 'pause' && effect !== 'cut';
+    return { fromUs: endsAtOnce ? fromUs : Math.max(fromUs, leaseEndUs), cause };
+  });
   if (renews) {
     const [first] = hindrances;
     const mustSurvive =
       first?.effect === 'lost-renewal' &&
       first.fromUs > hold.enteredUs &&
+      !terms.mayEndWithConnection &&
       ttlUs >= RECONNECTS_WITHIN_LEASE_US &&
       (terms.retryMaxUs ?? 0) <= ttlUs / 2;
     return afterLease.slice(mustSurvive ? 1 : 0);

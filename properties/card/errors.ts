@@ -22,7 +22,7 @@ export function crashOf(
     column: 'errors',
     rule: 'crash',
     // To end the process is a way to stop work that has lost its lock, and some libraries choose it.
-    excuse: holds.map((hold) => excuseFor(hold, envelope.at, 'ends-process', run)).find(Boolean) ?? null,
+    excuse: holds.some((hold) => mayHaveLost(hold, envelope.at, run) !== null) ? 'ends-process' : null,
     message: `The process of a worker (${process}) ended with ${error}${where}`,
     expected: side('the call rejects, or goes on', 'A caller cannot catch an error outside of its call.'),
     observed: side(error, 'It ended the whole process.'),
@@ -35,7 +35,7 @@ export function rejectionOf(hold: Hold, error: string, nowUs: number, run: Run):
   return {
     column: 'errors',
     rule: 'rejects-after-work',
-    excuse: excuseFor(hold, nowUs, 'rejects-after-work', run),
+    excuse: mayHaveLost(hold, nowUs, run),
     message: `The call of ${callerName(hold.call)} got the lock, but then rejected with ${error}`,
     expected: side('it resolves', 'The work threw no error.'),
     observed: side(error, 'The call rejected with this error.'),
@@ -49,7 +49,7 @@ export function rejectionOf(hold: Hold, error: string, nowUs: number, run: Run):
 
 /** A nested call has ended without its work. Null: the holder may have lost the lock. */
 export function refusedNesting(hold: Hold, error: string | null, nowUs: number, run: Run): Verdict | null {
-  if (excuseFor(hold, nowUs, 'signal', run) !== null) return null;
+  if (mayHaveLost(hold, nowUs, run) !== null) return null;
   const how = error === null ? 'returned without running its work.' : `rejected with ${error}`;
   return {
     column: 'errors',
@@ -62,10 +62,13 @@ export function refusedNesting(hold: Hold, error: string | null, nowUs: number, 
   };
 }
 
-/** Null: the holder is covered, and no fault has hit it. */
-function excuseFor(hold: Hold, nowUs: number, cause: LimitCause, run: Run): LimitCause | null {
+/** Why the library may think that the holder has lost the lock. Null: it has no reason to. */
+function mayHaveLost(hold: Hold, nowUs: number, run: Run): LimitCause | null {
   const { worker, askedUs, names } = hold.call;
+  const { renews, ttlUs } = run.terms;
   const lapse = whyUncovered([hold], names, nowUs, run);
   if (lapse === 'long-work' || lapse === 'late-start') return lapse;
-  return lapse !== null || run.troubles.feltSince(worker, askedUs).length > 0 ? cause : null;
+  if (lapse !== null || run.troubles.feltSince(worker, askedUs).length > 0) return 'rejects-after-work';
+  // A careful library gives up some time before its lease ends.
+  return !renews && nowUs > Math.min(...hold.grantsUs.values()) + ttlUs / 2 ? 'late-start' : null;
 }

@@ -55,7 +55,9 @@ function described(holds: readonly Hold[], name: string, run: Run): Omit<Verdict
     ],
     evidence: [
       ...holds.map(citingEntry),
-      ...told.map(({ call, toldUs }) => citing(call, 'cardTold', toldUs, 'was told that it had lost the lock')),
+      ...told.map(({ call, toldUs }) =>
+        citing(call, 'cardTold', toldUs, 'was told that it had lost the lock'),
+      ),
     ],
   };
 }

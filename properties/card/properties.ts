@@ -42,6 +42,7 @@ export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], r
     ...common,
     id: CARD_LIMITS,
     sentence: 'It lists what no lock of the stated kind could prevent, and fails no run.',
+    hearsNotes: terms.tracesWrites,
     settleMs: Math.ceil((SETTLE.leases * terms.unitUs + 4 * (terms.retryMaxUs ?? 0)) / 1_000) + SETTLE.ms,
     watch(context) {
       const card = join('limits', context);

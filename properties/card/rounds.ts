@@ -25,9 +25,25 @@ export function earlyRelease(violation: Violation, run: Waits): Verdict {
 
 export function stalledRound(round: Round, nowUs: number, run: Waits): Verdict | null {
   const waiting = dueIn(round, run);
-  const [first] = waiting;
-  const arrivedUs = round.at(-1)?.askedUs ?? 0;
-  if (first === undefined || nowUs <= deadlineUs(arrivedUs, waiting, run)) return null;
+  const isLate = waiting.length > 0 && nowUs > deadlineUs(round.at(-1)!.askedUs, waiting, run);
+  return isLate ? notReleased(round, waiting, nowUs, run) : null;
+}
+
+/** A timeout ends a lost wake-up long before the deadline. Without a fault, it has no other reason. */
+export function timedOut(call: Call, round: Round, error: string, nowUs: number, run: Waits): Verdict | null {
+  const { unitUs, retryMaxUs } = run.terms;
+  const arrivedUs = round.at(-1)!.askedUs;
+  const sleepsUs = retryMaxUs === null ? arrivedUs - call.askedUs : 2 * retryMaxUs;
+  const isUndisturbed = run.deaths === 0 && run.troubles.all.every(({ effect }) => effect === 'delay');
+  const isLate = dueIn(round, run).includes(call) && nowUs > arrivedUs + sleepsUs + unitUs / 2;
+  if (!isUndisturbed || !isLate) return null;
+  const verdict = notReleased(round, [call], nowUs, run);
+  return { ...verdict, message: `${verdict.message} Its call then rejected with ${error}` };
+}
+
+function notReleased(round: Round, waiting: readonly Call[], nowUs: number, run: Waits): Verdict {
+  const [first] = waiting as [Call];
+  const arrivedUs = round.at(-1)!.askedUs;
   const names = new Intl.ListFormat('en-GB').format(waiting.map(callerName));
   return {
     column: 'progress',

@@ -9,12 +9,14 @@ import { hindranceOf } from './troubles.ts';
 
 /** Drivers of databases look for a server that is back every ten seconds or more often. */
 const RECONNECT_US = 15_000_000;
-/** In leases. A lock that was not given back stays taken for longer, and a first try never takes as long. */
-const PROMPT_SHARE = 0.6;
+/** A lock that was not given back stays taken for longer, and a first try never takes as long. */
+const PROMPT_LEASES = 0.6;
+/** If all callers have found the lock free, one gets in at once. A timeout may soon hide their deadlock. */
+const DEADLOCK_LEASES = 0.25;
 
 export interface Waits extends Run {
   readonly open: ReadonlySet<Call>;
-  /** When a holder last entered or left, or a worker died. */
+  /** When a holder last entered, left or finished its release, or a worker died. */
   readonly changedUs: number;
   readonly deaths: number;
   /** When a try first ended without the work; Infinity: none has. */
@@ -74,16 +76,22 @@ function waitsFromUs({ nestedUs, firstAskedUs }: Call): number {
 function isTakenByNobody(calls: readonly Call[], nowUs: number, run: Waits): boolean {
   const { kind, unitUs, retryMaxUs, hasSeveralNames, serverHosts } = run.terms;
   const [first] = run.holds;
-  const isUndisturbed = run.troubles.all.length + run.deaths === 0 && run.firstRefusalUs >= run.changedUs;
-  // A leader need not resign. Callers that split the votes of several servers may all fail for a while.
-  const isFair = kind === 'lock' && (calls.length === 1 || (hasSeveralNames && serverHosts.length <= 1));
   const isReleasing = calls.some(({ hold }) => hold !== null && !isInside(hold));
-  if (first === undefined || !isUndisturbed || !isFair || isReleasing) return false;
-  const freshUs = Math.min(...calls.map(waitsFromUs).filter((us) => us >= run.changedUs));
-  const sleptUs = freshUs - Math.min(...calls.map(waitsFromUs));
+  // Some elections cannot resign, and let the lease run out.
+  if (first === undefined || kind !== 'lock' || isReleasing) return false;
+  if (run.troubles.all.length + run.deaths > 0) return false;
+  const startsUs = calls.map(waitsFromUs);
+  const freshUs = startsUs.filter((us) => us >= run.changedUs);
   const usualUs = first.enteredUs - first.call.firstAskedUs;
-  const retriesUs = retryMaxUs === null ? 2 * sleptUs : 3 * retryMaxUs;
-  return nowUs > freshUs + usualUs + PROMPT_SHARE * unitUs + retriesUs;
+  const isLate = (fromUs: number, leases: number, sleptUs: number): boolean =>
+    nowUs > fromUs + usualUs + leases * unitUs + (retryMaxUs === null ? 2 * sleptUs : 3 * retryMaxUs);
+  // Callers that split the votes of several servers may all fail for a while.
+  const mayDeadlock = hasSeveralNames && serverHosts.length <= 1 && calls.length > 1;
+  if (mayDeadlock && freshUs.length === calls.length && isLate(Math.min(...freshUs), DEADLOCK_LEASES, 0))
+    return true;
+  // A try that has given up may have left its place in a queue.
+  if (run.firstRefusalUs < run.changedUs || !(mayDeadlock || calls.length === 1)) return false;
+  return isLate(Math.min(...freshUs), PROMPT_LEASES, Math.min(...freshUs) - Math.min(...startsUs));
 }
 
 function described(

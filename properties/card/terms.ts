@@ -34,6 +34,10 @@ export interface Terms {
   /** The host of each worker. */
   readonly workerHosts: readonly number[];
   readonly serverHosts: readonly number[];
+  /** Whether the run hears which requests change data, to know the time of a grant better. */
+  readonly tracesWrites: boolean;
+  /** Whether a server could free a lock when the connection of its holder ends, as some do. */
+  readonly mayEndWithConnection: boolean;
   /** Whether a restart of a server certainly loses nothing. */
   readonly isDurable: boolean;
   /** Whether another server may take the place of one that is away, without its latest writes. */

@@ -101,7 +101,9 @@ export class Troubles {
     if (effect === 'delay') return null;
     if (!isOfServer) return effect === 'clock' && dependsOnClocks ? 'worker-clock' : null;
     if (effect === 'clock') return 'server-clock';
-    return failsOver || ((effect === 'kill' || effect === 'power-cut') && !isDurable) ? 'server-forgot' : null;
+    return failsOver || ((effect === 'kill' || effect === 'power-cut') && !isDurable)
+      ? 'server-forgot'
+      : null;
   }
 
   /** The first loss of the run so far. Counters and queues never get over one. */

@@ -59,7 +59,7 @@ export const limitWords = {
     'Stop the work when the lock signals its loss, and let the resource check a fencing token.',
   ],
   'late-start': [
-    'The lease may have begun well before the work, so it may have run out during the work.',
+    'The work ran into the end of its lease, which may have begun well before the work.',
     'Choose a lease that is much longer than the work.',
   ],
   'server-clock': [
@@ -95,7 +95,7 @@ export const limitWords = {
     'That stops the work, so run the worker under a supervisor that restarts it.',
   ],
   'rejects-after-work': [
-    'The call rejected although its work had begun, because a fault had hit it or its lease had run out.',
+    'The call rejected although its work had begun, after a fault that may have cost it the lock.',
     'Do not take a rejection to mean that the work has not run.',
   ],
 } as const;

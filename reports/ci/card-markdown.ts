@@ -4,7 +4,12 @@ import { shownCard, type CardNote, type ShownCell } from '../result/shown-card.t
 import { oneLine } from '../words/visible-text.ts';
 import { codeName, fenced } from './markdown-text.ts';
 
-const signs = { passed: '✓ passed', mistake: '**✗ mistake**', limit: '△ limit', 'not checked': '– not checked' };
+const signs = {
+  passed: '✓ passed',
+  mistake: '**✗ mistake**',
+  limit: '△ limit',
+  'not checked': '– not checked',
+};
 
 /** Blocks of Markdown. Empty unless the scenario has a card. */
 export function cardMarkdown(tally: ScenarioTally): string[] {
@@ -30,7 +35,10 @@ function cellText({ answer, runs, marks }: ShownCell): string {
 
 /** The message of a mistake may quote an error of the user's library, so it is shown as code. */
 function noteText({ mark, answer, text, command }: CardNote): string {
-  const quoted = [...(answer === 'mistake' ? [oneLine(text, 600)] : []), ...(command === undefined ? [] : [command])];
+  const quoted = [
+    ...(answer === 'mistake' ? [oneLine(text, 600)] : []),
+    ...(command === undefined ? [] : [command]),
+  ];
   const head = `**(${mark})** ${answer === 'mistake' ? 'A mistake:' : text}`;
   return quoted.length === 0 ? head : `${head}\n\n${fenced('text', quoted)}`;
 }

@@ -40,7 +40,9 @@ export function cardRows(record: RunRecord, log: readonly Line[], { evidence }: 
 
 /** The requests of kind `file` are reads and writes of whole files, which the system calls show, too. */
 function isCommand({ kind, request, isRoutine, fileCall }: Line): boolean {
-  return fileCall !== undefined || (kind === 'request' && isRoutine !== true && request?.facts.kind !== 'file');
+  return (
+    fileCall !== undefined || (kind === 'request' && isRoutine !== true && request?.facts.kind !== 'file')
+  );
 }
 
 function changes({ request, fileCall }: Line): boolean {
@@ -51,8 +53,13 @@ function changes({ request, fileCall }: Line): boolean {
 function leadingTo(entry: Line, commands: readonly Line[]): readonly Line[] {
   const isOwn = ({ request, host, subprocess }: Line): boolean =>
     (request?.asker ?? host) === entry.host && (request?.askerSubprocess ?? subprocess) === entry.subprocess;
-  const last = commands.filter((one) => one.seq <= entry.seq && isOwn(one)).slice(-LEADING_MAX);
+  const own = commands.filter((one) => one.seq <= entry.seq && isOwn(one));
+  const last = own.slice(-LEADING_MAX);
   const work = (last.findLast(changes) ?? last.at(-1))?.strand?.key;
-  const isRepeated = (one: Line, i: number): boolean => last.slice(i + 1).some(({ shape }) => shape === one.shape);
-  return last.slice(last.findLastIndex(isRepeated) + 1).filter(({ strand }) => strand?.key === work);
+  const isRepeated = (one: Line, i: number): boolean =>
+    last.slice(i + 1).some(({ shape }) => shape === one.shape);
+  const ofTry = last.slice(last.findLastIndex(isRepeated) + 1).filter(({ strand }) => strand?.key === work);
+  // A fault may have come between the grant and those commands.
+  const ofCall = own.filter((one) => work !== undefined && one.strand?.key === work && changes(one));
+  return [...ofCall.slice(-LEADING_MAX), ...ofTry];
 }

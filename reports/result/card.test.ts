@@ -58,8 +58,8 @@ test('each cell has one of four answers, and each that has not passed has a note
       [d] Fewer than 5 runs had a fault of this row that hit a call, and something to check. More seeds
           may check it.
       [e] They cannot be tried.
-      The numbers count runs. A limit is something that no lock of this kind could prevent, so it fails
-      no run.
+      The numbers count runs. A limit breaks no promise that the scenario states for this lock, so it
+      fails no run.
     "
   `);
   expect(cellsLeft(tally)).toBe(1);

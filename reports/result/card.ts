@@ -51,7 +51,12 @@ export function cellsOfCard({ about: { card }, counters }: CardRuns): readonly C
       const runs = runsOf('checked');
       if (runs >= CARD_RUNS_MIN) return { ...cell, answer: 'passed', runs };
       const hasNoTokens = column === 'fencing' && counts[REFUSED_WRITES] === undefined;
-      return { ...cell, answer: 'not checked', runs, why: unchecked ?? (hasNoTokens ? NO_TOKENS : TOO_FEW_RUNS) };
+      return {
+        ...cell,
+        answer: 'not checked',
+        runs,
+        why: unchecked ?? (hasNoTokens ? NO_TOKENS : TOO_FEW_RUNS),
+      };
     }),
   );
 }

@@ -65,17 +65,24 @@ export function shownCard(tally: ScenarioTally): ShownCard | null {
   });
   const blindRows = card.blind.map(({ title }, i) => ({
     title,
-    cells: card.columns.map((): ShownCell => ({ answer: 'not checked', runs: '', marks: [markAt(drafts.length + i)] })),
+    cells: card.columns.map((): ShownCell => ({
+      answer: 'not checked',
+      runs: '',
+      marks: [markAt(drafts.length + i)],
+    })),
   }));
   return {
     title: `Report card of "${name}": ${card.promise}`,
     columns: card.columns.map(({ id }) => columnTitles[id]),
     rows: [
-      ...card.rows.map(({ id, title }) => ({ title, cells: cells.filter(({ row }) => row === id).map(shown) })),
+      ...card.rows.map(({ id, title }) => ({
+        title,
+        cells: cells.filter(({ row }) => row === id).map(shown),
+      })),
       ...blindRows,
     ],
     notes: notes.map(({ cells: _, ...note }) => note),
-    legend: legendOf(tally, card),
+    legend: legendOf(tally, card, cells),
   };
 }
 
@@ -110,7 +117,8 @@ function limits(all: readonly CardCell[], { limits: seen = [] }: ScenarioTally):
   return limitCauses.flatMap((cause): Draft[] => {
     const cells = all.filter(({ answer, causes }) => answer === 'limit' && causes.includes(cause));
     const first = seen.find(
-      (one) => one.cause === cause && cells.some(({ row, column }) => row === one.row && column === one.column),
+      (one) =>
+        one.cause === cause && cells.some(({ row, column }) => row === one.row && column === one.column),
     );
     const text = limitWords[cause].join(' ');
     return cells.length === 0 ? [] : [{ answer: 'limit', text, command: replayOf(first?.repro), cells }];
@@ -126,10 +134,14 @@ function unchecked(all: readonly CardCell[]): readonly Draft[] {
   }));
 }
 
-function legendOf({ counters }: ScenarioTally, { kind }: CardLayout): string {
+function legendOf({ counters }: ScenarioTally, { kind }: CardLayout, cells: readonly CardCell[]): string {
+  const hasLongWork = cells.some(({ causes }) => causes.includes('long-work'));
   const refused = counters?.[CARD_SECTION]?.[REFUSED_WRITES] ?? 0;
   return [
-    `The numbers count runs. A limit is something that no ${kind} of this kind could prevent, so it fails no run.`,
-    ...(refused === 0 ? [] : [`The resource refused ${counted(refused, 'write')} with an old fencing token.`]),
+    `The numbers count runs. A limit breaks no promise that the scenario states for this ${kind}, so it fails no run.`,
+    ...(hasLongWork ? ['All rows with faults have long work, too, but do not repeat its limit.'] : []),
+    ...(refused === 0
+      ? []
+      : [`The resource refused ${counted(refused, 'write')} with an old fencing token.`]),
   ].join(' ');
 }

@@ -18,7 +18,8 @@ export function formatCard(tally: ScenarioTally, style: Style): string[] {
   );
   const line = (first: string, cells: readonly string[]): string =>
     `  ${[first.padEnd(titleWidth), ...cells].join('  ')}`.trimEnd();
-  const padded = (text: string, i: number): string => (i + 1 < widths.length ? text.padEnd(widths[i]!) : text);
+  const padded = (text: string, i: number): string =>
+    i + 1 < widths.length ? text.padEnd(widths[i]!) : text;
   return [
     ...paragraph('', title, 2).map(style.strong),
     '',
@@ -31,7 +32,7 @@ export function formatCard(tally: ScenarioTally, style: Style): string[] {
     ),
     '',
     ...notes.flatMap(formatNote),
-    ...paragraph('  ', legend, 3).map(style.faint),
+    ...paragraph('  ', legend, 4).map(style.faint),
     '',
   ];
 }

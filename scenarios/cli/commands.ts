@@ -29,7 +29,8 @@ const variation = under('For built-in scenarios:', {
 export const commands = {
   init: {
     words: '[example]',
-    about: 'write a scenario: for your own Raft (init raft), lock (init lock) or backend (init app), or an example',
+    about:
+      'write a scenario: for your own Raft (init raft), lock (init lock) or backend (init app), or an example',
     options: {
       example: {
         describe:

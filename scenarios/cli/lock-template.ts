@@ -58,5 +58,7 @@ export const lock = (node: number): Example => ({
   ],
   packages: ['ioredis'],
   scenario: 'lock.scenario.ts',
-  next: ['Its report card shows a mistake. node_modules/stormglass/docs/protocols/lock-card.md leads to the fix.'],
+  next: [
+    'Its report card shows a mistake. node_modules/stormglass/docs/protocols/lock-card.md leads to the fix.',
+  ],
 });

@@ -268,7 +268,8 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const plan = { reporters, out, files, json, color, resultName };
   // Without --seeds, a report card gets as many as its cells need.
   const isUsual = args.seeds === undefined && args.seed === undefined;
-  const count = isUsual && areCards(scenarios) ? Math.max(...scenarios.map(({ minSeeds }) => minSeeds)) : seeds;
+  const count =
+    isUsual && areCards(scenarios) ? Math.max(...scenarios.map(({ minSeeds }) => minSeeds)) : seeds;
   // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
   const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
   const range = args['until-covered']

@@ -51,6 +51,8 @@ export interface ServerDefinition<Request = unknown> {
 export interface LockFacts {
   /** No crash and no power cut loses a write that it has acknowledged, whatever a client has asked for. */
   readonly isDurable?: boolean;
+  /** It has nothing that ends with a client's connection and could serve as a lock. */
+  readonly hasNoConnectionLocks?: true;
   /** How long after its time it may still keep a record that has expired. */
   readonly expiresLateMs?: number;
   /** From `readyMs` on, it replaces the host `master` if that is away for `afterMs`. */

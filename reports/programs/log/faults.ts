@@ -90,6 +90,8 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
       return `${links} took ${preciseDuration(amount)} longer`;
     case 'cut-off':
       return `${names} was cut off`;
+    case 'connections-held':
+      return `the connections of ${names} were held up`;
     case 'responses-cut':
       return `messages to ${names} were lost`;
     case 'cut-from-some':

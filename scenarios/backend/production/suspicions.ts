@@ -9,7 +9,7 @@ import type { Found, SuspicionRules } from '../../../properties/health/suspicion
 import { reporter } from '../../../properties/health/suspicion-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { PlanReader } from '../../programs/runtime/checked-run.ts';
+import type { PlanReader } from '../../programs/runtime/plan-reader.ts';
 import type { Planner } from '../../programs/schedule/experiments.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { baselineOf } from './baseline-run.ts';

@@ -9,7 +9,10 @@ export function lockProject() {
   const file = 'stormglass/lock.ts';
   beforeAll(async () => {
     project.write('.nvmrc', '20');
-    project.write('stormglass.config.mjs', "export default { scenarios: 'stormglass/*.scenario.ts', workers: 1 };");
+    project.write(
+      'stormglass.config.mjs',
+      "export default { scenarios: 'stormglass/*.scenario.ts', workers: 1 };",
+    );
     expect((await project.run('init lock')).code).toBe(0);
     project.files.set(file, readFileSync(join(project.folder, file), 'utf8'));
   });

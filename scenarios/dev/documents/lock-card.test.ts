@@ -6,7 +6,13 @@ import { lockProject } from './lock-card.test-support.ts';
 const project = lockProject();
 
 test('the files of init lock type-check', () => {
-  const compilerOptions = { strict: true, noEmit: true, skipLibCheck: true, module: 'nodenext', types: ['node'] };
+  const compilerOptions = {
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    module: 'nodenext',
+    types: ['node'],
+  };
   project.write('tsconfig.json', JSON.stringify({ compilerOptions, include: ['stormglass'] }));
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
   expect(runNode(project.folder, [tsc, '-p', '.'])).toEqual({ code: 0, out: '', err: '' });

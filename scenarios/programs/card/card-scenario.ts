@@ -6,7 +6,7 @@ import type { Nemesis } from '../../../sim/faults.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { PlanReader } from '../runtime/checked-run.ts';
+import type { PlanReader } from '../runtime/plan-reader.ts';
 import { callerFolder } from '../services/caller-folder.ts';
 import { folderAt } from '../services/services.ts';
 import { cardSystem } from './card-system.ts';
@@ -64,7 +64,11 @@ export function barrierScenario(options: BarrierOptions): Scenario {
   return cardScenario('barrier', options, barrierScenario);
 }
 
-function cardScenario(kind: Stated['kind'], options: CardOptions, called: (...given: never[]) => Scenario): Scenario {
+function cardScenario(
+  kind: Stated['kind'],
+  options: CardOptions,
+  called: (...given: never[]) => Scenario,
+): Scenario {
   const stated = checkedOptions(kind, options);
   const from = stated.from === undefined ? callerFolder(called) : folderAt(stated.from);
   const staffing = staffingOf(stated);
@@ -89,7 +93,11 @@ function cardScenario(kind: Stated['kind'], options: CardOptions, called: (...gi
       workload: loadOf(stated, setting, row, adapterExports[kind].name),
       faults: [nemesisOf(row)],
       network,
-      properties: propertiesOfCard(setting, columns, row),
+      properties: propertiesOfCard(
+        { ...setting, tracesWrites: setting.tracesWrites && row.delaysCommands === true },
+        columns,
+        row,
+      ),
     }),
   );
   /** A plan names its row, because shrinking may give it another seed. */

@@ -5,7 +5,14 @@ import type { Ports, Process } from '../../../core/ports.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { framesIn, startProcess, timingOf, type Guest, type Kernel, type Program } from '../../../sim/guest/index.ts';
+import {
+  framesIn,
+  startProcess,
+  timingOf,
+  type Guest,
+  type Kernel,
+  type Program,
+} from '../../../sim/guest/index.ts';
 import type { ClientProcess, Done, System } from '../../engine/author/scenario.ts';
 import { services } from '../services/services.ts';
 import { Crew } from './crew.ts';
@@ -128,7 +135,9 @@ function asWorker(number: number, crew: Crew, { stated, unitUs }: Staffing): Par
     const adapter = (guest.main?.exports as { readonly [name: string]: unknown } | undefined)?.[name];
     if (typeof adapter !== 'function') {
       const next = `Write export async function ${name}(${parameters}) { … } there.`;
-      return guest.cannotRun(new CannotRun('BAD_ADAPTER', `${stated.adapter} exports no function "${name}".`, next));
+      return guest.cannotRun(
+        new CannotRun('BAD_ADAPTER', `${stated.adapter} exports no function "${name}".`, next),
+      );
     }
     life.worker = new Worker(guest, number, adapter as Adapter, stated, unitUs);
     crew.join(life.worker);
@@ -137,9 +146,9 @@ function asWorker(number: number, crew: Crew, { stated, unitUs }: Staffing): Par
     const { guest, worker, error } = life;
     const text = error === undefined ? 'a call of process.exit()' : errorText(error);
     const [frame = ''] = isError(error) ? framesIn(error.stack) : [];
-    const place = /([^\s(]+:\d+)(:\d+)?\)?$/.exec(frame)?.[1]?.replace(/^.*(\/node_modules|\/app)\//, '') ?? '';
-    if (worker !== null && crew.has(worker))
-      worker.crashed(text, place);
+    const place =
+      /([^\s(]+:\d+)(:\d+)?\)?$/.exec(frame)?.[1]?.replace(/^.*(\/node_modules|\/app)\//, '') ?? '';
+    if (worker !== null && crew.has(worker)) worker.crashed(text, place);
     crew.leave(number);
     if (!crew.hasLoaded && guest.ports.clock.monotonicUs() > (stated.startMs ?? 0) * 1_000 + LOADS_WITHIN_US)
       guest.cannotRun(

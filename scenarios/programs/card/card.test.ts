@@ -20,7 +20,9 @@ describe('the options', () => {
 
   test('decide the rows and the columns', () => {
     const rowsOf = (servers: object) =>
-      electionScenario({ adapter, ttlMs: 2_000, servers: servers as never }).card!.rows.map(({ title }) => title);
+      electionScenario({ adapter, ttlMs: 2_000, servers: servers as never }).card!.rows.map(
+        ({ title }) => title,
+      );
     const failover = { a: redis(), b: redis({ replicaOf: 'a' }), s: sentinel({ master: 'a' }) };
     expect(rowsOf({})).not.toContain('partitions');
     expect(rowsOf({ a: redis() })).toHaveLength(11);
@@ -70,7 +72,9 @@ describe('on files', () => {
     expect(code).toBe(0);
     const [, repro] = /replay stormglass-out\/(\S+)/.exec(out)!;
     await project.expectToReplay(repro!);
-    expect(readFileSync(join(project.folder, 'stormglass-out/summary.md'), 'utf8')).toContain('△ limit, 1 of 1 (a)');
+    expect(readFileSync(join(project.folder, 'stormglass-out/summary.md'), 'utf8')).toContain(
+      '△ limit, 1 of 1 (a)',
+    );
     expect((await project.run('report stormglass-out')).out).toContain(`replay stormglass-out/${repro}`);
   });
 
@@ -87,7 +91,10 @@ describe('on files', () => {
 
   test.each([
     ['export const lock = 1;', './adapter.mjs exports no function "withLock"'],
-    ['throw new Error("no config");', './adapter.mjs ends each time that it is loaded, with Error: no config'],
+    [
+      'throw new Error("no config");',
+      './adapter.mjs ends each time that it is loaded, with Error: no config',
+    ],
     ['export const withLock = (_, work) => work({ token: "a1" });', "the token 'a1'"],
   ])('%s is an error of the input', async (adapterCode, message) => {
     write('lock', 'ttlMs: 2_000', adapterCode);

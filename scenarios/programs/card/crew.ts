@@ -66,6 +66,7 @@ export class Crew {
     const tasks = this.#tasksOf(number);
     const kind = this.#stepOf(tasks);
     for (const task of tasks) task.steps += 1;
+    if (kind === 'stepToKeep') for (const task of tasks) task.onStep?.();
     if (kind !== null) this.#workers.get(number)?.step(kind);
   }
 

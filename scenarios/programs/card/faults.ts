@@ -47,6 +47,12 @@ function killing(id: string, sentence: string, power: boolean): Fault {
   );
 }
 
+function holding(on: boolean): (control: FaultControl, host: number) => void {
+  return (control, host) => {
+    for (const { name } of control.connectionsOf(host)) control.holdConnection(name, on);
+  };
+}
+
 function slowing(sign: number): Fault['start'] {
   return (control, hosts, { args }) => {
     const change = { delayUs: sign * Number(args['amount']) };
@@ -68,6 +74,11 @@ export const hostFaults = {
   powerCut: killing('power-cut', 'A server loses power, and starts again.', true),
   cutOff: onLinks('cut-off', 'A host can reach no other one.', cutBoth, mendBoth),
   deaf: onLinks('responses-cut', 'A worker can send, but receives nothing.', cutIn, mendIn),
+  held: onEachHost(
+    { id: 'connections-held', sentence: "All data on a worker's connections arrives late." },
+    holding(true),
+    holding(false),
+  ),
   split: {
     id: 'cut-from-some',
     sentence: 'A worker reaches only some of the servers.',
@@ -90,7 +101,11 @@ function onProcess(id: string, sentence: string, how: ProcessHit['how']): Fault 
 /** For workers that are processes of one host. */
 export const processFaults = {
   slow: onProcess('slow-files', 'Asynchronous calls of fs take a little longer.', 'slow'),
-  shortPause: onProcess('process-short-pause', 'A worker stands still for a small part of the lease.', 'pause'),
+  shortPause: onProcess(
+    'process-short-pause',
+    'A worker stands still for a small part of the lease.',
+    'pause',
+  ),
   longPause: onProcess('process-long-pause', 'A worker stands still for longer than the lease.', 'pause'),
   kill: onProcess('process-kill', 'A worker is killed, and started again.', 'kill'),
   wallJump,
@@ -104,6 +119,7 @@ const effectsByName: { readonly [Name in keyof typeof hostFaults]: FaultEffect }
   powerCut: 'power-cut',
   cutOff: 'cut',
   deaf: 'cut',
+  held: 'cut',
   split: 'cut',
   lostResponse: 'reset',
   lostRenewal: 'lost-renewal',

@@ -2,12 +2,14 @@
 import { resolve } from 'node:path';
 import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
 import { duration } from '../../../reports/words/figures.ts';
+import type { ServiceFacts } from '../../../sim/faults.ts';
 import { definitionOf, kindOf, type LockFacts } from '../../../sim/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Staffing } from './card-system.ts';
 import { effects } from './faults.ts';
 import type { Stated } from './options.ts';
-import type { Row, Setting } from './rows.ts';
+import type { Row } from './rows.ts';
+import type { Setting } from './setting.ts';
 
 /** Work and faults are scaled to this time if there is no lease. */
 const USUAL_LEASE_MS = 2_000;
@@ -44,6 +46,9 @@ export function settingOf({ stated, workers, unitUs }: Staffing, system: System,
     signalsInTime: stated.signalsInTime ?? false,
     workerHosts: Array.from({ length: workers }, (_, number) => own[number] ?? own[0]!),
     serverHosts: all.slice(0, -1).flatMap(({ hosts }) => hosts),
+    // Tracing costs time, and only a lease that is not renewed ends at a time that follows from its grant.
+    tracesWrites: ttlMs !== Infinity && !renews && all.length > 1 && all.slice(0, -1).every(isDatabase),
+    mayEndWithConnection: facts.some(({ hasNoConnectionLocks }) => hasNoConnectionLocks !== true),
     isDurable: stated.durable ?? facts.every(({ isDurable }) => isDurable === true),
     failsOver: failover !== undefined,
     expiresLateUs: 1_000 * Math.max(0, ...facts.map(({ expiresLateMs = 0 }) => expiresLateMs)),
@@ -52,6 +57,10 @@ export function settingOf({ stated, workers, unitUs }: Staffing, system: System,
     failoverUs: 1_000 * (failover?.afterMs ?? 0),
     masterHost: Math.max(0, system.hostNames?.indexOf(failover?.master ?? '') ?? 0),
   };
+}
+
+function isDatabase({ kind }: ServiceFacts): boolean {
+  return definitionOf(kind)?.faults.role === 'database';
 }
 
 export function layoutOf(stated: Stated, setting: Setting, rows: readonly Row[]): CardLayout {
@@ -84,7 +93,8 @@ function columnsOf({ kind, reusable }: Stated, { permits, hasSeveralNames }: Set
 function promiseOf(stated: Stated, { ttlUs, renews, permits }: Setting): string {
   const { kind, readers, reentrant, severalNames, reusable, dependsOnClocks } = stated;
   if (kind === 'barrier') return `a ${reusable === true ? 'reusable ' : ''}barrier for ${permits} parties`;
-  const lock = permits > 1 ? `semaphore of ${permits} permits` : readers === true ? 'read-write lock' : 'lock';
+  const lock =
+    permits > 1 ? `semaphore of ${permits} permits` : readers === true ? 'read-write lock' : 'lock';
   const what = kind === 'election' ? 'an election' : `a ${reentrant === true ? 're-entrant ' : ''}${lock}`;
   const lease = `with a lease of ${duration(ttlUs)} that it ${renews ? 'renews' : 'does not renew'}`;
   return [

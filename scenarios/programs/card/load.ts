@@ -3,7 +3,8 @@ import { oneOf } from '../../../sim/distributions.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { PlannedOperation, Workload } from '../../engine/author/scenario.ts';
 import type { Stated } from './options.ts';
-import { drawUs, type Row, type Setting } from './rows.ts';
+import type { Row } from './rows.ts';
+import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
 
 /** An operation of a plan. A repro stores it. */
 export interface CardCall {
@@ -16,11 +17,12 @@ export interface CardCall {
   readonly reads?: true;
   readonly nests?: true;
   readonly throws?: true;
+  /** The work ends early if the library makes a step in its second half, so a release meets a renewal. */
+  readonly endsAtStep?: true;
 }
 
-type Leases = readonly [min: number, max: number];
-
 const THINK: Leases = [0.02, 0.4];
+const FIRST: Leases = [0.05, 0.05];
 const BRIEF: Leases = [0.05, 0.15];
 const USUAL: Leases = [0.05, 0.6];
 const ALMOST_A_LEASE: Leases = [0.6, 0.9];
@@ -35,42 +37,69 @@ const works: { readonly [Needs in Row['needs']]: readonly Leases[] } = {
 /** More than a caller can make in the length of its row. */
 const CALLS_PER_LEASE = 3;
 const NAMES = ['a', 'b', 'c'];
-/** Without faults: when the second caller asks, when all ask at once, and how often they do so again. */
-const CALM = { second: 0.3, all: 1.5, every: 1 };
+/** Without faults: when a caller asks after the first ones, when all ask at once, and how often they do. */
+const CALM = { next: 0.15, all: 1.5, every: 1 };
+
+/** All that the calls of one caller are drawn from. */
+interface Caller {
+  readonly client: number;
+  readonly setting: Setting;
+  readonly row: Row;
+  readonly random: Random;
+  /** Its draws are the same for all callers of a run. */
+  readonly common: Random;
+  /** @param work default: as is usual in the row */
+  readonly nextCall: (work?: Leases) => CardCall;
+}
 
 export function loadOf(stated: Stated, setting: Setting, row: Row, f: string): Workload {
-  const { startUs, unitUs, workerHosts } = setting;
-  const count = Math.ceil((CALLS_PER_LEASE * row.lengthUs) / unitUs);
+  const { kind, perProcess } = stated;
   return {
     draw({ client, random, common }) {
       // Some locks cannot tell two tasks of one process apart, so in some runs two callers share a worker.
-      const isShared = stated.kind === 'lock' && stated.perProcess !== true && common.below(5) < 2;
-      const plain = { f, caller: client + 1, worker: client % (isShared ? 2 : workerHosts.length) };
-      const next = (work?: Leases): CardCall =>
-        stated.kind === 'barrier'
-          ? plain
-          : { ...plain, ...drawCall(stated, drawUs(work ?? oneOf(works[row.needs], random), unitUs, random), random) };
-      const at = (leases: number, op: CardCall): PlannedOperation => ({
-        waitUs: 0,
-        notBeforeUs: startUs + Math.round(leases * unitUs),
-        op,
-      });
-      if (row.needs === 'nothing' && stated.kind !== 'barrier') {
-        // Two lone calls show whether the lock is given back. Calls at the same instant find races.
-        const lone = client < 2 ? [at(client * CALM.second, next(BRIEF))] : [];
-        const volleys = Math.floor((row.lengthUs / unitUs - CALM.all) / CALM.every);
-        const together = Array.from({ length: volleys }, (_, i) => at(CALM.all + i * CALM.every, next()));
-        return { mode: 'closed', operations: [...lone, ...together] };
-      }
-      const operations = Array.from({ length: count }, (_, i) => {
-        const isLongRow = row.needs === 'long-work' && client === 0;
-        const pause = stated.kind === 'barrier' ? pauseAtBarrier(isLongRow && i % 2 === 1, random) : THINK;
-        const waitUs = drawUs(pause, unitUs, random);
-        return { waitUs: i === 0 ? startUs + waitUs : waitUs, op: next(isLongRow && i === 0 ? LONG : undefined) };
-      });
-      return { mode: 'closed', operations };
+      const isShared = kind === 'lock' && perProcess !== true && common.below(5) < 2;
+      const plain = { f, caller: client + 1, worker: client % (isShared ? 2 : setting.workerHosts.length) };
+      const nextCall = (work?: Leases): CardCall => {
+        if (kind === 'barrier') return plain;
+        const workUs = drawUs(work ?? oneOf(works[row.needs], random), setting.unitUs, random);
+        return { ...plain, ...drawCall(stated, setting, workUs, random) };
+      };
+      const draw = row.needs === 'nothing' && kind !== 'barrier' ? timedCalls : callsInTurn;
+      return { mode: 'closed', operations: draw({ client, setting, row, random, common, nextCall }) };
     },
   };
+}
+
+/**
+ * The first calls use all permits, and the next one shows whether they were given back. Then all callers ask
+ * at the same instants, which finds races.
+ */
+function timedCalls({ client, setting, common, nextCall }: Caller): readonly PlannedOperation[] {
+  const { startUs, unitUs, permits, renews } = setting;
+  const at = (leases: number, op: CardCall): PlannedOperation => ({
+    waitUs: 0,
+    notBeforeUs: startUs + Math.round(leases * unitUs),
+    op,
+  });
+  const { throws: _, ...brief } = nextCall(FIRST);
+  const first = { ...brief, ...(common.below(2) === 0 && { throws: true as const }) };
+  const next = { ...nextCall(ALMOST_A_LEASE), ...(renews && { endsAtStep: true as const }) };
+  const lone = client < permits ? [at(0, first)] : client === permits ? [at(CALM.next, next)] : [];
+  const length = Math.floor((LENGTH - CALM.all) / CALM.every);
+  return [...lone, ...Array.from({ length }, (_, i) => at(CALM.all + i * CALM.every, nextCall()))];
+}
+
+/** In the row of long work, the first caller is certain to have some, or to come late to the barrier. */
+function callsInTurn({ client, setting, row, random, nextCall }: Caller): readonly PlannedOperation[] {
+  const { kind, startUs, unitUs } = setting;
+  const isSlow = row.needs === 'long-work' && client === 0;
+  return Array.from({ length: Math.ceil((CALLS_PER_LEASE * row.lengthUs) / unitUs) }, (_, i) => {
+    const pause = kind === 'barrier' ? pauseAtBarrier(isSlow && i % 2 === 1, random) : THINK;
+    const waitUs = drawUs(pause, unitUs, random) + (i === 0 ? startUs : 0);
+    if (!isSlow || i > 0) return { waitUs, op: nextCall() };
+    const { endsAtStep: __, ...whole } = nextCall(LONG);
+    return { waitUs, op: whole };
+  });
 }
 
 /** A participant that comes back at once overtakes those that are still being released. */
@@ -78,7 +107,7 @@ function pauseAtBarrier(isLate: boolean, random: Random): Leases {
   return isLate ? [1.6, 2.2] : oneOf([[0, 0], THINK], random);
 }
 
-function drawCall(stated: Stated, workUs: number, random: Random): Partial<CardCall> {
+function drawCall(stated: Stated, { renews }: Setting, workUs: number, random: Random): Partial<CardCall> {
   const first = oneOf(NAMES, random);
   const second = oneOf(NAMES, random);
   return {
@@ -87,5 +116,6 @@ function drawCall(stated: Stated, workUs: number, random: Random): Partial<CardC
     ...(stated.readers === true && random.below(2) === 0 && { reads: true }),
     ...(stated.reentrant === true && random.below(2) === 0 && { nests: true }),
     ...(random.below(5) === 0 && { throws: true }),
+    ...(renews && random.below(4) === 0 && { endsAtStep: true }),
   };
 }

@@ -121,7 +121,12 @@ export function checkedOptions(kind: Stated['kind'], options: CardOptions): Stat
   const { adapter, servers = {}, ttlMs, permits = 1, readers } = stated;
   if (typeof adapter !== 'string')
     refuse(`adapter must be the path of a module; got ${inspect(adapter)}`, example);
-  if (typeof servers !== 'object' || servers === null || Array.isArray(servers) || typeof servers['run'] === 'string')
+  if (
+    typeof servers !== 'object' ||
+    servers === null ||
+    Array.isArray(servers) ||
+    typeof servers['run'] === 'string'
+  )
     refuse('servers must give each server a host name', 'Write servers: { db: …, cache: … }.');
   if (WORKER in servers)
     refuse(`a server is called "${WORKER}", like the workers`, 'Give that server another name.');

@@ -18,6 +18,8 @@ export interface Task {
   phase: 'queued' | 'asking' | 'inside' | 'releasing';
   /** The number of its steps so far. */
   steps: number;
+  /** Set while its work would end at a step. */
+  onStep?: (() => void) | undefined;
   /** Set while it waits at a barrier. */
   abandon?: () => void;
 }
@@ -151,7 +153,12 @@ export class Worker {
     this.emit({ kind: 'cardEntered', call: id, token, signal: state });
     signal?.addEventListener('abort', told);
     if (nests === true) await this.#nest(task, workMs * 200);
-    await this.#sleep(workMs * (nests === true ? 800 : 1_000));
+    await this.#sleep(workMs * (nests === true ? 300 : 500));
+    await new Promise<void>((resolve) => {
+      this.guest.work(workMs * 500, resolve);
+      if (call.endsAtStep === true) task.onStep = () => this.guest.work(1, resolve);
+    });
+    task.onStep = undefined;
     signal?.removeEventListener('abort', told);
     task.phase = 'releasing';
     for (const name of names) this.#note('lock.releasing', name, { holder });

@@ -6,7 +6,6 @@ import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counters.ts';
 import { selectorOf } from '../../../sim/targets.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
 import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
@@ -18,6 +17,7 @@ import type { Mix } from '../schedule/fault-mix.ts';
 import { installationOf } from './around-plan.ts';
 import { AllFindings, endingOf, seeking, type Ending } from './going-on.ts';
 import { countLongComputations } from './long-computations.ts';
+import { propertyFor } from './plan-reader.ts';
 import { makeProgramWorld } from './program-world.ts';
 import { programsPlanOf } from '../programs-plan.ts';
 import { checkListener, raftCounter } from './raft-messages.ts';
@@ -73,7 +73,8 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const ledTo = first && explain?.(first);
   // A trial gets its finding later, and a replay is compared with its repro.
   const hasLimits = limits.findings.length > 0;
-  const mayHaveRepro = first !== undefined || hasLimits || plan.trials !== undefined || options.resolutions !== undefined;
+  const mayHaveRepro =
+    first !== undefined || hasLimits || plan.trials !== undefined || options.resolutions !== undefined;
   const files = mayHaveRepro ? installation.digestsOfFiles?.() : undefined;
   const result = {
     ...checked,
@@ -92,15 +93,6 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   }
 }
 
-/** A property that judges by something in the plan. */
-export interface PlanReader {
-  forPlan(plan: ScenarioPlan): Property;
-}
-
-function readsPlan(property: Property): property is Property & PlanReader {
-  return 'forPlan' in property;
-}
-
 function propertiesOfPrograms(run: Run): ChosenProperties {
   const { scenario, plan } = run;
   const only = (on: readonly Property[]): ChosenProperties => ({
@@ -110,7 +102,7 @@ function propertiesOfPrograms(run: Run): ChosenProperties {
   if (plan.isUnjudged === true) return only([]);
   // Trials put data back and have no load, so other properties cannot judge them.
   if (plan.trials !== undefined) return only([steererOf(scenario)!, processAlive]);
-  const all = scenario.properties.map((one) => (readsPlan(one) ? one.forPlan(plan) : one));
+  const all = scenario.properties.map((one) => propertyFor(plan, one));
   return propertiesFor(run, all);
 }
 

@@ -14,6 +14,7 @@ import type { Run } from '../../engine/run/system-runtime.ts';
 import { AfterwardsDriver } from '../load/afterwards.ts';
 import { LoadStages } from '../load/load-stages.ts';
 import { installationOf } from './around-plan.ts';
+import { propertyFor } from './plan-reader.ts';
 import { listenToRaft } from './raft-messages.ts';
 import { requestTriggers } from './request-triggers.ts';
 import { steererOf, type SteeredWorld } from './steerer.ts';
@@ -47,7 +48,9 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     },
     mayGoOn ? new Revival(world) : null,
   );
-  const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
+  const hearsNotes = scenario.properties.some(
+    (one) => one.hearsNotes === true || propertyFor(plan, one).hearsNotes === true,
+  );
   const triggers = requestTriggers(scenario.system, plan, world);
   const onNote = (observation: Observation, envelope: Envelope): void => {
     recorder?.observe(observation, envelope);

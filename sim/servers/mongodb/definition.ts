@@ -19,7 +19,7 @@ export const mongodb: ServerDefinition<ParsedCommand> = {
   },
   faults: { role: 'database' },
   // A TTL index removes documents once a minute.
-  lockFacts: () => ({ expiresLateMs: 60_000 }),
+  lockFacts: () => ({ expiresLateMs: 60_000, hasNoConnectionLocks: true }),
   conditionsOf,
   fixes: { uniqueIndexes, isCount },
   detection,

@@ -15,7 +15,10 @@ export const redis: ServerDefinition<ParsedCommand> = {
     describeAnswer,
   },
   faults: { role: 'database' },
-  lockFacts: (argv) => ({ isDurable: /--appendonly yes/.test(argv.join(' ')) && /--appendfsync always/.test(argv.join(' ')) }),
+  lockFacts: (argv) => ({
+    isDurable: ['--appendonly yes', '--appendfsync always'].every((words) => argv.join(' ').includes(words)),
+    hasNoConnectionLocks: true,
+  }),
   describeChange,
   detection,
   script,

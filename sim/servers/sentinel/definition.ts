@@ -18,7 +18,7 @@ function lockFacts(argv: readonly string[]): LockFacts {
   const valueOf = (option: string): string | undefined => argv.find((_, i) => argv[i - 1] === option);
   const [, master = ''] = valueOf('--monitor')?.split(' ') ?? [];
   const afterMs = Number(valueOf('--down-after-milliseconds') ?? 30_000) + FAILOVER_MS;
-  return { failover: { master, readyMs: READY_MS, afterMs } };
+  return { failover: { master, readyMs: READY_MS, afterMs }, hasNoConnectionLocks: true };
 }
 
 /** Sentinels need a master that they can watch, and enough of them to reach their quorum. */

@@ -1,0 +1,137 @@
+/** Draws single faults of a card: at which moment each begins, whom it hits, and for how long. */
+import type { StepKind } from '../../../core/observe-card.ts';
+import type { Random } from '../../../core/ports.ts';
+import { oneOf } from '../../../sim/distributions.ts';
+import type { EpisodeDraft, Fault } from '../../../sim/faults.ts';
+import { hosts, matched } from '../../../sim/targets.ts';
+import { hostFaults, processFaults } from './faults.ts';
+import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
+
+export type Draft = EpisodeDraft & { readonly fault: string };
+
+/**
+ * The moments at which a fault begins. A random instant would hardly ever fall between two steps of a
+ * library, such as its `GET` and its `DEL`.
+ */
+type Aim = 'inside' | 'cardLeft' | StepKind;
+/** Draws the faults that begin at one moment, from this time on. */
+export type Draw = (random: Random, afterUs: number, turn: Turn) => readonly Draft[];
+
+/** The number of a fault in its run, and that of the run in its row. Both count from 0. */
+interface Turn {
+  readonly index: number;
+  readonly round: number;
+}
+
+export const LONG: Leases = [1.1, 2.2];
+/** A lock that renews must have this much to spare several times. Fixed margins get no longer with it. */
+const SHORT = { leases: 0.04, maxUs: 100_000 };
+/** Long enough for a server to carry out the request whose response is lost. */
+const LOST_US = 40_000;
+/** TCP sends a lost response again after 200 ms and after 600 ms. The second of these gets through. */
+const LATE = { deafUs: 500_000, arrivedUs: 650_000 };
+
+type DrawName =
+  | ('slow' | 'shortPause' | 'longPause' | 'kill' | 'lostResponse' | 'partition' | 'lateThenCut')
+  | ('restart' | 'serverAway' | 'workerClock' | 'serverClock');
+
+export function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw } {
+  const { kind, renews, unitUs, workerHosts, serverHosts, failoverUs } = setting;
+  const ofWorkers = serverHosts.length > 0 ? hostFaults : processFaults;
+  const shortUs = Math.round(Math.min(SHORT.leases * unitUs, SHORT.maxUs));
+  const aims: readonly Aim[] =
+    kind === 'barrier'
+      ? ['stepToTake', 'stepToWait', 'stepToTake', 'inside']
+      : ['stepToTake', 'stepToRelease', renews ? 'stepToKeep' : 'stepToTake', 'inside'];
+  /**
+   * A few runs must try each aim, so the first faults take turns. Every library offers that of the second.
+   */
+  const drawAim = (random: Random, { index, round }: Turn): Aim =>
+    index === 0 ? aims[round % aims.length]! : index === 1 ? 'inside' : oneOf(aims, random);
+  const aimed = (fault: Fault, aim: Aim, afterUs: number, durationUs: number, random: Random): Draft => {
+    const inside = kind === 'barrier' ? 'cardAsked' : 'cardEntered';
+    const match = { on: 'observation', kind: aim === 'inside' ? inside : aim } as const;
+    // The shortest work takes longer than this delay. The last one at a barrier passes it at once.
+    const delayUs = aim === 'inside' && kind !== 'barrier' ? drawUs([0, 0.04], unitUs, random) : 0;
+    const nth = aim.startsWith('step') ? oneOf([1, 1, 1, 2, 2, 3], random) : 1;
+    return { fault: fault.id, when: { match, nth, afterUs, delayUs }, durationUs, target: matched, args: {} };
+  };
+  const onWorker =
+    (fault: Fault, length: Leases, ofUs = unitUs): Draw =>
+    (random, afterUs, turn) => [
+      aimed(fault, drawAim(random, turn), afterUs, drawUs(length, ofUs, random), random),
+    ];
+  const jump =
+    (among: readonly number[]): Draw =>
+    (random, afterUs) => [
+      {
+        ...aimed(hostFaults.wallJump, 'inside', afterUs, drawUs([0.8, 1.4], unitUs, random), random),
+        target: hosts(oneOf(among, random)),
+        args: { deltaUs: oneOf([1, 1, -1], random) * drawUs([1.2, 3], unitUs, random) },
+      },
+    ];
+  const onServer = (fault: Fault, host: number, afterUs: number, us: number, random: Random): Draft => ({
+    ...aimed(fault, 'inside', afterUs, us, random),
+    target: hosts(host),
+  });
+  return {
+    slow: (_, atUs) => [
+      {
+        fault: ofWorkers.slow.id,
+        when: { atUs },
+        durationUs: LENGTH * unitUs,
+        target: hosts(...new Set([...workerHosts, ...serverHosts])),
+        args: { amount: Math.round(shortUs / 8) },
+      },
+    ],
+    shortPause: onWorker(ofWorkers.shortPause, [0.3, 1], shortUs),
+    longPause: onWorker(ofWorkers.longPause, LONG),
+    kill: onWorker(ofWorkers.kill, [0.1, 0.5]),
+    partition(random, afterUs, turn) {
+      // A release that is held up arrives when the lock has moved on.
+      const isAtEnd = turn.index === 0 ? turn.round % 2 === 0 : turn.index > 1 && random.below(3) === 0;
+      if (isAtEnd && kind !== 'barrier')
+        return [aimed(hostFaults.held, 'cardLeft', afterUs, drawUs([1.05, 1.3], unitUs, random), random)];
+      const aim = drawAim(random, { index: turn.index, round: turn.round >> 1 });
+      const faults = [
+        hostFaults.cutOff,
+        ...(aim.startsWith('step') ? [hostFaults.deaf, hostFaults.held] : []),
+      ];
+      return [aimed(oneOf(faults, random), aim, afterUs, drawUs(LONG, unitUs, random), random)];
+    },
+    // A library that counts its lease from the late response believes in it for too long.
+    lateThenCut(random, afterUs) {
+      const aim = renews ? 'stepToKeep' : 'stepToTake';
+      const late = aimed(hostFaults.deaf, aim, afterUs, LATE.deafUs, random);
+      const when = { ...late.when, delayUs: LATE.arrivedUs };
+      return [late, { ...late, fault: hostFaults.cutOff.id, when, durationUs: drawUs(LONG, unitUs, random) }];
+    },
+    lostResponse(random, afterUs, turn) {
+      const aim = drawAim(random, turn);
+      const fault = aim === 'stepToKeep' ? hostFaults.lostRenewal : hostFaults.lostResponse;
+      return [aimed(fault, aim, afterUs, LOST_US, random)];
+    },
+    restart(random, afterUs) {
+      const fault = oneOf([hostFaults.kill, hostFaults.powerCut], random);
+      return [
+        onServer(fault, oneOf(serverHosts, random), afterUs, drawUs([0.05, 0.4], unitUs, random), random),
+      ];
+    },
+    serverAway(random, afterUs) {
+      const durationUs = failoverUs + drawUs(LONG, unitUs, random);
+      const host = failoverUs > 0 ? setting.masterHost : oneOf(serverHosts, random);
+      if (failoverUs > 0 || random.below(3) === 0)
+        return [onServer(hostFaults.cutOff, host, afterUs, durationUs, random)];
+      // Each worker sees other servers, which finds a quorum that is too small.
+      return workerHosts.map((worker, i) => {
+        const seen = serverHosts.length > 2 && random.below(2) === 0 ? 2 : 1;
+        const unseen = serverHosts.filter((_, at) => (at + i) % serverHosts.length >= seen);
+        const target = hosts(worker, ...unseen);
+        return { fault: hostFaults.split.id, when: { atUs: afterUs }, durationUs, target, args: {} };
+      });
+    },
+    // The third worker has no caller in some runs.
+    workerClock: jump(workerHosts.slice(0, 2)),
+    serverClock: jump(serverHosts),
+  };
+}

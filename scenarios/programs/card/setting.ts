@@ -1,0 +1,22 @@
+/** What the faults and the calls of a card are scaled to. */
+import type { Random } from '../../../core/ports.ts';
+import type { Terms } from '../../../properties/card/terms.ts';
+
+export interface Setting extends Terms {
+  /** When the first call begins. */
+  readonly startUs: number;
+  /** How long a server must be away until another takes its place; 0: none does. */
+  readonly failoverUs: number;
+  /** The server that would be replaced. */
+  readonly masterHost: number;
+}
+
+/** A range of times, as multiples of the lease. */
+export type Leases = readonly [min: number, max: number];
+
+/** For so many leases, callers begin new calls, and faults begin. */
+export const LENGTH = 6;
+
+export function drawUs([min, max]: Leases, unitUs: number, random: Random): number {
+  return random.between(Math.round(min * unitUs), Math.round(max * unitUs));
+}
