@@ -32,7 +32,7 @@ export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], r
     sentence: sentences[column],
     watch(context) {
       const card = join(column, context);
-      const judged = judgedCount(context, 'runs');
+      const judged = judgedCount(context, column === 'fencing' ? 'runs with fencing tokens' : 'runs');
       // The card itself says which cells were not checked, and why.
       context.count('may-judge-nothing', cardProperties[column]);
       return { on: {}, end: () => void (judged.count = card.hasTried(column) ? 1 : 0) };

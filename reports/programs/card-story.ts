@@ -7,6 +7,7 @@ import type { RunRecord } from '../../properties/run/run-record.ts';
 import { changesData } from './data.ts';
 import { foldAlike, foldRepeats } from './fold.ts';
 import { joinAnswers, joinToFaults } from './join.ts';
+import { keysWrittenBy } from './lock-keys.ts';
 import type { Line } from './log/line.ts';
 import type { Row } from './rows.ts';
 
@@ -46,7 +47,9 @@ function isCommand({ kind, request, isRoutine, fileCall }: Line): boolean {
 }
 
 function changes({ request, fileCall }: Line): boolean {
-  return fileCall?.changes ?? (request !== undefined && changesData(request));
+  if (request === undefined) return fileCall?.changes ?? false;
+  // A refused `SET NX` is a write by its command, but it leaves its key as it was.
+  return changesData(request) && (request.used.length === 0 || keysWrittenBy(request).length > 0);
 }
 
 /** The commands of the try that let a caller in. An earlier try begins where a command comes again. */

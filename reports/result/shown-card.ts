@@ -135,7 +135,7 @@ function unchecked(all: readonly CardCell[]): readonly Draft[] {
 }
 
 function legendOf({ counters }: ScenarioTally, { kind }: CardLayout, cells: readonly CardCell[]): string {
-  const hasLongWork = cells.some(({ causes }) => causes.includes('long-work'));
+  const hasLongWork = cells.some(({ answer, causes }) => answer === 'limit' && causes.includes('long-work'));
   const refused = counters?.[CARD_SECTION]?.[REFUSED_WRITES] ?? 0;
   return [
     `The numbers count runs. A limit breaks no promise that the scenario states for this ${kind}, so it fails no run.`,

@@ -10,7 +10,7 @@ import type { PlanReader } from '../runtime/plan-reader.ts';
 import { callerFolder } from '../services/caller-folder.ts';
 import { folderAt } from '../services/services.ts';
 import { cardSystem } from './card-system.ts';
-import { hostFaults, processFaults } from './faults.ts';
+import { faultsOf } from './faults.ts';
 import { layoutOf, settingOf, staffingOf } from './layout.ts';
 import { loadOf, type CardCall } from './load.ts';
 import {
@@ -77,7 +77,7 @@ function cardScenario(
   const rows = rowsOf(setting);
   const card = layoutOf(stated, setting, rows);
   const columns = card.columns.map(({ id }) => id);
-  const faults = Object.values(setting.serverHosts.length > 0 ? hostFaults : processFaults);
+  const faults = faultsOf(setting);
   const nemesisOf = (row: Row): Nemesis => ({
     faults,
     drawEpisodes: ({ random, seed = 1 }) => row.draw(random, Math.floor((seed - 1) / rows.length)),

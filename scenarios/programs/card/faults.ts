@@ -5,6 +5,7 @@ import type { Fault, FaultControl } from '../../../sim/faults.ts';
 import { wallJump } from '../../../sim/nemesis/clocks.ts';
 import { pausing } from '../../../sim/nemesis/pauses.ts';
 import { onEachHost } from '../../../sim/nemesis/storm.ts';
+import type { Setting } from './setting.ts';
 
 type OnLink = (control: FaultControl, host: number, other: number) => void;
 
@@ -110,6 +111,17 @@ export const processFaults = {
   kill: onProcess('process-kill', 'A worker is killed, and started again.', 'kill'),
   wallJump,
 };
+
+/** The faults that can fire in this setting. Reports would warn that any other one never fired. */
+export function faultsOf({ serverHosts, failoverUs, renews }: Setting): readonly Fault[] {
+  if (serverHosts.length === 0) return Object.values(processFaults);
+  const { split, lostRenewal, ...always } = hostFaults;
+  return [
+    ...Object.values(always),
+    ...(serverHosts.length > 1 && failoverUs === 0 ? [split] : []),
+    ...(renews ? [lostRenewal] : []),
+  ];
+}
 
 const effectsByName: { readonly [Name in keyof typeof hostFaults]: FaultEffect } = {
   slow: 'delay',
