@@ -44,7 +44,7 @@ export const limitWords = {
   ],
   'server-forgot': [
     'A server restarted or was replaced, and may have lost the data that it had acknowledged.',
-    'Use a server that syncs each write before it answers, or let the resource itself refuse a second writer.',
+    'Use servers that sync and replicate each write before they answer, or let the resource refuse a second writer.',
   ],
   pause: [
     'A holder was paused until its lease could run out, and worked on afterwards.',

@@ -13,6 +13,21 @@ test('the resource refuses the old tokens of the fenced lock', async () => {
   await project.expectAsShown('run --scenario fenced.scenario.ts', 0);
 });
 
+test('a failover gives the fenced lock two masters, which is a limit', async () => {
+  const sentinels = "{ name: 'mymaster', sentinels: [{ host: 'sentinel-1', port: 26379 }] }";
+  project.write('failover.ts', project.files.get('fenced.ts')!.replace("'redis://redis'", sentinels));
+  project.write(
+    'failover.scenario.ts',
+    `import { lockScenario, redis, sentinel } from 'stormglass';
+    const master = { master: 'redis', downAfterMilliseconds: 2_000 };
+    const servers = { redis: redis(), replica: redis({ replicaOf: 'redis' }), sentinel: sentinel(master) };
+    export default lockScenario({ adapter: './failover.ts', servers, ttlMs: 2_000 });`,
+  );
+  const { code, out } = await project.run('run --scenario failover.scenario.ts --seed 9');
+  expect(out).toMatch(/^ {2}failover +limit 1\/1/m);
+  expect(code).toBe(0);
+});
+
 test("the core's lock has the card that the page shows", async () => {
   await project.expectAsShown('run lock --scenario core.scenario.ts', 0);
 });

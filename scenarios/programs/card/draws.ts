@@ -24,6 +24,8 @@ interface Turn {
 }
 
 export const LONG: Leases = [1.1, 2.2];
+/** How long the old master stays cut off after the failover. */
+const TWO_MASTERS: Leases = [2, 3];
 /** A lock that renews must have this much to spare several times. Fixed margins get no longer with it. */
 const SHORT = { leases: 0.04, maxUs: 100_000 };
 /** Long enough for a server to carry out the request whose response is lost. */
@@ -33,7 +35,7 @@ const LATE = { deafUs: 500_000, arrivedUs: 650_000 };
 
 type DrawName =
   | ('slow' | 'shortPause' | 'longPause' | 'kill' | 'lostResponse' | 'partition' | 'lateThenCut')
-  | ('restart' | 'serverAway' | 'workerClock' | 'serverClock');
+  | ('restart' | 'serverAway' | 'failover' | 'workerClock' | 'serverClock');
 
 export function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw } {
   const { kind, renews, unitUs, workerHosts, serverHosts, failoverUs } = setting;
@@ -118,10 +120,9 @@ export function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw }
       ];
     },
     serverAway(random, afterUs) {
-      const durationUs = failoverUs + drawUs(LONG, unitUs, random);
-      const host = failoverUs > 0 ? setting.masterHost : oneOf(serverHosts, random);
-      if (failoverUs > 0 || random.below(3) === 0)
-        return [onServer(hostFaults.cutOff, host, afterUs, durationUs, random)];
+      const durationUs = drawUs(LONG, unitUs, random);
+      if (random.below(3) === 0)
+        return [onServer(hostFaults.cutOff, oneOf(serverHosts, random), afterUs, durationUs, random)];
       // Each worker sees other servers, which finds a quorum that is too small.
       return workerHosts.map((worker, i) => {
         const seen = serverHosts.length > 2 && random.below(2) === 0 ? 2 : 1;
@@ -129,6 +130,18 @@ export function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw }
         const target = hosts(worker, ...unseen);
         return { fault: hostFaults.split.id, when: { atUs: afterUs }, durationUs, target, args: {} };
       });
+    },
+    failover(random, atUs, { round }) {
+      const { masterHost } = setting;
+      const durationUs = failoverUs + drawUs(TWO_MASTERS, unitUs, random);
+      if (round % 2 === 1) return [onServer(hostFaults.cutOff, masterHost, atUs, durationUs, random)];
+      // The workers still reach the old master. One of them connects again, and is sent to the new one.
+      const servers = hosts(masterHost, ...serverHosts.filter((host) => host !== masterHost));
+      const moves = { when: { atUs: atUs + failoverUs }, target: hosts(workerHosts[0]!) };
+      return [
+        { fault: hostFaults.split.id, when: { atUs }, durationUs, target: servers, args: {} },
+        { fault: hostFaults.lostResponse.id, ...moves, durationUs: LOST_US, args: {} },
+      ];
     },
     // The third worker has no caller in some runs.
     workerClock: jump(workerHosts.slice(0, 2)),

@@ -82,9 +82,9 @@ export const hostFaults = {
   ),
   split: {
     id: 'cut-from-some',
-    sentence: 'A worker reaches only some of the servers.',
-    start: (control, [worker, ...servers]) => servers.forEach((one) => cutBoth(control, worker!, one)),
-    stop: (control, [worker, ...servers]) => servers.forEach((one) => mendBoth(control, worker!, one)),
+    sentence: 'A host reaches only some of the servers.',
+    start: (control, [host, ...servers]) => servers.forEach((one) => cutBoth(control, host!, one)),
+    stop: (control, [host, ...servers]) => servers.forEach((one) => mendBoth(control, host!, one)),
   },
   lostResponse: losingResponses('response-lost', "A worker's connections break before a response arrives."),
   lostRenewal: losingResponses('renewal-lost', "The same happens to a holder's request during its work."),
@@ -113,12 +113,12 @@ export const processFaults = {
 };
 
 /** The faults that can fire in this setting. Reports would warn that any other one never fired. */
-export function faultsOf({ serverHosts, failoverUs, renews }: Setting): readonly Fault[] {
+export function faultsOf({ serverHosts, renews }: Setting): readonly Fault[] {
   if (serverHosts.length === 0) return Object.values(processFaults);
   const { split, lostRenewal, ...always } = hostFaults;
   return [
     ...Object.values(always),
-    ...(serverHosts.length > 1 && failoverUs === 0 ? [split] : []),
+    ...(serverHosts.length > 1 ? [split] : []),
     ...(renews ? [lostRenewal] : []),
   ];
 }

@@ -44,12 +44,11 @@ export function rowsOf(setting: Setting): readonly Row[] {
     delaying(row('partitions', 'partitions', [1.6, 2.2], ...partitions)),
     row('server-restarts', 'server restarts', [2, 3], draws.restart),
   ];
-  const serverAway: Row = {
-    ...row('server-away', failoverUs > 0 ? 'failover' : 'some servers cut off', [2, 3], draws.serverAway),
-    ...(failoverUs > 0 && {
-      lengthUs: failoverUs + LENGTH * unitUs,
-      draw: (random, round) => draws.serverAway(random, startUs + unitUs, { index: 0, round }),
-    }),
+  const serverAway = row('server-away', 'some servers cut off', [2, 3], draws.serverAway);
+  const failover: Row = {
+    ...row('server-away', 'failover', LONG),
+    lengthUs: failoverUs + LENGTH * unitUs,
+    draw: (random, round) => draws.failover(random, startUs + unitUs, { index: 0, round }),
   };
   const mixed = [draws.shortPause, draws.kill, draws.longPause];
   const mixedWithServers = [...mixed, draws.lostResponse, draws.partition, draws.restart];
@@ -60,7 +59,7 @@ export function rowsOf(setting: Setting): readonly Row[] {
     delaying(oftenSlow(row('long-pauses', 'long pauses', [1.6, 2.2], draws.longPause))),
     oftenSlow(row('worker-killed', 'worker killed', [1.5, 2.5], draws.kill)),
     ...(hasServers ? ofNetwork : []),
-    ...(serverHosts.length > 1 ? [serverAway] : []),
+    ...(serverHosts.length > 1 ? [failoverUs > 0 ? failover : serverAway] : []),
     row(
       'worker-clock',
       hasServers ? "a worker's clock jumps" : 'the clock jumps',
