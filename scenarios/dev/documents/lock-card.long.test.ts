@@ -1,7 +1,11 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
 import { lockProject } from './lock-card.test-support.ts';
+import { expectPicture } from './pictures.test-support.ts';
 
 const project = lockProject();
+const browser = testBrowser();
 
 test('the example has the card that its page shows, and no mistake with its fix', async () => {
   await project.expectAsShown('run', 1);
@@ -10,8 +14,15 @@ test('the example has the card that its page shows, and no mistake with its fix'
 });
 
 test('the resource refuses the old tokens of the fenced lock', async () => {
-  await project.expectAsShown('run --scenario fenced.scenario.ts', 0);
+  await project.expectAsShown('run --scenario fenced.scenario.ts --reporter terminal,html', 0);
 });
+
+test.skipIf(chromiumPath() === null)(
+  `the picture has the text of that card's page${whySkipped}`,
+  async () => {
+    await expectPicture(browser, 'lock-card', join(project.folder, 'stormglass-out/report.html'), 760);
+  },
+);
 
 test('a failover gives the fenced lock two masters, which is a limit', async () => {
   const sentinels = "{ name: 'mymaster', sentinels: [{ host: 'sentinel-1', port: 26379 }] }";

@@ -15,6 +15,9 @@ const textWithoutCharts = `for (const chart of document.querySelectorAll('svg'))
 /** These differ between checkouts, releases and machines. */
 const origin = /^(commit|stormglass|node)\n.*$/gm;
 
+/** The page of a campaign says how long its runs took: in its header, and from this heading on. */
+const wallTimes = /(?<=virtual) in \d.*|^Scenario by property[^]*/gm;
+
 /** @param height of the picture in pixels. A longer page is cut */
 export async function expectPicture(
   browser: TestBrowser,
@@ -24,7 +27,8 @@ export async function expectPicture(
 ): Promise<void> {
   const { page } = await browser.openPage(file, { width: 1280, height });
   const picture = await page.screenshot();
-  const lines = (await page.evaluate<string>(textWithoutCharts)).replaceAll(origin, '$1').split('\n');
+  const shown = await page.evaluate<string>(textWithoutCharts);
+  const lines = shown.replaceAll(origin, '$1').replaceAll(wallTimes, '').split('\n');
   const text = `${lines.filter((line) => line.trim() !== '').join('\n')}\n`;
   if (isRenewing) {
     writeFileSync(join(root, `docs/pictures/${name}.png`), picture);

@@ -1,4 +1,4 @@
-/** The other pictures need long runs: see readme.long.test.ts and double-charge.long.test.ts. */
+/** The other pictures need long runs: see the long tests of this folder. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';

@@ -12,7 +12,7 @@ import { folderAt } from '../services/services.ts';
 import { cardSystem } from './card-system.ts';
 import { faultsOf } from './faults.ts';
 import { layoutOf, settingOf, staffingOf } from './layout.ts';
-import { loadOf, type CardCall } from './load.ts';
+import { loadOf, workerOf, type CardCall } from './load.ts';
 import {
   adapterExports,
   checkedOptions,
@@ -122,6 +122,6 @@ function cardScenario(
 /** To load a client library takes a good part of a run's time. */
 function withoutIdleWorkers(plan: ScenarioPlan, workerHosts: readonly number[]): ScenarioPlan {
   const calls = plan.clients.flatMap(({ operations }) => operations.map(({ op }) => op as CardCall));
-  const absent = workerHosts.filter((host) => !calls.some(({ worker }) => workerHosts[worker] === host));
+  const absent = workerHosts.filter((host) => !calls.some((call) => workerHosts[workerOf(call)] === host));
   return absent.length === 0 ? plan : withWorld(plan, { absent });
 }

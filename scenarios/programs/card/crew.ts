@@ -2,7 +2,7 @@
 import { greatest } from 'd3-array';
 import type { Outcome } from '../../../core/observe.ts';
 import type { StepKind } from '../../../core/observe-card.ts';
-import type { CardCall } from './load.ts';
+import { workerOf, type CardCall } from './load.ts';
 import type { Stated } from './options.ts';
 import type { Round, Task, Worker } from './worker.ts';
 
@@ -44,7 +44,7 @@ export class Crew {
   hand(id: number, call: CardCall, ended: (outcome: Outcome) => void): void {
     const task: Task = { id, call, phase: 'queued', steps: 0 };
     this.#tasks.set(task, ended);
-    const worker = this.#workers.get(call.worker);
+    const worker = this.#workers.get(workerOf(call));
     if (worker !== undefined) this.#schedule(worker, task);
   }
 
@@ -81,7 +81,7 @@ export class Crew {
   }
 
   #tasksOf(number: number): readonly Task[] {
-    return [...this.#tasks.keys()].filter(({ call }) => call.worker === number);
+    return [...this.#tasks.keys()].filter(({ call }) => workerOf(call) === number);
   }
 
   /** Through the event loop of the worker, because a fault may have paused it. */
@@ -118,7 +118,7 @@ export class Crew {
     this.#passed.clear();
     for (const task of this.#tasks.keys()) {
       const { abandon, call } = task;
-      const guest = this.#workers.get(call.worker)?.guest;
+      const guest = this.#workers.get(workerOf(call))?.guest;
       if (abandon === undefined || guest === undefined) continue;
       this.#end(task, 'info');
       guest.io(task, abandon);

@@ -11,6 +11,7 @@ export interface CardCall {
   readonly f: string;
   /** For people, from 1. Shrinking gives the clients other numbers. */
   readonly caller: number;
+  /** From 1, as in the name of its host. */
   readonly worker: number;
   readonly names?: readonly string[];
   readonly workMs?: number;
@@ -19,6 +20,11 @@ export interface CardCall {
   readonly throws?: true;
   /** The work ends early if the library makes a step in its second half, so a release meets a renewal. */
   readonly endsAtStep?: true;
+}
+
+/** The number of its worker for the harness and the checkers, which count from 0. */
+export function workerOf({ worker }: CardCall): number {
+  return worker - 1;
 }
 
 const THINK: Leases = [0.02, 0.4];
@@ -58,7 +64,8 @@ export function loadOf(stated: Stated, setting: Setting, row: Row, f: string): W
     draw({ client, random, common }) {
       // Some locks cannot tell two tasks of one process apart, so in some runs two callers share a worker.
       const isShared = kind === 'lock' && perProcess !== true && common.below(5) < 2;
-      const plain = { f, caller: client + 1, worker: client % (isShared ? 2 : setting.workerHosts.length) };
+      const workers = isShared ? 2 : setting.workerHosts.length;
+      const plain = { f, caller: client + 1, worker: (client % workers) + 1 };
       const nextCall = (work?: Leases): CardCall => {
         if (kind === 'barrier') return plain;
         const workUs = drawUs(work ?? oneOf(works[row.needs], random), setting.unitUs, random);
