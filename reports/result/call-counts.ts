@@ -9,7 +9,10 @@ export interface FunctionCalls {
   readonly info: number;
   /** They still hung at the end of a run. */
   readonly open: number;
-  /** Those of `fail` and `info` that ended before the first fault of their run. */
+  /**
+   * Those of `fail` and `info` that ended before the first fault of their run, which is how a deadlock shows.
+   * Zero without notes of locks: a correct Raft, for example, fails calls until it has its first leader.
+   */
   readonly withoutFaults: { readonly fail: number; readonly info: number };
   /** It was called while the system was learnt, and never succeeded there. */
   readonly wasRefused: boolean;
@@ -18,7 +21,8 @@ export interface FunctionCalls {
 /** Sorted by name. The keys of the section have an outcome and a function: `ok pay`. */
 export function callsByFunction(counters: Counters = {}): readonly FunctionCalls[] {
   const counts = counters['calls'] ?? {};
-  const early = counters['failed-without-faults'] ?? {};
+  const hasLocks = counters['notes']?.['lock.acquired'] !== undefined;
+  const early = hasLocks ? (counters['failed-without-faults'] ?? {}) : {};
   const refused = refusedRoutes(counters);
   const names = new Set(Object.keys(counts).map((key) => key.slice(key.indexOf(' ') + 1)));
   return [...names].sort().map((name) => {

@@ -20,10 +20,11 @@ test('a function that was not called does not look like one that has failed', ()
   expect(triedWith({ calls: { 'ok pay': 3, 'fail refund': 1 } })).not.toContain('not called');
 });
 
-test('calls that fail without any fault are counted, and those that threw get a warning', () => {
+test('beside locks, calls that fail without any fault are counted, and those that threw get a warning', () => {
   const failed = { 'info work': 11, 'fail find': 2 };
   const counters = { calls: { 'ok work': 49, 'ok find': 8, ...failed }, 'failed-without-faults': failed };
-  const tally = campaign([{ ...outcome(1), counters }]);
+  expect(triedWith(counters)).not.toContain('without any fault');
+  const tally = campaign([{ ...outcome(1), counters: { ...counters, notes: { 'lock.acquired': 49 } } }]);
   const short = formatShortEnd(tally, style(false), { traces: false, listsUntried: false }).join('\n');
   expect(short).toContain('warning  11 of 60 calls of work() failed although no fault had been injected');
   expect(short).toContain('See the warning.');
