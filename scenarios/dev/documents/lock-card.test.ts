@@ -22,7 +22,8 @@ test("the lock removes another's key, and has only a limit with the fix of its p
   const before = await project.run('run --seed 2 --no-shrink');
   expect(before.out).toMatch(/^ {2}long work +MISTAKE 1\/1/m);
   expect(before.out).toMatch(/DEL orders → 1[^]*\(lock\.ts:16\)/);
-  expect(before.out).toMatch(/→\s+nil\.\s+Again\s+\d+\s+times/);
+  // The tries that were refused before the first holder got in explain nothing.
+  expect(before.out).not.toContain('→ nil');
   expect(before.code).toBe(1);
   project.mend();
   const after = await project.run('run --seed 2');
