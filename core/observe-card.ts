@@ -4,7 +4,10 @@
  * 0. `call` is the `id` of a caller's operation.
  */
 
-/** What a worker was doing when it sent something to a server, or began an asynchronous call of `fs`. */
+/**
+ * A worker makes a step when it sends something to a server, or begins an asynchronous call of `fs`. Faults
+ * aim at the kind of a step.
+ */
 export type StepKind =
   /** It asked for a lock that had room, or had just arrived at a barrier. */
   | 'stepToTake'
@@ -13,7 +16,7 @@ export type StepKind =
   | 'stepToKeep'
   | 'stepToRelease';
 
-/** What a fault does to one worker among several on the same host. `slow` hits the files of all of them. */
+/** A fault pauses or kills one of the workers that share a host. `slow` delays the files of all of them. */
 export type ProcessHit = { how: 'pause' | 'kill' | 'slow'; us: number };
 
 export type CardObservation =

@@ -1,6 +1,7 @@
 /** Decides whether a holder that enters is one too many, and whether a correct lock could have let it in. */
 import type { LimitCause } from '../data/card.ts';
 import { side } from '../finding.ts';
+import { listed } from '../listed.ts';
 import { seconds } from '../words.ts';
 import { callerName, citing, citingEntry, isInside, type Hold } from './calls.ts';
 import type { Verdict } from './cells.ts';
@@ -32,7 +33,7 @@ function described(holds: readonly Hold[], name: string, run: Run): Omit<Verdict
   const { kind, permits } = run.terms;
   const entering = holds.at(-1)!;
   const others = holds.slice(0, -1);
-  const names = new Intl.ListFormat('en-GB').format(others.map(({ call }) => callerName(call)));
+  const names = listed(others.map(({ call }) => callerName(call)));
   const [began, were] =
     kind === 'election'
       ? ['began to lead', 'still led']

@@ -1,5 +1,6 @@
 /** Decides whether a barrier has left somebody waiting. The checker of barriers finds an early release. */
 import { side, type Violation } from '../finding.ts';
+import { listed } from '../listed.ts';
 import { seconds } from '../words.ts';
 import { callerName, citing, citingWait, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';
@@ -44,7 +45,7 @@ export function timedOut(call: Call, round: Round, error: string, nowUs: number,
 function notReleased(round: Round, waiting: readonly Call[], nowUs: number, run: Waits): Verdict {
   const [first] = waiting as [Call];
   const arrivedUs = round.at(-1)!.askedUs;
-  const names = new Intl.ListFormat('en-GB').format(waiting.map(callerName));
+  const names = listed(waiting.map(callerName));
   return {
     column: 'progress',
     rule: 'not-released',

@@ -1,7 +1,7 @@
-/** What the checkers of a card know before a run. */
+/** The checkers of a card compare each run with these terms, which are fixed before the run. */
 import type { CardLayout } from '../data/card.ts';
 
-/** What a fault does to the hosts or the process that it hits. */
+/** The checkers know a fault only by its effect on the hosts or the process that it hits. */
 export type FaultEffect =
   /** So short that every lock must cope with it. */
   | 'delay'
@@ -15,7 +15,7 @@ export type FaultEffect =
   | 'power-cut'
   | 'clock';
 
-/** What the user has stated, and what follows from the servers. Times are in microseconds. */
+/** The user states some of these, and the others follow from the servers. Times are in microseconds. */
 export interface Terms {
   readonly kind: CardLayout['kind'];
   /** Infinity: the lock cannot expire. */

@@ -26,14 +26,18 @@ export function isOfCard({ property }: { readonly property: string }): boolean {
 /** The shape of a card, before any run. */
 export interface CardLayout {
   readonly kind: 'lock' | 'election' | 'barrier';
-  /** What the user has stated: `a lock with a lease of 2 s that it renews`. */
+  /** The promise that the user has stated, such as `a lock with a lease of 2 s that it renews`. */
   readonly promise: string;
-  /** Seed 1 belongs to the first row, seed 2 to the second, and so on in a circle. */
   readonly rows: readonly { readonly id: string; readonly title: string }[];
   /** `unchecked`: why no run can check this column. */
   readonly columns: readonly { readonly id: CardColumn; readonly unchecked?: string | undefined }[];
-  /** What no row can try. */
+  /** The card lists these kinds of mistakes as not checked, because no run can show them. */
   readonly blind: readonly { readonly title: string; readonly why: string }[];
+}
+
+/** Seed 1 belongs to the first row, seed 2 to the second, and so on in a circle. */
+export function rowIndexOf(seed: number, { rows }: CardLayout): number {
+  return (seed - 1) % rows.length;
 }
 
 /** For each cause of a limit: what happened, and what protects the user. */

@@ -6,6 +6,7 @@ import {
   cellKey,
   limitCauses,
   REFUSED_WRITES,
+  rowIndexOf,
   rowKey,
   type CardColumn,
   type CardLayout,
@@ -70,9 +71,9 @@ export function cellsLeft(runs: CardRuns): number {
 export function isInCell(
   { seed, property }: { readonly seed: number; readonly property: string },
   { row, column }: CardCell,
-  { rows }: CardLayout,
+  card: CardLayout,
 ): boolean {
-  return property === cardProperties[column] && rows[(seed - 1) % rows.length]?.id === row;
+  return property === cardProperties[column] && card.rows[rowIndexOf(seed, card)]?.id === row;
 }
 
 export function isSameLimit(a: CardLimit, b: CardLimit): boolean {

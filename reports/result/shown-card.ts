@@ -9,7 +9,7 @@ import {
 } from '../../properties/data/card.ts';
 import { cellsOfCard, isInCell, type CardCell } from './card.ts';
 import type { ScenarioTally } from './tally.ts';
-import { shellWord } from '../words/commands.ts';
+import { reproCommand } from '../words/commands.ts';
 import { counted, exact } from '../words/figures.ts';
 
 export interface ShownCell {
@@ -97,7 +97,7 @@ function runsOf({ answer, runs, of }: CardCell): string {
 }
 
 function replayOf(repro: string | null | undefined): string | undefined {
-  return repro == null ? undefined : `npx stormglass replay ${shellWord(repro)}`;
+  return repro == null ? undefined : reproCommand(repro);
 }
 
 function mistakes(all: readonly CardCell[], tally: ScenarioTally, card: CardLayout): readonly Draft[] {

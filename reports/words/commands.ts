@@ -57,6 +57,11 @@ export function replayCommands(
   return repro === null ? [whole] : [['Replay', replayCommand({ ...run, test: undefined })], whole];
 }
 
+/** @param repro the path of its file */
+export function reproCommand(repro: string): string {
+  return `npx stormglass replay ${shellWord(repro)}`;
+}
+
 /**
  * Replays a violation: by its test where one ran it, from its repro, or from scenario and seed where there is
  * none.
@@ -65,7 +70,7 @@ export function replayCommand(run: FailingRun): string {
   if (run.test !== undefined) return testCommand(run.test, run.seed);
   if (run.repro === null)
     return `${seedCommand('replay', run.scenario, run.file)} --seed ${run.seed}${ignoreOptions(run)}`;
-  const replay = `npx stormglass replay ${shellWord(run.repro)}`;
+  const replay = reproCommand(run.repro);
   return run.isOtherSeed === true ? `${replay} --seed ${run.seed}` : replay;
 }
 

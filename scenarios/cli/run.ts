@@ -58,7 +58,7 @@ import { thoseThatVary, variationOf, withVariation } from './vary.ts';
 /** Processor time of the search for smaller runs. */
 const standardShrinkMs = 30_000;
 /** The commands of a lock explain its mistake, so a report card needs no experiments to find a cause. */
-const cardLimits: { cpuMs: number; experiments?: number } = { cpuMs: 5_000, experiments: 0 };
+const cardSearch: { cpuMs: number; experiments?: number } = { cpuMs: 5_000, experiments: 0 };
 const totalPerShrinkMs = 4;
 /** Runs of programs are long. So long after `--time-limit`, seeds are cut off, and then all other runs. */
 const GRACE_MS = { seeds: 25_000, all: 45_000 };
@@ -73,7 +73,7 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
   const experiments = experimentRuns(args.experiments);
   const { options: given, plan, entries, changed } = await prepare(args);
-  const usual: typeof cardLimits = areCards(given.scenarios) ? cardLimits : { cpuMs: standardShrinkMs };
+  const usual: typeof cardSearch = areCards(given.scenarios) ? cardSearch : { cpuMs: standardShrinkMs };
   const limits = { cpuMs: shrinkMs ?? usual.cpuMs, experiments: experiments ?? usual.experiments };
   const coverage = args.coverage
     ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)

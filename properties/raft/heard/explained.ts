@@ -3,6 +3,7 @@
  * entry, and the messages that broke a rule of the paper on the way to it.
  */
 import type { Evidence, Violation } from '../../finding.ts';
+import { listed } from '../../listed.ts';
 import { firstOfEach } from '../../map-entries.ts';
 import { sentEvidence, type MessageBook, type Sent } from './message-book.ts';
 
@@ -16,7 +17,6 @@ interface Account {
 }
 
 const BREACHES_MAX = 2;
-export const listed = new Intl.ListFormat('en-GB');
 
 export function explained(violation: Violation, messages: MessageBook, nameOf: NameOf): Violation {
   const book = { sent: messages.listSent(), readAtUs: messages.readAtUs };
@@ -65,7 +65,7 @@ function votesOf(election: Evidence, term: number, book: Book, nameOf: NameOf): 
   const got =
     votes.length === 0
       ? 'no vote of another replica'
-      : `the ${votes.length === 1 ? 'vote' : 'votes'} of ${listed.format(votes)}`;
+      : `the ${votes.length === 1 ? 'vote' : 'votes'} of ${listed(votes)}`;
   return { sentence: `Before it led term ${term}, ${nameOf(leader)} got ${got}.`, cited };
 }
 
@@ -101,8 +101,8 @@ function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf:
   if (first === undefined || (covering.length === 0 && mayBeMissed)) return null;
   const who =
     covering.length > 0
-      ? `${listed.format(ofTerm.map(({ node }) => nameOf(node)))} had acknowledged that index to ${nameOf(first.sent.to)}, the leader of term ${term}`
-      : `no replica had acknowledged it. In term ${term}, ${listed.format(ofTerm.map(({ node, upTo }) => `${nameOf(node)} had come up to ${upTo}`))}`;
+      ? `${listed(ofTerm.map(({ node }) => nameOf(node)))} had acknowledged that index to ${nameOf(first.sent.to)}, the leader of term ${term}`
+      : `no replica had acknowledged it. In term ${term}, ${listed(ofTerm.map(({ node, upTo }) => `${nameOf(node)} had come up to ${upTo}`))}`;
   return {
     sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`,
     cited: [first.sent],

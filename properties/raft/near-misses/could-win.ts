@@ -2,7 +2,7 @@
  * Finds a replica that could win an election although it lacks a committed entry. Raft rules that out: each
  * majority has a voter whose log is newer than that of such a candidate (paper, section 5.4.3).
  */
-import { listed } from '../heard/explained.ts';
+import { listed } from '../../listed.ts';
 
 export interface Entry {
   readonly index: number;
@@ -49,6 +49,6 @@ function fewestVoters(replicas: Replicas, candidate: number, willing: readonly n
 
 /** @param did `n1 committed entry 40` @param side names, as `sideThatCouldWin` orders them */
 export function couldWinWords(did: string, [candidate, ...voters]: readonly string[]): string {
-  const votes = voters.length === 0 ? '' : `: ${listed.format(voters)} would vote for it`;
+  const votes = voters.length === 0 ? '' : `: ${listed(voters)} would vote for it`;
   return `${did}, but ${candidate!} does not have that entry and could win the next election${votes}.`;
 }

@@ -4,7 +4,7 @@
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import { madeAt } from '../../map-entries.ts';
-import { listed } from '../heard/explained.ts';
+import { listed } from '../../listed.ts';
 import { LATE_US } from '../noted/lateness.ts';
 import { noteEvidence, type Noted } from '../noted/notes.ts';
 import type { NearMiss } from './near-miss.ts';
@@ -147,7 +147,7 @@ export class ProgramVotes {
       seq,
       sinceUs: campaign.sinceUs,
       leader,
-      message: `${this.#nameOf(leader)} became leader of term ${term} without a majority: ${listed.format(against.map(this.#nameOf))} did not vote for it in that term.`,
+      message: `${this.#nameOf(leader)} became leader of term ${term} without a majority: ${listed(against.map(this.#nameOf))} did not vote for it in that term.`,
       about: { term },
       evidence: [...otherVotes.filter((vote) => vote.at <= at), election].map(noteEvidence),
       isCertain,

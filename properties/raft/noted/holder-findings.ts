@@ -1,6 +1,7 @@
 /** The violations and warnings of `lock-exclusion` for programs with notes. */
 import { actorName } from '../../../core/text/protocol-words.ts';
 import { side, type Violation } from '../../finding.ts';
+import { listed } from '../../listed.ts';
 import type { WatchContext } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { noteEvidence, report, warn, withHint, type Doubt } from './notes.ts';
@@ -68,7 +69,7 @@ export function reportExcess(context: WatchContext, excess: Excess): void {
 function tooManyHolders({ grant, rivals }: Excess, nameOf: NameOf): Violation {
   const { lock } = grant;
   const who = (one: Grant): string => `${one.shared === true ? 'the reader ' : ''}${holderOf(one, nameOf)}`;
-  const holders = new Intl.ListFormat('en-GB').format(rivals.map((one) => who(one.grant)));
+  const holders = listed(rivals.map((one) => who(one.grant)));
   const held = rivals.length === 1 ? 'it' : `all its ${rivals.length} permits`;
   const acquired = rivals.map(({ grant: one }) => {
     const lease = one.ttlUs === null || one.ttlUs === Infinity ? '' : `, for ${seconds(one.ttlUs)}`;

@@ -1,6 +1,6 @@
 /** Whole scenarios for somebody's lock, election or barrier. Their result is a report card. */
 import { propertiesOfCard } from '../../../properties/card/properties.ts';
-import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
+import { CARD_RUNS_MIN, rowIndexOf } from '../../../properties/data/card.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Nemesis } from '../../../sim/faults.ts';
 import { scenario } from '../../engine/author/define.ts';
@@ -112,7 +112,7 @@ function cardScenario(
       property.family === 'card' ? { ...property, forPlan: (plan) => ofPlan(plan).properties[i]! } : property,
     ),
     plan(seed) {
-      const at = (seed - 1) % rows.length;
+      const at = rowIndexOf(seed, card);
       const plan = withoutIdleWorkers(ofRows[at]!.plan(seed), setting.workerHosts);
       return { ...plan, configuration: { row: rows[at]!.id } };
     },

@@ -127,7 +127,7 @@ function hostOfAll(make: MakeKernel, crew: Crew, staffing: Staffing): Process {
   });
 }
 
-/** What makes the program of the adapter a worker. */
+/** Returns the hooks that join the adapter's program to the crew when it has loaded, and report its end. */
 function asWorker(number: number, crew: Crew, { stated, unitUs }: Staffing): Partial<Program> {
   let life: { guest: Guest; worker: Worker | null; error: unknown };
   const loaded = (guest: Kernel['service']): void => {

@@ -3,6 +3,7 @@ import type { ProcessHit } from '../../../core/observe-card.ts';
 import type { FaultEffect } from '../../../properties/card/terms.ts';
 import type { Fault, FaultControl } from '../../../sim/faults.ts';
 import { wallJump } from '../../../sim/nemesis/clocks.ts';
+import { down } from '../../../sim/nemesis/crashes.ts';
 import { pausing } from '../../../sim/nemesis/pauses.ts';
 import { onEachHost } from '../../../sim/nemesis/storm.ts';
 import type { Setting } from './setting.ts';
@@ -40,14 +41,6 @@ function losingResponses(id: string, sentence: string): Fault {
   };
 }
 
-function killing(id: string, sentence: string, power: boolean): Fault {
-  return onEachHost(
-    { id, sentence },
-    (control, host) => control.crash(host, power),
-    (control, host) => control.restart(host),
-  );
-}
-
 function holding(on: boolean): (control: FaultControl, host: number) => void {
   return (control, host) => {
     for (const { name } of control.connectionsOf(host)) control.holdConnection(name, on);
@@ -71,8 +64,8 @@ export const hostFaults = {
   },
   shortPause: pausing('short-pause', 'A worker stands still for a small part of the lease.'),
   longPause: pausing('long-pause', 'A worker stands still for longer than the lease.'),
-  kill: killing('kill', 'A process is killed, and started again.', false),
-  powerCut: killing('power-cut', 'A server loses power, and starts again.', true),
+  kill: down('kill', 'A process is killed, and started again.', false),
+  powerCut: down('power-cut', 'A server loses power, and starts again.', true),
   cutOff: onLinks('cut-off', 'A host can reach no other one.', cutBoth, mendBoth),
   deaf: onLinks('responses-cut', 'A worker can send, but receives nothing.', cutIn, mendIn),
   held: onEachHost(
@@ -87,7 +80,10 @@ export const hostFaults = {
     stop: (control, [host, ...servers]) => servers.forEach((one) => mendBoth(control, host!, one)),
   },
   lostResponse: losingResponses('response-lost', "A worker's connections break before a response arrives."),
-  lostRenewal: losingResponses('renewal-lost', "The same happens to a holder's request during its work."),
+  lostRenewal: losingResponses(
+    'renewal-lost',
+    "A holder's connections break before the response to its renewal arrives.",
+  ),
   wallJump,
 } satisfies { readonly [name: string]: Fault };
 

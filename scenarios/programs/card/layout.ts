@@ -7,7 +7,7 @@ import { definitionOf, kindOf, type LockFacts } from '../../../sim/servers/index
 import type { System } from '../../engine/author/scenario.ts';
 import type { Staffing } from './card-system.ts';
 import { effects } from './faults.ts';
-import type { Stated } from './options.ts';
+import { DEFAULT_PARTIES, type Stated } from './options.ts';
 import type { Row } from './rows.ts';
 import type { Setting } from './setting.ts';
 
@@ -19,8 +19,8 @@ const WORKERS = 3;
 
 /** Some mistakes need two callers besides the holders. More would only cost time, because they poll. */
 export function staffingOf(stated: Stated): Staffing & { readonly callers: number } {
-  const { kind, ttlMs = Infinity, permits = 1, parties = WORKERS, perProcess = kind !== 'lock' } = stated;
-  const callers = kind === 'barrier' ? parties : permits + 2;
+  const { kind, ttlMs = Infinity, permits = 1, perProcess = kind !== 'lock' } = stated;
+  const callers = kind === 'barrier' ? (stated.parties ?? DEFAULT_PARTIES) : permits + 2;
   const unitUs = 1_000 * (ttlMs === Infinity ? USUAL_LEASE_MS : ttlMs);
   return { stated, callers, workers: perProcess ? callers : WORKERS, unitUs };
 }

@@ -65,12 +65,15 @@ export interface BarrierOptions extends CardOptions {
   readonly reusable?: boolean;
 }
 
-/** What the user has stated of any kind of card. */
+/** The options of a lock, an election or a barrier, after they have been checked. */
 export type Stated = Omit<LockOptions, 'ttlMs'> &
   BarrierOptions & { readonly kind: CardLayout['kind']; readonly ttlMs?: number };
 
 /** The name of the service whose replicas are the workers. */
 export const WORKER = 'worker';
+
+/** A barrier has this many participants unless the user states `parties`. */
+export const DEFAULT_PARTIES = 3;
 
 /** The function that the adapter exports. */
 export const adapterExports = {

@@ -1,4 +1,4 @@
-/** What the faults and the calls of a card are scaled to. */
+/** The faults and the calls of a card are scaled to the times of this setting. */
 import type { Random } from '../../../core/ports.ts';
 import type { Terms } from '../../../properties/card/terms.ts';
 

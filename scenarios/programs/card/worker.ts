@@ -7,7 +7,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { blameSimulatorFor, workOn, type Guest } from '../../../sim/guest/index.ts';
 import type { Hook } from '../../../sim/notes.ts';
 import type { CardCall } from './load.ts';
-import type { Stated } from './options.ts';
+import { DEFAULT_PARTIES, type Stated } from './options.ts';
 
 export type Adapter = (name: unknown, ...rest: readonly unknown[]) => unknown;
 
@@ -91,7 +91,7 @@ export class Worker {
   /** @returns whether the barrier has released it. A second call could count twice, so there is none */
   wait(task: Task, { name, generation }: Round): Promise<boolean> {
     const { id, call } = task;
-    const { parties = 3 } = this.#stated;
+    const { parties = DEFAULT_PARTIES } = this.#stated;
     const participant = `caller-${call.caller}`;
     const abort = new (this.guest.globals['globalThis'] as typeof globalThis).AbortController();
     task.abandon = () => {
