@@ -4,7 +4,7 @@ import type { Style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import { plant } from '../raft/bugs/bug.ts';
 import { bugNamed } from '../raft/bugs/planted-scenario.ts';
-import { introductionOf, Narrator, type Chapter, type Line } from './consensus/narrator.ts';
+import { Narrator, type Heading, type Line } from './consensus/narrator.ts';
 import { demonstration } from './consensus/script.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
@@ -35,14 +35,8 @@ function linesOf(line: Line, paint: Style): string[] {
   );
 }
 
-function headingOf(chapter: Chapter, paint: Style): string[] {
-  const introduction = introductionOf(chapter);
-  return [
-    '',
-    paint.strong(chapter.title),
-    ...(introduction === undefined ? [] : wrap(introduction, columns)),
-    '',
-  ];
+function formatHeading({ title, introduction }: Heading, paint: Style): string[] {
+  return ['', paint.strong(title), ...(introduction === undefined ? [] : wrap(introduction, columns)), ''];
 }
 
 /** Wraps a paragraph, and highlights its first words. */
@@ -83,8 +77,8 @@ export function consensus(seed: number, bug: string | undefined, json: boolean, 
   const say = (lines: readonly string[]): void => {
     if (!json) outlet.say(lines);
   };
-  const narrator = new Narrator((chapter: Chapter | null, line: Line) => {
-    say([...(chapter === null ? [] : headingOf(chapter, paint)), ...linesOf(line, paint)]);
+  const narrator = new Narrator((heading: Heading | null, line: Line) => {
+    say([...(heading === null ? [] : formatHeading(heading, paint)), ...linesOf(line, paint)]);
   });
   say(
     wrap(

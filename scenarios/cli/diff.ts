@@ -7,7 +7,7 @@ import { eventLimitOf } from './event-limit.ts';
 import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { openRepro } from '../engine/replay/open-repro.ts';
-import type { TraceLine } from '../engine/replay/trace-lines.ts';
+import { isEvent, type TraceLine } from '../engine/replay/trace-lines.ts';
 import { replayRun } from '../engine/campaign/replay-run.ts';
 import type { TracedEvent } from '../engine/run/run-contract.ts';
 import { checkedRef } from './checked-ref.ts';
@@ -82,8 +82,7 @@ async function sideOf(path: string): Promise<Side> {
     { ref, seed: repro.seed, repro, watchdogMs, onEvents: (batch) => lines.push(...batch) },
     acquireWorker,
   );
-  // A trace file has only the events, and not the lines that tell what happened during each, such as output.
-  const events = lines.filter(({ isDetail }) => isDetail !== true);
+  const events = lines.filter(isEvent);
   return {
     trace: { scenario: replayed.result.scenario, seed: repro.seed, ...hostsOf(replayed), events },
     plan: repro.plan,

@@ -16,7 +16,7 @@ import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { replayRun, type ReplayOptions, type Replayed } from '../engine/campaign/replay-run.ts';
 import { fileStem } from '../engine/replay/repro-file.ts';
-import type { TraceLine } from '../engine/replay/trace-lines.ts';
+import { isEvent, type TraceLine } from '../engine/replay/trace-lines.ts';
 import type { DataPattern } from '../engine/run/dump-data.ts';
 import type { TracedEvent } from '../engine/run/run-contract.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
@@ -163,7 +163,7 @@ function filterOf({ from, grep, all }: ArgumentsOf<'replay'>, until = Infinity):
 /** `diff` compares traces event by event, so their files have the events alone, as the world reports them. */
 function eventsIn(lines: readonly TraceLine[], focus: TraceFilter['focus']): TracedEvent[] {
   return lines
-    .filter((line) => line.isDetail !== true && isInFocus(line, focus))
+    .filter((line) => isEvent(line) && isInFocus(line, focus))
     .map(({ seq, at, host, kind, text, hash }) => ({ seq, at, host, kind, text, hash }));
 }
 

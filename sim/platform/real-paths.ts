@@ -46,3 +46,11 @@ export function restIn(given: string, folder: string): string | null {
 export function isIn(given: string, folder: string): boolean {
   return restIn(given, folder) !== null;
 }
+
+/**
+ * The name of the installed package that a path, or a line of a stack trace, points into: `pg` for
+ * `/shop/node_modules/pg/lib/index.js`. Undefined for the user's own files.
+ */
+export function packageNameIn(place: string): string | undefined {
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(place)?.[1];
+}

@@ -26,6 +26,13 @@ export interface Chapter {
   readonly lines: Line[];
 }
 
+/** What is printed before the first line of a chapter. */
+export interface Heading {
+  readonly title: string;
+  /** Only for a chapter with names that need explaining. */
+  readonly introduction: string | undefined;
+}
+
 const titles: { readonly [K in keyof typeof cues]?: string } = {
   election: 'A leader is elected',
   replication: 'An entry is replicated',
@@ -49,12 +56,6 @@ const introductions: { readonly [K in keyof typeof cues]?: string } = {
   ].join('\n'),
 };
 
-/** The text under the heading of a chapter, if the chapter has names that need explaining. */
-export function introductionOf({ title }: Chapter): string | undefined {
-  const cue = (Object.keys(titles) as (keyof typeof cues)[]).find((name) => titles[name] === title);
-  return cue === undefined ? undefined : introductions[cue];
-}
-
 const quoted = (value: unknown): string => JSON.stringify(value);
 
 const run = { servers: 3 };
@@ -69,7 +70,7 @@ type Narration = {
 
 export class Narrator {
   readonly chapters: Chapter[] = [];
-  readonly #print: (chapter: Chapter | null, line: Line) => void;
+  readonly #print: (heading: Heading | null, line: Line) => void;
   readonly #hosts = new HostStates();
   readonly #leaders = new Leaders();
   /** Finds the client of a session. */
@@ -80,8 +81,8 @@ export class Narrator {
   #followed = 0;
   #heard = false;
 
-  /** @param reported called for each line, with its chapter if the line is the first of one */
-  constructor(reported: (chapter: Chapter | null, line: Line) => void) {
+  /** @param reported called for each line, with the heading of its chapter if it is the first line of one */
+  constructor(reported: (heading: Heading | null, line: Line) => void) {
     this.#print = reported;
   }
 
@@ -127,7 +128,8 @@ export class Narrator {
   }
 
   #narrate(of: KnownObservation, e: Envelope, text: string, mood: Line['mood']): void {
-    const title = titles[this.#cue(e.at)];
+    const cue = this.#cue(e.at);
+    const title = titles[cue];
     if (title === undefined) return;
     let chapter = this.chapters.at(-1);
     const begins = chapter?.title !== title;
@@ -135,7 +137,7 @@ export class Narrator {
     const lanes = Array.from({ length: run.servers }, (_, host) => this.#laneOf(host));
     const line: Line = { atUs: e.at, host: hostName(e.node, run), text, mood, lanes, of };
     chapter.lines.push(line);
-    this.#print(begins ? chapter : null, line);
+    this.#print(begins ? { title, introduction: introductions[cue] } : null, line);
   }
 
   #laneOf(host: number): Line['lanes'][number] {

@@ -13,6 +13,11 @@ export interface TraceLine extends RecordedEvent {
   readonly to?: number;
 }
 
+/** Whether a line is an event of the world, as in a trace file, and not a detail such as a program's output. */
+export function isEvent(line: TraceLine): boolean {
+  return line.isDetail !== true;
+}
+
 /** An expression, and the line of a program where it is evaluated. */
 export interface PrintPoint {
   /** The end of a path: `wallet.ts`, `src/wallet.ts`, `undici/lib/core/request.js`. */

@@ -5,6 +5,7 @@ import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { Handlers, Property } from '../../../properties/property.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import { Kernel } from '../../../sim/guest/index.ts';
+import { packageNameIn } from '../../../sim/platform/real-paths.ts';
 import { definitionOf } from '../../../sim/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { showDeath } from '../../engine/run/phases.ts';
@@ -16,7 +17,6 @@ import { Conduct, isInDoubt, whyUnreached, type Database } from './unreached.ts'
 const WAITED_US = 5_000_000;
 const ACCEPTED_US = 500_000;
 const ERROR_MAX = 240;
-const packageInPath = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const errorLine = /(Error|Exception)( \[\w+\])?: |\berror: |\bE(CONNREFUSED|NOTFOUND) /;
 const complaint = /\b(error|fatal|fail(ed|ure)|cannot|could not|unable)\b/i;
 const prismaFailure = /\bPrismaClientInitializationError\b|\berror: Environment variable not found: /;
@@ -194,7 +194,7 @@ function databasesIn(services: readonly ServiceFacts[]): readonly Database[] {
 }
 
 function addPackage(packages: Set<string>, path: string): void {
-  const name = packageInPath.exec(path)?.[1];
+  const name = packageNameIn(path);
   if (name !== undefined) packages.add(name);
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { withCauses } from '../../../core/text/errors.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
+import { packageNameIn } from '../../platform/real-paths.ts';
 import { isBuiltInProgram, isOwnCode } from '../checkout/own-code.ts';
 import { realSite } from '../engine/call-sites.ts';
 import { PlacedError } from '../errors/placed-error.ts';
@@ -84,9 +85,7 @@ function ofCompiler(guest: Guest, failure: Error | string, stack: string): Canno
 
 /** A loader has found no build, or has replaced our refusal with its own error. */
 function addonNotFound(guest: Guest, text: string, stack: string): CannotRun {
-  const names = framesIn(stack).flatMap(
-    (frame) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1] ?? [],
-  );
+  const names = framesIn(stack).flatMap((frame) => packageNameIn(frame) ?? []);
   const name = names.find((one) => !isLoader.test(one)) ?? names[0]!;
   const { addons = [] } = guest.program;
   const next = addons.includes(name) ? adviceForBrokenAddon(name) : adviceForAddon(name, addons);

@@ -1,4 +1,5 @@
 import { CannotRun } from '../../cannot-run.ts';
+import { packageNameIn } from '../../platform/real-paths.ts';
 
 interface Origin {
   readonly program: string;
@@ -21,7 +22,7 @@ export class PlacedError extends CannotRun {
 
   /** The installed package that the place is in. Undefined for the user's own files. */
   get packageName(): string | undefined {
-    return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(this.origin.place ?? '')?.[1];
+    return packageNameIn(this.origin.place ?? '');
   }
 }
 
