@@ -9,7 +9,7 @@ export const cards: Section = {
     {
       id: 'card-exclusion',
       promise:
-        'No more callers work at once than the lock allows, and an election has one leader at a time. An overlap is a mistake only if none of the holders can have lost the lock to an expired lease or a fault.',
+        'No more callers work at once than the lock allows, and an election has one leader at a time. An overlap is not a mistake if a correct lock of the stated kind could also have allowed it.',
       history: [
         'Worker A gets a lock with a lease of 2 seconds, and begins its work.',
         'After 100 ms without any fault, worker B gets the same lock and begins its work, too.',
@@ -183,7 +183,7 @@ export const races: Section = {
     {
       id: 'atomic-calls',
       promise:
-        'Two concurrent requests have the same outcome as if one of them had run before the other, although a request may fail if it leaves no data behind. A request that is hit by a fault stores all of its writes or none. Stormglass learns the allowed outcomes by running your application on the same requests one at a time. [The guide to `atomicCalls()`](docs/backends/atomic-calls.md) also covers the races of jobs, timers, start-ups and caches, which are reported under the same id.',
+        'Two concurrent requests have the same outcome as if one of them had run before the other, although a request may fail if it leaves no data behind and no deadlock is the cause. A request that is hit by a fault stores all of its writes or none. Stormglass learns the allowed outcomes by running your application on the same requests one at a time. [The guide to `atomicCalls()`](docs/backends/atomic-calls.md) also covers the races of jobs, timers, start-ups and caches, which are reported under the same id.',
       history: [
         'One seat is left. When two requests to book it run one after the other, the second is refused.',
         'Request A sees that the seat is free, and Stormglass pauses A before its write.',
@@ -247,7 +247,7 @@ export const health: Section = {
     {
       id: 'no-crashes',
       promise:
-        'No program dies of an uncaught error or an unhandled rejection, even if it is restarted afterwards. A server that dies before it listens only gets a warning, unless it never comes up, or keeps dying for 30 seconds without a fault.',
+        'No program dies of an uncaught error or an unhandled rejection, even if it is restarted afterwards. In a scenario with a workload, a server that dies before it listens only gets a warning, unless it never comes up, or keeps dying for 30 seconds without a fault.',
       history: [
         'A service is serving requests, and a fault resets its connection to the database.',
         "The connection emits an `'error'` event that has no listener, so the process dies and is restarted.",
@@ -283,7 +283,7 @@ export const health: Section = {
     {
       id: 'no-errors',
       promise:
-        'Once the services have started, no call gets a 5xx status, a connection reset or a timeout unless a fault may explain it. Timeouts under two seconds never count. Short network delays excuse an error only if the call took at least a second, and they can account for half of that time. Only errors that reach a client count, because a retry between services may still save the call.',
+        'Once the services have started, no call gets a 5xx status, a connection reset or a timeout unless a fault may explain it. Timeouts under two seconds never count. Only errors that reach a client count, because a retry between services may still save the call.',
       history: [
         'Calls of `signUp()` succeed, and no fault has been injected.',
         'Two calls overlap, and one of them gets status 500.',
@@ -312,7 +312,7 @@ export const warnings: Section = {
     {
       id: 'done-twice',
       promise:
-        'This checker warns if a call inserts two rows where it normally inserts one, or sends a request to an outside service twice without the same idempotency key.',
+        'This checker looks for a call that inserts the same row twice, or sends the same `POST` or `PATCH` to an outside service twice without the same idempotency key.',
       history: [
         'In the baseline run, each call of `placeOrder()` sends one `POST /charges` to a payment provider.',
         "In another run, the provider's response is lost.",
@@ -357,7 +357,7 @@ export const warnings: Section = {
     {
       id: 'logged-errors',
       promise:
-        'This checker warns if a service prints the same error at least five times, either without any fault or until long after the faults. Errors of requests that get a 4xx or 5xx status do not count.',
+        'This checker warns if a service prints the same error at least five times, either after the start-up and without any fault, or until long after the faults. Errors of requests that get a 4xx or 5xx status do not count.',
       history: [
         'A fault resets the connection between a worker and its queue.',
         'The worker prints `Error: Channel closed` once a second, which it never does without faults.',
