@@ -70,7 +70,7 @@ export const locks: Section = {
       ],
       observes: ['lockGranted', 'lockFreed', 'sessionOpened', 'sessionEnded'],
       needs:
-        'For your own lock, the checker instead needs the notes `lock.acquired()` and `lock.releasing()`.',
+        'For your own lock, the checker instead needs the notes `lock.acquired()` and `lock.releasing()`. It allows several holders if the notes say that the lock is `shared` or has several `permits`.',
     },
     {
       id: 'fencing-monotonic',
@@ -81,7 +81,8 @@ export const locks: Section = {
         ['The lock is granted to c1 with token 7.', grant(10, c1, { token: 7 })],
       ],
       observes: ['lockGranted'],
-      needs: 'For your own lock, the checker instead needs the note `lock.acquired()` with a `token`.',
+      needs:
+        'For your own lock, the checker instead needs the note `lock.acquired()` with a `token`. It skips grants that are noted as `shared`.',
     },
     {
       id: 'no-stale-write',
@@ -253,7 +254,7 @@ export const barriers: Section = {
     {
       id: 'barrier-not-late',
       promise:
-        'A generation trips in the same log entry that fulfils its conditions. That entry may be the last arrival, the departure of a participant that had not arrived, or the trip of a [parent barrier](#cascade-order).',
+        'A generation trips in the same log entry that fulfils its conditions. That entry may be an arrival, the registration or departure of a participant, or the trip of a [parent barrier](#cascade-order).',
       history: [
         ['c0 and c1 register at a barrier that waits for all its participants.', ...barrierOfTwo],
         ['c0 arrives.', arrive(4, 'c0')],
@@ -274,7 +275,7 @@ export const barriers: Section = {
     {
       id: 'barrier-one-outcome',
       promise:
-        'A generation ends only once, by tripping or by breaking, and all participants that wait for it are told the same outcome.',
+        'A generation ends only once, by tripping or by breaking, and all participants that still wait for it are told the same outcome.',
       history: [
         ['The last participant arrives, and generation 1 trips.', apply(5, 'barrierTripped', start)],
         [
@@ -307,12 +308,12 @@ export const barriers: Section = {
 export const limits: Section = {
   title: 'Limits and deadlines',
   introduction:
-    'The core has [limits](docs/core/limits.md), such as the number of keys, and deadlines, such as the expiry of a session. The models for linearizability accept any refusal because of a limit, so a separate checker verifies those refusals.',
+    'The core has [limits](docs/core/limits.md), such as the number of keys, and deadlines, such as the expiry of a session. The models for linearizability do not check whether a queue, for example, really was full, so a separate checker verifies such refusals.',
   entries: [
     {
       id: 'limits-exact',
       promise:
-        'No limit of the replicated state is exceeded, and a request is refused because of a limit only when that limit is reached.',
+        'No limit of the replicated state is exceeded, and a request is refused because of a limit only when that limit is reached. The checker assumes the default limits, so do not use it in a run that changes them.',
       history: [
         ['One request waits for a lock, whose queue has room for 64.', queue(2, c0)],
         [
@@ -355,7 +356,7 @@ const blindWrite = {
 export const concurrentWrites: Section = {
   title: 'Concurrent writes',
   introduction:
-    "The core has a kind of key that [keeps concurrent writes side by side](docs/core/client.md#keys-with-concurrent-values), as Dynamo and Riak do. Such values are called _siblings_. Each write has a _dot_, which is a unique id made of the writer's name and a counter. A write also carries a _context_: a version vector that says which earlier writes its client had seen, and may therefore replace.",
+    "The core has a kind of key that can [keep concurrent writes side by side](docs/core/client.md#keys-with-concurrent-values), as Dynamo and Riak do. Such values are called _siblings_. Each write has a _dot_, which identifies it among the writes of its key by the writer's name and a counter. A write also carries a _context_: a version vector that says which earlier writes its client had seen, and may therefore replace.",
   entries: [
     {
       id: 'causality',
@@ -376,7 +377,7 @@ export const concurrentWrites: Section = {
     {
       id: 'merge-laws',
       promise:
-        'A function that merges siblings must be commutative, associative and idempotent. The checker repeats each merge of the run in other orders, in another grouping and with one value repeated, and compares the results.',
+        'A function with which the servers merge siblings must be commutative, associative and idempotent. For the functions that you pass to it, the checker repeats each merge in other orders, in another grouping and with one value repeated, and compares the results.',
       checker: mergeLaws({ concat: (a, b) => `${a}${b}` }),
       history: [
         ['c0 and c1 concurrently write `a` and `b` to the same key.'],
@@ -397,7 +398,7 @@ const put = (index: number, key: string, value: number, session = 0): Step =>
 export const watches: Section = {
   title: 'Watches, listings and elections',
   introduction:
-    'Clients of the core can [watch keys and locks](docs/core/client.md#watch-keys-and-locks), list keys, write keys that vanish when their client does, and [elect a leader among themselves](docs/core/client.md#elect-a-leader-among-clients). These checkers compare what the clients are told with the changes that the servers have applied.',
+    'Clients of the core can [watch keys and locks](docs/core/client.md#watch-keys-and-locks), list keys, write keys that vanish when their session ends, and [elect a leader among themselves](docs/core/client.md#elect-a-leader-among-clients). These checkers compare what the clients are told with the changes that the servers have applied.',
   entries: [
     {
       id: 'watch-gapless',
@@ -439,7 +440,7 @@ export const watches: Section = {
     {
       id: 'ephemeral-keys',
       promise:
-        'An _ephemeral key_ belongs to the session of the client that wrote it last. When a session ends, its ephemeral keys are removed, and no other key is.',
+        'An _ephemeral key_ belongs to the session of the client that wrote it last, unless an ordinary write has made it permanent. When a session ends, its ephemeral keys are removed, and no other key is.',
       history: [
         ['c0 writes the ephemeral key `workers/c0`, and then crashes.', put(1, 'workers/c0', 1, c0)],
         [
