@@ -43,7 +43,8 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
 
 /** Whether all pairs and kinds of experiments were tried, and no function or recorded write was lost. */
 export function isCovered(campaign: CampaignTally): boolean {
-  return !campaign.scenarios.some(isPartial) && isSelectionCovered(campaign);
+  // A scenario without a run has no counters, which would otherwise look as if nothing were left.
+  return campaign.scenarios.every((one) => one.seeds > 0 && !isPartial(one)) && isSelectionCovered(campaign);
 }
 
 /** The same for the experiments that `--changed` has selected. */
