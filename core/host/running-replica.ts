@@ -56,7 +56,8 @@ export interface RunningReplica {
   whyNotReady(): Promise<string | null>;
   /**
    * If this replica leads, it lets the voter with most of the log take over. Call it before `stop`, so that
-   * writes need not wait for an election. It takes at most eight election timeouts, and 5 s.
+   * writes need not wait for an election. It gives up after four of the longest election timeouts, or after
+   * 5 s if that is sooner.
    * @returns false if it led, and no other replica has taken over
    */
   handOver(): Promise<boolean>;
