@@ -38,7 +38,7 @@ export const liveness: Section = {
     {
       id: 'process-alive',
       promise:
-        'No process throws an uncaught error, leaves a rejected promise unhandled, exits with an error, or runs into an infinite loop. A server of the core may stop for good only because of a disk fault. This checker ignores the crash of a child process, and of a service that is restarted because it has [`restartMs`](docs/reference/services.md#a-service) or because the faults are [`production()`](docs/backends/production.md). Use [`no-crashes`](#no-crashes) to check restarted services.',
+        'No process throws an uncaught error, leaves a rejected promise unhandled, exits with an error, or runs into an infinite loop. A server of the core may stop for good only because of a disk fault, or because its group has removed it. This checker ignores the crash of a child process, and of a service that is restarted, for example by [`restartMs`](docs/reference/services.md#a-service) or [`production()`](docs/backends/production.md). Use [`no-crashes`](#no-crashes) to check restarted services.',
       history: [
         ['n1 starts.', see(n1, 'started')],
         [
@@ -51,7 +51,7 @@ export const liveness: Section = {
     {
       id: 'progress',
       promise:
-        'The system works again once a majority of its servers is healed, and also once all hosts are healed. An operation that a healed client begins must succeed within `progressBoundMs`, which is 10 seconds by default. A few failures are excused, such as that of a session that expired during the faults. An operation that asks to wait, as for a lock, may take that much longer. Within `progressBoundMs`, each healed server must also catch up with the entries that were committed before.',
+        'The system works again once a majority of its servers is healed, and also once all hosts are healed. An operation that a healed client begins must succeed within `progressBoundMs`, which is 10 seconds by default. Some failures are excused, such as that of a session that expired during the faults. An operation that asks to wait, as for a lock, may take that much longer. Within `progressBoundMs`, the healed members of a group of the core must also catch up with the committed entries, unless disk damage has stopped them.',
       history: [
         ['A partition ends, and all hosts can reach each other again.', healed],
         ['c0 sends a write.', invoke(c0, 1, { f: 'put' })],
@@ -64,7 +64,7 @@ export const liveness: Section = {
     {
       id: 'raft-progress',
       promise:
-        'If a write to your own Raft has succeeded earlier in the run, a write succeeds again after the faults. The limit is the start-up time of a replica (`startMs`) plus 30 election timeouts of at least 150 ms each. Replicas may be slow to reconnect, so the time counts from when all have heard from each other again. At the latest, it counts from twice the time at which the faults ended.',
+        'If a write to your own Raft has succeeded earlier in the run, a write succeeds again after the faults. The limit is the start-up time of a replica (`startMs`) plus 30 election timeouts of at least 150 ms each. Replicas may be slow to reconnect, so this time does not begin before all have heard from each other again, or the run has lasted twice as long as its fault phase.',
       history: [
         'A write succeeds.',
         'A partition separates the leader from the other replicas, and then ends.',
@@ -96,7 +96,7 @@ export const raft: Section = {
     {
       id: 'vote-once',
       promise:
-        'A server votes for at most one candidate in a term, even if it restarts in between. For the core, a server that restarts without remembering its vote already violates the rule, because it could vote again.',
+        'A server votes for at most one candidate in a term, even if it restarts in between. For the core, a restart after which the server could vote again in the same term is already a violation.',
       history: [
         ['n2 votes for n0 in term 3.', see(n2, 'voted', { term: 3, candidate: n0 })],
         ['n2 votes for n1 in term 3.', see(n2, 'voted', { term: 3, candidate: n1 })],
@@ -168,7 +168,7 @@ export const raft: Section = {
     {
       id: 'committed-durable',
       promise:
-        'When an entry is committed, a majority of the servers has it on disk, and those servers do not lose it later. The simulated disk decides which bytes an fsync has covered, so the checker finds a missing fsync without waiting for a power cut. A server may lose entries to a fault that damages its disk, if the server notices the damage and repairs its log.',
+        'When an entry is committed, a majority of the servers has it on disk, and the entry is not lost later. The simulated disk decides which bytes an fsync has covered, so the checker finds a missing fsync without waiting for a power cut. A server may lose entries to a fault that damages its disk, if the server notices the damage and repairs its log.',
       history: [
         [
           'The leader n0 appends entry 1, and completes an fsync.',
@@ -283,7 +283,7 @@ export const linearizability: Section = {
     {
       id: 'linearizable-lock',
       promise:
-        "The responses to the core's lock operations fit a single lock with a lease, a queue of waiters and fencing tokens.",
+        'For each lock of the core, the responses fit a sequential lock with a lease, a queue of waiters and fencing tokens.',
       history: [
         [
           'c0 acquires a lock with a lease of 5 seconds.',
@@ -300,7 +300,7 @@ export const linearizability: Section = {
     {
       id: 'linearizable-barrier',
       promise:
-        "The responses to the core's [barrier](#barriers) operations fit a single barrier, which releases its participants only when enough of them have arrived.",
+        "The responses to the core's [barrier](#barriers) operations fit sequential barriers, each of which trips only when enough participants have arrived.",
       history: [
         [
           'c0 creates a barrier that waits for all its participants, and c0 and c1 register at it.',
@@ -384,7 +384,7 @@ export const membership: Section = {
     {
       id: 'change-answers',
       promise:
-        'The members change only when a client has asked for that change, and the response tells the client the truth. A change that was reported as failed does not happen, and one that was reported as done is committed. A voter that was removed never becomes a member again.',
+        'The members change only when a client has asked for that change, and the response tells the client the truth. A change that was reported as done is committed. A voter that was removed never becomes a member again.',
       history: [
         ['The voters are n0, n1 and n2.', members(n0, 0, [n0, n1, n2])],
         [
@@ -402,7 +402,7 @@ export const membership: Section = {
     {
       id: 'removed-retires',
       promise:
-        'A removed server stops asking for votes. At first the server may not know of its removal, because the leader no longer sends it entries. After the faults, it has about ten elections in which to learn of its removal from the members, and it may start none once it knows.',
+        'A removed server stops asking for votes. At first the server may not know of its removal, because the leader no longer sends it entries. After the faults, it must learn of its removal within about ten elections, if it asks a voter that knows. Once it has learned, it may start no election.',
       history: [
         ['n2 is told that the group has removed it.', see(n2, 'removed', { since: 5 })],
         ['n2 asks for votes in term 4.', see(n2, 'campaigned', { term: 4, pre: true, byTransfer: false })],
@@ -433,7 +433,7 @@ export const repairAndRest: Section = {
     {
       id: 'repair-abstains',
       promise:
-        'A server that has lost log entries neither votes nor starts an election until it again has all that was committed before the loss. Otherwise its vote could elect a leader that lacks a committed entry.',
+        'A server that repairs its damaged log neither votes nor starts an election until it again has all that was committed before the loss. Otherwise its vote could elect a leader that lacks a committed entry.',
       history: [
         [
           'n2 restarts, finds its log damaged, and begins to repair it.',
@@ -449,7 +449,7 @@ export const repairAndRest: Section = {
     {
       id: 'idle-groups-rest',
       promise:
-        "After the faults, a group that may sleep recovers without the help of a client's request. It must elect a leader, and its healed servers must know the commit index. The group must also stop sending messages, unless a client or a cut-off server keeps waking it.",
+        "After the faults, a group that may sleep recovers without the help of a client's request. It must elect a leader, and the healed servers that still run must know the commit index. The group must also stop sending messages, unless a client or a cut-off server keeps waking it.",
       history: [
         [
           'n0 is the leader of a sleeping group, and crashes.',
