@@ -122,9 +122,22 @@ function howToJudge(file: string, operations: readonly Operation[], model: strin
     : [`  Check it:  ${command} --model FILE, a file that exports a model of these operations`];
 }
 
-/** Porcupine's text has no versions, and only registers. */
-function inFormat({ operations, sessionEnds }: RecordedHistory, format: HistoryFormat): readonly Operation[] {
+/** A versioned register has no `append`, and responds to a `get` with an object: `{ value, version }`. */
+function isOfPlainStore({ op, outcome, value }: Operation): boolean {
+  const f = (op as { readonly f?: unknown } | null)?.f;
+  return (
+    f === 'append' || (f === 'get' && outcome === 'ok' && value !== undefined && typeof value !== 'object')
+  );
+}
+
+/** Porcupine's text has no versions, and only operations on keys and values. */
+export function inFormat(
+  { operations, sessionEnds }: RecordedHistory,
+  format: HistoryFormat,
+): readonly Operation[] {
   if (format !== 'porcupine') return [...operations, ...sessionEnds];
+  // Converting these would drop their appends and responses, so a correct history could look wrong.
+  if (operations.some(isOfPlainStore)) return operations;
   const known = registersAsKeyValue(operations);
   if (known.length > 0) return known;
   throw new InputError(
