@@ -32,6 +32,8 @@ import type { ScenarioRef, Source } from '../engine/project/scenario-ref.ts';
 const whatIfsMax = 3;
 /** Most files of a test that are searched for its scenario. */
 const filesMax = 5;
+/** A call of `scenario()`, or of a function such as `raftScenario()` or `lockScenario()`. */
+const makesScenario = /(\bs|S)cenario\s*\(/;
 
 /** Returns the same calls, with new pages where possible. @param whatIf whether pages get a what-if */
 export async function replayedPages(
@@ -104,12 +106,12 @@ async function firstPage(
  * Sources that may export the scenario: files that the test imports and that define scenarios, those with its
  * name first; then the package.
  */
-function sourcesOf(testFile: string, name: string): readonly Source[] {
+export function sourcesOf(testFile: string, name: string): readonly Source[] {
   const file = resolve(testFile);
   const texts = importedFiles(file)
     .filter((one) => one !== file)
     .map((one) => ({ file: one, text: readFileSync(one, 'utf8') }))
-    .filter(({ text }) => /\bscenario\s*\(/.test(text));
+    .filter(({ text }) => makesScenario.test(text));
   const naming = texts.filter(({ text }) => text.includes(name));
   const others = texts.filter(({ text }) => !text.includes(name));
   const files = [...naming, ...others].slice(0, filesMax);
