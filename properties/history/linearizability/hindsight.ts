@@ -7,6 +7,7 @@
 import { countAt, madeAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import type { AnyModel } from './model.ts';
+import { canonical } from './models/json-value.ts';
 
 export interface Hindsight {
   /** At their original positions. Operations that are known to have taken effect are now completed. */
@@ -88,7 +89,9 @@ export function inHindsight(
   };
 }
 
-/** A string for a value: equal if and only if the values are. */
+/** A string for a value: equal if and only if the values are, whatever the order of their fields. */
 export function nameOf(value: unknown): string {
-  return JSON.stringify(value) ?? 'undefined';
+  const text = JSON.stringify(value) ?? 'undefined';
+  // The fields are sorted in a parsed copy, in which an object such as a `Date` has become its JSON.
+  return typeof value === 'object' ? JSON.stringify(canonical(JSON.parse(text))) : text;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { checkLinearizable } from '../check.ts';
 import type { RegisterOp, RegisterState, RegisterValue } from './register.ts';
 import { register } from './register.ts';
 
@@ -62,6 +63,29 @@ describe('the register', () => {
   test('is not changed by a refused operation', () => {
     expect(after([put(1), { error: 'KEY_TOO_LONG' }], [get, { value: null, version: 0 }])).not.toBeNull();
   });
+
+  test.each(['ok', 'info'] as const)(
+    'ignores the order of fields, after a write with the outcome %s',
+    (outcome) => {
+      const verdictOf = (read: object) => {
+        const end = outcome === 'ok' ? { completedAt: 1, value: { version: 1 } } : { completedAt: Infinity };
+        return checkLinearizable(register, [
+          { id: 0, process: 0, op: put({ name: 'a', at: new Date(5) }), invokedAt: 0, outcome, ...end },
+          {
+            id: 1,
+            process: 1,
+            op: get,
+            invokedAt: 2,
+            completedAt: 3,
+            outcome: 'ok',
+            value: { value: read, version: 1 },
+          },
+        ]).verdict;
+      };
+      expect(verdictOf({ at: new Date(5), name: 'a' })).toBe('ok');
+      expect(verdictOf({ at: new Date(6), name: 'a' })).toBe('violation');
+    },
+  );
 
   test('describes operations and states in words', () => {
     expect(register.describe!(cas(4, 9), { done: false, value: 1, version: 5 })).toBe(

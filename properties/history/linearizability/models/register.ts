@@ -8,6 +8,7 @@
  * shows the version. Any greater integer is possible, so the least one excludes no possible answer and allows
  * no impossible one.
  */
+import { nameOf } from '../hindsight.ts';
 import type { Model } from '../model.ts';
 import { demandFields, wellFormed } from './keyed.ts';
 
@@ -201,7 +202,7 @@ function writtenUnseen(state: RegisterState, value: unknown): RegisterState {
 
 function sameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  return typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b);
+  return typeof a === 'object' && typeof b === 'object' && nameOf(a) === nameOf(b);
 }
 
 function text(value: unknown): string {
