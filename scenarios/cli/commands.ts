@@ -281,7 +281,7 @@ export const commands = {
   explore: {
     words: '<scenario-name>',
     group: 'protocols',
-    about: 'try every order of messages, timeouts and crashes in a small cluster, up to a bound',
+    about: 'systematically try orders of messages, timeouts and crashes in a small cluster, up to a bound',
     options: {
       'scenario-name': needed('scenario whose processes and properties to use'),
       servers: {

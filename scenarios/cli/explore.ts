@@ -1,4 +1,4 @@
-/** `stormglass explore`: tries every order of messages, timeouts and crashes in a small world. */
+/** `stormglass explore`: systematically tries orders of messages, timeouts and crashes in a small world. */
 import { availableParallelism } from 'node:os';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import type { Verdict } from '../../reports/result/verdict.ts';

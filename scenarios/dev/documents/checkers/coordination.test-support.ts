@@ -70,7 +70,7 @@ export const locks: Section = {
       ],
       observes: ['lockGranted', 'lockFreed', 'sessionOpened', 'sessionEnded'],
       needs:
-        'For your own lock, the checker instead needs the notes `lock.acquired()` and `lock.releasing()`. It allows several holders if the notes say that the lock is `shared` or has several `permits`.',
+        'For your own lock, the checker instead needs the notes `lock.acquired()` and `lock.releasing()`. If the lock can expire, pass the length of its lease to `lock.acquired()` as `ttlMs`. The checker allows several holders if the notes say that the lock is `shared` or has several `permits`.',
     },
     {
       id: 'fencing-monotonic',
@@ -136,7 +136,7 @@ export const locks: Section = {
     {
       id: 'lease-not-late',
       promise:
-        'When a lease has run out, the leader appends an entry that ends it by the next heartbeat, so that the lock of a dead holder becomes free. The checker allows for clock drift, and for a leader that is new or was paused.',
+        'When a lease has run out, the leader appends an entry that ends it by the next heartbeat, so that the lock of a dead holder becomes free. The checker allows for clock drift, and for a leader that is new, was paused or is transferring its leadership.',
       history: [
         ['The lock is granted to c0 with a lease of 2 seconds, and c0 crashes.', lead, grant(2, c0)],
         [

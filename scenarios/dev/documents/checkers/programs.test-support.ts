@@ -60,7 +60,7 @@ export const cards: Section = {
     {
       id: 'card-errors',
       promise:
-        "The library does not crash its worker process, and a call does not reject after its work has begun, unless that work throws. If you state that the lock is re-entrant, a holder's nested call must also succeed. Each failure is excused if the holder may have lost the lock.",
+        "The library does not crash its worker process, and a call does not reject after its work has begun, unless that work throws. If you state that the lock is re-entrant, a holder's nested call must also get the lock. Each failure is excused if the holder may have lost the lock.",
       history: [
         'Worker A gets the lock, and finishes its work well within the lease and without any fault.',
         'The library throws while it releases the lock, so the call of A rejects.',
@@ -146,7 +146,7 @@ export const notes: Section = {
     {
       id: 'nothing-lost',
       promise:
-        "Every acknowledged write is kept. When a service lists its data, the list must have all that was stored before the service last exited or crashed. When a client lists the data, the list must have all that was stored before the client's call began.",
+        "Every acknowledged write is kept. When a replica of a service lists its data, the list must have all that was stored before that replica last exited or crashed. When a client lists the data, the list must have all that was stored before the client's oldest open call began.",
       history: [
         ['A service records `stored` for order 7.', record(n0, 'stored', { id: 7 })],
         ['Its host loses power, and restarts.', see(n0, 'crashed', { power: true })],
@@ -230,7 +230,8 @@ export const health: Section = {
         'The client times out, and its later calls succeed.',
         'The handler is still waiting 120 seconds after the last call of a client.',
       ],
-      needs: 'The handler must wait on a promise, because the checker does not see plain callbacks.',
+      needs:
+        'The handler must wait on a promise, because the checker does not see plain callbacks. A handler that has already ended its response is not checked.',
       option: 'hangs',
     },
     {
@@ -277,7 +278,7 @@ export const health: Section = {
         'The connections are still open after a long idle period.',
       ],
       needs:
-        'Only some runs have these rounds. With the flag `--until-covered`, `stormglass run` includes such a run.',
+        'The scenario must have a workload, and only some runs have these rounds. With the flag `--until-covered`, `stormglass run` includes such a run.',
       option: 'leaks',
     },
     {

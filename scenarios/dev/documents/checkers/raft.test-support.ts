@@ -402,7 +402,7 @@ export const membership: Section = {
     {
       id: 'removed-retires',
       promise:
-        'A removed server stops asking for votes. At first the server may not know of its removal, because the leader no longer sends it entries. After the faults, it must learn of its removal within about ten elections, if it asks a voter that knows. Once it has learned, it may start no election.',
+        'A removed server stops asking for votes. At first the server may not know of its removal, because the leader no longer sends it entries. After the faults, it must learn of its removal within about ten elections, if it asks a voter that knows. Once it has learned, it may start no election, unless a restart makes it forget.',
       history: [
         ['n2 is told that the group has removed it.', see(n2, 'removed', { since: 5 })],
         ['n2 asks for votes in term 4.', see(n2, 'campaigned', { term: 4, pre: true, byTransfer: false })],
@@ -428,7 +428,7 @@ export const membership: Section = {
 export const repairAndRest: Section = {
   title: 'Log repair and idle groups',
   introduction:
-    'These checkers cover two features of the core that the Raft paper lacks. A server whose log is damaged repairs it from the other servers. And when [many Raft groups share the same hosts](docs/testbed/scenarios.md#several-raft-groups-on-the-same-hosts), an idle group can _sleep_: it stops its heartbeats and election timers until something wakes it.',
+    'These checkers cover two features of the core that the Raft paper lacks. A server whose log is damaged repairs it from the other servers, unless it has also lost its term and vote. And when [many Raft groups share the same hosts](docs/testbed/scenarios.md#several-raft-groups-on-the-same-hosts), an idle group can _sleep_: it stops its heartbeats and election timers until something wakes it.',
   entries: [
     {
       id: 'repair-abstains',
