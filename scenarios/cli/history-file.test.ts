@@ -35,8 +35,8 @@ test('a versioned register loses only its versions', () => {
   ).toEqual([['get', '7']]);
 });
 
-test('responses that the format cannot hold are refused', () => {
-  expect(() => exported([{ f: 'get', key: 'a' }, 7])).toThrow(
+test.each([7, { a: 1 }])('the response %j, which the format cannot hold, is refused', (response) => {
+  expect(() => exported([{ f: 'get', key: 'a' }, response])).toThrow(
     expect.objectContaining({ code: 'NOT_WRITABLE' }),
   );
 });

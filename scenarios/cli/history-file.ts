@@ -125,12 +125,12 @@ function howToJudge(file: string, operations: readonly Operation[], model: strin
 /** A versioned register has no `append`, and responds to a `get` with an object: `{ value, version }`. */
 function isOfPlainStore({ op, outcome, value }: Operation): boolean {
   const f = (op as { readonly f?: unknown } | null)?.f;
-  return (
-    f === 'append' || (f === 'get' && outcome === 'ok' && value !== undefined && typeof value !== 'object')
-  );
+  if (f === 'append') return true;
+  if (f !== 'get' || outcome !== 'ok' || value === undefined || value === null) return false;
+  return typeof value !== 'object' || !('version' in value || 'error' in value);
 }
 
-/** Porcupine's text has no versions, and only operations on keys and values. */
+/** @forTests Porcupine's text has no versions, and only operations on keys and values. */
 export function inFormat(
   { operations, sessionEnds }: RecordedHistory,
   format: HistoryFormat,

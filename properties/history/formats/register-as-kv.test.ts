@@ -20,6 +20,21 @@ function events(...calls: readonly (readonly [op: object, value: unknown])[]): r
   return registersAsKeyValue(operations).map(({ op, value }) => [op, value]);
 }
 
+test('an object becomes the same text whatever the order of its fields', () => {
+  expect(
+    events(
+      [{ f: 'put', key: 'k', value: { b: 2, a: 1 } }, { version: 1 }],
+      [
+        { f: 'get', key: 'k' },
+        { value: { a: 1, b: 2 }, version: 1 },
+      ],
+    ),
+  ).toEqual([
+    [{ f: 'put', key: 'k', value: '{"a":1,"b":2}' }, null],
+    [{ f: 'get', key: 'k' }, '{"a":1,"b":2}'],
+  ]);
+});
+
 test('values become texts, versions are dropped, and an absent key reads as an empty text', () => {
   expect(
     events(

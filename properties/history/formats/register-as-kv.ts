@@ -5,6 +5,7 @@
  * result is weaker: if it is not linearizable, neither are the registers, but not the other way round.
  */
 import type { Operation } from '../history.ts';
+import { nameOf } from '../linearizability/hindsight.ts';
 import type { RegisterOp } from '../linearizability/models/register.ts';
 
 /** The relevant fields of an answer. */
@@ -40,11 +41,11 @@ export function registersAsKeyValue(operations: readonly Operation[]): readonly 
       case 'get':
         return [get];
       case 'put':
-        return put(JSON.stringify(register.value ?? null));
+        return put(nameOf(register.value ?? null));
       case 'delete':
         return put('');
       case 'cas':
-        return reply.done === false ? [get] : put(JSON.stringify(register.value ?? null));
+        return reply.done === false ? [get] : put(nameOf(register.value ?? null));
       default:
         return [];
     }
@@ -53,5 +54,5 @@ export function registersAsKeyValue(operations: readonly Operation[]): readonly 
 
 /** The value in an answer. Version 0 is an absent key. */
 function textOf({ value, version }: Shown): string {
-  return version === 0 || value === undefined ? '' : JSON.stringify(value);
+  return version === 0 || value === undefined ? '' : nameOf(value);
 }

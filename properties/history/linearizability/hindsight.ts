@@ -91,7 +91,5 @@ export function inHindsight(
 
 /** A string for a value: equal if and only if the values are, whatever the order of their fields. */
 export function nameOf(value: unknown): string {
-  const text = JSON.stringify(value) ?? 'undefined';
-  // The fields are sorted in a parsed copy, in which an object such as a `Date` has become its JSON.
-  return typeof value === 'object' ? JSON.stringify(canonical(JSON.parse(text))) : text;
+  return JSON.stringify(canonical(value)) ?? 'undefined';
 }

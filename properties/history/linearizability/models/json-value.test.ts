@@ -44,3 +44,8 @@ describe('values', () => {
     ]);
   });
 });
+
+test('dates are equal only if they are the same time', () => {
+  expect(isSameValue({ at: new Date(5) }, { at: new Date(5) })).toBe(true);
+  expect(isSameValue({ at: new Date(5) }, { at: new Date(6) })).toBe(false);
+});

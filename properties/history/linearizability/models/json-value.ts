@@ -6,6 +6,8 @@
 export function canonical(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(canonical);
+  // An object such as a `Date` has no fields to sort, and writes its own JSON.
+  if (typeof (value as { toJSON?: unknown }).toJSON === 'function') return value;
   // `fromEntries` defines properties, so `__proto__` is a key like any other.
   return Object.fromEntries(
     Object.entries(value)

@@ -68,14 +68,26 @@ describe('the register', () => {
     'ignores the order of fields, after a write with the outcome %s',
     (outcome) => {
       const verdictOf = (read: object) => {
-        const end = outcome === 'ok' ? { completedAt: 1, value: { version: 1 } } : { completedAt: Infinity };
+        const end =
+          outcome === 'ok'
+            ? { completedAt: 1, value: { version: 1 } }
+            : { completedAt: Infinity, value: undefined };
         return checkLinearizable(register, [
-          { id: 0, process: 0, op: put({ name: 'a', at: new Date(5) }), invokedAt: 0, outcome, ...end },
+          {
+            id: 0,
+            process: 0,
+            op: put({ name: 'a', at: new Date(5) }),
+            invokedAt: 0,
+            place: 0,
+            outcome,
+            ...end,
+          },
           {
             id: 1,
             process: 1,
             op: get,
             invokedAt: 2,
+            place: 0,
             completedAt: 3,
             outcome: 'ok',
             value: { value: read, version: 1 },

@@ -8,8 +8,8 @@
  * shows the version. Any greater integer is possible, so the least one excludes no possible answer and allows
  * no impossible one.
  */
-import { nameOf } from '../hindsight.ts';
 import type { Model } from '../model.ts';
+import { isSameValue } from './json-value.ts';
 import { demandFields, wellFormed } from './keyed.ts';
 
 /** Keys are independent of one another. */
@@ -116,7 +116,7 @@ export const register: Model<RegisterState, RegisterOp, RegisterValue> = {
     return (
       a.present === b.present &&
       (a.exact ? b.exact && a.version === b.version : a.version <= b.version) &&
-      sameValue(a.value, b.value)
+      isSameValue(a.value, b.value)
     );
   },
 
@@ -174,7 +174,7 @@ function demandOf(op: RegisterOp): string | null {
 /** The state after a reply has shown value and version; `null` if they contradict it. */
 function seen(state: RegisterState, reply: Fields): RegisterState | null {
   if (reply.version === 0) return !state.present && reply.value === null ? state : null;
-  if (!state.present || typeof reply.version !== 'number' || !sameValue(state.value, reply.value))
+  if (!state.present || typeof reply.version !== 'number' || !isSameValue(state.value, reply.value))
     return null;
   if (state.exact) return reply.version === state.version ? state : null;
   if (reply.version < state.version) return null;
@@ -198,11 +198,6 @@ function written(state: RegisterState, value: unknown, version: unknown): Regist
 /** A write whose version is unknown. */
 function writtenUnseen(state: RegisterState, value: unknown): RegisterState {
   return { present: true, value, version: state.version + 1, exact: false };
-}
-
-function sameValue(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  return typeof a === 'object' && typeof b === 'object' && nameOf(a) === nameOf(b);
 }
 
 function text(value: unknown): string {
