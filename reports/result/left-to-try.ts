@@ -41,7 +41,7 @@ export function leftToTry(campaign: CampaignTally): LeftToTry {
   };
 }
 
-/** Whether all pairs and kinds of experiments were tried, and no function or recorded write was lost. */
+/** Whether each scenario ran, all its experiments were tried, and no function or recorded write was lost. */
 export function isCovered(campaign: CampaignTally): boolean {
   // A scenario without a run has no counters, which would otherwise look as if nothing were left.
   return campaign.scenarios.every((one) => one.seeds > 0 && !isPartial(one)) && isSelectionCovered(campaign);

@@ -343,7 +343,7 @@ export const runDocument = z.strictObject({
   node: z.string(),
   workers: count,
   verdict: z.enum(Object.keys(exitCodes) as [Verdict, ...Verdict[]]),
-  /** Whether all pairs were tried, each function has succeeded, and no recorded write was dropped. */
+  /** Whether each scenario ran, all pairs were tried, each function succeeded, and no write was dropped. */
   covered: z.boolean().optional(),
   /** The worst first. */
   findings: z.array(listed).optional(),

@@ -103,8 +103,8 @@ async function firstPage(
 }
 
 /**
- * Sources that may export the scenario: files that the test imports and that define scenarios, those with its
- * name first; then the package.
+ * @forTests Sources that may export the scenario: files that the test imports and that define scenarios,
+ * those with its name first; then the package.
  */
 export function sourcesOf(testFile: string, name: string): readonly Source[] {
   const file = resolve(testFile);

@@ -13,7 +13,7 @@ export interface TraceLine extends RecordedEvent {
   readonly to?: number;
 }
 
-/** Whether a line is an event of the world, as in a trace file, and not a detail such as a program's output. */
+/** Whether a line is an event, as in a trace file, and not a detail such as a program's output. */
 export function isEvent(line: TraceLine): boolean {
   return line.isDetail !== true;
 }

@@ -8,7 +8,7 @@ test('one call whose requests race is no plain mistake', async () => {
     { check: 'countsTwo' },
   );
   expect(outcome).toBe('condition');
-  expect(condition).toMatch(/store got GET \/n for \w .* before store got PUT \/n\/1 for \w/);
+  expect(condition).toMatch(/store got GET \/n for call \w .* before store got PUT \/n\/1 for call \w/);
 });
 
 test('a crash: both ends of its window', async () => {

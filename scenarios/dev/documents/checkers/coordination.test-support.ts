@@ -308,7 +308,7 @@ export const barriers: Section = {
 export const limits: Section = {
   title: 'Limits and deadlines',
   introduction:
-    'The core has [limits](docs/core/limits.md), such as the number of keys, and deadlines, such as the expiry of a session. The models for linearizability do not check whether a queue, for example, really was full, so a separate checker verifies such refusals.',
+    'The core has [limits](docs/core/limits.md), such as the number of keys, and deadlines, such as the expiry of a session. If a request is refused because a queue is full, the models for linearizability do not check that it really was full. A separate checker therefore verifies such refusals.',
   entries: [
     {
       id: 'limits-exact',

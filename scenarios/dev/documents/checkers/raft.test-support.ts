@@ -433,7 +433,7 @@ export const repairAndRest: Section = {
     {
       id: 'repair-abstains',
       promise:
-        'A server that repairs its damaged log neither votes nor starts an election until it again has all that was committed before the loss. Otherwise its vote could elect a leader that lacks a committed entry.',
+        'A server that repairs its damaged log neither votes nor starts an election until it again has all that was committed before the damage. Otherwise its vote could elect a leader that lacks a committed entry.',
       history: [
         [
           'n2 restarts, finds its log damaged, and begins to repair it.',
