@@ -8,6 +8,7 @@ import { HistoryError } from '../../properties/history/formats/history-error.ts'
 import { formatTitles, historyFormats } from '../../properties/history/formats/history-event.ts';
 import type { HistoryFormat } from '../../properties/history/formats/history-event.ts';
 import { fittingModels, onlyModel } from '../../properties/history/formats/guess-model.ts';
+import type { NamedOp } from '../../properties/history/formats/meaning.ts';
 import { registersAsKeyValue } from '../../properties/history/formats/register-as-kv.ts';
 import { writeHistory } from '../../properties/history/formats/write-history.ts';
 import type { Operation } from '../../properties/history/history.ts';
@@ -124,7 +125,7 @@ function howToJudge(file: string, operations: readonly Operation[], model: strin
 
 /** A versioned register has no `append`, and responds to a `get` with an object: `{ value, version }`. */
 function isOfPlainStore({ op, outcome, value }: Operation): boolean {
-  const f = (op as { readonly f?: unknown } | null)?.f;
+  const f = (op as NamedOp | null)?.f;
   if (f === 'append') return true;
   if (f !== 'get' || outcome !== 'ok' || value === undefined || value === null) return false;
   return typeof value !== 'object' || !('version' in value || 'error' in value);

@@ -7,7 +7,7 @@ import { addAt, madeAt } from '../../map-entries.ts';
 import { forPeople } from '../linearizability/for-people.ts';
 import type { Operation } from '../history.ts';
 import { componentsOf } from '../linearizability/components.ts';
-import { nameOf } from '../linearizability/hindsight.ts';
+import { canonicalJson } from '../linearizability/models/json-value.ts';
 import type { AnyModel, HindsightRules } from '../linearizability/model.ts';
 
 /** A value that an answer may show: of a write, or the initial one. */
@@ -133,14 +133,14 @@ function accessesOf(
     const version = versions.length;
     versions.push({ operation, initial: false, object, value, rank });
     versionOf.set(operation, version);
-    addAt(byValue, nameOf(value), version);
+    addAt(byValue, canonicalJson(value), version);
     if (rank !== undefined) byRank.set(rank, version);
   }
 
   function readBy(operation: Operation): number {
     const value = rules.shows(operation.op, operation.value);
     if (value === undefined) return isInitial(operation) ? initial : -1;
-    const candidates = byValue.get(nameOf(value)) ?? [];
+    const candidates = byValue.get(canonicalJson(value)) ?? [];
     // The version in the answer of a write is its own.
     const rank = isReadOnly(operation) ? model.rank?.(operation.op, operation.value) : undefined;
     if (rank !== undefined) return versionAt(rank, value, candidates, operation);
@@ -164,7 +164,9 @@ function accessesOf(
   ): number {
     const reported = byRank.get(rank);
     if (reported !== undefined) {
-      return nameOf(versions[reported]!.value) === nameOf(value) ? reported : unwritten(operation, value);
+      return canonicalJson(versions[reported]!.value) === canonicalJson(value)
+        ? reported
+        : unwritten(operation, value);
     }
     const unreported = candidates.filter((v) => versions[v]!.rank === undefined);
     if (unreported.length === 0) return unwritten(operation, value);
@@ -187,7 +189,7 @@ function accessesOf(
   }
 
   function named(value: unknown): string {
-    return forPeople(nameOf(value));
+    return forPeople(canonicalJson(value));
   }
 
   /**
@@ -199,7 +201,7 @@ function accessesOf(
     if (written === null) return false;
     if (!isReadOnly(operation) && model.rank !== undefined) return false;
     const { op, value } = operation;
-    return madeAt(showsInitial, nameOf([op, value]), () => {
+    return madeAt(showsInitial, canonicalJson([op, value]), () => {
       const fits = (state: unknown): boolean => model.step(state, op, value) !== null;
       tries += written.length;
       return tries <= triesMax && fits(model.init()) && !written.some(fits);
@@ -219,7 +221,7 @@ function accessesOf(
         const next = stateAfter(operation, states, leftBy);
         if (next === null) return true;
         states.push(next);
-        leftBy.set(nameOf(rules.leaves(operation.op)), next);
+        leftBy.set(canonicalJson(rules.leaves(operation.op)), next);
         return false;
       });
       if (waiting.length === rest.length || tries > triesMax) return null;
@@ -234,7 +236,7 @@ function accessesOf(
     leftBy: ReadonlyMap<string, unknown>,
   ): unknown {
     const from = value === undefined ? undefined : rules.shows(op, value);
-    const likely = from === undefined ? states.slice(-lastStates) : [leftBy.get(nameOf(from))];
+    const likely = from === undefined ? states.slice(-lastStates) : [leftBy.get(canonicalJson(from))];
     for (const some of [[states[0]], likely, states]) {
       for (const state of some) {
         tries += 1;

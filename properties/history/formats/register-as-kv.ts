@@ -5,7 +5,7 @@
  * result is weaker: if it is not linearizable, neither are the registers, but not the other way round.
  */
 import type { Operation } from '../history.ts';
-import { nameOf } from '../linearizability/hindsight.ts';
+import { canonicalJson } from '../linearizability/models/json-value.ts';
 import type { RegisterOp } from '../linearizability/models/register.ts';
 
 /** The relevant fields of an answer. */
@@ -41,11 +41,11 @@ export function registersAsKeyValue(operations: readonly Operation[]): readonly 
       case 'get':
         return [get];
       case 'put':
-        return put(nameOf(register.value ?? null));
+        return put(canonicalJson(register.value ?? null));
       case 'delete':
         return put('');
       case 'cas':
-        return reply.done === false ? [get] : put(nameOf(register.value ?? null));
+        return reply.done === false ? [get] : put(canonicalJson(register.value ?? null));
       default:
         return [];
     }
@@ -54,5 +54,5 @@ export function registersAsKeyValue(operations: readonly Operation[]): readonly 
 
 /** The value in an answer. Version 0 is an absent key. */
 function textOf({ value, version }: Shown): string {
-  return version === 0 || value === undefined ? '' : nameOf(value);
+  return version === 0 || value === undefined ? '' : canonicalJson(value);
 }

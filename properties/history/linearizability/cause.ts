@@ -5,7 +5,7 @@
  */
 import { countAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
-import { nameOf } from './hindsight.ts';
+import { canonicalJson } from './models/json-value.ts';
 import type { AnyModel, HindsightRules } from './model.ts';
 
 /** Facts about the value that the answer shows. */
@@ -59,7 +59,7 @@ export function causeOf(
   if (shown === undefined) {
     return rules.overwrites === true ? firstState(model, rules, operations, failed) : null;
   }
-  const isShown = (o: Operation): boolean => nameOf(rules.leaves(o.op)) === nameOf(shown);
+  const isShown = (o: Operation): boolean => canonicalJson(rules.leaves(o.op)) === canonicalJson(shown);
   const writers = operations
     .filter((o) => o !== failed && !isRead(model, o) && isShown(o))
     .sort((a, b) => a.invokedAt - b.invokedAt || a.id - b.id);
@@ -70,10 +70,12 @@ export function causeOf(
   const possible = writers.filter((o) => o.invokedAt <= failed.completedAt);
   if (possible.length === 0) return { why: 'not yet written', writer };
   if (writers.length === 1 && isTaking(model, rules, failed)) {
-    const name = nameOf(shown);
+    const name = canonicalJson(shown);
     const by = operations.find(
       (o) =>
-        o !== failed && isTaking(model, rules, o) && nameOf(rules.shows(o.op, o.value as unknown)) === name,
+        o !== failed &&
+        isTaking(model, rules, o) &&
+        canonicalJson(rules.shows(o.op, o.value as unknown)) === name,
     );
     if (by !== undefined) return { why: 'taken', writer, by };
   }
@@ -81,11 +83,11 @@ export function causeOf(
   const left = new Map<string, number>();
   for (const o of operations) {
     const value = rules.leaves(o.op);
-    if (value !== undefined && !isRead(model, o)) countAt(left, nameOf(value));
+    if (value !== undefined && !isRead(model, o)) countAt(left, canonicalJson(value));
   }
   const answers = firstAnswers(rules, operations, failed);
   const doneBy = (o: Operation): Done => {
-    const name = nameOf(rules.leaves(o.op));
+    const name = canonicalJson(rules.leaves(o.op));
     const answer = left.get(name) === 1 ? answers.get(name) : undefined;
     if (answer !== undefined && answer.completedAt < o.completedAt) {
       return { at: answer.completedAt, shownBy: answer };
@@ -121,7 +123,7 @@ function firstAnswers(
     if (o === failed || o.outcome !== 'ok') continue;
     const value = rules.shows(o.op, o.value);
     if (value === undefined) continue;
-    const name = nameOf(value);
+    const name = canonicalJson(value);
     const known = answers.get(name);
     if (known === undefined || o.completedAt < known.completedAt) answers.set(name, o);
   }

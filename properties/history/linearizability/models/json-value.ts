@@ -42,7 +42,11 @@ export function nameOfValue(value: unknown): string | number {
 
 /** The value as JSON: equal for two values if and only if they mean the same. */
 export function textOf(value: unknown): string {
-  if (typeof value === 'number') return String(value);
+  return typeof value === 'number' ? String(value) : canonicalJson(value);
+}
+
+/** Like `textOf`, but `NaN` and `Infinity` become `null`, because JSON has no such numbers. */
+export function canonicalJson(value: unknown): string {
   return JSON.stringify(canonical(value)) ?? 'undefined';
 }
 
