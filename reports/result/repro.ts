@@ -72,6 +72,7 @@ const worldPlan = z.looseObject({
           point: count,
           kind: z.enum(['lost', 'overtaken', 'timeout', 'restart', 'crash']),
           host: count,
+          until: count.optional(),
         }),
       ),
     })
@@ -117,6 +118,7 @@ const violation = z.looseObject({
   subject: z.string().optional(),
   id: z.string().optional(),
   topic: z.string().optional(),
+  raftRule: z.string().optional(),
   message: z.string(),
   /** Virtual microseconds, and the number of the event. */
   at: z.number().nonnegative(),

@@ -7,6 +7,7 @@ export interface ExploredBounds {
   readonly operations: number;
   readonly crashes: number;
   readonly deviations: number;
+  readonly hold: number;
   readonly events: number;
 }
 
@@ -56,12 +57,27 @@ function formatHeld(level: number): string {
     : ` All runs with up to ${counted(level - 1, 'deviation')} passed.`;
 }
 
+/** What can happen to a real cluster, but happens in no run of a complete search with these bounds. */
+export function notTriedWithin({ crashes, deviations, hold }: ExploredBounds): string[] {
+  const longHolds = `other deviations together with a message that is held for more than ${counted(hold, 'step')} (--hold)`;
+  return [
+    crashes === 0 ? 'crashes' : 'two servers down at once',
+    ...(deviations === 0 ? ['lost or late messages', 'early timers'] : []),
+    ...(deviations > 0 && crashes + deviations > 1 ? [longHolds] : []),
+    'other random numbers (--seed)',
+    'clock drift',
+    'slow fsyncs',
+    'duplicated messages',
+    'disk faults',
+  ];
+}
+
 /** The verdict, and exactly what was covered. */
 export function formatExploration(facts: ExplorationFacts, style: Style): string[] {
   const { bounds, same, openEnded } = facts;
   const [mark, verdict] = verdictOf(facts, style);
   const notes = [
-    'In the default order, messages arrive at once and nothing fails. A deviation is a crash, a lost or overtaken message, or an early timer or restart.',
+    'In the default order, messages arrive at once and nothing fails. A deviation is a crash, a lost, held or overtaken message, or an early timer or restart.',
     `Each run was stopped ${counted(bounds.events, 'event')} after its last deviation.`,
     ...(same === 0
       ? []
@@ -74,9 +90,12 @@ export function formatExploration(facts: ExplorationFacts, style: Style): string
           `Properties were checked during each run, but the checks that these make at the end of a complete run were skipped: ${openEnded.join(', ')}.`,
         ]),
   ];
+  const indented = (text: string): string[] => wrap(text, columns - 2).map((line) => `  ${line}`);
   return [
     ...wrap(verdict, columns - 2).map((line, i) => `${i === 0 ? mark : ' '} ${line}`),
-    ...(facts.difference === null ? wrap(notes.join(' '), columns - 2).map((line) => `  ${line}`) : []),
+    ...(facts.difference === null ? indented(notes.join(' ')) : []),
+    // It stays one line, so that the end of a log shows it whole.
+    ...(facts.complete && !facts.violated ? [`  Not tried: ${notTriedWithin(bounds).join(', ')}.`] : []),
   ];
 }
 

@@ -291,7 +291,10 @@ export const commands = {
       operations: text('number of client operations (default: 2)'),
       crashes: text('maximum number of crashes in a run (default: 1)'),
       deviations: text(
-        'maximum number of other deviations in a run: lost or overtaken messages, early timers and early restarts (default: 1)',
+        'maximum number of other deviations in a run: lost, held or overtaken messages, early timers and early restarts (default: 1)',
+      ),
+      hold: text(
+        'maximum number of steps for which a message is held back in a run that also has a crash or another deviation; a step is an event of the receiver or an advance of the clock (default: 3 times --deviations)',
       ),
       events: text(
         'number of events for which a run continues after its last crash or deviation (default: 80)',

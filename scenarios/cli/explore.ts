@@ -7,6 +7,7 @@ import {
   formatEndless,
   formatExploration,
   formatSearching,
+  notTriedWithin,
 } from '../../reports/terminal/exploration.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
@@ -36,8 +37,8 @@ const patience = 3;
 
 /** Values that are no numbers stay as they are, so that the error can show them. */
 function boundsOf(args: ArgumentsOf<'explore'>): Partial<Bounds> {
-  const { servers, operations, crashes, deviations, events, seed } = args;
-  const typed = { servers, operations, crashes, deviations, events, seed };
+  const { servers, operations, crashes, deviations, hold, events, seed } = args;
+  const typed = { servers, operations, crashes, deviations, hold, events, seed };
   const given = Object.entries(typed).filter(([, text]) => text !== undefined);
   return Object.fromEntries(given.map(([name, text]) => [name, /^\d+$/.test(text!) ? Number(text) : text]));
 }
@@ -94,6 +95,7 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
         complete,
         difference,
         switchedOff,
+        notTried: notTriedWithin(whole),
         violation,
       });
     }
@@ -120,7 +122,7 @@ function verdictOf({ complete, difference, violation }: Found, isInterrupted: bo
 
 interface Asks {
   readonly ask: Ask;
-  complete(): Promise<Bounds>;
+  complete(): Promise<Required<Bounds>>;
   explain(violation: NonNullable<Found['violation']>): Promise<Violating & { readonly seedEpoch: number }>;
   stop(): Promise<void>;
 }

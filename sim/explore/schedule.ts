@@ -14,8 +14,11 @@
 export type Deviation =
   /** The message that is next is lost. */
   | { readonly point: number; readonly kind: 'lost'; readonly host: number }
-  /** The next event of this host comes after everything else that waits for the host now. */
-  | { readonly point: number; readonly kind: 'overtaken'; readonly host: number }
+  /**
+   * With `until`, the message that is next is held back while all hosts and timers go on, and arrives at that
+   * point. Without it, the next event of this host comes after everything else that waits for the host now.
+   */
+  | { readonly point: number; readonly kind: 'overtaken'; readonly host: number; readonly until?: number }
   /** This timer fires now: before what is next for its host, or before timers that are due earlier. */
   | { readonly point: number; readonly kind: 'timeout'; readonly host: number; readonly key: number }
   /** This host, which is down, starts now. */
@@ -30,6 +33,14 @@ export type Deviation =
 export interface Schedule {
   /** In order of their points. */
   readonly deviations: readonly Deviation[];
-  /** The run ends this many events after the last deviation; without any, after all hosts have booted. */
+  /**
+   * The run ends this many events after the last deviation, or after the last held message has arrived.
+   * Without any deviation, they count from when all hosts have booted.
+   */
   readonly events: number;
+}
+
+/** Whether this deviation holds a message back until a later point. */
+export function holdsMessage(deviation: Deviation): deviation is Deviation & { readonly until: number } {
+  return deviation.kind === 'overtaken' && deviation.until !== undefined;
 }

@@ -5,10 +5,20 @@ import { DELIVER, TIMER } from '../events.ts';
 import { Scheduler } from '../scheduler.ts';
 import type { Entry } from '../scheduler.ts';
 import type { World } from '../world.ts';
-import type { Deviation, Schedule } from './schedule.ts';
+import { holdsMessage, type Deviation, type Schedule } from './schedule.ts';
 
 /** No host. */
 export const NONE = -1;
+
+/** A message that a deviation has lost, or still holds back. */
+export interface Missing {
+  /** The point of that deviation. */
+  readonly since: number;
+  readonly entry: Entry;
+}
+
+/** A deviation, or the arrival of the message that an earlier one has held back. */
+type Turn = Deviation | { readonly point: number; readonly kind: 'arrival'; readonly since: number };
 
 /** Looks at a run while it follows its schedule. */
 export interface Scout {
@@ -16,9 +26,11 @@ export interface Scout {
   handled?(order: SteeredOrder): void;
   /** Called before a deviation is made. */
   deviates?(order: SteeredOrder, deviation: Deviation): void;
+  /** The message that has been held back since this point is now the next event. */
+  releases?(order: SteeredOrder, since: number): void;
   /** A host has lost power. */
   crashed?(order: SteeredOrder, host: number): void;
-  /** The last deviation is made. @returns whether the run goes on */
+  /** The last deviation is made, and no message is held back any more. @returns whether the run goes on */
   arrived?(order: SteeredOrder): boolean;
   /** Called before each event after the last deviation. */
   decides?(order: SteeredOrder): void;
@@ -36,13 +48,18 @@ export class SteeredOrder extends Scheduler {
   down = NONE;
   /** The timer that fires next, although something else is due earlier. */
   early: { readonly host: number; readonly key: number } | null = null;
+  missing: Missing[] = [];
+  /** The held message that arrives next. */
+  late: Missing | null = null;
   /** Whether any host has received a message, or a timeout. Before that, the hosts boot. */
   hasBegun = false;
   private readonly planned: Schedule;
+  /** In the order of their points. */
+  private readonly turns: readonly Turn[];
   private readonly scout: Scout | undefined;
   private timers: Entry[] = [];
   private nowUs = 0;
-  /** Deviations made so far. */
+  /** Turns made so far. */
   private made = 0;
   private events = 0;
   private endsAt = Infinity;
@@ -51,6 +68,7 @@ export class SteeredOrder extends Scheduler {
   constructor(schedule: Schedule, world: World, scout: Scout | undefined) {
     super();
     this.planned = schedule;
+    this.turns = turnsOf(schedule);
     this.world = world;
     this.scout = scout;
   }
@@ -95,6 +113,7 @@ export class SteeredOrder extends Scheduler {
     this.isDecided = false;
     this.point += 1;
     this.scout?.handled?.(this);
+    this.late = null;
   }
 
   private decide(): void {
@@ -107,21 +126,31 @@ export class SteeredOrder extends Scheduler {
       this.hasBegun = true;
       if (deviations.length === 0) this.endsAt = world.events + events;
     }
-    const deviation = deviations[this.made];
-    if (deviation === undefined) scout?.decides?.(this);
-    if (deviation?.point !== this.point) {
+    const turn = this.turns[this.made];
+    if (turn === undefined) scout?.decides?.(this);
+    if (turn?.point !== this.point) {
       this.isDecided = true;
       return;
     }
     this.made += 1;
-    scout?.deviates?.(this, deviation);
-    this.deviate(deviation);
-    if (this.made < deviations.length) return;
+    if (turn.kind === 'arrival') this.letArrive(turn.since);
+    else this.deviate(turn);
+    if (this.made < this.turns.length) return;
     this.endsAt = world.events + events;
     if (scout?.arrived?.(this) === false) this.endsAt = 0;
   }
 
+  private letArrive(since: number): void {
+    // There is none if the code has changed since the schedule was found.
+    this.late = this.missing.find((message) => message.since === since) ?? null;
+    this.missing = this.missing.filter((message) => message !== this.late);
+    if (this.late !== null) this.due.unshift(this.late.entry);
+    this.scout?.releases?.(this, since);
+    this.isDecided = true;
+  }
+
   private deviate(deviation: Deviation): void {
+    this.scout?.deviates?.(this, deviation);
     const { due, world } = this;
     const { host } = deviation;
     if (deviation.kind === 'timeout') {
@@ -130,8 +159,10 @@ export class SteeredOrder extends Scheduler {
       return;
     }
     this.point += 1;
-    if (deviation.kind === 'lost') due.shift();
-    else if (deviation.kind === 'overtaken') {
+    if (deviation.kind === 'lost' || holdsMessage(deviation)) {
+      const entry = due.shift();
+      if (entry !== undefined) this.missing.push({ since: deviation.point, entry });
+    } else if (deviation.kind === 'overtaken') {
       // Empty if the code has changed since the schedule was found.
       const first = due.splice(0, 1);
       due.splice(due.findLastIndex((entry) => entry.host === host) + 1, 0, ...first);
@@ -175,6 +206,13 @@ export class SteeredOrder extends Scheduler {
     for (let i = 1; i < timers.length; i += 1) if (firesBefore(timers[i]!, timers[first]!)) first = i;
     return first;
   }
+}
+
+function turnsOf({ deviations }: Schedule): readonly Turn[] {
+  const arrivals = deviations
+    .filter(holdsMessage)
+    .map(({ point, until }): Turn => ({ point: until, kind: 'arrival', since: point }));
+  return [...deviations, ...arrivals].sort((a, b) => a.point - b.point);
 }
 
 /** Timers of the same time fire by host, then by key: the order in which they were set does not matter. */

@@ -10,6 +10,7 @@
 import type { Codec, Envelope, Observation } from '../../core/ports.ts';
 import { digestOfData, mixed } from '../digest.ts';
 import { DELIVER, FSYNCED, START } from '../events.ts';
+import { LateArrivals } from './late-arrivals.ts';
 import type { Deviation } from './schedule.ts';
 import { NONE } from './steered-order.ts';
 import type { Scout, SteeredOrder } from './steered-order.ts';
@@ -24,12 +25,19 @@ export interface SurveyOptions {
   /** Whether to look for crashes, and for other deviations. */
   readonly crashes: boolean;
   readonly others: boolean;
+  /** The most steps for which a message is held back in a schedule that has other deviations, too. */
+  readonly hold: number;
+  /** Whether the schedule has exactly one deviation. */
+  readonly isSingle: boolean;
   /** Whether a run with this digest was seen before. */
   readonly isKnown: (digest: number) => boolean;
 }
 
 export class Survey implements Scout {
-  /** The deviations that were possible after the last one. */
+  /**
+   * The deviations that were possible after the last one. One that holds a message takes the place of that
+   * message's loss.
+   */
   readonly possible: Deviation[] = [];
   /** Identifies the run at its last deviation. */
   digest = 0;
@@ -40,7 +48,10 @@ export class Survey implements Scout {
   private readonly options: SurveyOptions;
   private readonly inputs: Digest[] = [];
   private readonly observations: Digest[] = [];
+  private readonly lateArrivals: LateArrivals;
   private hasArrived = false;
+  /** False if the schedule holds a message in a way that is only tried on its own. */
+  private mayGrow = true;
   /**
    * Servers whose crash would now show in another way than before. A crash undoes what a host has done,
    * except for what is durable, has arrived, or was observed.
@@ -49,6 +60,7 @@ export class Survey implements Scout {
 
   constructor(options: SurveyOptions) {
     this.options = options;
+    this.lateArrivals = new LateArrivals(options.hold);
     for (let host = 0; host < options.hosts; host += 1) {
       this.inputs.push([host, ~host]);
       this.observations.push([host, ~host]);
@@ -65,7 +77,9 @@ export class Survey implements Scout {
     mixInto(this.observations[place]!, digestOfData(observation), at, group);
   }
 
-  handled({ world, current }: SteeredOrder): void {
+  handled(order: SteeredOrder): void {
+    const { world, current } = order;
+    this.lateArrivals.handled(order);
     this.nowUs = world.nowUs;
     if (current?.kind === DELIVER) this.changed.add(current.a);
     if (!this.hasArrived)
@@ -78,6 +92,7 @@ export class Survey implements Scout {
   }
 
   arrived(order: SteeredOrder): boolean {
+    this.mayGrow = order.late === null || this.lateArrivals.combines(order.late);
     this.digest = this.digestOf(order);
     this.hasArrived = true;
     this.isKnown = this.options.isKnown(this.digest);
@@ -85,7 +100,9 @@ export class Survey implements Scout {
   }
 
   decides(order: SteeredOrder): void {
-    if (order.hasBegun) {
+    if (order.hasBegun && this.mayGrow) {
+      if (order.missing.length > 0)
+        this.possible.push(...this.lateArrivals.possibleAt(order, this.options.isSingle));
       if (this.options.crashes) this.findCrashes(order);
       if (this.options.others) this.findOthers(order);
     }
@@ -127,11 +144,18 @@ export class Survey implements Scout {
     return timers.sort((a, b) => a.atUs - b.atUs || a.host - b.host || a.key - b.key);
   }
 
-  private digestOf({ world, due, down, early }: SteeredOrder): number {
+  private digestOf({ world, due, down, early, late, missing }: SteeredOrder): number {
     const all: Digest = [down, early === null ? NONE : early.host * 64 + early.key];
     for (const [a, b] of [...this.inputs, ...this.observations]) mixInto(all, a, b, world.nowUs);
     for (const { kind, host, a, body } of due)
       mixInto(all, kind, host, kind === DELIVER ? mixed(this.options.codec.digest(body), a) : 0);
+    mixInto(all, Number(late === null), Number(this.mayGrow), 0);
+    // The order in which messages went missing makes no difference.
+    const waiting = missing.map((message) => {
+      const { host, a, body } = message.entry;
+      return [host, a, this.lateArrivals.stepsOf(message)].reduce(mixed, this.options.codec.digest(body));
+    });
+    for (const digest of waiting.sort((a, b) => a - b)) mixInto(all, digest, 0, 0);
     return (all[0] >>> 0) * 0x20_0000 + (all[1] >>> 11);
   }
 }

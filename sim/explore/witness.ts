@@ -17,6 +17,8 @@ export interface ToldDeviation {
 export class Witness implements Scout {
   readonly told: ToldDeviation[] = [];
   private readonly codec: Codec;
+  /** The point of each deviation in `told`. */
+  private readonly points: number[] = [];
 
   constructor(codec: Codec) {
     this.codec = codec;
@@ -25,6 +27,14 @@ export class Witness implements Scout {
   deviates(order: SteeredOrder, deviation: Deviation): void {
     const { world } = order;
     this.told.push({ seq: world.events, at: world.nowUs, text: this.textOf(order, deviation) });
+    this.points.push(deviation.point);
+  }
+
+  releases(order: SteeredOrder, since: number): void {
+    const place = this.points.indexOf(since);
+    const held = this.told[place];
+    const text = `A message ${this.next(order, `is held back, and arrives as event ${order.world.events + 1}`)}.`;
+    if (held !== undefined) this.told[place] = { ...held, text };
   }
 
   observe(): void {}
@@ -42,6 +52,7 @@ export class Witness implements Scout {
       case 'lost':
         return `A message ${this.next(order, 'is lost')}.`;
       case 'overtaken':
+        if (deviation.until !== undefined) return `A message ${this.next(order, 'is held back')}.`;
         return `${order.due[0]?.kind === DELIVER ? 'A message' : 'The end of an fsync'} ${this.next(order, `comes after everything else that waits for ${name}`)}.`;
     }
   }

@@ -202,7 +202,11 @@ type TestbedReply =
   | { readonly type: 'skipped' }
   | { readonly type: 'warnings-placed'; readonly places: readonly WarningLines[] }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
-  | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }
+  | {
+      readonly type: 'explored';
+      readonly bounds: Required<Bounds>;
+      readonly runs: readonly (Explored | null)[];
+    }
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }
   | { readonly type: 'answered'; readonly outcome: WhatIfOutcome }
   | { readonly type: 'shrunk'; readonly outcome: ShrinkAnswer }

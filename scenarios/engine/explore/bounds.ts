@@ -13,6 +13,11 @@ export interface Bounds {
   readonly crashes: number;
   /** Most other deviations from the baseline order in a run. Default: 1. */
   readonly deviations: number;
+  /**
+   * The most steps for which a message is held back in a run that also has a crash or another deviation. A
+   * step is an event of the receiver, or an advance of the clock. Default: 3 for each of the `deviations`.
+   */
+  readonly hold?: number;
   /** How many events a run goes on after its last deviation. Default: 80. */
   readonly events: number;
   /**
@@ -25,17 +30,20 @@ export interface Bounds {
 /** Most servers, operations, crashes and deviations: more could not be searched in a lifetime. */
 const SMALL = 9;
 const EVENTS_MAX = 100_000;
-const most: Bounds = {
+/** With the default bounds, each step adds about a third to the schedules of the built-in Raft. */
+const HOLD_PER_DEVIATION = 3;
+const most: Required<Bounds> = {
   servers: SMALL,
   operations: SMALL,
   crashes: SMALL,
   deviations: SMALL,
+  hold: EVENTS_MAX,
   events: EVENTS_MAX,
   seed: Number.MAX_SAFE_INTEGER,
 };
 
 /** Completes and checks bounds. @throws ScenarioError with the field, its value, and what to write instead */
-export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Bounds {
+export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Required<Bounds> {
   const { system, nodes } = scenario;
   const name = `exploring "${scenario.name}"`;
   if (traitsOf(system).isAsynchronous)
@@ -48,6 +56,7 @@ export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Bounds {
     operations: true,
     crashes: true,
     deviations: true,
+    hold: true,
     events: true,
     seed: true,
   });
@@ -57,10 +66,11 @@ export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Bounds {
     operations: 2,
     crashes: 1,
     deviations: 1,
+    hold: HOLD_PER_DEVIATION * (given.deviations ?? 1),
     events: 80,
     seed: 1,
   };
-  const bounds: Bounds = { ...standard, ...given };
+  const bounds = { ...standard, ...given };
   for (const field of Object.keys(most) as (keyof Bounds)[]) {
     const least = ['servers', 'events', 'seed'].includes(field) ? 1 : 0;
     const value = bounds[field];

@@ -82,8 +82,8 @@ describe('two processes of a user', () => {
     expect({ runs, same, complete, violation }).toMatchInlineSnapshot(`
       {
         "complete": true,
-        "runs": 45,
-        "same": 0,
+        "runs": 392,
+        "same": 386,
         "violation": null,
       }
     `);
@@ -110,6 +110,59 @@ describe('two processes of a user', () => {
     const { difference, violation } = await explore(leaky, bounds);
     expect(difference).toMatch(/^event 4: deliver on node 0/);
     expect(violation).toBe(null);
+  });
+});
+
+describe('a message that is held back', () => {
+  const rises = property('version-rises', {
+    start: () => 0,
+    on: {
+      stored: (last, { version }, fail) => (Number(version) < last ? fail('It fell.') : Number(version)),
+    },
+  });
+  /** Host 0 sends version 1 at once, and version 2 at its tenth tick. Host 1 stores whatever arrives last. */
+  const process = ({ node, clock, timers, transport, emit }: Ports): Process => {
+    let ticks = 0;
+    const tick = (): void => {
+      if (node !== 0) return;
+      if (ticks % 10 === 0) transport.send(1, 1 + ticks / 10);
+      if (ticks < 10) timers.set(0, clock.monotonicUs() + 1_000);
+      ticks += 1;
+    };
+    return { start: tick, wake: tick, receive: (_, version) => emit({ kind: 'stored', version }) };
+  };
+  const twoWrites = scenario({
+    name: 'two-writes',
+    nodes: 2,
+    durationMs: 1_000,
+    process,
+    properties: [rises],
+  });
+
+  test('waits for one that is sent many timers later, as a single deviation that replays', async () => {
+    const { violation } = await explore(twoWrites, { crashes: 0 });
+    const { deviations, plan, result } = violation!;
+    expect(deviations).toEqual([
+      { seq: 2, at: 0, text: 'A message from n0 to n1 is held back, and arrives as event 14: 1.' },
+    ]);
+    const again = runSeed(twoWrites, result.seed, { plan: JSON.parse(JSON.stringify(plan)) as typeof plan });
+    expect([again.findings, again.hash]).toEqual([result.findings, result.hash]);
+  });
+
+  test.each([
+    [10, false],
+    [11, true],
+  ])('for 11 steps is combined with a crash if hold is %i: %s', async (hold, isFound) => {
+    const crashesAfterFall = property('crashes-after-fall', {
+      scope: 'world',
+      start: () => '',
+      on: {
+        stored: (seen, { version }) => seen + String(version),
+        crashed: (seen, _, fail) => (seen === '21' ? fail('It crashed.') : seen),
+      },
+    });
+    const { violation } = await explore({ ...twoWrites, properties: [crashesAfterFall] }, { hold });
+    expect(violation !== null).toBe(isFound);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Runs schedules of a scenario one by one, and finds what else can happen in each. */
 import type { Codec } from '../../../core/ports.ts';
 import { plainCodec } from '../../../sim/digest.ts';
-import type { Deviation } from '../../../sim/explore/schedule.ts';
+import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import { Survey } from '../../../sim/explore/survey.ts';
 import { Witness, type ToldDeviation } from '../../../sim/explore/witness.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
@@ -37,25 +37,25 @@ export interface Violating {
 
 export class Explorer {
   /** With the number of operations that the clients ask: some scenarios have fewer than were allowed. */
-  readonly bounds: Bounds;
+  readonly bounds: Required<Bounds>;
   private readonly scenario: Scenario;
   private readonly plan: ScenarioPlan;
   private readonly onRun: () => void;
-  /** Runs with as many deviations as the last one. */
+  /** The digests of this search's runs. A run with fewer deviations than the last begins a new search. */
   private known = new Set<number>();
   private level = 0;
 
   /** @param onRun called after each run, so that a worker can show that it is alive */
-  constructor(scenario: Scenario, bounds: Bounds, onRun: () => void = () => {}) {
+  constructor(scenario: Scenario, bounds: Required<Bounds>, onRun: () => void = () => {}) {
     this.onRun = onRun;
     this.scenario = scenario;
     this.plan = calmPlan(scenario, bounds);
     this.bounds = { ...bounds, operations: this.plan.clients.flatMap((client) => client.operations).length };
   }
 
-  /** @returns null if an earlier run with as many deviations was the same */
+  /** @returns null if an earlier run was the same */
   run(deviations: readonly Deviation[]): Explored | null {
-    if (deviations.length !== this.level) this.known = new Set();
+    if (deviations.length < this.level) this.known = new Set();
     this.level = deviations.length;
     const { scenario, bounds, known } = this;
     const { world } = this.plan;
@@ -66,6 +66,8 @@ export class Explorer {
       codec: this.codec,
       crashes: crashes < bounds.crashes,
       others: deviations.length - crashes < bounds.deviations,
+      hold: bounds.hold,
+      isSingle: deviations.length === 1,
       isKnown: (digest) => known.has(digest),
     });
     const plan = withDeviations(this.plan, deviations);
@@ -79,7 +81,9 @@ export class Explorer {
     this.onRun();
     if (isKnown) return null;
     const violatedUs = findings.length === 0 ? null : nowUs;
-    const difference = deviations.length > 1 ? null : this.differenceIn(plan);
+    // Repeating a run triples its cost, so only the few simplest schedules are checked for determinism.
+    const isRepeated = deviations.length <= 1 && !deviations.some(holdsMessage);
+    const difference = isRepeated ? this.differenceIn(plan) : null;
     return { digest, possible, violatedUs, difference, switchedOff };
   }
 

@@ -6,7 +6,7 @@
  * inputs, and a run moves all hosts, so it would handle the same events again. One core makes some 3,000 runs
  * of 75 events a second.
  */
-import type { Deviation } from '../../../sim/explore/schedule.ts';
+import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import type { Bounds } from './bounds.ts';
 import type { Explored } from './explorer.ts';
 
@@ -51,7 +51,12 @@ interface Parent {
 }
 
 function* childrenOf(parents: readonly Parent[]): Generator<readonly Deviation[]> {
-  for (const { deviations, possible } of parents) for (const one of possible) yield [...deviations, one];
+  for (const { deviations, possible } of parents) for (const one of possible) yield childOf(deviations, one);
+}
+
+function childOf(deviations: readonly Deviation[], next: Deviation): readonly Deviation[] {
+  if (!holdsMessage(next)) return [...deviations, next];
+  return deviations.map((one) => (one.point === next.point ? next : one));
 }
 
 export async function search(bounds: Bounds, { workers, isOver, onProgress }: SearchOptions): Promise<Found> {
@@ -65,35 +70,43 @@ export async function search(bounds: Bounds, { workers, isOver, onProgress }: Se
     switchedOff: [],
   };
   const isDecided = (): boolean => found.violation !== null || found.difference !== null;
-  let parents: Parent[] = [];
-  for (let level = 0; level <= bounds.crashes + bounds.deviations; level += 1) {
-    const schedules = level === 0 ? [[]].values() : childrenOf(parents);
-    const next: Parent[] = [];
-    const known = new Set<number>();
-    const take = (deviations: readonly Deviation[], explored: Explored | null): void => {
-      if (isDecided()) return;
-      if (explored === null || known.has(explored.digest)) {
-        found = { ...found, same: found.same + 1 };
-        return;
-      }
-      known.add(explored.digest);
-      const { possible, violatedUs, difference, switchedOff } = explored;
-      if (possible.length > 0) next.push({ deviations, possible });
-      found = {
-        ...found,
-        runs: found.runs + 1,
-        violation: violatedUs === null ? null : { deviations, untilUs: violatedUs },
-        difference,
-        ...(level === 0 && { switchedOff }),
-      };
+  const known = new Set<number>();
+  // The children of `deeper` have one more deviation. In those of `sameLevel`, a lost message arrives late.
+  const deeper: Parent[] = [];
+  const sameLevel: Parent[] = [];
+  const take = (deviations: readonly Deviation[], explored: Explored | null): void => {
+    if (isDecided()) return;
+    if (explored === null || known.has(explored.digest)) {
+      found = { ...found, same: found.same + 1 };
+      return;
+    }
+    known.add(explored.digest);
+    const { possible, violatedUs, difference, switchedOff } = explored;
+    const holding = possible.filter(holdsMessage);
+    const added = possible.filter((one) => !holdsMessage(one));
+    if (holding.length > 0) sameLevel.push({ deviations, possible: holding });
+    if (added.length > 0) deeper.push({ deviations, possible: added });
+    found = {
+      ...found,
+      runs: found.runs + 1,
+      violation: violatedUs === null ? null : { deviations, untilUs: violatedUs },
+      difference,
+      ...(deviations.length === 0 && { switchedOff }),
     };
+  };
+  /** @returns whether the search goes on */
+  const tryAll = async (schedules: Iterator<readonly Deviation[]>): Promise<boolean> => {
     const isCut = await runInOrder(schedules, workers, take, () => {
       onProgress?.(found);
       return isDecided() || isOver?.() === true;
     });
-    if (isCut || isDecided()) return found;
+    return !isCut && !isDecided();
+  };
+  for (let level = 0; level <= bounds.crashes + bounds.deviations; level += 1) {
+    let goesOn = await tryAll(level === 0 ? [[]].values() : childrenOf(deeper.splice(0)));
+    while (goesOn && sameLevel.length > 0) goesOn = await tryAll(childrenOf(sameLevel.splice(0)));
+    if (!goesOn) return found;
     found = { ...found, level: level + 1 };
-    parents = next;
   }
   return { ...found, complete: true };
 }
