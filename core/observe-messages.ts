@@ -41,6 +41,11 @@ export type Breach = {
   entries: readonly [number, number] | null;
   /** The numbers of the earlier messages that show it. */
   because: readonly number[];
+  /**
+   * For a vote for an older log: the vote would be right if the voter had lost the end of its log, and
+   * something has happened that can cause such a loss. @internal
+   */
+  suggestsLoss?: boolean;
 };
 
 /** All bytes that a host has written to its disk so far, and up to which of them an fsync has completed. */

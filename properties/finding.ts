@@ -4,6 +4,7 @@
  * timelines and repro files should take what they need from the typed fields, so that a sentence can be
  * reworded freely.
  */
+import type { Breach } from '../core/observe-messages.ts';
 import type { Envelope, Observation } from '../core/observe.ts';
 import type { CardLimit } from './data/card.ts';
 import type { Fixes } from './data/fixes.ts';
@@ -152,6 +153,11 @@ export interface Violation {
    * other findings, the last step of the timeline has it. @internal
    */
   readonly mistake?: Mistake;
+  /**
+   * For the Raft of a program: the rule of the paper whose breach has led to this violation. It identifies the
+   * bug in place of a line, because one bug shows at different lines in different seeds. @internal
+   */
+  readonly raftRule?: Breach['rule'] | 'unknown';
   /** @internal */
   readonly former?: Former;
   /**
@@ -219,14 +225,17 @@ export function citesRaftMessages({ evidence: all }: Finding): boolean {
 /** A key for grouping violations. Those with the same key are reported as one finding. */
 export function kindOfViolation({
   property,
+  rule,
   id,
   subject = id,
 }: {
   readonly property: string;
+  readonly rule?: string | undefined;
   readonly id?: string | undefined;
   readonly subject?: string | undefined;
 }): string {
-  return subject === undefined ? property : JSON.stringify([property, subject]);
+  if (subject !== undefined) return JSON.stringify([property, subject]);
+  return rule === undefined ? property : `${property} ${JSON.stringify(rule)}`;
 }
 
 /** Tells a user what to do about a warning, which the code calls a suspicion. */

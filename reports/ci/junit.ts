@@ -79,7 +79,7 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
 function nameOf(cell: Cell): string {
   if (cell.state !== 'violated') return cell.property;
   const { finding } = cell.kind.told;
-  const subject = finding.subject ?? (cell.kind === cell.kinds[0] ? undefined : finding.id);
+  const subject = finding.subject ?? (cell.kind === cell.kinds[0] ? undefined : (finding.id ?? finding.rule));
   return subject === undefined ? cell.property : `${cell.property}: ${subject}`;
 }
 

@@ -201,8 +201,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = document;
   const { faults, reach, reachSentences, progressBoundUs } = document;
   const kinds = document.told.map((reported) => fromKindDocument(reported, document));
-  const listed = new Set(document.violations.map(kindOfViolation));
-  if (listed.size !== kinds.length || kinds.some((kind) => !listed.has(kindOfViolation(kind.told.finding)))) {
+  const hasUntold = document.violations.some((one) => toldFindingOf(one, document) === undefined);
+  if (hasUntold || kinds.some(({ seeds }) => seeds.length === 0)) {
     throw new Error(`the violations of ${name} that are told are not those that are listed`);
   }
   const odd = measures.find((measure) => !isConsistent(document.measures[measure]));
@@ -285,14 +285,25 @@ function scheduleIn(document: ScenarioDocument): Pick<ScenarioTally, 'lastSeed' 
   return { ...(lastSeed !== undefined && { lastSeed }), ...(isIdle && { isBaselineIdle: true }) };
 }
 
+/** The finding that stands for a violation. Up to 0.8.0, one stood for all rules of a protocol's property. */
+function toldFindingOf(
+  violation: ScenarioDocument['violations'][number],
+  { told }: ScenarioDocument,
+): ViolationRunDocument['finding'] | undefined {
+  const findBy = (keyOf: typeof kindOfViolation): ViolationRunDocument | undefined =>
+    told.find(({ finding }) => keyOf(finding) === keyOf(violation));
+  return (findBy(kindOfViolation) ?? findBy((one) => kindOfViolation({ ...one, rule: undefined })))?.finding;
+}
+
 function fromKindDocument(
   { smallest, identity, ...told }: ViolationRunDocument,
   scenario: ScenarioDocument,
 ): ViolationKind {
-  const kind = kindOfViolation(told.finding);
   return {
     property: told.finding.property,
-    seeds: scenario.violations.filter((one) => kindOfViolation(one) === kind).map(({ seed }) => seed),
+    seeds: scenario.violations
+      .filter((one) => toldFindingOf(one, scenario) === told.finding)
+      .map(({ seed }) => seed),
     told: fromViolationRun(told, scenario),
     ...(identity !== undefined && { identity }),
     ...(smallest !== undefined && { smallest: fromViolationRun(smallest, scenario) }),

@@ -138,7 +138,7 @@ export interface Identity {
 }
 
 /**
- * A property that was violated in a scenario, with every seed that shows it. Each subject and each id is
+ * A property that was violated in a scenario, with every seed that shows it. Each rule, subject and id is
  * a kind of its own.
  */
 export interface ViolationKind {

@@ -5,6 +5,7 @@
 import type { Evidence, Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { firstOfEach } from '../../map-entries.ts';
+import { breachesBehind } from './broken-rule.ts';
 import { sentEvidence, type MessageBook, type Sent } from './message-book.ts';
 
 type Book = Pick<MessageBook, 'readAtUs'> & { readonly sent: readonly Sent[] };
@@ -110,12 +111,7 @@ function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf:
 }
 
 /** The last one of each rule that concerns the entry or the term of the violation. */
-function breachesOf({ rule, about = {} }: Violation, book: Book): readonly Sent[] {
-  const { entry, term } = about;
-  const related = book.sent.filter(({ breach, message }) => {
-    if (breach === null || rule === 'two-votes') return false;
-    if (breach.entries === null) return entry !== undefined || message.term === term;
-    return entry !== undefined && breach.entries[0] <= entry && entry <= breach.entries[1];
-  });
+function breachesOf(violation: Violation, book: Book): readonly Sent[] {
+  const related = breachesBehind(violation, book.sent);
   return firstOfEach(related.toReversed(), ({ breach }) => breach!.rule).slice(0, BREACHES_MAX);
 }

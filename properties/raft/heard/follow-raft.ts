@@ -10,8 +10,10 @@ import { madeAt } from '../../map-entries.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { onNotes, report, type Doubt, type Noted, type NoteHandlers } from '../noted/notes.ts';
+import { brokenRuleOf } from './broken-rule.ts';
 import { explained } from './explained.ts';
 import { MessageBook, sentEvidence } from './message-book.ts';
+import { NotedVoters } from './noted-voters.ts';
 import { UnlessAlone } from './unless-alone.ts';
 
 /** Reports a violation. Without a doubt of its own, it has that of the message that revealed it. */
@@ -49,7 +51,13 @@ export function followRaft(
   const inDoubt: { readonly violation: Violation; readonly doubt: Doubt }[] = [];
   let revealedBy: ObservationOf<'raftSent'> | null = null;
 
-  const fail = (violation: Violation): void => context.fail(explained(violation, book, namesOf(context)));
+  const notedVoters = NotedVoters.of(context);
+  const fail = (violation: Violation): void => {
+    const { readAtUs, syncedAtRead } = book;
+    const messages = { sent: book.listSent(), readAtUs, syncedAtRead };
+    const raftRule = brokenRuleOf(violation, messages, notedVoters.lastEntries);
+    context.fail({ ...explained(violation, book, namesOf(context)), raftRule });
+  };
   const ofNotes = new UnlessAlone(context, follow(fail));
   const recorded = onNotes(context, ofNotes.handlers);
   const ofMessages = follow((violation, own) => {

@@ -10,9 +10,15 @@ export class MessageBook implements Watch {
   readonly #sent: (readonly [ObservationOf<'raftSent'>, at: number, node: number])[] = [];
   /** By the number of a message: when its receiver first read it. */
   readonly readAtUs = new Map<number, number>();
+  /** By the number of a message: how many bytes its receiver had synced by then. */
+  readonly syncedAtRead = new Map<number, number>();
   readonly on: Handlers = {
     raftSent: (sent, { at, node }) => this.#sent.push([sent, at, node]),
-    raftGot: ({ number }, { at }) => this.readAtUs.has(number) || this.readAtUs.set(number, at),
+    raftGot: ({ number, disk }, { at }) => {
+      if (this.readAtUs.has(number)) return;
+      this.readAtUs.set(number, at);
+      if (disk !== undefined) this.syncedAtRead.set(number, disk.syncedBytes);
+    },
   };
 
   /** In the order in which they were sent. Each call makes the list anew. */

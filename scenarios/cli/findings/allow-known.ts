@@ -22,6 +22,7 @@ type Subject = Pick<ReplayOptions, 'ref' | 'watchdogMs'>;
 
 interface Judged {
   readonly finding: Finding;
+  /** All that name it, also in the repros of earlier releases. */
   readonly fingerprints: readonly string[];
   readonly isKnown: boolean;
 }
@@ -99,7 +100,8 @@ export class KnownInReplay {
     const { identityIn } = await import('../../engine/findings/known.ts');
     return replayed.result.findings.map((finding) => {
       const { matches, fingerprints } = identityIn(replayed, finding, scenario ?? ref);
-      return { finding, fingerprints, isKnown: matches.some((one) => this.#accepted.has(one)) };
+      const isKnown = matches.some((one) => this.#accepted.has(one));
+      return { finding, fingerprints: [...fingerprints, ...matches], isKnown };
     });
   }
 

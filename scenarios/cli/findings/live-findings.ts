@@ -1,4 +1,5 @@
 /** Prints a line for each new finding as soon as it is confirmed. */
+import { kindOfViolation } from '../../../properties/finding.ts';
 import type { FoundViolation } from '../../engine/campaign/campaign-options.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioDescription } from '../../engine/project/scenario-ref.ts';
@@ -13,7 +14,7 @@ export class LiveFindings {
   readonly #scenarios: readonly ScenarioDescription[];
   readonly #hasKnown: boolean;
   /**
-   * The fingerprints of the known findings, and of those that are printed; of protocols, their properties.
+   * The fingerprints of the known findings, and of those that are printed; of protocols, their rules.
    */
   readonly #seen: Set<string>;
 
@@ -45,12 +46,12 @@ export class LiveFindings {
 
   /**
    * Scenarios that take turns all end late, so their own lines come late, too. One bug may fail in dozens of
-   * them, so each property gets one line. Only the end of the campaign tells whether a finding is known.
+   * them, so each rule gets one line. Only the end of the campaign tells whether a finding is known.
    */
   #addOfProtocol({ scenario, seed, finding }: FoundViolation, hasTimeline: boolean): void {
     if (this.#scenarios.length === 1 || this.#hasKnown || !hasTimeline || seed === undefined) return;
-    if (!this.#seen.has(finding.property))
-      this.#outlet.say([formatFoundIn(scenario, seed, finding, this.#outlet.style)]);
-    this.#seen.add(finding.property);
+    const kind = kindOfViolation({ property: finding.property, rule: finding.rule });
+    if (!this.#seen.has(kind)) this.#outlet.say([formatFoundIn(scenario, seed, finding, this.#outlet.style)]);
+    this.#seen.add(kind);
   }
 }

@@ -84,6 +84,21 @@ test('the repro of a Raft with notes replays the same run', async () => {
   expect(code).toBe(1);
 });
 
+test('the known finding of that Raft is still known, although it points to another line today', async () => {
+  const { code, out } = await inRaft('run --seeds 2 --workers 1 --no-shrink --json');
+  expect(JSON.parse(out)).toMatchObject({ findings: [{ status: 'known' }] });
+  expect(code).toBe(0);
+});
+
+test('accepted anew in seed 1, that finding is known in seed 2, which shows it at another line', async () => {
+  hideKnownFindings(inRaft);
+  expect((await inRaft('run --seed 1 --workers 1 --no-shrink')).out).toContain('raft.ts:96');
+  await inRaft('accept');
+  const { code, out } = await inRaft('run --seed 2 --workers 1 --no-shrink --json');
+  expect(JSON.parse(out)).toMatchObject({ findings: [{ status: 'known', places: [{ line: 78 }] }] });
+  expect(code).toBe(0);
+});
+
 test('the project of init app loads', async () => {
   const { code, out } = await inClub('list');
   expect(out).toContain('club');

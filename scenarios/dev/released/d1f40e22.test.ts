@@ -1,4 +1,5 @@
 /** Files of release 0.8.0 still open. README.md in this folder says what each is. `npm test` builds first. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../../core/host/index.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
@@ -7,6 +8,8 @@ import { missingPaths } from './result-paths.test-support.ts';
 
 const stormglass = releasedProject('d1f40e22');
 const inRaft = releasedProject('d1f40e22/raft');
+/** A copy whose known findings the tests change. */
+const accepting = releasedProject('d1f40e22');
 
 const card = '--scenario card.mjs --seeds 4 --no-shrink';
 const onlyReplay = '--other-seeds 0 --no-what-if';
@@ -58,6 +61,28 @@ test('the repro of the known finding of a Raft replays the same run, and is know
   expect(out).toContain('hash 3a3bfdc43c77 as recorded.');
   expect(out).toContain('Known:');
   expect(code).toBe(0);
+});
+
+test('two rules of one property are two findings, and the same seeds pass once both are accepted', async () => {
+  const run = 'run --scenario two-rules.mjs --seeds 6 --no-shrink --workers 1';
+  expect((await accepting(`${run} --reporter terminal,junit`)).out).toContain('2 kinds of violation in 6 of 6 runs');
+  expect(readFileSync(accepting.pathOf('stormglass-out/junit.xml'), 'utf8')).toMatch(/name="in-range: too-/);
+  await accepting('accept 1');
+  expect(await accepting(run)).toMatchObject({ code: 1, out: expect.stringContaining('1 kind of violation') });
+  await accepting('accept');
+  expect((await accepting(run)).code).toBe(0);
+});
+
+test('two lines of a protocol that throw are two findings, so the same seeds pass after accept', async () => {
+  const throwing = readFileSync(accepting.pathOf('two-rules.mjs'), 'utf8').replace(
+    /start: .*/,
+    `start() {\n if (ports.random.below(2) === 0) throw new Error('low');\n throw new Error('high');\n },`,
+  );
+  writeFileSync(accepting.pathOf('two-errors.mjs'), throwing.replace('[inRange]', '[]'));
+  const run = 'run --scenario two-errors.mjs --seeds 6 --no-shrink --workers 1';
+  expect((await accepting(run)).code).toBe(1);
+  expect((await accepting('accept')).out).toContain('Added 2 findings');
+  expect((await accepting(run)).code).toBe(0);
 });
 
 test('a replica starts from its folder, with all keys and its lock', async () => {

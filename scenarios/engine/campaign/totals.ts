@@ -2,6 +2,7 @@
 import assert from 'node:assert';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
 import { isSameLimit } from '../../../reports/result/card.ts';
+import { thrownAt } from '../../../reports/result/places.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {
   addSeed,
@@ -44,14 +45,15 @@ export class Totals {
   }
 
   /**
-   * All findings of a property that have no id are one kind. So a known one gets its id, and excuses no other
-   * rule of that property.
+   * All findings of a rule that have no id are one kind. So an error gets its id, which tells the lines that
+   * throw apart. A known finding gets it too, so that `--fail-fast` can go past it.
    */
   findingsOf({ description: { name, folders } }: Task, { findings }: SeedResult): readonly Finding[] {
-    if (this.#known.size === 0) return findings;
     return findings.map((finding) => {
+      const isThrown = thrownAt(finding).length > 0;
+      if (!isThrown && this.#known.size === 0) return finding;
       const id = finding.id ?? idOf(name, finding, new SourceFiles(folders));
-      return this.#known.has(id) ? { ...finding, id } : finding;
+      return isThrown || this.#known.has(id) ? { ...finding, id } : finding;
     });
   }
 

@@ -16,6 +16,7 @@ import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import type { SeedResult } from '../run/run-contract.ts';
+import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from './known-names.ts';
 import { remove } from '../input/whole-file.ts';
@@ -79,8 +80,9 @@ export async function stateOfRepro(
 
 /** @param result of its replay */
 export function stateAfter(result: SeedResult, { violation }: Repro): UnseenFinding['state'] {
-  const { property } = violation;
-  if (result.findings.some((finding) => finding.property === property)) return 'still-fails';
+  const { property, rule, raftRule } = violation;
+  const sought = { property, rule, raftRule, frame: undefined };
+  if (result.findings.some((finding) => isSameViolation(soughtOf(finding), sought))) return 'still-fails';
   const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);
   const wasReached = result.wentPast === undefined || hasSucceeded(result, violation);
   return result.findings.length === 0 && wasJudged && wasReached ? 'gone' : 'not-seen';

@@ -13,6 +13,8 @@ export interface Sought {
   readonly frame: string | undefined;
   /** Only the findings of a run that goes past others have one. Undefined: any. */
   readonly id?: string | undefined;
+  /** A smaller run must break the same rule of Raft, or it would be another known finding. Undefined: any. */
+  readonly raftRule?: string | undefined;
 }
 
 /** A finding of a run, or of a repro file. */
@@ -21,10 +23,11 @@ export interface FoundViolation {
   readonly rule?: string | undefined;
   readonly details?: readonly string[] | undefined;
   readonly id?: string | undefined;
+  readonly raftRule?: string | undefined;
 }
 
-export function soughtOf({ property, rule, details, id }: FoundViolation): Sought {
-  return { property, rule, id, frame: details?.find((line) => line.startsWith('at ')) };
+export function soughtOf({ property, rule, details, id, raftRule }: FoundViolation): Sought {
+  return { property, rule, id, raftRule, frame: details?.find((line) => line.startsWith('at ')) };
 }
 
 /**
@@ -32,7 +35,7 @@ export function soughtOf({ property, rule, details, id }: FoundViolation): Sough
  */
 export function recordedSought(found: FoundViolation): Sought {
   const sought = soughtOf(found);
-  return { ...sought, id: undefined, frame: sought.frame && withoutPlace(sought.frame) };
+  return { ...sought, id: undefined, raftRule: undefined, frame: sought.frame && withoutPlace(sought.frame) };
 }
 
 interface Described extends FoundViolation {
@@ -52,10 +55,14 @@ function withoutPlace(frame: string): string {
   return frame.replaceAll(/(?<=\(|at )(?:[A-Z]:)?[\\/].*[\\/]|(?::\d+)+(?=\)?$)/g, '');
 }
 
-export function isSameViolation({ property, rule, frame = '', id }: Sought, sought: Sought): boolean {
+export function isSameViolation(
+  { property, rule, frame = '', id, raftRule }: Sought,
+  sought: Sought,
+): boolean {
   return (
     property === sought.property &&
     (sought.id === undefined || id === sought.id) &&
+    (sought.raftRule === undefined || raftRule === sought.raftRule) &&
     (sought.rule === undefined || rule === sought.rule) &&
     (sought.frame === undefined || [frame, withoutPlace(frame)].includes(sought.frame))
   );

@@ -126,3 +126,26 @@ test('a known hang of 0.6.0 stays known by its handler, or by its server', () =>
   for (const variant of [IN_QUEUE, 'ship after its start'])
     expect(isSame(hang('shop to db', variant, 4), hang('shop to db', undefined, 1))).toBe(true);
 });
+
+const atLine = (line: number, finding: Partial<Finding>) =>
+  identityIn('vote();\nappend();', { place: `shop.js:${line}`, ...finding });
+
+test('two rules of one property are two findings, also at one line', () => {
+  expect(isSame(atLine(1, { rule: 'too-low' }), atLine(1, { rule: 'too-high' }))).toBe(false);
+});
+
+test.each([
+  [{ raftRule: 'early-commit' }, { raftRule: 'early-commit', place: 'shop.js:2' }, true],
+  [{ raftRule: 'early-commit' }, { raftRule: 'early-commit', property: 'log-matching' }, true],
+  [{ raftRule: 'early-commit' }, { raftRule: 'old-term-commit' }, false],
+  [{ raftRule: 'early-commit' }, { raftRule: 'unknown' }, false],
+  [{ raftRule: 'unknown' }, { raftRule: 'unknown', place: 'shop.js:2' }, true],
+  [{ raftRule: 'unknown' }, { raftRule: 'unknown', property: 'log-matching' }, false],
+] as const)('findings of a Raft with %j and %j are the same: %s', (one, other, same) => {
+  expect(isSame(atLine(1, one), atLine(1, other))).toBe(same);
+  expect(isSame(atLine(1, other), atLine(1, one))).toBe(same);
+});
+
+test('an entry without a rule of Raft, as up to 0.8.0, covers each rule at any line', () => {
+  expect(isSame(atLine(2, { raftRule: 'older-log' }), atLine(1, {}))).toBe(true);
+});

@@ -1,7 +1,7 @@
 /** Names findings. The names stay the same in other seeds, when lines move, and when routes are added. */
 import { IN_QUEUE, type Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import { mistakeOf, placesOf, thrownAt } from '../../../reports/result/places.ts';
+import { mistakeOf, placesOf, placesWithoutMistake, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
 import { formerMatchesOf } from './former-identity.ts';
@@ -16,7 +16,7 @@ const ENGINE_ERROR = /\b(Type|Reference|Range|Syntax)Error\b/;
 
 /** Needs only the finding, so a run can tell its findings apart while it goes on. */
 export function idOf(scenario: string, finding: Finding, sources: SourceFiles): string {
-  const { property, rule = '', subject, topic = '', variant = '' } = finding;
+  const { property, rule = '', subject, topic = '', variant = '', raftRule } = finding;
   const thrown = thrownLinesOf(finding, sources);
   return digestOf([
     scenario,
@@ -25,12 +25,17 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
     ...(thrown.length > 0
       ? thrown
       : [subject ?? topic, variant].map((text) => withStableNames(text, sources))),
+    ...(raftRule === undefined ? [] : [raftRule]),
   ]);
 }
 
-/** Up to 0.6.0, a hang had no variant. Repros and known findings of that time name it by this id. */
-export function idWithoutPlaceOf(scenario: string, finding: Finding, sources: SourceFiles): string {
-  return idOf(scenario, isHang(finding) ? { ...finding, variant: '' } : finding, sources);
+/**
+ * Up to 0.6.0, a hang had no variant, and up to 0.8.0, no finding had a rule of Raft. Repros and known findings
+ * of those releases name a finding by this id.
+ */
+export function coarseIdOf(scenario: string, finding: Finding, sources: SourceFiles): string {
+  const { raftRule: _, ...coarse } = finding;
+  return idOf(scenario, isHang(finding) ? { ...coarse, variant: '' } : coarse, sources);
 }
 
 function isHang({ rule, variant }: Finding): boolean {
@@ -49,11 +54,12 @@ export function identityOf(run: Run, sources: SourceFiles): Identity {
 
 function namesOf(run: Run, sources: SourceFiles): Names {
   const { finding } = run;
-  const { property, data = '', id = idOf(run.scenario, finding, sources) } = finding;
+  const { property, rule = '', data = '', id = idOf(run.scenario, finding, sources) } = finding;
   const mistake = mistakeOf(run);
-  // Without an id, one kind has all violations of a property. The line of one must not excuse the others.
+  if (finding.raftRule !== undefined) return namesInRaft(run, id, sources);
+  // Without an id, one kind has all violations of a rule. The line of one must not excuse the others.
   if (finding.id === undefined && finding.mistake === undefined) return { fingerprints: [id], matches: [id] };
-  const formerIds = isHang(finding) ? [idWithoutPlaceOf(run.scenario, finding, sources)] : [];
+  const formerIds = isHang(finding) ? [coarseIdOf(run.scenario, finding, sources)] : [];
   if (mistake !== undefined) {
     const lines = mistake.lines.map((line) => withStableNames(line, sources));
     if (isHang(finding)) return namesOfHang(finding, lines, id, formerIds);
@@ -65,8 +71,24 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const thrown = thrownLinesOf(finding, sources);
   const own = placesOf(run).filter((place) => sources.find(place) !== null);
   const lines = thrown.length > 1 ? thrown : own.slice(0, 1).map((place) => stableName(place, sources));
-  const { fingerprints = [], matches = [] } = lines.length === 0 ? {} : namesAt(property, lines, data);
+  const { fingerprints = [], matches = [] } = lines.length === 0 ? {} : namesAt(property, lines, data, rule);
   return { fingerprints: [id, ...fingerprints], matches: [id, ...matches, ...formerIds] };
+}
+
+/**
+ * Violations in a program's Raft are the same if they follow from the same broken rule of Raft, whichever
+ * property has noticed it. Lines only match the entries of 0.7.0, which have a line of the timeline's proof,
+ * and those of 0.8.0, which have the lines that sent the offending messages.
+ */
+function namesInRaft(run: Run, id: string, sources: SourceFiles): Names {
+  const { scenario, finding } = run;
+  const { property, raftRule = 'unknown' } = finding;
+  const fingerprints = raftRule === 'unknown' ? [id] : [digestOf([scenario, 'raft', raftRule]), id];
+  const formerLines = [mistakeOf(run)?.lines ?? [], ...placesWithoutMistake(run).map((place) => [place])];
+  const byLines = formerLines
+    .map((lines) => lines.map((line) => stableName(line, sources)))
+    .flatMap((names) => namesAt(property, names, '').matches);
+  return { fingerprints, matches: [...fingerprints, coarseIdOf(scenario, finding, sources), ...byLines] };
 }
 
 /**
@@ -104,14 +126,18 @@ function namesOfRace({ property, rule = '' }: Finding, lines: readonly string[],
   };
 }
 
-/** Related checks name their data differently, so they find each other by the lines alone. */
-function namesAt(property: string, lines: readonly string[], data: string): Names {
-  const own = digestOf([property, ...lines, data]);
+/**
+ * Related checks name their data differently, so they find each other by the lines alone.
+ * @param rule keeps two rules apart at one line. Entries up to 0.8.0 lack it, and cover both
+ */
+function namesAt(property: string, lines: readonly string[], data: string, rule?: string): Names {
+  const ofAnyRule = digestOf([property, ...lines, data]);
+  const own = rule === undefined ? ofAnyRule : digestOf([ofAnyRule, rule]);
   const related = relatedChecksOf(property);
   const byLines = (check: string): string => digestOf([check, ...lines]);
   return {
     fingerprints: related.length === 0 ? [own] : [own, byLines(property)],
-    matches: [own, ...related.map(byLines)],
+    matches: [own, ofAnyRule, ...related.map(byLines)],
   };
 }
 

@@ -124,7 +124,8 @@ export class ExperimentRunner {
     const again = recorded(
       this.#scenario,
       setup,
-      soughtOf(this.finding),
+      // An experiment has failed again even if its messages no longer show which rule of Raft was broken.
+      { ...soughtOf(this.finding), raftRule: undefined },
       this.#stacks,
       this.#options.onProgress,
     );

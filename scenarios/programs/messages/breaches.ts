@@ -83,7 +83,9 @@ export class Breaches {
     if (held === undefined) return null;
     const { lastIndex, lastTerm } = request!.message;
     const words = `the candidate's log ends at index ${lastIndex} (term ${lastTerm}), and the voter's own is newer: it has ${held.shownBy.message.type === 'AppendReply' ? 'acknowledged' : 'sent'} entry ${held.index} (term ${held.term})${sinceThen(held, vote)}`;
-    return { rule: 'older-log', words, entries: [0, Number.MAX_SAFE_INTEGER], because: [] };
+    const mayHaveLost = held.olderRequest !== undefined || vote.boot !== held.shownBy.boot;
+    const suggestsLoss = mayHaveLost && (lastIndex ?? 0) < held.index;
+    return { rule: 'older-log', words, entries: [0, Number.MAX_SAFE_INTEGER], because: [], suggestsLoss };
   }
 
   /** Call it for the first message of a leader. */

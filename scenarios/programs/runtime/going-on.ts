@@ -6,7 +6,7 @@ import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { formerIdOf } from '../../engine/sources/former-identity.ts';
-import { idOf, idWithoutPlaceOf } from '../../engine/sources/identity.ts';
+import { coarseIdOf, idOf } from '../../engine/sources/identity.ts';
 import type { OwnRun, SeedResult } from '../../engine/run/run-contract.ts';
 import { likenessOf, sourcesOf, withId } from '../../engine/run/same-violation.ts';
 import type { Seeks } from './seeking-plan.ts';
@@ -40,8 +40,7 @@ export function seeking(
     const isPast = (named: typeof idOf): boolean => past.includes(named(name, finding, sourcesOf(system)));
     // The ids of an earlier release may come from wrong lines (`former-plan.ts`).
     const isOther = like !== undefined && namesTypeScript(finding) && likenessOf(finding) !== like;
-    const goesPast =
-      finding.property !== property || [idOf, idWithoutPlaceOf, formerIdOf].some(isPast) || isOther;
+    const goesPast = finding.property !== property || [idOf, coarseIdOf, formerIdOf].some(isPast) || isOther;
     if (goesPast) onPast(finding);
     return goesPast;
   };
