@@ -20,7 +20,7 @@ import type { Streams } from './random.ts';
 import type { Scheduler } from './scheduler.ts';
 import { Touch } from './touches.ts';
 import { matchesRequest, type AnsweredRequest } from './request-match.ts';
-import { MATCHED, REQUEST, SERVER, waitsForRequest } from './targets.ts';
+import { allowedHosts, MATCHED, mayHitRequest, REQUEST, SERVER, waitsForRequest } from './targets.ts';
 
 type State = 'waiting' | 'set-off' | 'active' | 'over';
 
@@ -187,7 +187,10 @@ export class Episodes {
   /** Lets a statement stop for the newest trigger. An older one may wait for a row that never comes. */
   statementTaken(statement: AnsweredRequest, nowUs: number): void {
     const trigger = this.onStatements.findLast(
-      ({ afterUs, match }) => afterUs <= nowUs && matchesRequest(match, statement),
+      ({ afterUs, match, running }) =>
+        afterUs <= nowUs &&
+        matchesRequest(match, statement) &&
+        mayHitRequest(running.episode.target, statement),
     );
     if (trigger === undefined) return;
     this.effects.host(statement.server).statements.stopAt(statement.request, trigger.match.row ?? 1);
@@ -220,7 +223,7 @@ export class Episodes {
     // The recorded instant of a trigger that has fired by itself.
     if (kind === FAULT_PINNED && running.state !== 'waiting') return false;
     if (running.state !== 'waiting' && running.state !== 'set-off') return false;
-    running.hosts = running.pinned?.hosts ?? this.resolve(running);
+    running.hosts = running.pinned?.hosts ?? allowedHosts(running.episode.target, this.resolve(running));
     if (running.hosts.length === 0) {
       running.state = 'over';
       this.cameToNothing(running, nowUs);
@@ -365,7 +368,11 @@ export class Episodes {
     fits: (match: Pattern) => boolean,
   ): void {
     const at = triggers.findIndex(
-      ({ afterUs, match, running, nth }) => afterUs <= nowUs && fits(match) && (running.matches += 1) >= nth,
+      ({ afterUs, match, running, nth }) =>
+        afterUs <= nowUs &&
+        fits(match) &&
+        mayHitRequest(running.episode.target, request) &&
+        (running.matches += 1) >= nth,
     );
     if (at < 0) return;
     const { running, delayUs } = triggers.splice(at, 1)[0]!;

@@ -67,7 +67,13 @@ export interface ClockPlan {
  * Hosts by number, or a selector of the scenario. The selector chooses hosts when the fault starts, and the
  * result is recorded.
  */
-export type Target = { readonly hosts: readonly number[] } | { readonly select: string };
+export type Target =
+  | { readonly hosts: readonly number[] }
+  | {
+      readonly select: string;
+      /** The fault spares all other hosts. Of a request, one end must be among these. Default: all hosts. */
+      readonly among?: readonly number[];
+    };
 
 /** The events that a trigger counts. `host` absent: any server. */
 export interface Pattern {

@@ -7,6 +7,7 @@ import type { MessageObservation } from '../core/observe-messages.ts';
 import type { ProtocolNote } from '../core/observe-notes.ts';
 import type { Random } from '../core/ports.ts';
 import type { Episode, Pattern, Target, When } from './plan.ts';
+import type { AnsweredRequest } from './request-match.ts';
 
 /** The target that means the host whose event fired the trigger. */
 export const MATCHED = 'matched';
@@ -30,6 +31,34 @@ export function selected(name: string): Target {
 
 /** The host whose event fired the trigger. */
 export const matched: Target = { select: MATCHED };
+
+/** Confines a target that is chosen during the run, such as the leader, to these hosts. */
+export function confined(target: Target, among: readonly number[]): Target {
+  return 'select' in target ? { ...target, among } : target;
+}
+
+/** Those of the chosen hosts that a fault with this target may hit. */
+export function allowedHosts(target: Target, chosen: readonly number[]): readonly number[] {
+  if ('hosts' in target || target.among === undefined) return chosen;
+  const { select, among } = target;
+  const allowed = chosen.filter((host) => among.includes(host));
+  // A connection cannot be hit at one end alone.
+  return select === REQUEST && allowed.length > 0 ? chosen : allowed;
+}
+
+/** The ends of a request that a target means. Null if it chooses its hosts in another way. */
+function endsOfRequest(target: Target, { sender, server }: AnsweredRequest): readonly number[] | null {
+  if ('hosts' in target) return null;
+  if (target.select === MATCHED) return [sender];
+  if (target.select === SERVER) return [server];
+  return target.select === REQUEST ? [sender, server] : null;
+}
+
+/** A trigger passes over a request whose hosts its fault must spare, and waits for the next one. */
+export function mayHitRequest(target: Target, request: AnsweredRequest): boolean {
+  const ends = endsOfRequest(target, request);
+  return ends === null || allowedHosts(target, ends).length > 0;
+}
 
 /** A moment that triggers can wait for. */
 export interface Moment {

@@ -15,7 +15,10 @@ const hex = z.string().regex(/^[0-9a-f]+$/, 'must be hex digits');
 
 const delay = z.looseObject({ minUs: count, maxUs: count, tailPpm: count, tailMaxUs: count });
 
-const target = z.union([z.looseObject({ hosts: z.array(count) }), z.looseObject({ select: z.string() })]);
+const target = z.union([
+  z.looseObject({ hosts: z.array(count) }),
+  z.looseObject({ select: z.string(), among: z.array(count).optional() }),
+]);
 
 const when = z.union([
   z.looseObject({ atUs: count }),

@@ -7,7 +7,7 @@
 import type { Random } from '../../core/ports.ts';
 import { oneOf } from '../distributions.ts';
 import type { EpisodeDraft, Nemesis } from '../faults.ts';
-import { atElection, hosts, matched } from '../targets.ts';
+import { atElection, confined, hosts, matched } from '../targets.ts';
 import { slowInbound } from './links.ts';
 import { serversNamed, type Only } from './only.ts';
 import { leaderLinkCut } from './partitions.ts';
@@ -54,9 +54,12 @@ export function leaderChurn(options: { readonly electionMs?: number; readonly on
       };
       // A term lasts for at least one election timeout.
       const terms = Math.ceil(weatherUs / timeoutUs);
-      return Array.from({ length: terms }, (_, i) =>
+      const drafts = Array.from({ length: terms }, (_, i) =>
         drawTerm(i + 1, replicas, timeoutUs, habits, random),
       ).flat();
+      return only === undefined
+        ? drafts
+        : drafts.map((draft) => ({ ...draft, target: confined(draft.target, replicas) }));
     },
   };
 }

@@ -1,6 +1,7 @@
 /** Limits a fault to the hosts of named services. */
 import { nearest } from '../../core/text/nearest.ts';
 import type { DrawContext, Nemesis } from '../faults.ts';
+import { confined } from '../targets.ts';
 import { BadFaultError, withDefaults } from './storm.ts';
 
 /** The name of a service or of one of its replicas, or several of them. */
@@ -47,7 +48,7 @@ export function limitable<O extends { readonly only?: Only }>(
       return nemesis.drawEpisodes({ ...context, servers: named.length, atlas }).map((draft) => {
         const { when, target } = draft;
         if ('hosts' in target) return { ...draft, target: { hosts: target.hosts.map((i) => named[i]!) } };
-        if ('atUs' in when) return draft;
+        if ('atUs' in when) return { ...draft, target: confined(target, named) };
         // A trigger listens to one host, or to all.
         const host = named[context.random.below(named.length)]!;
         return { ...draft, when: { ...when, match: { ...when.match, host } } };

@@ -15,8 +15,9 @@ import { serversNamed, type Only } from '../../../sim/nemesis/only.ts';
 import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statements.ts';
 import { BadFaultError, withDefaults } from '../../../sim/nemesis/storm.ts';
 import { streamOf } from '../../../sim/random.ts';
-import { earliestUs } from '../../../sim/targets.ts';
+import { confined, earliestUs } from '../../../sim/targets.ts';
 import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Mix } from '../../programs/schedule/fault-mix.ts';
 import type { Mixed, ScenarioPlan } from '../../engine/author/scenario.ts';
@@ -121,10 +122,11 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       const { runs, draw } = sweepFor(planning);
       // Another `production()` of the scenario may have a longer list.
       if (turn.index >= runs) return plan;
-      const run = draw(turn, drawContextOf(plan, planning), plan.world.seed);
-      return 'staged' in run
-        ? stagedPlan(plan, planning.scenario.workload, run.staged)
-        : withDrawn(plan, run);
+      const context = drawContextOf(plan, planning);
+      const run = draw(turn, context, plan.world.seed);
+      const swept =
+        'staged' in run ? stagedPlan(plan, planning.scenario.workload, run.staged) : withDrawn(plan, run);
+      return only === undefined ? swept : withAddedConfined(plan, swept, serversNamed(context, only));
     },
     listed(planning) {
       if (onlyPlan(planning) !== null) return {};
@@ -178,6 +180,14 @@ function drawContextOf({ world }: ScenarioPlan, { scenario }: PlanContext): Draw
     atlas: [],
     random: streamOf(seed, 'plan/production'),
   };
+}
+
+/** Confines the episodes that `swept` adds to `plan`. The scenario's other faults stay as they are. */
+function withAddedConfined(plan: ScenarioPlan, swept: ScenarioPlan, hosts: readonly number[]): ScenarioPlan {
+  const episodes = swept.world.episodes.map((episode, i) =>
+    i < plan.world.episodes.length ? episode : { ...episode, target: confined(episode.target, hosts) },
+  );
+  return withWorld(swept, { episodes });
 }
 
 function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): ScenarioPlan {

@@ -36,14 +36,15 @@ export interface Sweep extends Listed {
   draw(turn: Turn, context: DrawContext, seed: number): SweepRun;
 }
 
-/** @param hosts those that faults may hit @param repeatsCalls whether the options allow that */
-export function sweepOf(context: PlanContext, hosts: readonly number[], repeatsCalls: boolean): Sweep {
+/** @param allowed the hosts that faults may hit @param repeatsCalls whether the options allow that */
+export function sweepOf(context: PlanContext, allowed: readonly number[], repeatsCalls: boolean): Sweep {
   const { system, workload } = context.scenario;
   const facts = baselineOf(context);
+  // A step belongs to a service, whichever of its replicas took it in the baseline run.
+  const services = (system.services ?? []).filter((one) => one.hosts.some((host) => allowed.includes(host)));
   const hostsOf = (isWanted: (service: ServiceFacts) => boolean): number[] =>
-    (system.services ?? [])
-      .filter(isWanted)
-      .flatMap((one) => one.hosts.filter((host) => hosts.includes(host)));
+    services.filter(isWanted).flatMap((one) => one.hosts);
+  const hosts = hostsOf(() => true);
   const mayRepeat = repeatsCalls && facts.speaksHttp;
   const reach = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
   const pairs = pairsOf(facts.steps, reach);

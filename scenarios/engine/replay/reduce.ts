@@ -123,7 +123,8 @@ export function withoutHost(plan: ScenarioPlan, gone: number): ScenarioPlan | nu
     // Numbers in other arguments stay the same. Their meaning could depend on the number of servers.
     if (!isClient && lists.length > 0) return null;
     if (!('hosts' in target)) {
-      episodes.push(episode);
+      const among = target.among?.filter((host) => host !== gone).map(moved);
+      episodes.push(among === undefined ? episode : { ...episode, target: { ...target, among } });
       continue;
     }
     if (target.hosts.includes(gone) && !isRest) return null;
