@@ -150,6 +150,18 @@ export class CoreError extends Error {
   }
 }
 
+/** @throws CoreError BAD_CONFIGURATION for a value such as NaN, which would pass every check of a bound */
+export function requireNumbers(options: object | undefined): void {
+  for (const [name, value] of Object.entries(options ?? {})) {
+    if (value === undefined || !Number.isNaN(Number(value))) continue;
+    throw new CoreError(
+      'BAD_CONFIGURATION',
+      `${name} must be a number; got ${String(value)}.`,
+      `Change ${name}.`,
+    );
+  }
+}
+
 /** Checks an invariant. The text is built only if it fails. */
 export function assert(condition: boolean, text: () => string): asserts condition {
   if (!condition) throw brokenInvariant(text());

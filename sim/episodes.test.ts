@@ -47,6 +47,15 @@ describe('a crash', () => {
   });
 });
 
+test.each([
+  [[1], 1],
+  [[0, 2], 0],
+])('a fault that chooses host 1 and is confined to %j starts %i times', (among, times) => {
+  const when = { match: { on: 'fsync', host: 1 }, nth: 1, afterUs: 0, delayUs: 0 } as const;
+  const run = ran(planWith(episode({ fault: 'crash', when, target: { select: 'matched', among } })));
+  expect([run.of('crashed').length, run.world.fired['crash']]).toEqual([times, times]);
+});
+
 describe('an episode with until', () => {
   /** Host 1 wakes about every 10 ms, and so do the others. */
   const afterWaking = (delayUs: number) =>

@@ -1,6 +1,6 @@
 /** The options of a client, with their defaults. */
 import type { ToldMembers } from '../client-messages.ts';
-import { CoreError, sessionTtl } from '../errors.ts';
+import { CoreError, requireNumbers, sessionTtl } from '../errors.ts';
 import type { RosterRules } from './roster-rules.ts';
 
 /** Reads go to the leader, to any replica (both by ReadIndex), or through the log, like a write. */
@@ -61,6 +61,7 @@ export function withDefaults({
   following = null,
   ...who
 }: ClientConfig): Required<ClientConfig> {
+  requireNumbers({ attemptTimeoutUs, giveUpUs, sessionTtlUs, resubscribeUs, retryMinUs, retryMaxUs });
   if (sessionTtlUs < sessionTtl.minUs || sessionTtlUs > sessionTtl.maxUs) {
     throw new CoreError(
       'BAD_CONFIGURATION',

@@ -1,5 +1,5 @@
 /** The options of a replica, and a check of its limits. */
-import { CoreError, limits as operatorLimits, timings } from '../errors.ts';
+import { CoreError, limits as operatorLimits, requireNumbers, timings } from '../errors.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import type { Machine } from '../machine/contract.ts';
 import type { Deadlines } from '../machine/deadlines.ts';
@@ -96,6 +96,10 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
   const { leaseReads = false, rhoPpm = 0 } = options;
   if (leaseReads && !(rhoPpm >= 0 && rhoPpm < 1_000_000))
     wrong(`a drift of ${rhoPpm} ppm is not between 0 and 999,999, which leases of leaders need`);
+  const { snapshotEveryEntries, entriesKeptBehindSnapshot } = options;
+  requireNumbers({ snapshotEveryEntries, entriesKeptBehindSnapshot, rhoPpm });
+  requireNumbers(options.timings);
+  requireNumbers(options.limits);
   if (limits.uncompactedEntries - limits.reservedEntries < usableEntriesMin) {
     wrong(
       `${limits.uncompactedEntries} uncompacted entries, of which ${limits.reservedEntries} in reserve, leave fewer than ${usableEntriesMin}`,

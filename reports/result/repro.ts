@@ -11,6 +11,11 @@ import { readVersioned } from './versioned-json.ts';
 
 const whole = z.int();
 const count = z.int().nonnegative();
+/** A scenario may give its network a fraction or a number in quotes, and the replay needs the same value. */
+const amount = z.custom<number>(
+  (value) => value !== null && Number(value) >= 0,
+  'must be a number of 0 or more',
+);
 const hex = z.string().regex(/^[0-9a-f]+$/, 'must be hex digits');
 
 const delay = z.looseObject({ minUs: count, maxUs: count, tailPpm: count, tailMaxUs: count });
@@ -48,10 +53,10 @@ const worldPlan = z.looseObject({
   wire: z.enum(['structured', 'bytes']),
   network: z.looseObject({
     delay,
-    lossPpm: count,
-    duplicationPpm: count,
-    reorderPpm: count,
-    reorderMaxUs: count,
+    lossPpm: amount,
+    duplicationPpm: amount,
+    reorderPpm: amount,
+    reorderMaxUs: amount,
   }),
   disk: z.looseObject({ fsync: delay }),
   clocks: z.array(z.looseObject({ driftPpm: whole, wallOffsetUs: whole })),

@@ -3,6 +3,7 @@
  * structure of fast-check's: what failed, the smallest counterexample, what is wrong with it, and how to see
  * more.
  */
+import { badOption } from '../../core/text/bad-option.ts';
 import type { Operation } from '../../properties/history/history.ts';
 import { checkLinearizable } from '../../properties/history/linearizability/check.ts';
 import type {
@@ -89,7 +90,7 @@ export function expectLinearizable(
   const model = modelOf(named);
   const { minAnswered = 1, verbose = false, ...checking } = options;
   if (!Number.isSafeInteger(minAnswered) || minAnswered < 0) {
-    throw new RangeError(`minAnswered must be a whole number of at least 0; got ${String(minAnswered)}.`);
+    throw badOption(`minAnswered must be a whole number of at least 0; got ${String(minAnswered)}.`);
   }
   const all = 'operations' in history ? history.operations() : history;
   const judged = all.filter((o) => model.handles?.(o.op) ?? true);

@@ -2,6 +2,7 @@
  * Scenarios as tests: `await expectHolds(scenario, { seeds: 200 })`. Runs in the test's own thread, so that
  * breakpoints work; an event that never ends is therefore not stopped here (the command line does that).
  */
+import { badOption } from '../../core/text/bad-option.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
@@ -65,10 +66,10 @@ export async function expectHolds(given: Scenario, options: ExpectHoldsOptions):
 async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
   const { shrinkMs, ignore = [] } = options;
   if (!Array.isArray(ignore) || ignore.some((text) => typeof text !== 'string' || text.trim() === ''))
-    throw new RangeError(`ignore takes a list of texts that are not empty; got ${JSON.stringify(ignore)}`);
+    throw badOption(`ignore takes a list of texts that are not empty; got ${JSON.stringify(ignore)}`);
   const scenario = ignoring(given, ignore);
   if (shrinkMs !== undefined && !(shrinkMs >= 0))
-    throw new RangeError(`shrinkMs takes a number of milliseconds from 0; got ${shrinkMs}`);
+    throw badOption(`shrinkMs takes a number of milliseconds from 0; got ${shrinkMs}`);
   const deadline = testDeadline();
   const { first, seeds } = seedsToRun(options, process.env['STORMGLASS_SEED']);
   const current = currentTest();
@@ -175,7 +176,7 @@ export function seedsToRun(
 
 function wholeSeed(name: string, value: number): number {
   if (Number.isSafeInteger(value) && value >= 1) return value;
-  throw new RangeError(`${name} takes a whole number from 1 to 9,007,199,254,740,991; got ${value}`);
+  throw badOption(`${name} takes a whole number from 1 to 9,007,199,254,740,991; got ${value}`);
 }
 
 function formatCoverage(tally: ScenarioTally): string {

@@ -3,11 +3,12 @@
  * cannot tell that from a request that never arrived. These faults wait for an answer, because a random
  * instant hardly ever meets one in flight. They see HTTP, gRPC and the built-in databases, but not loopback.
  */
+import { shown } from '../../core/text/bad-option.ts';
 import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Pattern } from '../plan.ts';
 import { REQUEST } from '../targets.ts';
 import { serversNamed, type Only } from './only.ts';
-import { BadFaultError, shown, storm, withDefaults, type Span, type StormKind } from './storm.ts';
+import { BadFaultError, storm, withDefaults, type Span, type StormKind } from './storm.ts';
 
 type ToConnection = (control: FaultControl, connection: string) => void;
 

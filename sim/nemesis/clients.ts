@@ -9,8 +9,9 @@
 import type { Fault, Nemesis } from '../faults.ts';
 import { hosts, selected } from '../targets.ts';
 import { crashKind, down } from './crashes.ts';
+import { forAll, frequency } from './number-rules.ts';
 import { pausing } from './pauses.ts';
-import { BadFaultError, startsAt, storm, withDefaults } from './storm.ts';
+import { BadFaultError, checkAmounts, startsAt, stormOfChecked, withDefaults } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
 
 export const clientCrash = down('client-crash', "A client's process dies and restarts.", false);
@@ -57,6 +58,7 @@ export function clientFaults(options: {
     holderPause: 0,
     waiterCrash: 0,
   });
+  checkAmounts('clientFaults()', weights, forAll(weights, frequency));
   const kinds: StormKind[] = [
     anyClient(clientCrash, weights.crash),
     anyClient(clientPause, weights.pause),
@@ -70,7 +72,7 @@ export function clientFaults(options: {
       'clientFaults({ crash: 1 })',
     );
   }
-  return storm({ everyMs, lastMs, kinds });
+  return stormOfChecked({ everyMs, lastMs, kinds });
 }
 
 function anyClient(what: Fault, weight: number): StormKind {

@@ -6,9 +6,11 @@
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
+import { milliseconds } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
+import type { NumberRule } from './option-numbers.ts';
+import { checkAmounts, drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 function argument(episode: Episode, name: string): number {
@@ -47,6 +49,16 @@ export function driftOf(episode: Episode): number {
   return episode.fault === drift.id ? argument(episode, 'deltaPpm') : 0;
 }
 
+const driftRate: NumberRule = {
+  takes: 'a whole number of parts per million (5000 is 0.5 %)',
+  example: 5_000,
+  accepts: Number.isSafeInteger,
+  doubt(ppm) {
+    if (ppm < 0) return 'Clocks drift in both directions anyway. Leave out the sign.';
+    return ppm < 1_000_000 ? undefined : 'A run fails if it slows a clock by 100 %. Write less than 1000000.';
+  },
+};
+
 /**
  * The clock of one server at a time changes its rate.
  * @param options.ppm the largest change in ppm, in both directions (default 5,000); the drift of the hosts
@@ -62,6 +74,7 @@ export function driftingClocks(
   } = {},
 ): Nemesis {
   const defaults = { everyMs: [500, 2_000], lastMs: [500, 5_000], ppm: 5_000 } as const;
+  checkAmounts('driftingClocks()', options, { ppm: driftRate });
   return limitable('driftingClocks()', options, defaults, ({ ppm, ...times }) =>
     storm({
       ...times,
@@ -89,6 +102,7 @@ export function jumpingWallClocks(
   } = {},
 ): Nemesis {
   const defaults = { everyMs: [500, 3_000], lastMs: [200, 5_000], jumpMs: 3_600_000 } as const;
+  checkAmounts('jumpingWallClocks()', options, { jumpMs: milliseconds });
   return limitable('jumpingWallClocks()', options, defaults, ({ jumpMs, ...times }) =>
     storm({
       ...times,

@@ -3,6 +3,7 @@
  * live and new connections work. Large writes arrive in parts. A server is not ready when its clients start.
  * Loopback connections are never hit.
  */
+import { shown } from '../../core/text/bad-option.ts';
 import { mixed } from '../digest.ts';
 import type { ConnectionFacts, DrawContext, Fault, FaultControl, Nemesis, Trouble } from '../faults.ts';
 import type { Episode } from '../plan.ts';
@@ -10,7 +11,7 @@ import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import type { Span, StormKind } from './storm.ts';
-import { BadFaultError, drawUs, onEachHost, shown, startsAt, storm, withDefaults } from './storm.ts';
+import { BadFaultError, drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
 
 /** The data in one packet: 1,500 bytes, less the headers of IP, TCP and perhaps a tunnel. */
 const PACKET_BYTES = [1_400, 1_460] as const;

@@ -23,9 +23,20 @@ import {
 } from '../targets.ts';
 import type { Moment } from '../targets.ts';
 import type { Episode, Target } from '../plan.ts';
+import { fraction, overlap } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { BadFaultError, drawOrder, drawServer, drawUs, onEachHost, startsAt, storm } from './storm.ts';
+import {
+  BadFaultError,
+  checkAmounts,
+  drawOrder,
+  drawServer,
+  drawUs,
+  onEachHost,
+  startsAt,
+  storm,
+  stormOfChecked,
+} from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
 
 /** Takes each host down until the fault ends. */
@@ -148,8 +159,18 @@ export function crashes(
     leader: 0,
     downMax: Infinity,
   } as const;
+  const part = { ...fraction, accepts: (ratio: number) => ratio >= 0 && ratio <= 1 };
+  checkAmounts('crashes()', options, {
+    power: part,
+    aimedAtFsync: part,
+    aimedAtVote: part,
+    aimedAtElection: part,
+    aimedAtChange: part,
+    leader: part,
+    downMax: overlap,
+  });
   return limitable('crashes()', options, defaults, ({ everyMs, downMs, downMax, ...shares }) =>
-    storm({ everyMs, lastMs: downMs, atOnceMax: downMax, kinds: crashKinds(shares) }),
+    stormOfChecked({ everyMs, lastMs: downMs, atOnceMax: downMax, kinds: crashKinds(shares) }),
   );
 }
 
@@ -179,9 +200,6 @@ function crashKinds(shares: Readonly<Record<Share, number>>): StormKind[] {
 
 /** Thousandths of a share of 0 … 1. */
 function share(ratio: number): number {
-  if (!(ratio >= 0 && ratio <= 1)) {
-    throw new BadFaultError(`A share is a number from 0 to 1; got ${ratio}.`, 'a share such as 0.5');
-  }
   return Math.round(ratio * 1_000);
 }
 

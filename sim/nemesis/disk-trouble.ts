@@ -11,9 +11,10 @@
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Target } from '../plan.ts';
 import { hosts } from '../targets.ts';
+import { count, fraction, orRange } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
+import { checkAmounts, drawServer, drawWhole, onEachHost, startsAt, storm, stormOfChecked } from './storm.ts';
 import type { Span } from './storm.ts';
 
 function restart(control: FaultControl, host: number): void {
@@ -115,6 +116,7 @@ export function fullDisks(
 ): Nemesis {
   const roomBytes = options.restart === false ? LITTLE_ROOM : ([0, 20_000] as const);
   const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], restart: true, roomBytes } as const;
+  checkAmounts('fullDisks()', options, { roomBytes: { ...orRange(count(0, 300)), mayStartBelowZero: true } });
   return limitable('fullDisks()', options, defaults, ({ everyMs, lastMs, ...chosen }) => {
     const kind = startsAt(chosen.restart ? diskFull : diskFullForAWhile, 1, (context) => ({
       target: hosts(drawServer(context)),
@@ -149,9 +151,10 @@ export function damage(
   } = {},
 ): Nemesis {
   const defaults = { everyMs: [1_000, 3_000], downMs: [100, 1_000], misdirected: 0.3 } as const;
+  checkAmounts('damage()', options, { misdirected: fraction });
   return limitable('damage()', options, defaults, ({ everyMs, downMs, misdirected }) => {
     const weight = Math.round(misdirected * 1_000);
-    return storm({
+    return stormOfChecked({
       everyMs,
       lastMs: downMs,
       kinds: [startsAt(rotted, 1_000 - weight, drawDamaged), startsAt(misdirectedWrite, weight, drawDamaged)],

@@ -7,10 +7,11 @@
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { atTermChange, drawTrigger, hosts, matched, selected } from '../targets.ts';
+import { fraction } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import { inward, listOf, outward, someClients } from './partitions.ts';
-import { drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
+import { checkAmounts, drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
 function stall(control: FaultControl, targets: readonly number[], episode: Episode): void {
@@ -110,6 +111,7 @@ export function fsyncStalls(
 ): Nemesis {
   const shares = options.only === undefined ? { leader: 0.3, inVote: 0.2 } : { leader: 0, inVote: 0 };
   const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 5_000], ...shares } as const;
+  checkAmounts('fsyncStalls()', options, { leader: fraction, inVote: fraction });
   return limitable('fsyncStalls()', options, defaults, ({ leader, inVote, ...times }) => {
     const leaderWeight = Math.round(leader * 1_000);
     const inVoteWeight = Math.round(inVote * 1_000);

@@ -8,10 +8,11 @@ import type { FaultExcuse } from '../../core/fault-excuse.ts';
 import type { DrawContext, Fault, FaultControl, LinkWeather, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
+import { microseconds, orRange, rate } from './number-rules.ts';
 import type { Only } from './only.ts';
 import { limitable } from './only.ts';
 import { inward } from './partitions.ts';
-import { drawOrder, drawWhole, startsAt, storm } from './storm.ts';
+import { checkAmounts, drawOrder, drawWhole, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 /** Every one-way link from or to a target, without duplicates. */
@@ -158,6 +159,10 @@ function linkStorm(fault: Fault, times: Required<Omit<LinkOptions, 'only'>>, amo
   });
 }
 
+// An episode ignores an amount that is a text.
+const addedRate = orRange({ ...rate, text: false });
+const addedDelay = orRange({ ...microseconds, text: false });
+
 const usual = { everyMs: [1_000, 4_000], lastMs: [500, 3_000] } as const;
 
 /** The links of one server, of several or of all fail and recover every 40 ms. */
@@ -167,6 +172,7 @@ export function flappingLinks(options: LinkOptions = {}): Nemesis {
 
 /** @param options.lossPpm added loss in ppm (default 5–40 %) */
 export function lossyLinks(options: LinkOptions & { readonly lossPpm?: Span } = {}): Nemesis {
+  checkAmounts('lossyLinks()', options, { lossPpm: addedRate });
   return limitable(
     'lossyLinks()',
     options,
@@ -177,6 +183,7 @@ export function lossyLinks(options: LinkOptions & { readonly lossPpm?: Span } = 
 
 /** @param options.delayUs added delay in µs (default 1–80 ms) */
 export function slowLinks(options: LinkOptions & { readonly delayUs?: Span } = {}): Nemesis {
+  checkAmounts('slowLinks()', options, { delayUs: addedDelay });
   return limitable('slowLinks()', options, { ...usual, delayUs: [1_000, 80_000] }, ({ delayUs, ...times }) =>
     linkStorm(slow, times, delayUs),
   );
@@ -184,6 +191,7 @@ export function slowLinks(options: LinkOptions & { readonly delayUs?: Span } = {
 
 /** @param options.ppm added copies in ppm (default 10–60 %) */
 export function duplicatingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
+  checkAmounts('duplicatingLinks()', options, { ppm: addedRate });
   return limitable(
     'duplicatingLinks()',
     options,
@@ -194,6 +202,7 @@ export function duplicatingLinks(options: LinkOptions & { readonly ppm?: Span } 
 
 /** @param options.ppm share of messages that later ones overtake, in ppm (default 10–60 %) */
 export function reorderingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
+  checkAmounts('reorderingLinks()', options, { ppm: addedRate });
   return limitable('reorderingLinks()', options, { ...usual, ppm: [100_000, 600_000] }, ({ ppm, ...times }) =>
     linkStorm(reordering, times, ppm),
   );

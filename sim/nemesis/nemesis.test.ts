@@ -236,5 +236,7 @@ test.each([
 
 test('a storm is refused without a possible fault, and with a share above 1', () => {
   expect(() => storm({ everyMs: 1, lastMs: 1, kinds: [] })).toThrow(RangeError);
-  expect(() => crashes({ power: 1.5 })).toThrow('A share is a number from 0 to 1; got 1.5.');
+  expect(() => crashes({ power: 1.5 })).toThrow(
+    'power of crashes() is 1.5. It takes a fraction from 0 to 1.',
+  );
 });

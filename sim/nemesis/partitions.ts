@@ -18,9 +18,10 @@ import {
   selected,
 } from '../targets.ts';
 import type { Moment } from '../targets.ts';
+import { forAll, frequency } from './number-rules.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
-import { BadFaultError, drawOrder, startsAt, storm, withDefaults } from './storm.ts';
+import { BadFaultError, checkAmounts, drawOrder, startsAt, stormOfChecked, withDefaults } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
 
 /** A list in an episode's arguments; empty if it is missing. */
@@ -313,6 +314,7 @@ export function partitions(
     bridge: 0,
     ring: 0,
   });
+  checkAmounts('partitions()', weights, forAll(weights, frequency), 'kinds.');
   const [unaimed] =
     Object.entries(weights).find(([kind, weight]) => weight > 0 && !/^(split|isolated|oneWay)$/.test(kind)) ??
     [];
@@ -322,7 +324,7 @@ export function partitions(
       'leave out only, or use the kinds split, isolated and oneWay',
     );
   }
-  return storm({
+  return stormOfChecked({
     ...times,
     kinds: [
       partitionKind(weights.split, only),

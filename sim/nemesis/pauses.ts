@@ -6,9 +6,10 @@
  */
 import type { Fault, Nemesis } from '../faults.ts';
 import { hosts, selected } from '../targets.ts';
+import { fraction } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { drawServer, onEachHost, startsAt, storm } from './storm.ts';
+import { checkAmounts, drawServer, onEachHost, startsAt, stormOfChecked } from './storm.ts';
 import type { Span } from './storm.ts';
 
 /** Pauses the process of each host. */
@@ -46,9 +47,10 @@ export function pauses(
   } = {},
 ): Nemesis {
   const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 2_000], leader: 0 } as const;
+  checkAmounts('pauses()', options, { leader: fraction });
   return limitable('pauses()', options, defaults, ({ leader, ...times }) => {
     const leaderWeight = Math.round(leader * 1_000);
-    return storm({
+    return stormOfChecked({
       ...times,
       kinds: [
         startsAt(pause, 1_000 - leaderWeight, (context) => ({ target: hosts(drawServer(context)) })),

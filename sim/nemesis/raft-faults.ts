@@ -6,9 +6,10 @@ import { aimedKind, crashes, majorityRestarts, powerCutInVote } from './crashes.
 import { fsyncStalls } from './disks.ts';
 import { leaderChurn } from './leader-churn.ts';
 import { slowLinks } from './links.ts';
+import { milliseconds } from './number-rules.ts';
 import { partitions } from './partitions.ts';
 import { pauses } from './pauses.ts';
-import { checkElectionMs, storm, withDefaults } from './storm.ts';
+import { checkAmounts, checkElectionMs, storm, withDefaults } from './storm.ts';
 
 /** The options of `raftFaults()`. */
 export interface RaftFaultsOptions {
@@ -44,6 +45,7 @@ export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] 
   const defaults = { electionMs: 200, startMs: 0, crashes: true };
   const { electionMs, startMs, crashes: mayCrash } = withDefaults('raftFaults()', options, defaults);
   checkElectionMs(electionMs);
+  checkAmounts('raftFaults()', options, { startMs: milliseconds });
   const span: Timeouts = (from, to, plusMs = 0) => [
     Math.ceil(from * electionMs + plusMs),
     Math.ceil(to * electionMs + plusMs),

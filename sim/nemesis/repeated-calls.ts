@@ -4,7 +4,8 @@
  */
 import type { Nemesis } from '../faults.ts';
 import { hosts } from '../targets.ts';
-import { onEachHost, startsAt, storm, withDefaults, type Span } from './storm.ts';
+import { frequency } from './number-rules.ts';
+import { checkAmounts, onEachHost, startsAt, stormOfChecked, withDefaults, type Span } from './storm.ts';
 
 export const doubleCall = onEachHost(
   {
@@ -42,10 +43,11 @@ export interface RepeatOptions {
 export function repeatedCalls(options: RepeatOptions = {}): Nemesis {
   const defaults = { everyMs: [300, 1_500], atOnce: 1, afterUnknown: 1 } as const;
   const { everyMs, atOnce, afterUnknown } = withDefaults<RepeatOptions>('repeatedCalls()', options, defaults);
+  checkAmounts('repeatedCalls()', options, { atOnce: frequency, afterUnknown: frequency });
   const onClient: Parameters<typeof startsAt>[2] = ({ servers, clients, random }) => ({
     target: clients === 0 ? hosts() : hosts(servers + random.below(clients)),
   });
-  return storm({
+  return stormOfChecked({
     everyMs,
     lastMs: 1,
     kinds: [startsAt(doubleCall, atOnce, onClient), startsAt(retriedCall, afterUnknown, onClient)],

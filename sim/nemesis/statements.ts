@@ -2,10 +2,11 @@
  * Fault model: a database's process loses its core, or waits for its disk, in the middle of a statement.
  * The statement has its snapshot, and other statements run before it writes.
  */
+import { shown } from '../../core/text/bad-option.ts';
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import { aimed } from './answers.ts';
 import type { Only } from './only.ts';
-import { BadFaultError, shown, storm, withDefaults, type Span } from './storm.ts';
+import { BadFaultError, storm, withDefaults, type Span } from './storm.ts';
 
 const release = (control: FaultControl): void => control.holdStatement?.(false);
 

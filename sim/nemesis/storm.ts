@@ -4,10 +4,13 @@
  * scenario may overlap.
  */
 import type { Random } from '../../core/ports.ts';
+import { shown } from '../../core/text/bad-option.ts';
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { earliestUs } from '../targets.ts';
+import { frequency, overlap } from './number-rules.ts';
 import { wrongName } from './option-names.ts';
+import { wrongNumber, type NumberRules } from './option-numbers.ts';
 
 /** A triggered fault may start this much later than its earliest time. */
 const TRIGGER_SLACK_US = 250_000;
@@ -87,6 +90,15 @@ export function withDefaults<O extends object>(
   return { ...defaults, ...Object.fromEntries(chosen) };
 }
 
+/**
+ * Checks the numbers that are no spans of time, and prints a warning for each likely slip.
+ * @throws BadFaultError if a value can mean nothing
+ */
+export function checkAmounts<O>(what: string, given: O, rules: NumberRules<NoInfer<O>>, prefix = ''): void {
+  const wrong = wrongNumber<O>(what, given, rules, prefix);
+  if (wrong !== null) throw new BadFaultError(wrong.message, wrong.next);
+}
+
 /** @throws BadFaultError if a time is negative or not finite, or a range ends before it begins */
 function checkSpan(name: string, span: Span): void {
   const [min, max]: readonly unknown[] = Array.isArray(span) ? span : [span, span];
@@ -107,13 +119,6 @@ export function checkElectionMs(electionMs: unknown): void {
   );
 }
 
-/** A value as its author wrote it. */
-export function shown(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;
-  const isPlain = typeof value === 'string' || (typeof value === 'object' && !(value instanceof RegExp));
-  return isPlain ? JSON.stringify(value) : String(value);
-}
-
 /** Draws microseconds from a range of milliseconds. A plain number takes no draw. */
 export function drawUs(span: Span, random: Random): number {
   if (typeof span === 'number') return Math.round(span * 1000);
@@ -127,7 +132,7 @@ export function drawWhole(range: Span, random: Random): number {
 
 function drawKind(kinds: readonly StormKind[], random: Random): StormKind {
   let total = 0;
-  for (const kind of kinds) total += kind.weight;
+  for (const kind of kinds) total += Number(kind.weight);
   let at = random.below(total);
   for (const kind of kinds) {
     at -= kind.weight;
@@ -140,7 +145,7 @@ function drawKind(kinds: readonly StormKind[], random: Random): StormKind {
  * Starts a fault every `everyMs` (start to start) for `lastMs`, until the faults of the run end. It skips an
  * instant if `atOnceMax` of its own faults are in force. A fault that waits for a trigger counts from when it
  * is armed.
- * @throws BadFaultError if no kind has a weight above 0, a time is wrong, or an option is unknown
+ * @throws BadFaultError if no kind has a weight above 0, a number is wrong, or an option is unknown
  */
 export function storm(options: {
   readonly everyMs: Span;
@@ -148,6 +153,13 @@ export function storm(options: {
   readonly kinds: readonly StormKind[];
   readonly atOnceMax?: number;
 }): Nemesis {
+  checkAmounts('storm()', options, { atOnceMax: overlap });
+  options.kinds?.forEach((kind, i) => checkAmounts('storm()', kind, { weight: frequency }, `kinds[${i}].`));
+  return stormOfChecked(options);
+}
+
+/** `storm()` for a caller that has checked the weights and the overlap under the names of its own options. */
+export function stormOfChecked(options: Parameters<typeof storm>[0]): Nemesis {
   // Named one by one, so that another name is refused.
   const { everyMs, lastMs, kinds: given } = options;
   const defaults = { everyMs, lastMs, kinds: given, atOnceMax: Infinity };

@@ -2,6 +2,7 @@
  * Finds the strongest guarantee that a history satisfies: linearizability, sequential consistency, or at
  * least some of the session guarantees. Each implies the next, so the search goes from the strongest down.
  */
+import { checkNotNegative } from '../../../core/text/bad-option.ts';
 import type { Operation } from '../history.ts';
 import { checkLinearizable, type CheckOptions, type CheckResult } from '../linearizability/check.ts';
 import type { Model } from '../linearizability/model.ts';
@@ -48,6 +49,7 @@ export function howFar<State, Op, Value>(
   operations: readonly Operation<Op, Value>[],
   options: HowFarOptions<Op, Value> = {},
 ): HowFar<Op, Value> {
+  checkNotNegative('maxSequentialStates', options.maxSequentialStates ?? 1);
   const linearizable = options.linearizable ?? checkLinearizable(model, operations, options);
   const sessionGuarantees = checkSessionGuarantees(model, operations);
   const sequential =

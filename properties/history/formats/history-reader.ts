@@ -3,6 +3,7 @@
  * and answers. It keeps one event in memory, and the open operation of each process. Only while it is unknown
  * whether values have keys does it keep more (`shape-finder.ts`).
  */
+import { checkNotNegative } from '../../../core/text/bad-option.ts';
 import type { Operation } from '../history.ts';
 import { readEdn } from './edn-events.ts';
 import { EdnForms } from './edn-forms.ts';
@@ -83,6 +84,8 @@ export class HistoryReader {
 
   constructor(options: HistoryReadOptions = {}) {
     this.#options = options;
+    for (const [name, limit] of Object.entries(options.limits ?? {}))
+      checkNotNegative(`limits.${name}`, limit ?? 0);
     this.#limits = { ...historyLimits, ...options.limits };
     this.#format = options.format ?? null;
     this.#shape = options.keyed === undefined ? {} : { keyed: options.keyed };

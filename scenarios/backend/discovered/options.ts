@@ -4,7 +4,7 @@ import type { Json } from '../../../core/observe-requests.ts';
 import { patternOf } from '../../../properties/patterns.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { CallsOptions } from '../../programs/services/calls.ts';
+import { checkLoad, type CallsOptions } from '../../programs/services/calls.ts';
 import { fieldsOf, FILE_TYPES, routesUsedBy, type RouteValues } from './given-values.ts';
 import type { Field, Route } from './play/recipe.ts';
 
@@ -52,6 +52,7 @@ export function checkOptions(options: DiscoveredOptions): void {
     perSecond: true,
   } as const;
   checkNames('options of discovered()', options, names);
+  checkLoad(options);
   const {
     url = 'http://api',
     only = [],

@@ -8,7 +8,7 @@ import type { Learner } from '../../programs/extensions.ts';
 import { searchDocumented } from '../discovered/documented.ts';
 import { fileOfCaller } from '../../programs/services/caller-folder.ts';
 import type { CallFields, CallsOptions } from '../../programs/services/calls.ts';
-import { calls } from '../../programs/services/calls.ts';
+import { calls, checkLoad } from '../../programs/services/calls.ts';
 import { lazyWorkload } from '../../programs/services/lazy-workload.ts';
 import { withComputedHeaders, type HeadersOption } from '../../programs/services/signing.ts';
 import { ApiDocument, refuse } from './document.ts';
@@ -72,6 +72,7 @@ function checkArguments(source: string, options: OpenApiOptions): void {
     weights: true,
   } as const;
   checkNames('options of openApi()', options, names);
+  checkLoad(options);
   const wrong = (what: string, value: unknown, next = EXAMPLE): never => {
     throw new ScenarioError(`openApi(): ${what}; got ${inspect(value)}.`, next);
   };

@@ -11,6 +11,7 @@ import type { Learner } from '../../programs/extensions.ts';
 import { fileOfCaller } from '../../programs/services/caller-folder.ts';
 import {
   calls,
+  checkLoad,
   type CallContext,
   type CallFields,
   type CallsOptions,
@@ -73,6 +74,7 @@ function checkArguments(file: string, options: RecordedOptions): void {
     thinkMs: true,
     perSecond: true,
   });
+  checkLoad(options);
   const wrong = (what: string, next: string): never => {
     throw new ScenarioError(`recorded(): ${what}.`, next);
   };

@@ -1,13 +1,16 @@
 /** `scenario()` checks what an author wrote and fills in the defaults. */
+import { shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
-import { delayTable } from '../../../sim/distributions.ts';
+import { count } from '../../../sim/nemesis/number-rules.ts';
 import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
+import { checkDelay, checkedNetwork } from './check-conditions.ts';
 import { checkNames } from './check-names.ts';
+import { checkNumbers } from './check-numbers.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
@@ -55,7 +58,7 @@ function checkRange(name: string, field: string, range: Range, least: number, mo
   if (!whole || min < least || max > most || min > max) {
     bad(
       name,
-      `${field} takes a whole number from ${least} to ${most}, or a range [min, max] of them; got ${JSON.stringify(range)}.`,
+      `${field} takes a whole number from ${least} to ${most}, or a range [min, max] of them; got ${shown(range)}.`,
       `Write ${field}: ${least === 0 ? 2 : 3}.`,
     );
   }
@@ -65,28 +68,19 @@ function checkMs(name: string, field: string, ms: number, least: number): void {
   if (!Number.isSafeInteger(ms) || ms < least || ms > LONGEST_MS) {
     bad(
       name,
-      `${field} takes a whole number of milliseconds from ${least} to ${LONGEST_MS}; got ${JSON.stringify(ms)}.`,
+      `${field} takes a whole number of milliseconds from ${least} to ${LONGEST_MS}; got ${shown(ms)}.`,
       `Write ${field}: 10_000.`,
     );
   }
 }
 
-function checkDelay(name: string, field: string, delay: DelaySpec): void {
+function checkDelayNames(name: string, field: string, delay: DelaySpec): void {
   checkNames(`scenario "${name}": ${field}`, delay, {
     minUs: true,
     maxUs: true,
     tailPpm: true,
     tailMaxUs: true,
   });
-  try {
-    delayTable(delay);
-  } catch (error) {
-    bad(
-      name,
-      `${field}: ${(error as Error).message}.`,
-      `Write ${field}: { minUs: 100, maxUs: 1_000, tailPpm: 0, tailMaxUs: 0 }.`,
-    );
-  }
 }
 
 /** Checks parts that are recognised by their functions alone. Such an object may have other fields. */
@@ -94,7 +88,7 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
   if (workload !== undefined && typeof (workload as Partial<typeof workload> | null)?.draw !== 'function') {
     bad(
       name,
-      `workload has no function draw; got ${shown(workload)}.`,
+      `workload has no function draw; got ${outlineOf(workload)}.`,
       Array.isArray(workload)
         ? 'For several workloads, write workload: combined(first, second).'
         : 'Write workload: mix({ put: 1, get: 1 }), or { draw: (context) => … } with your own draw().',
@@ -111,7 +105,7 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
   if (none >= 0) {
     bad(
       name,
-      `properties[${none}] is not a property; got ${shown(properties[none])}.`,
+      `properties[${none}] is not a property; got ${outlineOf(properties[none])}.`,
       `Write properties: [${some}].`,
     );
   }
@@ -134,7 +128,7 @@ function nodesOf(
   if (servers !== undefined && nodes !== undefined && nodes !== servers) {
     bad(
       name,
-      `its system has ${servers} hosts, and nodes says ${JSON.stringify(nodes)}.`,
+      `its system has ${servers} hosts, and nodes says ${shown(nodes)}.`,
       'Leave nodes out, or change how many replicas services have.',
     );
   }
@@ -161,10 +155,10 @@ function checkFunctions(name: string, system: System, called: readonly string[])
 
 function ownReach(name: string, item: Reach): Reach {
   if (typeof (item as Partial<Reach> | null)?.watch === 'function') return item;
-  return bad(name, `reach holds ${shown(item)}.`, "Write reach: ['leader-elected'], or your own Reach.");
+  return bad(name, `reach holds ${outlineOf(item)}.`, "Write reach: ['leader-elected'], or your own Reach.");
 }
 
-function shown(value: unknown): string {
+function outlineOf(value: unknown): string {
   if (Array.isArray(value)) return 'an array';
   if (typeof value !== 'object' || value === null) return typeof value;
   return `{ ${Object.keys(value).join(', ')} }`;
@@ -228,6 +222,8 @@ export function scenario(spec: ScenarioSpec): Scenario {
   checkRange(name, 'minSeeds', minSeeds, 1, Number.MAX_SAFE_INTEGER);
   const rhoPpm = spec.rhoPpm ?? 10_000;
   checkRange(name, 'rhoPpm', rhoPpm, 0, 500_000);
+  // Seeds do not draw these two, so they take no range.
+  checkNumbers('scenario()', { minSeeds, rhoPpm }, { minSeeds: count(1, 50), rhoPpm: count(0, 10_000) });
   const network = spec.network ?? {};
   checkNames(`scenario "${name}": network`, network, {
     delay: true,
@@ -236,8 +232,9 @@ export function scenario(spec: ScenarioSpec): Scenario {
     reorderPpm: true,
     reorderMaxUs: true,
   });
-  if (network.delay !== undefined) checkDelay(name, 'network.delay', network.delay);
-  if (spec.fsync !== undefined) checkDelay(name, 'fsync', spec.fsync);
+  if (network.delay !== undefined) checkDelayNames(name, 'network.delay', network.delay);
+  if (spec.fsync !== undefined) checkDelayNames(name, 'fsync', spec.fsync);
+  checkDelay('scenario()', 'fsync', spec.fsync);
 
   const listed = spec.properties.filter(
     (one, _, all) => one.isDefault !== true || !all.some(({ id, isDefault }) => id === one.id && !isDefault),
@@ -268,7 +265,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     workload: spec.workload,
     atEnd,
     nemeses,
-    network,
+    network: checkedNetwork('scenario()', network),
     fsync: spec.fsync,
     rhoPpm,
     driftPpm: spec.rhoPpm ?? traitsOf(system).conditions.driftPpm,

@@ -83,7 +83,7 @@ describe('an invalid scenario is refused, with the correction', () => {
   test.each([
     [{ name: 'no spaces' }, /letters, digits, "-" and "\/"; got "no spaces"/],
     [{ nodes: 0 }, /nodes takes a whole number from 1 to 51/],
-    [{ nodes: [5, 3] as const }, /got \[5,3\]/],
+    [{ nodes: [5, 3] as const }, /got \[5, 3\]/],
     [{ durationMs: -1 }, /durationMs takes a whole number of milliseconds/],
     [{ reach: ['leader-electd'] }, /there is no coverage goal "leader-electd"/],
     [{ properties: [lostUpdates()] }, /lost-updates checks the requests of programs/],
@@ -103,7 +103,7 @@ describe('an invalid scenario is refused, with the correction', () => {
     [{ healMs: { qorum: 1, all: 1 } }, 'healMs has no "qorum".', 'Write quorum.'],
     [{ healMs: 5_000 }, 'healMs takes an object; got 5000.', 'Write { … } with any of quorum, all.'],
     [{ network: { losPpm: 5 } }, 'network has no "losPpm".', 'Write lossPpm.'],
-    [{ fsync: { minUs: 1, maxUs: 2 } }, 'fsync: a delay of {"minUs":1,"maxUs":2} needs', /^Write fsync: \{/],
+    [{ fsync: { minUs: 1, maxUs: 2 } }, 'fsync.tailPpm of scenario() is undefined', /^Write fsync: \{/],
     [{ faults: [partitions] }, 'faults holds a function.', /^Write faults: \[partitions\(\)\]/],
     [{ nodes: undefined }, 'nodes takes a whole number from 1 to 51', 'Write nodes: 3.'],
     [{ properties: [raftSafety] }, 'properties[0] is not a property; got an array.', /\.\.\.raftSafety/],

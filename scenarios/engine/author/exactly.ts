@@ -1,9 +1,11 @@
 /** `exactly()`: a scenario with a plan that its author wrote: these faults and operations, and no others. */
 import type { Group } from '../../../core/groups/host.ts';
+import { shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Fault } from '../../../sim/faults.ts';
 import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
+import { count, forAll, integer } from '../../../sim/nemesis/number-rules.ts';
 import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type {
@@ -19,6 +21,8 @@ import { streamOf } from '../../../sim/random.ts';
 import { MATCHED, REQUEST } from '../../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
+import { checkDelay, checkedNetwork } from './check-conditions.ts';
+import { checkList, checkNumbers } from './check-numbers.ts';
 import { missingSelector } from './missing-selector.ts';
 import { checkNames } from './check-names.ts';
 import { drawClocks } from './conditions.ts';
@@ -126,6 +130,7 @@ export interface ExactMessage {
 const neverJudged = Number.MAX_SAFE_INTEGER;
 const clientsMax = 64;
 const everyBuiltIn = Object.values(builtInFaults).flat();
+const drift = integer(-999_999, Number.MAX_SAFE_INTEGER, 5_000);
 
 const runFields: NamesOf<ExactRun> = {
   servers: true,
@@ -223,11 +228,15 @@ class Exactly {
     const decisions = (this.#run.messages ?? []).map((message, i) =>
       this.#message(`messages[${i}]`, message),
     );
+    const network = checkedNetwork('exactly()', this.#run.network ?? {});
+    checkDelay('exactly()', 'fsync', this.#run.fsync);
+    checkNumbers('exactly()', this.#run.driftPpm, forAll(this.#run.driftPpm, drift), 'driftPpm.');
     const drifts = Object.entries(this.#run.driftPpm ?? {}).map(
       ([host, ppm]) => [this.#host('driftPpm', host), ppm] as const,
     );
     const firstHealed = quorum?.map((host) => this.#host('quorum', host));
     const givenGroups = groups?.map(({ id, voters }, i): Group => {
+      checkNumbers('exactly()', { id }, { id: count(0) }, `groups[${i}].`);
       const hosts = voters.map((host) => this.#host(`groups[${i}]`, host));
       return { id, voters: hosts.sort((a, b) => a - b) };
     });
@@ -272,7 +281,7 @@ class Exactly {
           clients: this.#clients,
           wire: 'structured',
           ...(system.hostNames !== undefined && { hostNames: this.#names.slice(0, hosts) }),
-          network: { ...calmNetwork(usual.network), delay, ...this.#run.network },
+          network: { ...calmNetwork(usual.network), delay, ...network },
           ...(usual.tcpVersion !== undefined && { tcpVersion: usual.tcpVersion }),
           disk: {
             fsync: this.#run.fsync ?? fsync,
@@ -321,6 +330,9 @@ class Exactly {
     }
     const atUs = this.#faultBegins(entry, fault.atMs);
     const { on, hosts, args = {} } = fault;
+    checkNumbers('exactly()', on, { nth: count(0), row: count(1) }, `${entry}.on.`);
+    checkArguments(entry, args);
+    if (everyBuiltIn.includes(known)) checkNumbers('exactly()', args, { amount: count(0) }, `${entry}.args.`);
     const restUs = this.#us('untilMs', this.#run.untilMs) - atUs;
     return {
       known,
@@ -385,6 +397,7 @@ class Exactly {
     const all = (this.#run.operations ?? []).map((operation, i) => {
       const entry = `operations[${i}]`;
       checkNames(`exactly(): ${entry}`, operation, operationFields);
+      checkNumbers('exactly()', operation, { group: count(0) }, `${entry}.`);
       return { ...operation, entry, atUs: this.#operationBegins(entry, operation.atMs) };
     });
     for (const { entry, atUs, op, ifHeld, group, client: name } of all.sort((a, b) => a.atUs - b.atUs)) {
@@ -408,6 +421,12 @@ class Exactly {
 
   #message(entry: string, message: ExactMessage): Decision {
     checkNames(`exactly(): ${entry}`, message, messageFields);
+    checkNumbers(
+      'exactly()',
+      message,
+      { nth: integer(1, Number.MAX_SAFE_INTEGER, 1), copies: count(0) },
+      `${entry}.`,
+    );
     const { from, to, nth, lost, delayMs, copies } = message;
     return {
       link: `${this.#host(entry, from)}>${this.#host(entry, to)}`,
@@ -455,7 +474,7 @@ class Exactly {
   #us(entry: string, ms: number): number {
     const us = Math.round(ms * 1_000);
     if (Number.isSafeInteger(us) && us >= 0) return us;
-    return this.#refuse(entry, `takes milliseconds, 0 or more; got ${JSON.stringify(ms)}`, '100');
+    return this.#refuse(entry, `takes milliseconds, 0 or more; got ${shown(ms)}`, '100');
   }
 
   #refuse(entry: string, why: string, write: string): never {
@@ -464,6 +483,22 @@ class Exactly {
 }
 
 const idle: ClientPlan = { mode: 'closed', operations: [] };
+
+/** Only its fault class knows what an argument means. Some are negative, such as the jump of a clock. */
+function checkArguments(entry: string, args: NonNullable<ExactFault['args']>): void {
+  const rule = {
+    takes: 'a number, or a list of hosts',
+    example: 1,
+    accepts: () => true,
+    text: false,
+  } as const;
+  for (const [name, value] of Object.entries(args)) {
+    if (Array.isArray(value)) {
+      const numbers = value.map((one: unknown) => (typeof one === 'string' ? undefined : one));
+      checkList('exactly()', `${entry}.args.${name}`, numbers, rule);
+    } else checkNumbers('exactly()', args, { [name]: rule }, `${entry}.args.`);
+  }
+}
 
 function hostsIn(target: Target): readonly number[] | null {
   return 'hosts' in target ? target.hosts : null;

@@ -1,8 +1,10 @@
 /** Flattens the faults of a scenario to one list of fault classes, and draws their episodes. */
 import type { DrawContext, EpisodeDraft, Fault, Nemesis } from '../../../sim/faults.ts';
 import { powerCut } from '../../../sim/nemesis/crashes.ts';
+import { microseconds } from '../../../sim/nemesis/number-rules.ts';
 import { partition, partitionOneWay, restCutOff } from '../../../sim/nemesis/partitions.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
+import { checkNumbers } from './check-numbers.ts';
 
 function isNemesis(item: Fault | Nemesis): item is Nemesis {
   return 'drawEpisodes' in item;
@@ -47,6 +49,7 @@ export function flattenFaults(
       );
     }
     for (const fault of isNemesis(item) ? item.faults : [item]) {
+      checkNumbers(`the fault "${fault.id}"`, fault, { tickEveryUs: microseconds });
       const known = byId.get(fault.id);
       if (known !== undefined && known !== fault) {
         throw new ScenarioError(

@@ -3,7 +3,17 @@
  * distinct, so a read identifies the write that it saw.
  */
 import { drawExponential, type Words } from '../../../sim/distributions.ts';
+import {
+  count,
+  finite,
+  forAll,
+  frequency,
+  microseconds,
+  milliseconds,
+  orRange,
+} from '../../../sim/nemesis/number-rules.ts';
 import { checkNames } from './check-names.ts';
+import { checkNumbers } from './check-numbers.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from './scenario.ts';
 import { LAST_READ } from './last-read.ts';
 
@@ -40,6 +50,9 @@ export interface MixOptions {
    */
   readonly transferEveryMs?: Range;
 }
+
+/** The rule for options such as `thinkMs`. */
+export const waitingTime = orRange({ ...milliseconds, mayStartBelowZero: true });
 
 /** Mean time between the bursts of an open loop. */
 const BURST_EVERY_US = 2_000_000;
@@ -103,7 +116,7 @@ export function drawRange(range: Range, random: Pick<Words, 'between'>): number 
 /**
  * A workload of register operations.
  * @param weights `{ put: 3, get: 5 }`
- * @throws RangeError if no weight is above 0, ScenarioError for an unknown operation or option
+ * @throws RangeError if no weight is above 0, ScenarioError for an unknown name or a wrong number
  */
 export function mix(weights: Mix, options: MixOptions = {}): Workload {
   checkNames('mix()', weights, { put: true, get: true, delete: true, cas: true });
@@ -115,13 +128,24 @@ export function mix(weights: Mix, options: MixOptions = {}): Workload {
     thinkUs: true,
     transferEveryMs: true,
   });
+  checkNumbers('mix()', weights, forAll(weights, { ...frequency, accepts: (weight) => weight >= 0 }));
+  checkNumbers('mix()', options, {
+    keys: orRange(finite(count(1))),
+    thinkMs: waitingTime,
+    burst: { ...orRange(count(0)), mayStartBelowZero: true },
+    thinkUs: finite(microseconds),
+    transferEveryMs: { ...waitingTime, accepts: (ms) => ms >= 0 },
+  });
   const table = (['put', 'get', 'delete', 'cas'] as const).flatMap((f) => {
-    const weight = weights[f] ?? 0;
+    const weight = Number(weights[f] ?? 0);
     return weight > 0 ? [{ f, weight }] : [];
   });
   const total = table.reduce((sum, { weight }) => sum + weight, 0);
   if (total === 0)
-    throw new RangeError('mix() needs an operation with a weight above 0: mix({ put: 1, get: 1 }).');
+    throw Object.assign(new RangeError('mix() needs an operation with a weight above 0.'), {
+      code: 'BAD_SCENARIO',
+      next: 'Write mix({ put: 1, get: 1 }).',
+    });
   const {
     keys = [1, 24],
     thinkMs = [10, 200],

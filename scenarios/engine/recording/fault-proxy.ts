@@ -8,6 +8,7 @@
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { badOption } from '../../../core/text/bad-option.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { Stream } from '../../../sim/random.ts';
 
@@ -213,5 +214,5 @@ function complete(faults: ProxyFaults): Required<ProxyFaults> {
 
 function whole(name: string, value: number, least: number, most: number): number {
   if (Number.isSafeInteger(value) && value >= least && value <= most) return value;
-  throw new RangeError(`${name} takes a whole number from ${least} to ${most}; got ${String(value)}`);
+  throw badOption(`${name} takes a whole number from ${least} to ${most}; got ${String(value)}`);
 }

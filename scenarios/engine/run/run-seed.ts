@@ -4,6 +4,7 @@
  *     seed ──► plan ──► world ──► observations ──► checkers ──► result
  */
 import type { Finding } from '../../../properties/finding.ts';
+import { checkNumbers, checkSeed } from '../author/check-numbers.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { Checkers } from './checkers.ts';
@@ -26,6 +27,10 @@ import { whatLedTo, type LedTo } from './what-led-to.ts';
  *   are violations of `process-alive`
  */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
+  checkSeed('runSeed()', seed);
+  // Shrinking and reports compute these, so they may be fractions, or lie before the first event.
+  const endOfRun = { takes: 'a number', example: 1_000, accepts: () => true };
+  checkNumbers('runSeed()', options, { untilUs: endOfRun, until: endOfRun });
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;

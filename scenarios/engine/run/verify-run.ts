@@ -2,6 +2,7 @@
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
+import { checkSeed } from '../author/check-numbers.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
@@ -86,5 +87,6 @@ export function verifySeed(
   onProgress?: (virtualUs: number) => void,
   events?: number,
 ): Verification {
+  checkSeed('verifySeed()', seed);
   return verifyRun(scenario, { plan: scenario.plan(seed) }, onProgress, judged, events);
 }

@@ -1,5 +1,6 @@
 /** A PostgreSQL server as a service. */
 import { resolve } from 'node:path';
+import { shown } from '../../../core/text/bad-option.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { findPackage } from '../../../sim/servers/postgres/package.ts';
 import { isValidSetting, type Settings } from '../../../sim/servers/postgres/settings.ts';
@@ -54,9 +55,9 @@ function checked(settings: unknown): Settings {
   const entries = Object.entries(settings).map(([given, value]): [string, string] => {
     // PostgreSQL reads names so (`ParseLongOption` in guc.c).
     const name = given.toLowerCase().replaceAll('-', '_');
-    if (!['string', 'number', 'boolean'].includes(typeof value))
+    if (!['string', 'number', 'boolean'].includes(typeof value) || Number.isNaN(value))
       throw new ScenarioError(
-        `The setting ${given} of postgres() is ${JSON.stringify(value)}.`,
+        `The setting ${given} of postgres() is ${shown(value)}.`,
         'Give it a text, a number, true or false.',
       );
     if (name === 'config_file')

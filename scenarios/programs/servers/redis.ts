@@ -73,16 +73,23 @@ export function redis(options: RedisOptions = {}): Service {
     replDisklessSyncDelay: true,
   });
   const { replicaOf, ...others } = options;
+  for (const [name, value] of Object.entries(others))
+    checkWords(`${name} of redis()`, wordsOf({ [name]: value }));
   const args = [
     ...wordsOf({ save: SAVE, ...given(others) }),
     ...(replicaOf === undefined ? [] : ['--replicaof', `${replicaOf} ${PORT}`]),
     // All servers of a group have the same password, because each can become the master.
     ...(options.requirepass === undefined ? [] : ['--masterauth', options.requirepass]),
   ];
+  checkWords('redis()', args);
+  return { run: serverProgram('redis'), args, restartMs: RESTART_MS };
+}
+
+/** @throws ScenarioError if the server would not start with these arguments */
+function checkWords(what: string, args: readonly string[]): void {
   try {
     new Settings(args);
   } catch (error) {
-    throw new ScenarioError(`redis(): ${(error as Error).message}`, 'Correct it, or leave it out.');
+    throw new ScenarioError(`${what}: ${(error as Error).message}`, 'Correct it, or leave it out.');
   }
-  return { run: serverProgram('redis'), args, restartMs: RESTART_MS };
 }

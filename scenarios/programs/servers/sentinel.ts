@@ -1,4 +1,5 @@
 /** Redis Sentinels as a service. */
+import { shown } from '../../../core/text/bad-option.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { PORT } from '../../../sim/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
@@ -57,10 +58,7 @@ export function sentinel(options: SentinelOptions): Service {
     refuse(`${JSON.stringify(name)} is not a valid name`, 'Use letters, digits, "." "-" and "_": mymaster.');
   for (const [field, value] of Object.entries({ quorum, ...given(numbers) }))
     if (!Number.isSafeInteger(value) || Number(value) < 1)
-      refuse(
-        `${field} must be a whole number from 1; got ${JSON.stringify(value)}`,
-        'Correct it, or leave it out.',
-      );
+      refuse(`${field} must be a whole number from 1; got ${shown(value)}`, 'Correct it, or leave it out.');
   const args = [
     ...['--monitor', `${name} ${master} ${PORT} ${quorum}`],
     ...wordsOf(numbers),

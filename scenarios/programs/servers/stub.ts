@@ -5,7 +5,9 @@
 import { inspect } from 'node:util';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNumbers } from '../../engine/author/check-numbers.ts';
 import type { Range } from '../../engine/author/scenario.ts';
+import { waitingTime } from '../../engine/author/workload.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import type { Service } from '../services/services.ts';
@@ -56,6 +58,7 @@ export function stub(answers: string, options: StubOptions = {}): Service {
       `Put the responses into a file, as its default export, and write stub('./bank.ts').`,
     );
   const file = fileOfCaller(stub, answers);
+  checkNumbers('stub()', options, { latencyMs: waitingTime, lateMs: waitingTime });
   const { latencyMs = [5, 100], lateMs = [5_000, 60_000] } = options;
   const { errors = 0.02, lostAnswers = 0.02, lateAnswers = 0.02 } = options;
   for (const [name, share] of Object.entries({ errors, lostAnswers, lateAnswers })) {

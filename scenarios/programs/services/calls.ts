@@ -1,9 +1,11 @@
 /** Workloads that call the exported functions of the clients' module. */
 import type { Words } from '../../../sim/distributions.ts';
 import { drawExponential } from '../../../sim/distributions.ts';
+import { forAll, integer } from '../../../sim/nemesis/number-rules.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNumbers } from '../../engine/author/check-numbers.ts';
 import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
-import { drawRange, operationsMax } from '../../engine/author/workload.ts';
+import { drawRange, operationsMax, waitingTime } from '../../engine/author/workload.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { withSingleCalls } from './single-calls.ts';
 
@@ -61,19 +63,14 @@ export function calls(
   checkNames('options of calls()', options, { thinkMs: true, perSecond: true, weights: true, readers: true });
   const { thinkMs = [10, 200], perSecond, weights = {}, readers = [] } = options;
   checkNames('weights of calls()', weights, Object.fromEntries(names.map((name) => [name, true])));
-  if (perSecond !== undefined && !(perSecond > 0)) {
-    throw new ScenarioError(
-      `perSecond of calls() takes a number above 0; got ${perSecond}.`,
-      'Write perSecond: 35.',
-    );
-  }
+  checkLoad(options);
   if (!Array.isArray(readers) || readers.some((name: string) => !names.includes(name))) {
     throw new ScenarioError(
       `readers of calls() takes a list of its functions (${names.join(', ')}); got ${JSON.stringify(readers)}.`,
       `Write readers: ['${names[0]!}'].`,
     );
   }
-  const table = names.flatMap((name) => Array<string>(weightOf(name, weights[name])).fill(name));
+  const table = names.flatMap((name) => Array<string>(weights[name] ?? 1).fill(name));
   const drawCall = (f: string, context: CallContext): unknown => {
     const given = functions[f] as (typeof functions)[string];
     const fields = typeof given === 'function' ? given(context) : given;
@@ -111,10 +108,14 @@ export function calls(
 
 const WEIGHT_MAX = 1_000;
 
-function weightOf(name: string, weight = 1): number {
-  if (Number.isInteger(weight) && weight > 0 && weight <= WEIGHT_MAX) return weight;
-  throw new ScenarioError(
-    `the weight of "${name}" in calls() must be a whole number from 1 to ${WEIGHT_MAX}; got ${weight}.`,
-    `Write weights: { ${name}: 2 }.`,
-  );
+/**
+ * Checks the numbers that all workloads of calls share.
+ * @throws ScenarioError
+ */
+export function checkLoad(options: Omit<CallsOptions, 'readers'>): void {
+  // Other workloads pass their options on to calls(). Under two names, a warning would come twice.
+  const what = 'the workload';
+  const perSecond = { takes: 'a number above 0', example: 35, accepts: (calls: number) => calls > 0 };
+  checkNumbers(what, options, { thinkMs: waitingTime, perSecond });
+  checkNumbers(what, options.weights, forAll(options.weights, integer(1, WEIGHT_MAX, 2)), 'weights.');
 }

@@ -66,7 +66,7 @@ const wrong: readonly (readonly [make: () => unknown, message: RegExp, next: Reg
     /master of "a" is "s-1", which does not run redis\(\)/,
     /Name one of redis\.$/,
   ],
-  [() => redis({ save: 'x' }), /^redis\(\): "x" is no value for "save"\.$/, /Correct/],
+  [() => redis({ save: 'x' }), /^save of redis\(\): "x" is no value for "save"\.$/, /Correct/],
   [
     () => services({ redis: { ...redis(), replicas: 2 }, replica: redis({ replicaOf: 'redis' }) }),
     /master of "replica" is "redis", which stands for 2 hosts/,

@@ -1,6 +1,7 @@
 /** The settings of one service or job, and their checks. */
 import { dirname, isAbsolute, join } from 'node:path';
 import { inspect } from 'node:util';
+import { shown } from '../../../core/text/bad-option.ts';
 import type { CommandStub, Program } from '../../../sim/guest/index.ts';
 import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/guest/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
@@ -143,10 +144,12 @@ export function checkService(name: string, given: string | Service): Service {
     ['restartMs', 1, 86_400_000],
     ['graceMs', 1, GRACE_MAX_MS],
   ] as const) {
-    const value = service[field] ?? least;
+    // For a time, null means the default.
+    const value =
+      field === 'replicas' && service.replicas !== undefined ? service.replicas : (service[field] ?? least);
     if (Number.isInteger(value) && value >= least && value <= most) continue;
     refuse(
-      `${field} of "${name}" must be a whole number from ${least} to ${most}; got ${JSON.stringify(value)}`,
+      `${field} of "${name}" must be a whole number from ${least} to ${most}; got ${shown(value)}`,
       `Write ${field}: ${field === 'replicas' ? 3 : 1_000}.`,
     );
   }

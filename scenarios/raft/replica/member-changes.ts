@@ -1,8 +1,11 @@
 /** An operator who changes the members of the group, while other clients work. */
+import { count, orRange } from '../../../sim/nemesis/number-rules.ts';
+import { checkNumbers } from '../../engine/author/check-numbers.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
-import { drawRange } from '../../engine/author/workload.ts';
+import { drawRange, waitingTime } from '../../engine/author/workload.ts';
 import { LAST_MEMBERS, LAST_VOTERS } from '../../engine/author/last-read.ts';
 import type { Words } from '../../../sim/distributions.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
 
 /** How often and how far the members of a group change. */
 export interface MemberChangesOptions {
@@ -21,6 +24,18 @@ const WITHIN_US = 3_000_000;
 
 /** The first client is the operator. @param others what the other clients do */
 export function memberChanges(options: MemberChangesOptions, others: Workload): Workload {
+  const everyMs = options.everyMs ?? [500, 3_000];
+  const voters = options.voters ?? [1, 5];
+  checkNumbers(
+    'memberChanges()',
+    { ...options, everyMs, voters },
+    { founders: count(0, 3), everyMs: waitingTime, voters: orRange(count(0, 3)), leaving: count(0) },
+  );
+  if ([everyMs].flat().every((ms) => ms === 0))
+    throw new ScenarioError(
+      'everyMs of memberChanges() is 0, so the changes would never end.',
+      'Write everyMs: 500.',
+    );
   return {
     draw(context): ClientPlan {
       if (context.client > 0) return others.draw(context);
@@ -28,10 +43,10 @@ export function memberChanges(options: MemberChangesOptions, others: Workload): 
       const group = new Wishes(options, servers);
       const operations: PlannedOperation[] = [];
       for (let spentUs = 0; spentUs < totalUs;) {
-        const waitUs = drawRange(options.everyMs ?? [500, 3_000], random) * 1_000;
+        const waitUs = drawRange(everyMs, random) * 1_000;
         spentUs += waitUs;
         operations.push({ waitUs, op: { f: 'members' } });
-        const wish = group.next(drawRange(options.voters ?? [1, 5], random), random);
+        const wish = group.next(drawRange(voters, random), random);
         const op = { f: 'changeMembers', ...wish, replaces: LAST_MEMBERS, withinUs: WITHIN_US };
         operations.push({ waitUs: 0, op });
       }

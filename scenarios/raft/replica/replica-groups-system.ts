@@ -12,11 +12,20 @@ import { GroupHost, type Group } from '../../../core/groups/host.ts';
 import type { Ports, Process, Random } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
+import { count, finite, integer, orRange } from '../../../sim/nemesis/number-rules.ts';
+import { checkList, checkNumbers } from '../../engine/author/check-numbers.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { GroupSelectors } from './raft-selectors.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { drawRange } from '../../engine/author/workload.ts';
-import { checkDraws, checkRules, configure, optionsOf, ReplicaClient } from './replica-system.ts';
+import {
+  checkDraws,
+  checkLimits,
+  checkRules,
+  configure,
+  optionsOf,
+  ReplicaClient,
+} from './replica-system.ts';
 import type { ReplicaConfiguration, ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
 import type { ClientProcess, Range } from '../../engine/author/scenario.ts';
 
@@ -71,29 +80,47 @@ function withTrafficShown(ports: Ports, process: Process): Process {
   return process;
 }
 
+function checkGroups(groups: readonly Group[] | GroupDraws): void {
+  const what = 'replicaGroups()';
+  if (Array.isArray(groups)) {
+    groups.forEach((group: Group, i) => {
+      checkNumbers(what, group, { id: integer(0, 0xffff_ffff, 1) }, `groups[${i}].`);
+      checkList(what, `groups[${i}].voters`, group.voters, integer(0, 63, 0));
+    });
+    return;
+  }
+  const draws = groups as GroupDraws;
+  checkNames(what, draws, {
+    count: true,
+    voters: true,
+    sleeps: true,
+    journalBytes: true,
+    showsTraffic: true,
+  });
+  checkNumbers(what, draws, {
+    count: orRange(finite(count(1))),
+    voters: orRange({ ...count(1, 3), accepts: (voters) => voters > 0 }),
+    journalBytes: integer(1, 1 << 30, 4_096),
+  });
+}
+
 /**
  * Several groups of the built-in replica, with a client that addresses them.
  * @param groups each with its number and voters, or how many to draw
  * @param draws fixes or narrows the configuration that each seed draws; it is the same for all groups of a
  *   run
  * @param parts replaced parts, to plant a bug; `ports.group` is the group
- * @throws ScenarioError for an unknown option
+ * @throws ScenarioError for an unknown option or a wrong number
  */
 export function replicaGroups(
   groups: readonly Group[] | GroupDraws,
   draws: ReplicaDraws = {},
   parts: ReplicaParts = {},
 ): ReplicaSystem {
-  if (!Array.isArray(groups))
-    checkNames('replicaGroups()', groups as GroupDraws, {
-      count: true,
-      voters: true,
-      sleeps: true,
-      journalBytes: true,
-      showsTraffic: true,
-    });
+  checkGroups(groups);
   checkDraws('the second argument of replicaGroups()', draws);
   checkRules('replicaGroups()', parts);
+  checkLimits('replicaGroups()', draws, parts);
   const sleeps = 'count' in groups && groups.sleeps === true;
   const journalBytes = 'count' in groups ? groups.journalBytes : undefined;
   const showsTraffic = 'count' in groups && groups.showsTraffic === true;

@@ -274,7 +274,7 @@ describe('a plan of groups', () => {
     expect(of([0, 1, 5])).toThrow('hosts from 0 to 4');
     expect(of([1, 0])).toThrow('ascending');
     expect(of([])).toThrow(ScenarioError);
-    expect(of([0], -1)).toThrow(ScenarioError);
+    expect(() => of([0], -1)).toThrow('groups[0].id of replicaGroups() is -1');
     const none = scenario({ ...calm, process: replicaGroups([]) });
     expect(() => none.plan(1)).toThrow('no group');
   });

@@ -19,17 +19,18 @@ import {
 import type { HeldLock } from '../../../core/client/held-lock.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import { replicaCodec, writeFrame } from '../../../core/codec.ts';
-import { limits, sessionTtl } from '../../../core/errors.ts';
+import { CoreError, limits, sessionTtl } from '../../../core/errors.ts';
 import { ownLevel } from '../../../core/level.ts';
 import type { Operation } from '../../../core/machine/operations.ts';
 import type { Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import { raftRules } from '../../../core/raft/rules.ts';
 import { Replica } from '../../../core/replica/replica.ts';
-import type { ReplicaOptions } from '../../../core/replica/options.ts';
+import { requireLimits, type ReplicaOptions } from '../../../core/replica/options.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNumbers } from '../../engine/author/check-numbers.ts';
 import { drawRange } from '../../engine/author/workload.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { CancelledWaits } from './cancelled-waits.ts';
@@ -38,6 +39,7 @@ import { endWhenRemoved, FollowingLinks } from './following.ts';
 import { isTurn, LockTasks } from './lock-tasks.ts';
 import type { Ask, ClientProcess, Done, Range, System, Waits } from '../../engine/author/scenario.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
+import { checkReplicaOptions, drawRules } from './replica-numbers.ts';
 // Scenarios of the replica name these.
 import '../reaches/built-in.ts';
 
@@ -219,6 +221,27 @@ export function checkRules(what: string, { options }: ReplicaParts): void {
     const [near] = nearest(name, Object.keys(raftRules), 1);
     if (near !== undefined) throw new ScenarioError(`${what}: Raft has no rule "${name}".`, `Write ${near}.`);
   }
+}
+
+/** @throws ScenarioError for a wrong number, or for limits that do not fit together */
+export function checkLimits(what: string, draws: ReplicaDraws, { options = {}, make }: ReplicaParts): void {
+  checkNumbers(what, draws, drawRules);
+  checkReplicaOptions(what, options);
+  if (make !== undefined) return;
+  const refusalWith = (random: Random): CoreError | null => {
+    try {
+      requireLimits(optionsOf(configure(draws, random), options, [0]), 1);
+      return null;
+    } catch (error) {
+      if (error instanceof CoreError) return error;
+      throw error;
+    }
+  };
+  // Seeds draw the limits, so some of them can run if one of the extremes can.
+  const ofLowest = refusalWith({ below: () => 0, between: (min) => min });
+  const ofHighest = refusalWith({ below: (bound) => bound - 1, between: (_, max) => max });
+  if (ofLowest !== null && ofHighest !== null)
+    throw new ScenarioError(`${what}: a replica cannot start. ${ofHighest.message}`, ofHighest.next);
 }
 
 export function configure(draws: ReplicaDraws, random: Random): ReplicaConfiguration {
@@ -467,11 +490,12 @@ export interface ReplicaSystem extends System<ReplicaConfiguration> {
  * The built-in replica with its client.
  * @param draws fixes or narrows the configuration that each seed draws
  * @param parts replaced parts, to plant a bug
- * @throws ScenarioError for an unknown option in `draws` or a misspelt rule, with the nearest names
+ * @throws ScenarioError for an unknown option in `draws`, a wrong number or a misspelt rule
  */
 export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): ReplicaSystem {
   checkDraws('replica()', draws);
   checkRules('replica()', parts);
+  checkLimits('replica()', draws, parts);
   const make = parts.make ?? ((ports: Ports, options: ReplicaOptions) => new Replica(ports, options));
   return {
     name: 'replica',

@@ -22,6 +22,7 @@
  *   accepted;
  * - whether an operation took effect after its session had ended.
  */
+import { checkNotNegative } from '../../../../core/text/bad-option.ts';
 import type { Model } from '../model.ts';
 import { coversBy, undominated } from './possible-cases.ts';
 import { isSamePlain } from '../same-plain.ts';
@@ -144,6 +145,7 @@ export const barrier: Model<BarrierState, BarrierOp, BarrierValue> = barrierWith
  * @param sessionTtlUs the shortest of all clients
  */
 export function barrierWithSessionsOf(sessionTtlUs: number): Model<BarrierState, BarrierOp, BarrierValue> {
+  checkNotNegative('sessionTtlUs', sessionTtlUs);
   return { ...rules, needsWhole: true, prepare: (operations) => prepareBarriers(operations, sessionTtlUs) };
 }
 

@@ -10,6 +10,7 @@
  * `acquire`, `renew` and `release` answer `true`, or `false` without effect: the lock is held, even by the
  * same client, or the client does not hold it.
  */
+import { badOption } from '../../../../core/text/bad-option.ts';
 import type { Operation } from '../../history.ts';
 import type { Model } from '../model.ts';
 import { answered, asked, isOneOf, keyOf, wellFormed } from './keyed.ts';
@@ -58,9 +59,7 @@ export function leasedLockOf({
   acquireRenews = false,
 }: LeasedLockOptions): Model<LeasedLockState, LeasedLockOp, boolean> {
   if (!isLength(leaseUs)) {
-    throw new RangeError(
-      `leaseUs must be a whole number of microseconds, at least 0; got ${String(leaseUs)}.`,
-    );
+    throw badOption(`leaseUs must be a whole number of microseconds, at least 0; got ${String(leaseUs)}.`);
   }
   return leased(leaseUs, acquireRenews);
 }

@@ -22,6 +22,7 @@
  * - whether a queue or a holding was full, or any error other than STALE_TOKEN and NOT_OWNER: these answers
  *   are accepted.
  */
+import { checkNotNegative } from '../../../../core/text/bad-option.ts';
 import { addAt, madeAt } from '../../../map-entries.ts';
 import { seconds } from '../../../words.ts';
 import type { Operation, Waited } from '../../history.ts';
@@ -249,6 +250,7 @@ export const lock: Model<LockState, LockOp, LockValue> = lockWithSessionsOf(usua
  * @param sessionTtlUs the shortest of all clients
  */
 export function lockWithSessionsOf(sessionTtlUs: number): Model<LockState, LockOp, LockValue> {
+  checkNotNegative('sessionTtlUs', sessionTtlUs);
   return { ...rules, needsWhole: true, prepare: (operations) => prepare(operations, sessionTtlUs) };
 }
 

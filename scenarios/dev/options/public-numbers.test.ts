@@ -1,0 +1,158 @@
+/**
+ * Gives each number that the package takes a value without a meaning, and expects an error that has a code
+ * and names the option and the value. The numbers come from the exported types, so a new option or function
+ * fails here until it is checked, or is listed below with the reason why it is no option.
+ */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import * as sg from '../../index.ts';
+import { idOf, publicNumbers, type PublicNumber } from './public-numbers.test-support.ts';
+
+/** A real host would open files and sockets. It passes the options of `Replica` and `Client` on to them. */
+const otherEntries = ['./host', './package.json'];
+
+/** Stormglass makes the values of these types, or records them in a run. */
+const madeTypes = [
+  ...['Scenario', 'ScenarioPlan', 'System', 'ConnectedSystem', 'Workload', 'Property', 'Fault', 'PlannedRun'],
+  ...['WorldPlan', 'Operation', 'Envelope', 'GroupFacts', 'Decision', 'Resolution', 'HeldBack', 'ReseedAt'],
+];
+
+const noOptions = [
+  // Data about a run or a history.
+  /^(\w+Error|BadOperation|Watchers|LogBook|RunRecorder|evidence|hosts|reduce)\./,
+  /^(howFar\.2\.linearizable|runSeed\.2\.dump|verifySeed\.4)/,
+  // Parts of the simulator and of the core, which get their numbers from a plan or from a replica.
+  /^(World|Stream|streamOf|drawDelay|drawExponential|runBareLoop|hostName)\./,
+  /^(RaftNode|GroupHost|Deadlines|createMachine|isVoter|majorityOf|quorumIndexOf|voteResult|votersOf)\./,
+  // The ids of hosts.
+  /^(Replica\.(0|1\.founders)|Client\.0\.(servers|node|boot))/,
+  // The fields of the user's requests.
+  /^discovered\.0\.(accounts|values)\./,
+];
+
+const meaningless: readonly { value: unknown; except?: RegExp }[] = [
+  { value: NaN },
+  // PostgreSQL reads its settings itself.
+  { value: '5%', except: /^postgres\./ },
+  {
+    value: -7,
+    except:
+      /^(postgres|Replica|Client|runSeed|verifySeed)\.|^driftingClocks\.0\.ppm|^exactly.*\.(args|driftPpm)\./,
+  },
+];
+
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const run = here('./idle.mjs');
+const delay = { minUs: 1, maxUs: 900, tailPpm: 0, tailMaxUs: 0 };
+const conditions = { network: { delay }, fsync: delay, healMs: { quorum: 0, all: 0 } };
+const workload = sg.mix({ put: 1 });
+const spec = { name: 'x', process: sg.replica(), nodes: 3, durationMs: 600, workload, properties: [] };
+const plain = sg.scenario(spec);
+const card = { adapter: run, servers: { n0: { run } } };
+
+/** Valid arguments of the functions that need some. */
+const required: { readonly [callee: string]: readonly unknown[] } = {
+  scenario: [{ ...spec, ...conditions }],
+  exactly: [
+    plain,
+    {
+      ...conditions,
+      servers: 3,
+      untilMs: 100,
+      faults: [{ atMs: 0, fault: 'crash', on: { event: 'send' } }],
+      operations: [{ atMs: 0, client: 'c0', op: {} }],
+      messages: [{ from: 'n0', to: 'n1', nth: 1 }],
+      groups: [{ id: 1, voters: ['n0'] }],
+    },
+  ],
+  variedScenario: [plain],
+  explore: [plain],
+  expectHolds: [plain, { seeds: 1 }],
+  runSeed: [plain, 1],
+  verifySeed: [plain],
+  mix: [{ put: 1, get: 1 }],
+  storm: [{ everyMs: 1, lastMs: 1, kinds: [{ weight: 1 }] }],
+  replicaGroups: [{ count: 1, voters: 1 }],
+  services: [{ n0: { run } }],
+  calls: [{ n0: {} }],
+  openApi: ['http://api/openapi.json'],
+  recorded: [run],
+  stub: [run],
+  balancer: [{ to: 'api' }],
+  sentinel: [{ master: 'db' }],
+  raftScenario: [{ replicas: { n0: { run }, n1: { run } }, electionMs: 100, crashes: false }],
+  lockScenario: [{ ...card, ttlMs: 1_000 }],
+  electionScenario: [{ ...card, ttlMs: 1_000 }],
+  barrierScenario: [card],
+  atEnd: ['check'],
+  checkNotes: ['check', { end() {} }],
+  FaultProxy: [{ port: 1 }],
+  parseHistory: [''],
+  expectLinearizable: [[], 'register', { minAnswered: 0 }],
+  checkLinearizable: [sg.register, []],
+  checkSequential: [sg.register, []],
+  howFar: [sg.register, []],
+  Replica: [{ servers: [0] }],
+  HistoryCheck: [sg.register],
+};
+
+const { exports } = JSON.parse(readFileSync(here('../../../package.json'), 'utf8')) as {
+  exports: { [entry: string]: { default: string } };
+};
+const files = Object.entries(exports)
+  .filter(([entry]) => !otherEntries.includes(entry))
+  .map(([, built]) => here(built.default.replace(/^\.\/dist\/(.*)\.js$/, '../../../$1.ts')));
+const options = publicNumbers(files, madeTypes).filter(
+  (one) => !noOptions.some((not) => not.test(idOf(one))),
+);
+
+/** A copy of `whole` that has the value at this path. */
+function withValue(whole: unknown, [key, ...rest]: PublicNumber['path'], value: unknown): unknown {
+  if (key === undefined) return value;
+  const copy: object =
+    typeof key === 'string' ? { ...(whole as object) } : Array.isArray(whole) ? [...whole] : [];
+  return Object.assign(copy, { [key]: withValue(Reflect.get(copy, key), rest, value) });
+}
+
+async function load({ file, callee, path, isEnd }: PublicNumber, value: unknown): Promise<void> {
+  const exported = (await import(file))[callee];
+  // A range that only starts below 0 may have an effect.
+  const otherEnd = value === -7 ? -7 : 10_000;
+  const valid = isEnd
+    ? withValue(required[callee], path.slice(0, -1), [otherEnd, otherEnd])
+    : required[callee];
+  const args = withValue(valid, path, value) as unknown[];
+  const made = await (/^[A-Z]/.test(callee) ? new exported(...args) : exported(...args));
+  // The scenario checks what all properties have in common.
+  if (typeof made?.watch === 'function') sg.scenario({ ...spec, properties: [made] });
+}
+
+test('the walk finds nested options, ranges, lists and free keys', () => {
+  expect(options.map(idOf)).toEqual(
+    expect.arrayContaining([
+      'scenario.0.network.delay.minUs',
+      'lossyLinks.0.lossPpm.1',
+      'storm.0.kinds.0.weight',
+      'calls.1.weights.n0',
+      'semaphoreOf.0',
+    ]),
+  );
+});
+
+test('each public option refuses a value that can mean nothing', async () => {
+  const unchecked: string[] = [];
+  for (const option of options) {
+    for (const { value } of meaningless.filter(({ except }) => except?.test(idOf(option)) !== true)) {
+      const { code, message } = await load(option, value).then(
+        () => ({ code: undefined, message: 'accepted' }),
+        (error: { code?: string; message: string }) => error,
+      );
+      // A message that shows its value as JSON has null for NaN.
+      const showsValue = [String(value), JSON.stringify(value)].some((text) => message.includes(text));
+      const isRefused = code?.startsWith('BAD_') && message.includes(option.name) && showsValue;
+      if (!isRefused) unchecked.push(`${idOf(option)} = ${String(value)}: ${code}: ${message}`);
+    }
+  }
+  expect(unchecked).toEqual([]);
+});
