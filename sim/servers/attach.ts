@@ -38,7 +38,7 @@ export function attachServer(guest: Guest): void {
     saveData: (save) => void (guest.machine.saveData = save),
     noteRefusal(answer, instead) {
       const message = `${guest.program.name} answered: ${answer}.`;
-      noteSimulatorError(answer, new CannotRun('UNSUPPORTED', message, instead), true);
+      noteSimulatorError(answer, new CannotRun('UNSUPPORTED', message, instead), { isOfServer: true });
     },
   };
   Object.defineProperty(guest.globals['process'], SIMULATOR, { value });

@@ -302,7 +302,7 @@ export interface ScenarioPlan {
   };
   /** Plain data that the checks of programs have learnt from a run without faults. @internal */
   readonly habits?: object;
-  /** The refusals that the survey has met at its start, although all went well. @internal */
+  /** The refused probes that the survey has met, although all went well. @internal */
   readonly harmlessRefusals?: readonly string[];
   /** The script of `atomicCalls()`, as plain data. It takes the place of load and faults. @internal */
   readonly trials?: object;

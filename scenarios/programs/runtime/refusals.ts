@@ -2,15 +2,20 @@
  * A program may catch a refusal of the simulator, and fail later for want of that feature. So a run that
  * fails after a refusal gets no verdict.
  *
- * Probes are the exception: a package tries a feature while it starts, and silently does without it. A run
- * without faults tells the two apart. If it meets the same refusal at its start, and all goes well, then the
- * programs do not need the feature.
+ * There are two exceptions, and a run without faults shows each of them. It must meet the same refusal, and
+ * go well.
+ * - A probe: a process tries a feature at its start or only once, and silently does without it.
+ * - An outage that a fault on another host has caused. A feature that a program keeps asking for may be its
+ *   lock or its backup, so the lack of it can still explain wrong data, a race, or a failed restart.
  */
+import type { Finding } from '../../../properties/finding.ts';
+import { processAlive } from '../../../properties/process-alive.ts';
 import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
+import type { Episode } from '../../../sim/plan.ts';
 import { withOverrides } from '../../../sim/servers/index.ts';
-import { usualPlanOf, withWorld } from '../../engine/author/plan-parts.ts';
+import { strikeOf, usualPlanOf, withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { learn } from '../schedule/learning.ts';
@@ -31,24 +36,95 @@ export function leavingRefusals<T>(work: () => T): T {
 
 /**
  * @param isWhole the run was not cut short
- * @param knownProbes the texts of refusals that an earlier run has shown to be probes
  * @param run makes a run of the scenario
  * @throws CannotRun if the run has failed, and that may follow from a refusal
  */
 export function checkRefusals(
   scenario: Scenario,
+  plan: ScenarioPlan,
   result: SeedResult,
   isWhole: boolean,
-  knownProbes: readonly string[],
   run: (plan: ScenarioPlan) => SeedResult,
 ): void {
   const refusals = refusalsOf(scenario, result);
+  const knownProbes = plan.harmlessRefusals ?? [];
   const hasFailed = result.findings.length > 0 || (isWhole && whyNoCall(result) !== null);
   const without = (probes: readonly string[]): readonly Refusal[] =>
-    refusals.filter(({ text, met }) => met === 'printed' || !probes.includes(text));
+    refusals.filter((one) => !isAmong(one, probes) || !staysProbe(one, plan, result));
   if (!isChecking || !hasFailed || without(knownProbes).length === 0) return;
   const needed = without([...knownProbes, ...leavingRefusals(() => probesOf(scenario, run))]);
-  if (needed.length > 0) throw noVerdict(needed, result);
+  if (
+    needed.length === 0 ||
+    leavingRefusals(() => isOutageFromElsewhere(scenario, plan, result, needed, run))
+  )
+    return;
+  throw noVerdict(needed, result);
+}
+
+/** Whether a probe of the run without faults is one in the failed run, too. */
+function staysProbe(refusal: Refusal, plan: ScenarioPlan, result: SeedResult): boolean {
+  const { met, cameAtStart, isOfServer, isRepeated, packageCall } = refusal;
+  if (met !== 'later') return met === 'start';
+  // A driver probes again whenever it reconnects.
+  if (cameAtStart === true || isOfServer) return true;
+  // What the user's own code does once may be a backup, which only a fault on its host makes necessary.
+  return (
+    isRepeated !== true &&
+    (packageCall !== undefined || faultsOnHostsOf([refusal], plan, result).length === 0)
+  );
+}
+
+/** Whether services have only died or stopped working, and faults on other hosts are enough for that. */
+function isOutageFromElsewhere(
+  scenario: Scenario,
+  plan: ScenarioPlan,
+  result: SeedResult,
+  refusals: readonly Refusal[],
+  run: (plan: ScenarioPlan) => SeedResult,
+): boolean {
+  const { findings } = result;
+  const isOutage = ({ property, rule, nodes }: Finding): boolean =>
+    property === processAlive.id
+      ? rule !== 'failed-assertion' && nodes.every((host) => host < plan.world.servers)
+      : scenario.properties.some(({ id, family }) => id === property && family === 'health');
+  if (findings.length === 0 || !findings.every(isOutage)) return false;
+  const own = faultsOnHostsOf(refusals, plan, result);
+  const episodes = plan.world.episodes.filter((episode) => !own.includes(episode));
+  if (episodes.length === 0 || refusals.some(({ code }) => code !== 'UNSUPPORTED')) return false;
+  if (own.length > 0) {
+    const spared = withWorld(plan, { episodes });
+    const again = run(spared);
+    const isSame = findings.every(({ property, rule }) =>
+      again.findings.some((one) => one.property === property && one.rule === rule),
+    );
+    return isSame && isOutageFromElsewhere(scenario, spared, again, refusals, run);
+  }
+  const calm = run(withoutFaults(plan));
+  const met = refusalsOf(scenario, calm).map(keyOf);
+  return wentWell(calm) && !gotOnlyErrors(calm) && refusals.every((one) => isAmong(one, met));
+}
+
+/** The faults that have hit a host of these refusals before a finding. */
+function faultsOnHostsOf(
+  refusals: readonly Refusal[],
+  { world }: ScenarioPlan,
+  { findings, resolutions }: SeedResult,
+): readonly Episode[] {
+  return world.episodes.filter((episode) => {
+    const strike = strikeOf(episode, resolutions);
+    if (strike === null || findings.every(({ at }) => at < strike.fromUs)) return false;
+    return refusals.some(({ hosts = strike.hosts }) => hosts.some((host) => strike.hosts.includes(host)));
+  });
+}
+
+function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
+  const network = { ...plan.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+  return withWorld({ ...plan, decisions: [] }, { episodes: [], network });
+}
+
+/** A client that does not look at the status takes an error response for a success. */
+function gotOnlyErrors({ counters }: SeedResult): boolean {
+  return counters?.['error-responses'] !== undefined;
 }
 
 /** @param refusals at least one */
@@ -66,7 +142,20 @@ export function noVerdict(refusals: readonly Refusal[], result: SeedResult): Can
 
 /** @param result of a run without faults in which all went well */
 export function probesIn(scenario: Scenario, result: SeedResult): readonly string[] {
-  return refusalsOf(scenario, result).flatMap(({ text, met }) => (met === 'start' ? [text] : []));
+  const isProbe = ({ code, met, isRepeated }: Refusal): boolean =>
+    met === 'start' ||
+    (met === 'later' && code === 'UNSUPPORTED' && isRepeated === false && !gotOnlyErrors(result));
+  return refusalsOf(scenario, result).filter(isProbe).map(keyOf);
+}
+
+/** Names a refusal across runs. */
+function keyOf({ text, packageCall }: Refusal): string {
+  return packageCall ?? text;
+}
+
+/** A stored repro may name a package's probe by its text. */
+function isAmong(refusal: Refusal, keys: readonly string[]): boolean {
+  return keys.includes(keyOf(refusal)) || keys.includes(refusal.text);
 }
 
 function refusalsOf({ system }: Scenario, { refusals = [] }: SeedResult): readonly Refusal[] {
@@ -79,13 +168,11 @@ function whyNoCall({ counts, unserved, counters }: SeedResult): string | null {
 }
 
 /**
- * The texts of the probes. Their runs have a fixed seed, so all workers and steps of shrinking decide alike.
+ * The keys of the probes. Their runs have a fixed seed, so all workers and steps of shrinking decide alike.
  */
 function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): readonly string[] {
   const plans = (): readonly ScenarioPlan[] => {
-    const usual = usualPlanOf(scenario);
-    const network = { ...usual.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
-    const plan = withWorld({ ...usual, decisions: [] }, { episodes: [], network });
+    const plan = withoutFaults(usualPlanOf(scenario));
     // A race needs no fault, but it mostly needs a second client.
     const clients = plan.clients.map((one, i) => (i === 0 ? one : { ...one, operations: [] }));
     return clients.length > 1 ? [plan, { ...plan, clients }] : [plan];

@@ -16,7 +16,8 @@ import { explainPrograms, signsOfLife } from './timeline.ts';
 
 export function runPrograms(run: Run): SeedResult {
   const { plan } = run;
-  const result = plan.trials === undefined ? runOnce(run) : runTrials(run);
+  const result =
+    plan.trials === undefined ? runOnce(run) : runTrials(run);
   if (plan.isUnjudged !== true) checkRefusalsOf(run, result);
   return plan.unserved === undefined ? result : { ...result, unserved: plan.unserved };
 }
@@ -29,7 +30,7 @@ function runOnce(run: Run): SeedResult {
 function checkRefusalsOf({ scenario, plan, options }: Run, result: SeedResult): void {
   const isWhole = options.until === undefined && options.untilUs === undefined;
   const own = { ...signsOfLife(options), tellStory: false };
-  checkRefusals(scenario, result, isWhole, plan.harmlessRefusals ?? [], (other) =>
+  checkRefusals(scenario, plan, result, isWhole, (other) =>
     runOnce({ scenario, seed: other.world.seed, plan: other, options: own }),
   );
 }

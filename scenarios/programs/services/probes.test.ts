@@ -9,6 +9,7 @@ import type { ScenarioSpec } from '../../index.ts';
 import { atomicCalls, calls, crashes, redis, scenario, services } from '../../index.ts';
 
 const ofNode = "try { require('vm').measureMemory(); } catch {}";
+const once = `if (!globalThis.hasAsked) { globalThis.hasAsked = true; ${ofNode} }`;
 const ofServer = "require('net').connect(6379, 'redis').on('error', () => {}).resume().end('COMMAND\\r\\n');";
 
 /** It forgets its counter in a crash. */
@@ -28,7 +29,12 @@ const CLIENT = `import assert from 'node:assert';
   }`;
 
 function worldOf(app: string, spec: Partial<ScenarioSpec>, job?: string) {
-  const from = folderWith({ 'app.cjs': app, 'client.mjs': CLIENT, 'job.cjs': job ?? '' });
+  const from = folderWith({
+    'app.cjs': app,
+    'client.mjs': CLIENT,
+    'job.cjs': job ?? '',
+    'node_modules/sdk.js': `exports.use = () => { ${once} };`,
+  });
   const setup = job === undefined ? [] : ['./job.cjs'];
   return scenario({
     name: 'probes',
@@ -114,4 +120,35 @@ test('the repro of a trial knows the probes, because a run with the usual load m
   const { plan, result } = (await inMacrotask(() => runSeed(world, 1))).runs![0]!;
   const ref = { from: 'catalogue', name: 'probes', file: '', exportName: '' } as const;
   expect(makeRepro(ref, result, plan, 0, true).plan.harmlessRefusals).toHaveLength(1);
+});
+
+test('a race stands after a probe in the first request', async () => {
+  expect(await outcomeOf(seats('', once), trials())).toMatch(/^Two requests GET \/ at once/);
+});
+
+test('data that a crash loses may have needed what the program asked for once', async () => {
+  expect(await outcomeOf(counter('', once))).toMatch(/^UNSUPPORTED /);
+});
+
+const redisDown = () => ({ faults: [crashes({ only: 'redis', everyMs: 3_000, downMs: 500 })] });
+
+test.each([once, ofNode, ofNode.replace('catch {}', 'catch (error) { console.warn(error.message); }')])(
+  'a death while another host is down stands after %s',
+  async (use) => {
+    expect(await outcomeOf(seats('', use), redisDown())).toMatch(/^app threw: .*a refusal was caught/);
+  },
+);
+
+test('a death does not stand if only the fault has led to the refusal', async () => {
+  const recovers = `process.on('uncaughtException', () => { ${ofNode} process.exit(1); });`;
+  expect(await outcomeOf(seats(recovers), redisDown())).toMatch(/^UNSUPPORTED /);
+});
+
+test("a package's probe is the same one, whichever line uses the package first", async () => {
+  const uses = `if (require('fs').existsSync('/tmp/used')) sdk.use();
+    sdk.use();
+    require('fs').writeFileSync('/tmp/used', '', { flush: true });`;
+  expect(await outcomeOf(counter("const sdk = require('sdk');", uses))).toMatch(
+    /^client-1 failed .* twice .*a refusal was caught/,
+  );
 });

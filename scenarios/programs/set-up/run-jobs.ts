@@ -75,7 +75,11 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
   if (finding !== undefined) throw refusals.length > 0 ? noVerdict(refusals, result) : failed(hosts, finding);
   if (data === null) throw unfinished(hosts);
   // For the runs, all that the jobs have met was at the start.
-  return { data, refusals: refusals.map((one) => ({ ...one, met: 'start' })), warnings: hosts.warnings() };
+  return {
+    data,
+    refusals: refusals.map((one) => ({ ...one, met: 'start', hosts: undefined })),
+    warnings: hosts.warnings(),
+  };
 }
 
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {

@@ -4,7 +4,7 @@ import { uvErrors } from '../linux/numbers.ts';
 import { currentGuest } from '../program/current.ts';
 import { PlacedError } from './placed-error.ts';
 import { noteSimulatorError } from './simulator-errors.ts';
-import { realStack, shownCaller } from './stack.ts';
+import { callerInPackage, realStack, shownCaller } from './stack.ts';
 
 export type GuestCode = 'GUEST_UNSUPPORTED' | 'GUEST_IN_PROMISE';
 
@@ -26,9 +26,11 @@ export function unsupported(what: string, instead: string): GuestError {
   const place = caller === null ? '' : ` The call is at ${caller}.`;
   const error = new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}${place}`);
   const origin = { program: currentGuest()?.program.name ?? '', place: caller && realStack(caller) };
+  const inPackage = callerInPackage();
   noteSimulatorError(
     error.message,
     new PlacedError('UNSUPPORTED', origin, `${what} cannot be simulated.`, instead),
+    inPackage === null ? {} : { packageCall: `${what} at ${inPackage}` },
   );
   return error;
 }

@@ -6,6 +6,7 @@
 import { CannotRun } from '../../cannot-run.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
 import { briefMessage, withEarlier } from './placed-error.ts';
 
 /** One such error, as plain data. */
@@ -19,6 +20,17 @@ export interface Refusal extends Pick<CannotRun, 'code' | 'message' | 'next'> {
    * `printed`: a program printed it, and so did not take it for such a probe.
    */
   readonly met: 'start' | 'later' | 'printed';
+  /** A process has asked again after it was refused, so it has not settled for doing without. */
+  readonly isRepeated?: boolean;
+  /** It came while a program started, and perhaps also later. */
+  readonly cameAtStart?: boolean;
+  /**
+   * What an installed package has asked for, and where. Unlike `text`, it does not depend on which of the
+   * user's lines was the first to use the package.
+   */
+  readonly packageCall?: string | undefined;
+  /** The hosts on which it came. Undefined: it may concern any host. */
+  readonly hosts?: readonly number[] | undefined;
   /** A built-in server has refused, and not Node's API. */
   readonly isOfServer: boolean;
 }
@@ -33,9 +45,15 @@ const KEPT_MAX = 8;
 /** By the text of the error, because programs wrap errors, and send their texts to others. */
 const errors = new Map<string, CannotRun>();
 const refusalsOfRun = new Map<string, Refusal>();
+/** When each process first met each refusal. */
+const firstTimesOf = perBoot(() => new Map<string, number>());
 
 /** @param text the message of the error that the program gets */
-export function noteSimulatorError(text: string, cause: CannotRun, isOfServer = false): void {
+export function noteSimulatorError(
+  text: string,
+  cause: CannotRun,
+  { isOfServer = false, packageCall }: Partial<Pick<Refusal, 'isOfServer' | 'packageCall'>> = {},
+): void {
   const guest = currentGuest();
   if (guest === null) return;
   const { refusals } = guest.machine.setbacks;
@@ -43,10 +61,22 @@ export function noteSimulatorError(text: string, cause: CannotRun, isOfServer = 
   errors.set(text, told);
   const isEarly = isOfServer ? guest.loopMs() < CLIENTS_START_IN_MS : isStarting(guest);
   const { code, message, next } = told;
-  if ((refusalsOfRun.get(text)?.met ?? 'start') === 'start') {
-    const met = isEarly ? 'start' : 'later';
-    refusalsOfRun.set(text, { code, message, brief: briefMessage(told), next, text, met, isOfServer });
-  }
+  const known = refusalsOfRun.get(text);
+  const firstMs = firstTimesOf(guest).get(packageCall ?? text) ?? guest.loopMs();
+  firstTimesOf(guest).set(packageCall ?? text, firstMs);
+  refusalsOfRun.set(text, {
+    code,
+    message,
+    brief: briefMessage(told),
+    next,
+    text,
+    isOfServer,
+    met: known !== undefined && known.met !== 'start' ? known.met : isEarly ? 'start' : 'later',
+    cameAtStart: known?.cameAtStart === true || isEarly,
+    packageCall,
+    isRepeated: known?.isRepeated === true || (!isEarly && firstMs < guest.loopMs()),
+    hosts: [...new Set([...(known?.hosts ?? []), guest.ports.node])],
+  });
   if (cause.code === 'UNSUPPORTED' && refusals.size < KEPT_MAX) refusals.set(text, cause);
 }
 

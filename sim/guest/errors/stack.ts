@@ -145,6 +145,13 @@ export function shownCaller(): string | null {
   return frame === undefined ? null : `${shown(frame.file)}:${frame.line}`;
 }
 
+/** The line that called, as programs see it. Null unless it is in an installed package. */
+export function callerInPackage(): string | null {
+  if (currentGuest() === null) return null;
+  const [frame] = withStackOf(FRAMES, currentFrames);
+  return frame === undefined || isInOwnFile(frame) ? null : `${shown(frame.file)}:${frame.line}`;
+}
+
 /** Packages have many functions between the program's call and the socket. */
 const FRAMES = 60;
 
