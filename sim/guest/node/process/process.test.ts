@@ -41,3 +41,11 @@ test('abort ends a program at once, without its listeners of exit', async () => 
   const { lines, exits } = await runProgram(program, { mayFail: true });
   expect([lines, exits]).toEqual([[], [{ host: 'program', code: 134 }]]);
 });
+
+test('the bindings that Lodash and safer-buffer read', async () => {
+  const text = `const { isDate, isTypedArray, isProxy } = process.binding('util');
+    console.log(isDate(new Date()), isTypedArray(new Date()), isTypedArray(Buffer.alloc(1)), isProxy);
+    console.log(typeof process.binding('buffer').kStringMaxLength);`;
+  const { lines } = await runProgram(text, { file: 'program.cjs' });
+  expect(lines).toEqual(['true false true undefined', 'number']);
+});

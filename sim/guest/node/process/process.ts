@@ -156,7 +156,10 @@ export function makeProcess(guest: Guest): object {
     },
     kill: makeKill(guest),
     binding: (name: string) =>
-      bindingOf(guest, name) ?? new Proxy({}, { get: () => refuse(`binding('${name}')`) }),
+      bindingOf(guest, name) ??
+      new Proxy(limitsOfBinding(guest, name), {
+        get: (limits, key) => limits[key] ?? refuse(`binding('${name}')`),
+      }),
     emitWarning: real.emitWarning,
     setUncaughtExceptionCaptureCallback(capture: Capture | null) {
       if (capture !== null && captures.has(own))
@@ -197,10 +200,26 @@ export function makeProcess(guest: Guest): object {
   return admit('process', own, seen);
 }
 
+/** The members of `util.types` that `process.binding('util')` has. Lodash uses them. */
+const LEGACY_TYPE_CHECKS = `isAnyArrayBuffer isArrayBuffer isArrayBufferView isAsyncFunction isDataView isDate
+  isExternal isMap isMapIterator isNativeError isPromise isRegExp isSet isSetIterator isTypedArray
+  isUint8Array`.split(/\s+/);
+
+/** The numbers in a binding whose functions are refused. safer-buffer reads them. */
+function limitsOfBinding(guest: Guest, name: string): Record<string | symbol, unknown> {
+  if (name !== 'buffer') return {};
+  const { kMaxLength, kStringMaxLength } = guest.builtin('buffer') as Record<string, unknown>;
+  return { kMaxLength, kStringMaxLength };
+}
+
 /** Inner parts of Node that old packages read. */
 function bindingOf(guest: Guest, name: string): object | null {
   const of = (module: string): object => (guest.builtin(module) as { constants: object }).constants;
   if (name === 'constants') return { os: of('os'), fs: of('fs'), crypto: of('crypto'), zlib: of('zlib') };
+  if (name === 'util') {
+    const { types } = guest.builtin('util') as { types: Record<string, unknown> };
+    return Object.fromEntries(LEGACY_TYPE_CHECKS.map((check) => [check, types[check]]));
+  }
   if (name !== 'http_parser') return null;
   const { methods, HTTPParser } = httpParserOf(guest);
   return { methods: [...methods], HTTPParser };
