@@ -21,6 +21,7 @@ function oneSeed(writes: readonly string[], more: Counters = {}, seed = outcome(
 
 test.each([
   [refused, 'none of its 2 writes works'],
+  [[...refused, 'logout POST /bye'], 'none of its 2 writes works, apart from sign-up, login and logout'],
   [[...refused, 'login POST /login'], 'none of its 2 writes works, apart from sign-up and login'],
   [['refused POST /a'], 'its only write does not work'],
 ])('if no write works, the exit code is 4 (%#)', (writes, why) => {

@@ -82,6 +82,10 @@ function learntFrom(system: System, choices: Choices): Learnt {
     const laterObstacle = searcher.rehearse({ clients: CLIENTS }, found.base, function* (player) {
       yield* rehearsal.walk(player);
       yield* rehearsal.repeatInserts(player);
+      yield* rehearsal.noteLogouts(
+        player,
+        search.climbs.filter(({ route }) => !searcher.unsupported.has(route.name)),
+      );
     });
     obstacle = laterObstacle ?? searchObstacle;
   } while (searcher.fallsBack(setting, [...rehearsal.refusals.keys()]));

@@ -52,6 +52,8 @@ export interface Outcomes {
   readonly failedFunction: Refusal | undefined;
   /** The routes of sign-ups and logins. */
   readonly entrances: readonly string[];
+  /** As in `Rehearsal`. */
+  readonly logouts: readonly string[];
   /** The places in the option `accounts` of those that no login has accepted. */
   readonly unusedAccounts: readonly number[];
   /** Routes that a guess has made fail. */
@@ -112,6 +114,7 @@ export function outcomesOf(
       .filter((climb) => !isWorking(climb))
       .map((climb) => refusalOf(climb, search, rehearsal, unsupported)),
     entrances,
+    logouts: rehearsal.logouts,
     unusedAccounts: search.unusedAccounts,
     errors: errorsOf(search),
   };

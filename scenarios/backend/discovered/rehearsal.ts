@@ -2,11 +2,13 @@
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { showProgress } from '../../engine/run/phases.ts';
 import type { Script } from '../atomic/world/lab.ts';
+import { findLogouts } from './logouts.ts';
 import type { Call, Planned, Sent } from './play/call-log.ts';
 import type { Numbers } from './play/fresh.ts';
 import type { Player } from './play/player.ts';
 import { isSafe, type Book, type Field, type Known } from './play/recipe.ts';
 import { Scope } from './play/scope.ts';
+import type { Climb } from './search/climb.ts';
 
 export interface WalkCall extends Planned {
   /** Many calls share it. */
@@ -25,6 +27,8 @@ const JWT = /\beyJ[\w-]+\.eyJ/;
 export class Rehearsal {
   /** By route: the response that it has got in place of a success. */
   readonly refusals = new Map<string, Sent | null>();
+  /** Writes that only end or renew a session. The list is complete if no other write works. */
+  logouts: readonly string[] = [];
   readonly #book: Book;
   #player: Player | undefined;
   /** The next user who serves only one request. */
@@ -88,6 +92,11 @@ export class Rehearsal {
     for (const { route, inserts, mayEndSession } of this.#book.known.values())
       if (inserts.length > 0 && !route.isFunction && !mayEndSession && !this.refusals.has(route.name))
         yield* this.#repeat(route.name, player);
+  }
+
+  *noteLogouts(player: Player, climbs: readonly Climb[]): Script {
+    const repeatable = climbs.filter(({ route }) => !this.refusals.has(route.name));
+    this.logouts = yield* findLogouts(player, repeatable, () => (this.#spareUser += 1));
   }
 
   *#repeat(route: string, player: Player): Script {

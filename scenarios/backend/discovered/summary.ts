@@ -26,14 +26,16 @@ export function operationsOf(learnt: Learnt): Operations {
 }
 
 export function countersOf(learnt: Learnt): Counters {
-  const { working, refusals, entrances, obstacle } = learnt;
-  const others = working.filter((route) => !entrances.includes(route));
+  const { working, refusals, entrances, logouts, obstacle } = learnt;
+  const others = working.filter((route) => !entrances.includes(route) && !logouts.includes(route));
   // An account is of no use if nothing can be done with it.
-  const counts = (route: string): boolean =>
-    !entrances.includes(route) || others.length + refusals.length === 0;
+  const stateOf = (route: string): string => {
+    if (others.includes(route) || others.length + refusals.length === 0) return 'works';
+    return entrances.includes(route) ? 'login' : 'logout';
+  };
   return zeroCounts({
     writes: [
-      ...working.map((route) => `${counts(route) ? 'works' : 'login'} ${route}`),
+      ...working.map((route) => `${stateOf(route)} ${route}`),
       ...refusals.map(({ route }) => `refused ${route}`),
     ],
     discovered: [headlineOf(learnt)],
