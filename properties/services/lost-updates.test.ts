@@ -3,6 +3,7 @@ import type { Observation } from '../../core/observe.ts';
 import { statingFacts } from '../../sim/servers/notes.test-support.ts';
 import { ObservedRun } from '../observed-run.test-support.ts';
 import { lostUpdates } from './lost-updates.ts';
+import { differInClocks } from './parts.ts';
 
 type How = 'replaced' | 'in one step' | 'cached';
 type Value = string | null;
@@ -392,4 +393,20 @@ test.each([
 
 test('what one generated request has read does not count for the next one of its call', () => {
   expect(chains({ amount: 2 }, 'stock', true).findings).toEqual([]);
+});
+
+test.each<(ms: number) => string>([
+  (ms) => String(ms / 1_000),
+  (ms) => `${ms}.25`,
+  (ms) => `${ms}000`,
+  (ms) => `[${ms}000000]`,
+  (ms) => new Date(ms).toUTCString(),
+  (ms) => new Date(ms).toString(),
+  (ms) => `at ${new Date(ms + 7_200_000).toISOString().replace('Z', '+02:00')}`,
+  (ms) => `at ${new Date(ms).toISOString().replace('Z', '+00')}`,
+])('a value is a time only if the clock agrees: %s', (format) => {
+  const nowMs = 1_700_000_001_465;
+  const values = [format(nowMs - 900), format(nowMs), format(nowMs + 535)] as const;
+  expect(differInClocks(values, [nowMs, nowMs + 535])).toBe(true);
+  expect(differInClocks(values, [nowMs + 60_000, nowMs + 60_535])).toBe(false);
 });

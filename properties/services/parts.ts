@@ -74,8 +74,12 @@ export function isTime(text: string | undefined): boolean {
 
 /** A program takes the time a little before it writes. */
 const CLOCK_APART_MS = 5_000;
-/** Dates with a time of day, and seconds or milliseconds since 1970. */
-const ANY_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|\+00(?::00)?)?|\b[12]\d{9}(?:\d{3})?\b/g;
+const ISO_DATE = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d(?::?\d\d)?\b)?/;
+/** As `toUTCString()` and `toString()` write a date. */
+const WORDED_DATE = /\w{3},? (?:\d\d \w{3}|\w{3} \d\d) \d{4} \d\d:\d\d:\d\d GMT(?:[+-]\d{4})?/;
+/** Seconds, milliseconds, microseconds or nanoseconds since 1970, with or without a fraction. */
+const EPOCH_TIME = /\b[12]\d{9}(?:\d{3}){0,3}(?:\.\d+)?\b/;
+const ANY_TIME = new RegExp(`${ISO_DATE.source}|${WORDED_DATE.source}|${EPOCH_TIME.source}`, 'g');
 
 /**
  * Whether two writes have only replaced times, each by the clock's time at that write.
@@ -100,6 +104,10 @@ export function differInClocks(
 }
 
 function millisecondsOf(time: string): number {
-  if (/^\d+$/.test(time)) return Number(time.padEnd(13, '0'));
-  return Date.parse(`${time.replace(' ', 'T').replace(/(Z|\+.*)$/, '')}Z`);
+  // In each unit, the first ten digits are the seconds.
+  if (EPOCH_TIME.test(time)) return Number(time.replace('.', '').padEnd(13, '0').slice(0, 13));
+  if (WORDED_DATE.test(time)) return Date.parse(time);
+  // With a space in place of the T, the engine also reads an offset without minutes.
+  const hasZone = /:.*[Z+-]/.test(time);
+  return Date.parse(`${time.replace('T', ' ')}${hasZone ? '' : 'Z'}`);
 }
