@@ -93,7 +93,14 @@ export type DetailObservation =
       isTruncation: boolean;
     })
   /** A system call on a path, by a program that has `notesFileCalls`. `error`: its code; empty: none. */
-  | (Origin & { kind: 'fileCalled'; call: string; path: string; dest?: string; error: string })
+  | (Origin & {
+      kind: 'fileCalled';
+      call: string;
+      path: string;
+      dest?: string;
+      flags?: string;
+      error: string;
+    })
   /** A power cut has changed files. */
   | { kind: 'filesLost'; losses: readonly FileLoss[] }
   /** An fsync of a file or a folder has ended. */

@@ -182,8 +182,8 @@ const programs = {
   recorded: (o) => oneLine(noteWords(o)),
   raftSent: (o, name) => oneLine(sentWords(o.message, name(o.to))),
   raftGot: (o, name) => oneLine(gotWords(o.message, name(o.from))),
-  fileCalled: ({ call, path, dest, error }) =>
-    `called ${call}(${oneLine(dest === undefined ? path : `${path}, ${dest}`)}) → ${error || 'ok'}`,
+  fileCalled: ({ call, path, dest, flags, error }) =>
+    `called ${call}(${oneLine([path, dest ?? flags ?? []].flat().join(', '))}) → ${error || 'ok'}`,
   recorderEnded: () => 'saw the end of a process or thread that had recorded notes',
   sometimes: (o) => `${o.isReached ? 'reached' : 'may reach'}: ${oneLine(o.text)}`,
   workerDied: ({ error }) =>

@@ -6,7 +6,7 @@ import type { Path } from './paths.ts';
 import { textOf } from './paths.ts';
 import { Problem } from './problems.ts';
 import type { Steps } from './steps.ts';
-import { call, fsync } from './steps.ts';
+import { call, callOpen, fsync } from './steps.ts';
 import type { FileTrace } from './trace.ts';
 import { copyMode, descriptorOf } from './validity.ts';
 import type { Volume } from './volume.ts';
@@ -125,7 +125,7 @@ function* open({ files, at, trace }: Surroundings, path: Path, flags: number, mo
   const text = textOf(path);
   const full = at(text);
   const user = trace?.user;
-  return yield* call('open', () => files.open(full, flags, mode, user), text);
+  return yield* callOpen(() => files.open(full, flags, mode, user), text, flags);
 }
 
 function close({ files }: Surroundings, file: number): Steps<void> {

@@ -26,6 +26,18 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     const full = at(text);
     return yield* call(name, () => act(full), text);
   }
+  /** As `onPath`, but the result is undefined if there is no such file. */
+  function* unlessMissing<T>(name: string, path: Path, act: (full: string) => T): Steps<T | undefined> {
+    const result = yield* onPath(name, path, (full) => {
+      try {
+        return act(full);
+      } catch (error) {
+        if (isMissing(error)) return error;
+        throw error;
+      }
+    });
+    return result instanceof Problem ? undefined : result;
+  }
   function* onPaths(
     name: string,
     from: Path,
@@ -54,17 +66,15 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
 
   const look = (name: string, follows: boolean) =>
     function (path: Path, bigint: boolean, _: unknown, throwIfNoEntry?: boolean): Steps<Stats | undefined> {
-      return onPath(name, path, (full) => {
-        const found = throwIfNoEntry === false ? quietly(full, follows) : volume.find(full, follows).found;
-        return found === null ? undefined : statsOf(found, bigint);
-      });
+      const act = (full: string): Stats => statsOf(volume.find(full, follows).found, bigint);
+      return throwIfNoEntry === false ? unlessMissing(name, path, act) : onPath(name, path, act);
     };
   /** Null if there is nothing. */
-  function quietly(path: string, follows = true): Found | null {
+  function quietly(path: string): Found | null {
     try {
-      return volume.locate(path, follows).found;
+      return volume.locate(path).found;
     } catch (error) {
-      if (error instanceof Problem && (error.code === 'ENOENT' || error.code === 'ENOTDIR')) return null;
+      if (isMissing(error)) return null;
       throw error;
     }
   }
@@ -132,7 +142,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
       }),
     *existsSync(path: Path): Steps<boolean> {
       try {
-        return yield* onPath('access', path, (full) => quietly(full) !== null);
+        return (yield* unlessMissing('access', path, (full) => volume.find(full))) !== undefined;
       } catch {
         return false;
       }
@@ -157,13 +167,18 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     futimes: (file: number, accessed: number, modified: number) =>
       changeOpen('futime', file, times(accessed, modified)),
 
-    mkdir: (path: Path, permissions: number, recursive: boolean) =>
-      onPath('mkdir', path, (full) => {
+    *mkdir(path: Path, permissions: number, recursive: boolean): Steps<string | undefined> {
+      const first = yield* onPath('mkdir', path, (full) => {
         const masked = permissions & ~volume.mask;
-        if (recursive) return makeFolders(full === '' ? full : resolve(full), textOf(path), masked);
+        if (recursive)
+          return (
+            makeFolders(full === '' ? full : resolve(full), textOf(path), masked) ?? new Problem('EEXIST')
+          );
         volume.makeFolder(volume.locate(full, false), masked);
         return undefined;
-      }),
+      });
+      return first instanceof Problem ? undefined : first;
+    },
     *mkdtemp(prefix: Path, encoding: Encoding): Steps<string | Buffer> {
       const text = textOf(prefix);
       const path = text + Array.from({ length: 6 }, () => LETTERS[random.below(LETTERS.length)]).join('');
@@ -231,6 +246,10 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
       onPath('realpath', path, (full) => inEncoding(volume.find(full).path, encoding)),
   };
   return { calls, internalModuleStat };
+}
+
+function isMissing(error: unknown): error is Problem {
+  return error instanceof Problem && (error.code === 'ENOENT' || error.code === 'ENOTDIR');
 }
 
 /** A link at the end of a path is removed itself, also if a slash follows. */

@@ -29,6 +29,19 @@ export function* call<T>(name: string, act: () => T, path?: string, dest?: strin
   return (yield { kind: 'call', name, path, dest, act: () => systemCall(name, act, path, dest) }) as T;
 }
 
+/** The system call `open`. Timelines show its flags, because they decide whether it is exclusive. */
+export function* callOpen(act: () => number, path: string, flags: number): Steps<number> {
+  const name = 'open';
+  return (yield {
+    kind: 'call',
+    name,
+    path,
+    dest: undefined,
+    flags,
+    act: () => systemCall(name, act, path),
+  }) as number;
+}
+
 /** An fsync. The disk decides its duration. */
 export function* fsync(name: string, find: () => Sync): Steps<void> {
   yield { kind: 'fsync', name, find: () => systemCall(name, find) };
