@@ -188,8 +188,9 @@ const orders = {
   properties: [
     ['data'],
     ['run', 'history', 'raft'],
-    ['requests', 'notes', 'card'],
+    ['requests', 'card'],
     ['services'],
+    ['notes'],
     ['health'],
     ['suspicions'],
     ['atomic'],

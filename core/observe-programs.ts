@@ -209,6 +209,8 @@ export type ProgramObservation =
       /** Names a child process or a worker thread for people: `pid 201`. */
       subprocess?: string | undefined;
       origin?: Origin;
+      /** The request or call that the program worked on, in a run that follows requests. @internal */
+      workedOn?: string;
       /** Set if it called `raft`, `lock` or `barrier`. Such a note has no fields. @internal */
       protocol?: ProtocolNote;
     }

@@ -175,6 +175,8 @@ export interface Property {
    * costs time.
    */
   readonly hearsNotes?: boolean;
+  /** As `hearsNotes`, for a property that also checks systems without programs. @internal */
+  readonly followsCalls?: boolean;
   /** Whether it needs the messages of Raft that programs send each other. @internal */
   readonly hearsMessages?: boolean;
   /**

@@ -1,5 +1,5 @@
 import type { Property } from '../property.ts';
-import { Beginnings } from './beginnings.ts';
+import { Beginnings, type Beginning } from './beginnings.ts';
 import type { FieldNames, Named, Note } from './note.ts';
 import { authorOf, idIn, keyIn, ofKey } from './note.ts';
 import type { NoteRun } from './note-property.ts';
@@ -42,7 +42,7 @@ export function inOrder(options: InOrderOptions = {}): Property {
   checkOptions('in-order', options, known);
   const { done = 'done', accepted = 'accepted', n, settleMs = LATE_WORK_MS } = options;
   const hasNumber = ({ fields }: Note): boolean => n !== undefined || Object.hasOwn(fields, 'n');
-  return noteProperty({
+  const property = noteProperty({
     id: idOf('in-order', options, options.done),
     sentence: `The jobs of each key are recorded as ${quoted(done)} in the right order.`,
     judges: `done jobs with a number n, or with a note ${quoted(accepted)}`,
@@ -56,6 +56,7 @@ export function inOrder(options: InOrderOptions = {}): Property {
       return { waits: () => true };
     },
   });
+  return { ...property, followsCalls: n === undefined };
 }
 
 function judgeByNumber(run: NoteRun, { per, n: field = 'n' }: InOrderOptions): (note: Note) => void {
@@ -78,11 +79,10 @@ function judgeByNumber(run: NoteRun, { per, n: field = 'n' }: InOrderOptions): (
   };
 }
 
-interface Job {
+interface Job extends Beginning {
   readonly name: Named;
   readonly key: Named;
   readonly accepted: Note;
-  readonly beganUs: number;
 }
 
 /** One job is before another if it was accepted before anybody began to hand in the other. */
@@ -105,7 +105,7 @@ class AcceptedOrder {
     const { by, per } = this.#options;
     const [name, key] = [idIn(note.fields, by), keyIn(note.fields, per)];
     if (name === null || key === null || this.#jobs.has(name.value)) return;
-    const job = { name, key, accepted: note, beganUs: this.#beginnings.ofJob(name.value, note) };
+    const job = { name, key, accepted: note, ...this.#beginnings.ofJob(name.value, note) };
     this.#jobs.set(name.value, job);
     if (this.#done.has(name.value)) this.#countAsDone(job);
   }
@@ -120,13 +120,17 @@ class AcceptedOrder {
     this.#countAsDone(job);
     if (ahead === undefined || ahead.beganUs <= job.accepted.evidence.at) return;
     const doneAhead = this.#done.get(ahead.name.value)!;
-    this.#run.fail({
+    const violation = {
       rule: 'out-of-order',
       message: `${authorOf(note)} recorded '${note.name}' for ${name.words}${ofKey(job.key)}, after ${authorOf(doneAhead)} had recorded it for ${ahead.name.words}, which was handed in later.`,
       about: name.about,
       evidence: [job.accepted, ahead.accepted, doneAhead, note].map(({ evidence }) => evidence),
       details: this.#run.adviceOn(job.key),
-    });
+    };
+    if (ahead.earliestUs > job.accepted.evidence.at) return this.#run.fail(violation);
+    const message = `Not proved: ${violation.message} But ${ahead.name.words} may come from an earlier call that got no response.`;
+    const line = "make the job's id a field of the call's argument";
+    this.#run.context.suspect({ ...violation, message }, { toRule: line, toSilence: line });
   }
 
   #countAsDone(job: Job): void {

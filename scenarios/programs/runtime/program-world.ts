@@ -49,7 +49,8 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     mayGoOn ? new Revival(world) : null,
   );
   const hearsNotes = scenario.properties.some(
-    (one) => one.hearsNotes === true || propertyFor(plan, one).hearsNotes === true,
+    (one) =>
+      one.hearsNotes === true || one.followsCalls === true || propertyFor(plan, one).hearsNotes === true,
   );
   const triggers = requestTriggers(scenario.system, plan, world);
   const onNote = (observation: Observation, envelope: Envelope): void => {

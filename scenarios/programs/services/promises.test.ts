@@ -102,6 +102,29 @@ describe('inOrder', () => {
     };
     expect(await verdict(inOrder(), programs)).toBe(expected);
   });
+
+  const inRequest = "record('accepted', { job })";
+  test.each([
+    ['shift', inRequest, '', 'held'],
+    ['shift', inRequest, '.catch(() => {})', 'held'],
+    ['shift', 'stored.push(job)', '', 'held'],
+    ['pop', inRequest, '', 'out-of-order'],
+  ])(
+    'a job that is accepted after its call has timed out: %s, %s%s',
+    async (take, accept, caught, expected) => {
+      const programs = {
+        'a.js': `import { createServer } from 'node:http'; const jobs = []; const stored = [];
+        createServer(async (_, response) => {
+          const job = 'job-' + jobs.length;
+          await sleep(jobs.push(job) % 4 === 1 ? 600 : 1); ${accept}; await sleep(20); response.end();
+        }).listen(80);
+        setInterval(() => stored.splice(0).forEach((job) => ${inRequest}), 10);
+        await sleep(3000); while (jobs.length > 0) record('done', { job: jobs.${take}() });`,
+        'client.js': `export const call = async () => { await fetch('http://a/', { signal: AbortSignal.timeout(100) })${caught}; };`,
+      };
+      expect(await verdict(inOrder({ settleMs: 2_000 }), programs)).toBe(expected);
+    },
+  );
 });
 
 test.each([

@@ -6,7 +6,7 @@ import { perBoot } from '../program/per-boot.ts';
 import { subprocessOf } from '../program/process-table.ts';
 import { currentStack, placeIn } from '../trace/lines.ts';
 import type { Origin } from '../trace/notes.ts';
-import { hasLines, toldCause } from '../trace/tracing.ts';
+import { currentCause, hasLines, toldCause } from '../trace/tracing.ts';
 import { plainFields, plainText } from './plain-fields.ts';
 import { protocolNote } from './protocol-notes.ts';
 
@@ -49,7 +49,12 @@ class Notes implements Hook {
       guest.life.atEnd(() => ports.emit({ kind: 'recorderEnded', program: number }));
     const program = (this.#program ??= number);
     const subprocess = subprocessOf(guest);
-    const recorder = { program, ...(subprocess !== undefined && { subprocess }) };
+    const workedOn = currentCause(guest);
+    const recorder = {
+      program,
+      ...(subprocess !== undefined && { subprocess }),
+      ...(workedOn !== undefined && { workedOn }),
+    };
     ports.emit({ kind: 'recorded', ...note, number, ...recorder, ...this.#origin(caller) });
   }
 
