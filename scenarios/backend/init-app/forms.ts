@@ -4,6 +4,7 @@ import { crc32 } from 'node:zlib';
 import { globExpression } from '../../engine/project/glob.ts';
 import { isSecret, looksRandom } from '../../engine/secrets/signs.ts';
 import { isAddress, local, urlParts } from './addresses.ts';
+import type { Container } from '../../programs/project/compose.ts';
 import type { Variables } from '../../programs/project/env-files.ts';
 import { madeUp, madeUpAccount, madeUpKey } from './made-up.ts';
 import { schemeOf, serverOfUrl, serverOfVariable, signsOf } from './server-kinds.ts';
@@ -88,10 +89,21 @@ export function withMadeUpAddresses(variables: Variables): Variables {
   return new Map([...variables].map(([name, value]) => [name, value && withMadeUpHost(name, value)]));
 }
 
+/** For an env file that a container or a command loads. The names of containers stay. */
+export function withMadeUpOutsideHosts(variables: Variables, containers: readonly Container[]): Variables {
+  const isInside = (address: string): boolean => {
+    const { host } = urlParts(address.trim());
+    return !/[.:]/.test(host) || containers.some(({ aliases }) => aliases.includes(host));
+  };
+  const outside = [...variables].filter(([, value]) => value?.split(',').every(isInside) === false);
+  return new Map([...variables, ...withMadeUpAddresses(new Map(outside))]);
+}
+
 /** The address of a server keeps its other parts, because it is pointed at a simulated host later. */
 function withMadeUpHost(name: string, value: string): string {
   const { scheme, login, host, port, rest } = urlParts(value);
-  if (local.test(host)) return value;
+  // A list of origins often begins with that of the developer's machine.
+  if (local.test(host)) return value.replace(/(?<=, ?)[^,\s]+/g, (item) => withMadeUpHost(name, item));
   // A name without a dot is that of a container, and tells which server is meant.
   if ((serverOfUrl(value) ?? serverOfVariable(name)) !== undefined && !host.includes('.')) return value;
   if (serverOfUrl(value) === undefined) return madeUpAddress(name, value) ?? value;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { onDocument } from './notes.ts';
 import { appIn, appOf, folderWith, needing, type Files } from './project.test-support.ts';
+import { readProject } from './read-app.ts';
 import { Project } from '../../programs/project/project.ts';
 
 describe('the program that serves', () => {
@@ -68,6 +69,16 @@ CMD ["node", "/srv/app/dist/web.js"]`,
 
   test('is found by its name if scripts call each other in a circle', () => {
     expect(appOf({}, { scripts: { start: 'npm start && npm start' } }).main.run).toBe('src/server.js');
+  });
+
+  test.each([
+    ['./dist/server.js', ['src/server.js', 'dist/server.js']],
+    ['src/server.js', ['src/server.js']],
+  ])('--entry %s tries %j', (entry, files) => {
+    const { starts } = readProject(new Project(folderWith({ 'dist/server.js': '' })), 'stormglass', {
+      entry,
+    });
+    expect(starts.map(({ main }) => main.step.file)).toEqual(files);
   });
 
   test('may be named by the user', () => {

@@ -6,7 +6,7 @@ import type { Grammar, Variables } from '../../programs/project/env-files.ts';
 import { merged, parsed, readEnvFile } from '../../programs/project/env-files.ts';
 import { committedVariables, exampleFile, privateFiles } from './env-choice.ts';
 import { grammarOfEnv } from './env-loader.ts';
-import { ofSameFiles, ofSameForm, switchForm, withMadeUpAddresses } from './forms.ts';
+import { ofSameFiles, ofSameForm, switchForm, withMadeUpAddresses, withMadeUpOutsideHosts } from './forms.ts';
 import { givenVariables } from './given-variables.ts';
 import { readManifest, type Manifest } from '../../programs/project/manifest.ts';
 import { prismaNeeds } from './prisma.ts';
@@ -50,11 +50,16 @@ export function readProject(project: Project, folder: string, choices: Choices =
   let forCompose: Variables | undefined;
   const valueOf = (name: string): string | undefined =>
     (forCompose ??= exampleVariables(project, example, 'compose')).get(name) ?? undefined;
-  const { files, containers } = chooseCompose(project, valueOf, choices.compose ?? []);
+  const { files, containers: written } = chooseCompose(project, valueOf, choices.compose ?? []);
+  const withoutRealHosts = (variables: Variables): Variables => withMadeUpOutsideHosts(variables, written);
+  const containers = written.map((one) => {
+    const fromFiles = new Map([...one.env].filter(([name]) => one.namesFromFiles.includes(name)));
+    return { ...one, env: merged(one.env, withoutRealHosts(fromFiles)) };
+  });
   const sources = new Sources(project);
   const grammar = grammarOfEnv(manifest, sources, containers);
   const examples = exampleVariables(project, example, grammar);
-  const finder = new StepFinder(project, manifest, examples);
+  const finder = new StepFinder(project, manifest, examples, withoutRealHosts);
   // The private values do not leave this function.
   const real = personal.flatMap((file) => [...parsed(file, project.read(file))]);
   const code = [...sources.texts.keys()];

@@ -1,4 +1,5 @@
 /** Lists the commands that may start the application. */
+import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { CommandLine } from '../../programs/project/compose.ts';
 import { isMigration, isSeed, nativeTool } from './job-kinds.ts';
@@ -67,7 +68,7 @@ export function findStarts(
     return { from, steps, lasting: endsWithMissingFile(steps) ? [] : steps.filter(isLasting) };
   };
   const commands = [...declared, ...startScripts.map(script)].map(follow);
-  if (entry !== undefined) return [startOfEntry(reading, commands, entry)];
+  if (entry !== undefined) return startsOfEntry(reading, commands, entry);
   const ofPackages = commands.map((one) => ({
     ...one,
     lasting: one.steps.slice(-1).filter((step) => isOfDependency(reading, step)),
@@ -100,8 +101,11 @@ function buildOf({ project }: StartInputs, step: Step): Step[] {
   return file === undefined ? [] : [{ ...step, file, isBuild: true }];
 }
 
-/** If a command starts that file, its arguments and variables count. */
-function startOfEntry(reading: StartInputs, commands: readonly ChosenStart[], entry: string): ChosenStart {
+/**
+ * If a command starts that file, its arguments and variables count. A built file is tried after its source,
+ * as that of a script is, because a scenario that runs the source never tests a stale build.
+ */
+function startsOfEntry(reading: StartInputs, commands: readonly ChosenStart[], entry: string): ChosenStart[] {
   const { project, manifest } = reading;
   const file = sourceOf(project, entry);
   if (file === undefined)
@@ -110,7 +114,9 @@ function startOfEntry(reading: StartInputs, commands: readonly ChosenStart[], en
     .flatMap(({ steps }) => steps)
     .find((step) => (step.file ?? fileOfTool(project, manifest, step.tool!)) === file);
   const step = known ?? { file, args: [], env: new Map(), loaded: new Map(), preloads: [] };
-  return { from: '--entry', steps: [step], lasting: [step] };
+  const built = posix.normalize(entry.replaceAll('\\', '/'));
+  const builds = buildOf(reading, { ...step, built }).filter((build) => build.file !== file);
+  return [step, ...builds].map((one) => ({ from: '--entry', steps: [step], lasting: [one] }));
 }
 
 /** A product may come as a package, so that the project has only its configuration. */

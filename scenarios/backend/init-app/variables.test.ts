@@ -449,3 +449,20 @@ test('secrets in rarer places are not copied, and settings with such names are',
   expect(Object.fromEntries(app.env)).toMatchObject({ AUTH: 'none', PARTITION_KEY: 'tenant_id' });
   expect(app.main.args.join(' ')).not.toContain('localhost');
 });
+
+test.each([
+  ['env_file: vars.txt', 'node src/server.js'],
+  ['init: true', 'node --env-file=vars.txt src/server.js'],
+])('no outside host name is copied from an env file: %s, %s', (setting, start) => {
+  const files = {
+    'compose.yml': `services: { web: { build: ., ${setting} } }`,
+    'vars.txt':
+      'SEARCH_HOST=a.corp.net\nORIGINS=http://localhost:81,https://b.corp.net\nSELF=http://web:3000/v1',
+  };
+  const { env, main } = appOf(files, { scripts: { start } });
+  expect(Object.fromEntries([...env, ...main.env])).toMatchObject({
+    SEARCH_HOST: 'made-up-search',
+    ORIGINS: 'http://localhost:81,http://made-up-origins',
+    SELF: 'http://api:3000/v1',
+  });
+});

@@ -35,6 +35,8 @@ export interface Container {
   readonly env: Variables;
   /** The files that `env_file` names. They may be missing. */
   readonly envFiles: readonly string[];
+  /** The names in `env` whose values come from those files. */
+  readonly namesFromFiles: readonly string[];
   readonly ports: readonly { readonly published: string; readonly target: string }[];
   readonly mounts: readonly { readonly source: string; readonly target: string }[];
   readonly needs: readonly string[];
@@ -118,6 +120,7 @@ function containerOf(project: Project, file: string, name: string, service: Serv
     ...(service.build !== undefined && { build: buildOf(project, service.build, posix.dirname(file)) }),
     env,
     envFiles: env_file.map(({ path }) => project.shortest(path)),
+    namesFromFiles: [...env.keys()].filter((key) => !Object.hasOwn(service.environment ?? {}, key)),
     ports: service.ports ?? [],
     mounts: Object.entries(service.volumes ?? {}).map(([target, source]) => ({
       source: project.shortest(source),

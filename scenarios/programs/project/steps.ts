@@ -41,12 +41,22 @@ const waiter = /^(wait-for(-it)?(\.sh)?|wait-on|doppler|infisical)$/;
 
 export class StepFinder {
   readonly #project: Project;
+  readonly #ofEnvFile: (loaded: Variables) => Variables;
   readonly #manifest: Manifest;
   readonly #known: Variables;
   #left = 0;
 
-  /** @param known the variables that commands may use */
-  constructor(project: Project, manifest: Manifest, known: Variables) {
+  /**
+   * @param known the variables that commands may use
+   * @param ofEnvFile changes the variables of each env file that a command loads
+   */
+  constructor(
+    project: Project,
+    manifest: Manifest,
+    known: Variables,
+    ofEnvFile = (loaded: Variables) => loaded,
+  ) {
+    this.#ofEnvFile = ofEnvFile;
     this.#project = project;
     this.#manifest = manifest;
     this.#known = known;
@@ -130,7 +140,10 @@ export class StepFinder {
     const there = files.filter((file) => this.#project.has(file) && !/\.(js|json)$/.test(file));
     return {
       ...setting,
-      loaded: merged(setting.loaded, ...there.map((file) => readEnvFile(this.#project, file, grammar))),
+      loaded: merged(
+        setting.loaded,
+        ...there.map((file) => this.#ofEnvFile(readEnvFile(this.#project, file, grammar))),
+      ),
     };
   }
 
