@@ -53,6 +53,8 @@ export interface ProgramsPlan {
   readonly baseline?: Baseline | undefined;
   /** By the id of a fault: the failures that it excuses. A fault that is missing excuses all. */
   readonly excuses?: ReadonlyMap<string, FaultExcuse>;
+  /** Whether the code that the programs have loaded so far can make this note. */
+  readonly canNote?: ((note: 'lock.released' | 'barrier.arrived') => boolean) | undefined;
 }
 
 /** Without faults, the hosts of `sender` use the replicas of `service` in turn. */

@@ -152,6 +152,8 @@ declare module '../engine/run/run-contract.ts' {
      * that ends at that finding. @internal
      */
     readonly goesOn?: boolean;
+    /** The checkers of locks and barriers wait for no late note until they have seen one. @internal */
+    readonly expectsEarlyNotes?: boolean;
   }
 
   interface SeedResult {

@@ -95,3 +95,4 @@ export type { Statement } from './waits/stepper.ts';
 export type { WatchedTimer } from './waits/timers.ts';
 export { WaitWatch } from './waits/wait-watch.ts';
 export type { Begun } from './waits/wait-watch.ts';
+export { canNote } from './load/late-notes.ts';

@@ -70,13 +70,20 @@ export class Arrivals implements Watch {
   end({ at: nowUs }: Envelope): void {
     for (const [key, release] of this.#firstReleases)
       if (!this.#generations.has(key)) warnOfNoArrival(this.#context, release);
-    for (const early of this.#undecided) {
-      const dueUs = early.release.at + this.#lateness.usualUs;
-      const inTime = this.#arrivalsFor(early.release).filter(({ at }) => at <= dueUs);
-      const hasAllNotes =
-        dueUs < Math.min(nowUs, this.#firstExitUs) && this.#lateness.isFreeOfFaults(0, dueUs);
-      this.#onEarly(early, hasAllNotes && inTime.length < early.parties ? null : arrivalDoubt);
-    }
+    for (const early of this.#undecided)
+      this.#onEarly(early, this.#isProved(early, nowUs) ? null : arrivalDoubt);
+  }
+
+  /** Whether no late or lost note can explain the release. */
+  #isProved({ release, arrivals, parties }: EarlyRelease, nowUs: number): boolean {
+    const all = this.#arrivalsFor(release);
+    if (!this.#hasLateArrivals && all.length >= parties) return true;
+    const dueUs = release.at + this.#lateness.usualUs;
+    const inTime = all.filter(
+      (one) => arrivals.includes(one) || (one.name === 'barrier.arrived' && one.at <= dueUs),
+    );
+    const hasAllNotes = dueUs < Math.min(nowUs, this.#firstExitUs) && this.#lateness.isFreeOfFaults(0, dueUs);
+    return hasAllNotes && inTime.length < parties;
   }
 
   #arrive(note: Arrival): void {
@@ -104,7 +111,8 @@ export class Arrivals implements Watch {
     this.#judged.count += 1;
     if (arrivals.length >= parties) return;
     const early = { release, arrivals, parties, hasRepeat: this.#repeated.has(keyOf(release)) };
-    if (this.#hasLateArrivals) this.#undecided.push(early);
+    const mayBeLate = this.#hasLateArrivals || this.#context.programs?.canNote?.('barrier.arrived') === true;
+    if (mayBeLate) this.#undecided.push(early);
     else this.#onEarly(early, null);
   }
 

@@ -4,6 +4,7 @@ import { NotedRun } from './noted-run.test-support.ts';
 /** Two of three have arrived. */
 const two = (name: string) => new NotedRun().note('a', name).note('b', name);
 const [arriving, arrived, released] = ['barrier.arriving', 'barrier.arrived', 'barrier.released'];
+const mixed = () => two(arriving).withLateNotesInCode();
 const releasedFirst = () => new NotedRun().note('c', released);
 
 test.each<[string, string[], () => NotedRun]>([
@@ -48,6 +49,22 @@ test.each<[string, string[], () => NotedRun]>([
     'all notes are late',
     ['barrier-not-early?'],
     () => releasedFirst().note('a', arrived).note('b', arrived).note('c', arrived),
+  ],
+  [
+    'only the last note is late',
+    ['barrier-not-early?'],
+    () => mixed().note('a', released).note('c', arrived),
+  ],
+  [
+    'a crash loses the only late note',
+    ['barrier-not-early?'],
+    () => mixed().restart('c').note('a', released),
+  ],
+  ['the late note never comes', ['barrier-not-early'], () => mixed().note('a', released)],
+  [
+    'the missing note is an early one',
+    ['barrier-not-early'],
+    () => mixed().restart('c').note('a', released).note('c', arriving),
   ],
 ])('%s: %j', (_, verdicts, make) => {
   expect(make().verdicts()).toEqual(verdicts);

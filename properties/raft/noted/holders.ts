@@ -269,7 +269,9 @@ export class Holders implements Watch {
 
   /** Whether a release before the second grant would have had its note by now. */
   #hadNotReleased({ first, crowd }: Overlap, nowUs: number): boolean {
-    if (this.#releasedAs.has('lock.releasing') && !this.#releasedAs.has('lock.released')) return true;
+    const mayBeLate =
+      this.#releasedAs.has('lock.released') || this.#context.programs?.canNote?.('lock.released') === true;
+    if (this.#releasedAs.has('lock.releasing') && !mayBeLate) return true;
     const dueUs = crowd.grant.at + this.#lateness.usualUs;
     return dueUs < nowUs && this.#lateness.isFreeOfFaults(first.at, dueUs);
   }

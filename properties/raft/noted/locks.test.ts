@@ -481,3 +481,15 @@ describe('re-entrance', () => {
     ]);
   });
 });
+
+describe('early and late notes in one system', () => {
+  const overlap = (run: LockRun) => run.withLateNotesInCode().gets('c').releasing('c').gets('a').gets('b');
+  cases(['lock-exclusion?'], [['a holder dies before its note', (run) => overlap(run).restart('a')]]);
+  cases(
+    ['lock-exclusion'],
+    [
+      ['its note is an early one', (run) => overlap(run).releasing('a')],
+      ['it dies long after its note was due', (run) => overlap(run).wait(1_100).restart('a')],
+    ],
+  );
+});

@@ -25,11 +25,18 @@ export class NotedRun {
       network: { lossPpm: 0, delay: { maxUs: 1_000 } },
       working: [],
       rotations: [],
+      canNote: () => this.#hasLateNotesInCode,
     },
   });
   readonly #boots = { a: 1, b: 1, c: 1 };
   #at = 60_000_000;
   #seq = 0;
+  #hasLateNotesInCode = false;
+
+  withLateNotesInCode(): this {
+    this.#hasLateNotesInCode = true;
+    return this;
+  }
 
   /** Each observation takes a millisecond. */
   see(host: Host, observation: Observation): this {

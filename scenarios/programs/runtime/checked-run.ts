@@ -35,11 +35,15 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const wentPast = new Set<string>();
   const goesPast =
     all?.add ?? (plan.seeks && seeking(scenario, plan.seeks, (one) => wentPast.add(one.property)));
+  const programs = programsPlanOf(scenario.system, plan, scenario.faults);
+  // The harness of a report card makes all notes itself, before their events.
+  const canNote =
+    scenario.card === undefined && options.expectsEarlyNotes !== true ? installation.canNote : undefined;
   const checkers = new Checkers(
     { ...run, options: { ...options, ...(review.listener && { listener: review.listener }) } },
     propertiesOfPrograms(run),
     {
-      programs: programsPlanOf(scenario.system, plan, scenario.faults),
+      programs: programs && { ...programs, canNote },
       goesPast: (finding) =>
         finding.limit !== undefined && plan.seeks?.property !== finding.property
           ? limits.add(finding)

@@ -4,7 +4,7 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import type { Handlers } from '../../../properties/property.ts';
-import { collectGarbage, digestsOfFiles, forgetFiles, outside } from '../../../sim/guest/index.ts';
+import { canNote, collectGarbage, digestsOfFiles, forgetFiles, outside } from '../../../sim/guest/index.ts';
 import { placingEmitters, takeRefusals, undoLatePatches, withPrograms } from '../../../sim/guest/index.ts';
 import type { Refusal } from '../../../sim/guest/index.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
@@ -32,6 +32,8 @@ export interface Installation {
   };
   /** The digests of the files that the programs of the latest world have used. */
   readonly digestsOfFiles?: typeof digestsOfFiles;
+  /** Whether those files use a note that comes after its event. */
+  readonly canNote?: typeof canNote;
   /** Undoes what programs have changed in built-in classes. @returns whether they had changed any */
   reset(): boolean;
   /** Starts the built-in servers, and runs the jobs of the set-up, unless that is done. @throws CannotRun */
@@ -61,6 +63,7 @@ export const thisInstallation: Installation = {
     return { listener: later?.on, end };
   },
   digestsOfFiles,
+  canNote,
   reset: () => undoLatePatches().length > 0,
 };
 

@@ -10,6 +10,7 @@ import type { Run } from '../../engine/run/system-runtime.ts';
 import type { LedTo } from '../../engine/run/what-led-to.ts';
 import { aroundPlan } from './around-plan.ts';
 import { checkedRun } from './checked-run.ts';
+import { endingAtEarlyRelease } from './early-release.ts';
 import { checkRefusals } from './refusals.ts';
 import { steererOf, type SteeredRun, type SteeredWorld } from './steerer.ts';
 import { explainPrograms, signsOfLife } from './timeline.ts';
@@ -17,7 +18,7 @@ import { explainPrograms, signsOfLife } from './timeline.ts';
 export function runPrograms(run: Run): SeedResult {
   const { plan } = run;
   const result =
-    plan.trials === undefined ? runOnce(run) : runTrials(run);
+    plan.trials === undefined ? endingAtEarlyRelease(run, runOnce(run), runOnce) : runTrials(run);
   if (plan.isUnjudged !== true) checkRefusalsOf(run, result);
   return plan.unserved === undefined ? result : { ...result, unserved: plan.unserved };
 }

@@ -83,7 +83,6 @@ function lastWriteOf(finding: Finding): string | undefined {
 /** Repeats the run for the test of isolation. Requests have their ids only in a recorded run. */
 function again(run: Run, finding: Finding): Again {
   const { scenario, plan, options } = run;
-  const { decisions = [], resolutions, reseedAt, heldBack, untilUs = Infinity } = options;
   return {
     runUntil(isOver) {
       const recording = { ...options, recorder: recorderOf(scenario, plan), onEvent: ignore };
@@ -91,18 +90,23 @@ function again(run: Run, finding: Finding): Again {
       stepWhile(world, () => !isOver() && world.nowUs <= happenedAtUs(finding), options.onProgress);
     },
     judge() {
-      const same = {
-        ...signsOfLife(options),
-        decisions,
-        untilUs,
-        ...(resolutions && { resolutions }),
-        ...(heldBack && { heldBack }),
-        ...(reseedAt && { reseedAt }),
-        recorder: recorderOf(scenario, plan),
-      };
+      const same = { ...repeating(options), recorder: recorderOf(scenario, plan) };
       const { findings, undecided } = checkedRun({ scenario, seed: plan.world.seed, plan, options: same });
       return [...findings, ...undecided].map(({ message }) => message);
     },
+  };
+}
+
+/** The options with which a further run has the same events. Nothing listens to it. */
+export function repeating(options: RunOptions): RunOptions {
+  const { decisions = [], resolutions, reseedAt, heldBack, untilUs = Infinity } = options;
+  return {
+    ...signsOfLife(options),
+    decisions,
+    untilUs,
+    ...(resolutions && { resolutions }),
+    ...(heldBack && { heldBack }),
+    ...(reseedAt && { reseedAt }),
   };
 }
 

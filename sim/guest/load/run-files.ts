@@ -18,6 +18,10 @@ export function forgetFiles(): void {
   used.clear();
 }
 
+export function usedFiles(): readonly string[] {
+  return [...used];
+}
+
 /** As `FileDigests`. An env file may differ between machines. */
 export function digestsOfFiles(): { readonly packages: string; readonly programs: string } {
   const files = [...used].filter((file) => !isOwnCode(file) && !isEnvFile(file));

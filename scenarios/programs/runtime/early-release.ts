@@ -1,0 +1,49 @@
+/**
+ * If programs can note an arrival late, only later notes show whether a barrier has opened too early. So the
+ * run goes on past such a release. Once the release is proved wrong, the result is that of a run that ends at
+ * it, so that its repro can be short, and has the same hash as without a late note in the code.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { Finding } from '../../../properties/finding.ts';
+import { barrierNotEarly } from '../../../properties/raft/coordination/barrier-not-early.ts';
+import { planLengthUs } from '../../../sim/plan.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
+import type { SeedResult } from '../../engine/run/run-contract.ts';
+import type { Run } from '../../engine/run/system-runtime.ts';
+import { installationOf } from './around-plan.ts';
+import { repeating } from './timeline.ts';
+
+/** A shrunk plan ends right after the release. This much more time lets the missing notes come. */
+const FOR_NOTES_US = 10_000_000;
+
+/** Call it right after the run that gave `result`. */
+export function endingAtEarlyRelease(
+  run: Run,
+  result: SeedResult,
+  runOnce: (run: Run) => SeedResult,
+): SeedResult {
+  const { scenario, plan, options } = run;
+  const warnings = (result.suspicions ?? []).map(({ finding }) => finding);
+  if (![...result.findings, ...warnings].some(isOfBarrier)) return result;
+  if (installationOf(scenario.system).canNote?.('barrier.arrived') !== true) return result;
+  const again = { ...repeating(options), goesOn: options.goesOn === true, tellStory: false };
+  const atOnce = { ...again, expectsEarlyNotes: true };
+  const short = runOnce({ ...run, options: atOnce });
+  const release = short.findings.find(isOfBarrier);
+  if (release === undefined) return result;
+  const proves = ({ findings }: SeedResult): boolean =>
+    findings.some((one) => isOfBarrier(one) && isDeepStrictEqual(one.evidence, release.evidence));
+  const { phases } = plan.world;
+  const longer = withWorld(plan, { phases: { ...phases, allUs: phases.allUs + FOR_NOTES_US } });
+  const endsSoon =
+    Math.min(planLengthUs(plan.world), options.untilUs ?? Infinity) < release.at + FOR_NOTES_US;
+  const isProved =
+    proves(result) ||
+    (endsSoon && proves(runOnce({ ...run, plan: longer, options: { ...again, untilUs: Infinity } })));
+  if (!isProved) return result;
+  return options.tellStory === false ? short : runOnce({ ...run, options: { ...atOnce, tellStory: true } });
+}
+
+function isOfBarrier({ property }: Finding): boolean {
+  return property === barrierNotEarly.id;
+}
