@@ -52,6 +52,8 @@ export interface RunOptions {
   readonly tcpVersion?: 1 | 2;
   /** A program may fail, or catch a refusal of the simulator. The run then returns that as its `error`. */
   readonly mayFail?: boolean;
+  /** Traces requests and data, as for a timeline. */
+  readonly isTold?: boolean;
   /** Called during the event in which a program prints. */
   readonly onPrint?: () => void;
   /** Called first. It may take steps of the world, and act between them. */
@@ -161,6 +163,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
     codec: machineCodec(protocols),
     faults: [...new Set(options.faults?.map(({ fault }) => fault))],
     observe: (observation, { node }) => observe(observation, hosts[node]!),
+    ...(options.isTold === true && { isTold: true, onNote: () => {} }),
   });
   options.drive?.(world);
   world.run();

@@ -19,12 +19,14 @@ const platform = simulator()!.host as BalancerHost;
 const { replicasOf, untraced } = platform;
 const replicas = replicasOf(to).map((name) => new Replica(name, settings, platform));
 let turn = 0;
+const lastResponses = new WeakMap<Socket, ServerResponse>();
 
 // Node's own limits are off: its keep-alive limit has a buffer that depends on its version.
 const server = createServer({ keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0 });
 server.timeout = clientIdleMs;
 
 server.on('request', (request, response) => {
+  lastResponses.set(request.socket, response);
   // While a request is under way, the time limit towards the replica counts.
   request.socket.setTimeout(0);
   response.on('finish', () => request.socket.setTimeout(clientIdleMs));
@@ -35,13 +37,21 @@ server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>
   socket.setTimeout(0).unshift(head);
   // Node no longer looks after this socket. 'close' follows an error.
   socket.on('error', () => {}).on('end', () => socket.end());
+  // A client may ask for the upgrade before its earlier requests are answered. Responses keep their order.
+  const earlier = lastResponses.get(socket);
+  if (earlier === undefined || earlier.closed) upgrade(request, socket);
+  else earlier.once('close', () => upgrade(request, socket));
+});
+
+function upgrade(request: IncomingMessage, socket: Socket): void {
+  if (!socket.writable) return void socket.destroySoon();
   // This response carries any other answer than 101.
   const response = new ServerResponse(request);
   response.shouldKeepAlive = false;
   response.assignSocket(socket);
   response.on('finish', () => socket.destroySoon());
   dispatch(new Exchange(request, response, true, settings));
-});
+}
 
 /** A platform keeps an old replica until a new one is ready. Here the request waits for the new one. */
 function dispatch(exchange: Exchange, waitedMs = 0): void {

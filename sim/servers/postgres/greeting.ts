@@ -41,9 +41,11 @@ export function accept(state: ServerState, tcp: Socket, socket = tcp): void {
     for (const one of messages) {
       after -= one.bytes.length;
       if (session !== null) session.receive(one, after);
+      // A refused client may send more, such as Terminate. That is no greeting, and may be shorter than one.
+      else if (!socket.writable) break;
       else if (offersTls && one.bytes.readInt32BE(4) === SSL_REQUEST)
         return void tcp.pause().write('S', startTls);
-      else if (socket.writable) session = greet(state, { tcp, socket }, one);
+      else session = greet(state, { tcp, socket }, one);
     }
     if (reader.isBroken) socket.destroy();
     session?.wake(null);

@@ -135,7 +135,7 @@ function boundValues(body: Uint8Array): string[] {
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);
   const formatsAt = textAt(body, textAt(body, 0).end).end;
   if (formatsAt + 2 > body.length) return [];
-  return fieldsAt(body, formatsAt + 2 + 2 * view.getInt16(formatsAt));
+  return fieldsAt(body, formatsAt + 2 + 2 * view.getUint16(formatsAt));
 }
 
 function answered({ type, body }: Message): string[] {

@@ -19,3 +19,7 @@ test('other texts are left to other protocols', () => {
   expect(formatRedis('HTTP/1.1 200 OK\r\n', false)).toBeNull();
   expect(formatRedis('*1\r\n$4\r\nping\r\n', true)).toBe('PING');
 });
+
+test('a command that is cut short within a length ends the text', () => {
+  expect(formatRedis('*3\r\n$3\r\nGET\r\n$*1\r\n$4\r\nPING\r\n', true)).toBe('GET');
+});

@@ -51,7 +51,7 @@ function command(words: string): string {
   return words.replace(/^\S+/, (name) => name.toUpperCase());
 }
 
-/** Null if the text ends here. */
+/** Null if the text ends here, or has no valid length. */
 function readValue(text: string, at: number): Read | null {
   const lineEnd = text.indexOf('\r\n', at);
   if (lineEnd < 0) return null;
@@ -62,6 +62,7 @@ function readValue(text: string, at: number): Read | null {
     case '!':
     case '$': {
       const length = Number(line);
+      if (!Number.isInteger(length)) return null;
       if (length < 0) return { words: 'nil', end: next };
       return { words: shortToken(text.slice(next, next + length)), end: next + length + 2 };
     }

@@ -13,6 +13,7 @@ import type { Mail } from './mail.ts';
 const { SMTP_PORTS = '', SMTP_SERVER = '', MAIL_PARSER = '' } = process.env;
 const { SMTPServer } = createRequire(SMTP_SERVER)(SMTP_SERVER) as typeof Smtp;
 const TLS_HANDSHAKE = 0x16;
+const ORIGIN = 'http://mail';
 const mails: Mail[] = [];
 
 simulator()?.showData(() => mails.map(({ to, subject }) => `${to.join(', ')}: ${subject}`));
@@ -39,12 +40,15 @@ for (const port of SMTP_PORTS.split(' ')) {
   });
   // A listener that came before the server's own would take data away from it.
   server.server.on('connection', (socket: Socket) => socket.once('resume', () => socket.on('data', noteTls)));
+  // The package listens for errors only a moment after it has accepted a connection.
+  server.server.on('connection', (socket: Socket) => socket.on('error', () => {}));
   // Faults break its connections.
   server.on('error', () => {}).listen(Number(port));
 }
 
-createServer((request, response) => {
-  const { pathname, searchParams } = new URL(request.url ?? '/', 'http://mail');
+createServer(({ url = '/' }, response) => {
+  if (!URL.canParse(url, ORIGIN)) return void response.writeHead(400).end('Ask for /messages.');
+  const { pathname, searchParams } = new URL(url, ORIGIN);
   const to = searchParams.get('to');
   if (pathname !== '/messages') return void response.writeHead(404).end('Ask for /messages.');
   const wanted = mails.filter((mail) => to === null || mail.to.includes(to));

@@ -34,6 +34,7 @@ interface Transpiled {
 
 /** The path where assertions read the requests. It has no simulated errors. */
 const REQUESTS = '/-/requests';
+const ORIGIN = 'http://stub';
 const FOLDER = '/var/lib/stub';
 
 const ANSWERS = process.env['STUB_ANSWERS']!;
@@ -93,11 +94,12 @@ async function answer(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const { method = 'GET', headers } = request;
-  const { pathname: path, searchParams } = new URL(request.url ?? '/', 'http://stub');
+  const { method = 'GET', url = '/', headers } = request;
   const send = (status: number, value: unknown): void => {
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value ?? null));
   };
+  if (!URL.canParse(url, ORIGIN)) return send(400, { error: `${url} is not a valid URL` });
+  const { pathname: path, searchParams } = new URL(url, ORIGIN);
   if (path === REQUESTS) return send(200, requests);
   const sent = await text(request).catch(() => null);
   // The client has gone before its request was complete.

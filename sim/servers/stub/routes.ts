@@ -1,4 +1,5 @@
 /** Finds responses by method and path, such as `'GET /charges/:id'`. */
+import { unescape } from 'node:querystring';
 
 export interface StubRequest {
   readonly method: string;
@@ -41,7 +42,8 @@ export function findRoute(
     const params: Record<string, string> = {};
     const fits = wanted.every((part, i) => {
       if (!part.startsWith(':')) return part === asked[i];
-      params[part.slice(1)] = decodeURIComponent(asked[i]!);
+      // decodeURIComponent() would throw for a path such as /discounts/100%.
+      params[part.slice(1)] = unescape(asked[i]!);
       return true;
     });
     if (fits) return { answer, params };
