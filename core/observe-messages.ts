@@ -48,6 +48,16 @@ export type Breach = {
   suggestsLoss?: boolean;
 };
 
+/** What a message means among those of its own address alone, such as the path of its WebSocket. */
+export type ReadingApart = {
+  /** Its group is named after the address. */
+  message: RaftMessage;
+  shows: readonly RaftNote[];
+  doubt: MessageDoubt | null;
+  /** Whether each replica has so far asked each peer at one address only, as it would in a single group. */
+  mayNamePeers: boolean;
+};
+
 /** All bytes that a host has written to its disk so far, and up to which of them an fsync has completed. */
 export type DiskWrites = { readonly writtenBytes: number; readonly syncedBytes: number };
 
@@ -67,6 +77,11 @@ export type MessageObservation =
       shows: readonly RaftNote[];
       doubt: MessageDoubt | null;
       breach: Breach | null;
+      /**
+       * Present while the addresses of the run may stand for several groups. `shows` then holds only if a
+       * later message comes without this field.
+       */
+      apart?: ReadingApart;
       /** Whether faults aim at the roles that it shows. */
       isAimedAt: boolean;
       /** The program's lines that sent it, the innermost first. Only runs that are told have them. */

@@ -33,6 +33,8 @@ export function ignoredIn(counters: Counters | undefined): { readonly ignore?: r
 export function addCounters(a: Counters | undefined, b: Counters | undefined): Counters | undefined {
   if (b === undefined) return a;
   const sum = merged(a ?? {}, b, (x = {}, y = {}) => merged(x, y, (m = 0, n = 0) => m + n));
+  const [sample] = Object.keys(sum['raft-undecoded-sample'] ?? {});
+  if (sample !== undefined) sum['raft-undecoded-sample'] = { [sample]: 0 };
   return sum['errors'] === undefined ? sum : { ...sum, errors: withFewErrors(sum['errors']) };
 }
 

@@ -16,19 +16,32 @@ export function wasHeard(type: string, counters: Counters = {}): boolean {
   return (counters['raft-messages']?.[type] ?? 0) > 0;
 }
 
+/** The number of messages between programs that could not be decoded. */
+export function undecodedIn(counters: Counters = {}): number {
+  return Object.values(counters['raft-undecoded'] ?? {}).reduce((sum, count) => sum + count, 0);
+}
+
 /** Null if enough was committed, or the runs are not those of `raftScenario()`. */
 export function whyTooFewWrites(counters: Counters = {}): string | null {
   const { runs = 0, acknowledged = 0, committed = Infinity } = counters['raft-writes'] ?? {};
   if (Math.min(acknowledged, committed) >= WRITES_PER_RUN_MIN * runs) return null;
-  const entries =
-    committed === Infinity
-      ? ''
-      : `, and leaders announced ${counted(committed, 'committed entry', 'committed entries')}`;
-  return `almost nothing was committed in ${counted(runs, 'run')}: clients saw ${counted(acknowledged, 'write')} succeed${entries}`;
+  const undecoded = undecodedIn(counters);
+  const writes = `clients saw ${counted(acknowledged, 'write')} succeed`;
+  const commits = counted(committed, 'committed entry', 'committed entries');
+  if (acknowledged >= WRITES_PER_RUN_MIN * runs) {
+    const gap =
+      undecoded > 0
+        ? `${counted(undecoded, 'message')} between the replicas could not be decoded`
+        : `Stormglass recognised ${commits} in the leaders' messages`;
+    return `the logs could not be checked in ${counted(runs, 'run')}: ${writes}, but ${gap}`;
+  }
+  const entries = committed === Infinity || undecoded > 0 ? '' : `, and leaders announced ${commits}`;
+  return `almost nothing was committed in ${counted(runs, 'run')}: ${writes}${entries}`;
 }
 
 /** Why the messages gave a checker nothing to check, as the rest of a sentence. Undefined: they may have. */
 export function whatMessagesLack(property: string, counters: Counters = {}): string | undefined {
+  if (undecodedIn(counters) > 0) return 'the messages that could be decoded gave it nothing to check';
   if (property === 'vote-once') return 'no RequestVote of a real election was recognised';
   if (!wasHeard('AppendEntries', counters)) return 'no AppendEntries was recognised';
   return {

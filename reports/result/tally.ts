@@ -19,7 +19,7 @@ import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { isPartial, type Selection } from './selection.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
 import type { CodePlace } from './places.ts';
-import { whyTooFewWrites } from './raft-messages.ts';
+import { undecodedIn, whyTooFewWrites } from './raft-messages.ts';
 import { unjudgedGroups, unnotedRoles } from './unjudged.ts';
 import { whyNothingWritten } from './writes.ts';
 
@@ -652,13 +652,15 @@ export function idlenessJudged(tally: ScenarioTally): boolean {
 export function missedNotes(tally: ScenarioTally): readonly string[] {
   if (tally.about.ofPrograms !== true || tally.kinds.length > 0 || isPartial(tally)) return [];
   const groups = unjudgedGroups(tally).map(({ name }) => name);
+  const lack =
+    undecodedIn(tally.counters) > 0
+      ? 'no note and no message that could be decoded showed one'
+      : 'no program reported one with a note';
   return [
     ...(groups.length === 0
       ? []
       : [`the checkers of ${new Intl.ListFormat('en-GB').format(groups)} had nothing to check`]),
-    ...unnotedRoles(tally).map(
-      (role) => `a fault aims at the ${role}, but no program reported one with a note`,
-    ),
+    ...unnotedRoles(tally).map((role) => `a fault aims at the ${role}, but ${lack}`),
   ];
 }
 

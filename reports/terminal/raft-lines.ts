@@ -3,14 +3,16 @@
  */
 import { checkerGroups } from '../result/checker-groups.ts';
 import type { Counts } from '../result/counters.ts';
-import { whatMessagesLack, wasHeard, WITHIN_ONE_HOST } from '../result/raft-messages.ts';
+import { undecodedIn, whatMessagesLack, wasHeard, WITHIN_ONE_HOST } from '../result/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { judgedIn, unjudgedIn } from '../result/unjudged.ts';
-import { exact } from '../words/figures.ts';
+import { counted, exact } from '../words/figures.ts';
+import { oneLine } from '../words/visible-text.ts';
 
 type Lines = readonly (readonly [label: string, text: string])[];
 
 const types = ['RequestVote', 'VoteReply', 'AppendEntries', 'AppendReply', 'InstallSnapshot'];
+const REASONS_MAX = 3;
 const notesOfRules = checkerGroups.find(({ family }) => family === 'raft')!.lines;
 
 /** @param counts by type */
@@ -24,6 +26,34 @@ export function raftMessageLines(counts: Counts, tally: ScenarioTally): Lines {
       ],
     ];
   return [['messages', heard.map((type) => `${type} ${exact(counts[type]!)}`).join(', ')]];
+}
+
+export function groupLines({ runs = 0 }: Counts): Lines {
+  return [
+    [
+      'warning',
+      `in ${counted(runs, 'run')}, the replicas held separate elections at several paths, queries or namespaces. So there may be several Raft groups, and Stormglass checked each one alone`,
+    ],
+  ];
+}
+
+/** @param counts by reason */
+export function undecodedLines(counts: Counts, { counters = {} }: ScenarioTally): Lines {
+  const hasNotes = Object.keys(counters['notes'] ?? {}).some((name) => name.startsWith('raft.'));
+  // A Raft that is checked by its notes alone may use any encoding.
+  if (hasNotes && counters['raft-messages'] === undefined) return [];
+  const reasons = Object.entries(counts)
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, REASONS_MAX)
+    .map(([reason, count]) => `${exact(count)} because ${oneLine(reason, 200)}`);
+  const [sample = ''] = Object.keys(counters['raft-undecoded-sample'] ?? {});
+  return [
+    [
+      'warning',
+      `Stormglass could not decode ${counted(undecodedIn(counters), 'message')}, which the checkers of Raft therefore did not see: ${reasons.join('; ')}. ` +
+        `Correct that, or give raftScenario() a function "message" that decodes them. One such message went ${oneLine(sample, 300)}`,
+    ],
+  ];
 }
 
 /** Which rules of Raft were checked, and why the others were not. Empty unless messages were heard. */

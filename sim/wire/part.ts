@@ -10,6 +10,8 @@ export interface Part {
   readonly text: string;
   /** A body or a message keeps its bytes only if its `Content` asks for that. */
   readonly data?: Uint8Array;
+  /** A message of a WebSocket that keeps its bytes also says whether they were sent as binary data. */
+  readonly isBinary?: boolean;
   /** The headers of a head that tell something about the program. */
   readonly headers?: string;
   /** The part completes an HTTP message. */
@@ -17,6 +19,6 @@ export interface Part {
 }
 
 /** Decides what a part keeps of a body or a message. */
-export type Content = (data: Uint8Array) => Pick<Part, 'text' | 'data'>;
+export type Content = (data: Uint8Array, isBinary?: boolean) => Pick<Part, 'text' | 'data' | 'isBinary'>;
 
 export const asText: Content = (data) => ({ text: formatPayload(data) });

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { DATA, END_STREAM, frameOf, HEADERS, PREFACE } from './http2-frames.ts';
 import { Payloads } from './payloads.ts';
@@ -74,4 +75,14 @@ test('a message of gRPC may span frames', () => {
   expect(read([true, Buffer.concat(frames)])).toMatchObject([
     { transport: 'gRPC', route: '/Raft/Vote', exchange: 1, data: 'abc' },
   ]);
+});
+
+test('a compressed message of gRPC is decompressed, or else marked', () => {
+  const headers = Buffer.from('content-type\0application/grpc\0\0');
+  const messages = [gzipSync('abc'), Buffer.from('other')].flatMap((one) => [
+    Buffer.of(1, 0, 0, 0, one.length),
+    one,
+  ]);
+  const frames = [PREFACE, ...frameOf(HEADERS, 0, 1, [headers]), ...frameOf(DATA, 0, 1, messages)];
+  expect(read([true, Buffer.concat(frames)])).toMatchObject([{ data: 'abc' }, { isCompressed: true }]);
 });

@@ -4,6 +4,7 @@ import { joined } from './bytes.ts';
 import { formatPayload } from './format.ts';
 import { asText, type Content, type Part } from './part.ts';
 
+const BINARY = 2;
 const CLOSE = 8;
 const PING = 9;
 /** A compressed message may refer to this much of the earlier ones. */
@@ -53,8 +54,9 @@ export class WebSocketMessages {
     if ((first & 0x80) === 0) return null;
     const fragments = this.#fragments.splice(0);
     const whole = joined(fragments.map((one) => one.payload));
-    const isCompressed = (fragments[0]!.first & 0x40) !== 0;
-    return { form: 'message', ...this.#content(isCompressed ? this.#inflated(whole) : whole) };
+    const [opening = frame] = fragments;
+    const data = (opening.first & 0x40) === 0 ? whole : this.#inflated(whole);
+    return { form: 'message', ...this.#content(data, (opening.first & 0x0f) === BINARY) };
   }
 
   #inflated(data: Uint8Array): Uint8Array {

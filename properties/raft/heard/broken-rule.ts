@@ -5,13 +5,13 @@
 import type { Breach } from '../../../core/observe-messages.ts';
 import type { Violation } from '../../finding.ts';
 import type { Entry } from '../near-misses/could-win.ts';
-import { ruleOfCommit, type Book } from './commit-rule.ts';
-import type { Sent } from './message-book.ts';
+import { ruleOfCommit } from './commit-rule.ts';
+import type { Messages, Sent } from './message-book.ts';
 
 /** @param lastEntries by the number of a vote: the last entry of the voter, according to its notes */
 export function brokenRuleOf(
   violation: Violation,
-  book: Book,
+  book: Messages,
   lastEntries: ReadonlyMap<number, Entry>,
 ): Breach['rule'] | 'unknown' {
   if (violation.rule === 'two-votes') return 'second-vote';

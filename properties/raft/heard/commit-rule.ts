@@ -3,14 +3,15 @@
  * acknowledgements until then still show whether it was allowed to commit (paper, section 5.4.2).
  */
 import type { Evidence, Violation } from '../../finding.ts';
-import type { MessageBook, Sent } from './message-book.ts';
-
-export type Book = Pick<MessageBook, 'readAtUs' | 'syncedAtRead'> & { readonly sent: readonly Sent[] };
+import type { Messages, Sent } from './message-book.ts';
 
 type CommitRule = 'early-commit' | 'old-term-commit';
 
 /** The rule that a commit in the evidence of this violation has broken, if the messages show one. */
-export function ruleOfCommit({ rule, about, evidence = [] }: Violation, book: Book): CommitRule | undefined {
+export function ruleOfCommit(
+  { rule, about, evidence = [] }: Violation,
+  book: Messages,
+): CommitRule | undefined {
   const index = about?.entry;
   const [first] = evidence;
   if (index === undefined || first === undefined) return undefined;
@@ -21,7 +22,7 @@ export function ruleOfCommit({ rule, about, evidence = [] }: Violation, book: Bo
 }
 
 /** Whether the leader committed in reaction to a message, while its own copy of the entry was not synced. */
-function isUnsynced(commit: Evidence, index: number, { sent, readAtUs, syncedAtRead }: Book): boolean {
+function isUnsynced(commit: Evidence, index: number, { sent, readAtUs, syncedAtRead }: Messages): boolean {
   const request = sent.find(
     ({ node, message }) =>
       node === commit.node &&

@@ -6,9 +6,8 @@ import type { Evidence, Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { firstOfEach } from '../../map-entries.ts';
 import { breachesBehind } from './broken-rule.ts';
-import { sentEvidence, type MessageBook, type Sent } from './message-book.ts';
+import { sentEvidence, type Messages, type Sent } from './message-book.ts';
 
-type Book = Pick<MessageBook, 'readAtUs'> & { readonly sent: readonly Sent[] };
 type NameOf = (host: number) => string;
 
 /** A sentence, and the messages that it is about. */
@@ -19,8 +18,7 @@ interface Account {
 
 const BREACHES_MAX = 2;
 
-export function explained(violation: Violation, messages: MessageBook, nameOf: NameOf): Violation {
-  const book = { sent: messages.listSent(), readAtUs: messages.readAtUs };
+export function explained(violation: Violation, book: Messages, nameOf: NameOf): Violation {
   const { evidence = [], details = [] } = violation;
   const accounts = accountsOf(violation, book, nameOf).filter((one) => one !== null);
   const breaches = breachesOf(violation, book);
@@ -37,7 +35,7 @@ export function explained(violation: Violation, messages: MessageBook, nameOf: N
   };
 }
 
-function accountsOf(violation: Violation, book: Book, nameOf: NameOf): readonly (Account | null)[] {
+function accountsOf(violation: Violation, book: Messages, nameOf: NameOf): readonly (Account | null)[] {
   const { rule, about: { term = 0, entry = 0 } = {}, evidence = [] } = violation;
   if (rule === 'two-leaders') return evidence.map((election) => votesOf(election, term, book, nameOf));
   if (rule === 'other-entry')
@@ -48,7 +46,7 @@ function accountsOf(violation: Violation, book: Book, nameOf: NameOf): readonly 
 }
 
 /** The votes that a leader read between the beginning of its last campaign and its election. */
-function votesOf(election: Evidence, term: number, book: Book, nameOf: NameOf): Account | null {
+function votesOf(election: Evidence, term: number, book: Messages, nameOf: NameOf): Account | null {
   const { node: leader } = election;
   const requests = book.sent.filter(
     ({ node, message }) =>
@@ -71,7 +69,7 @@ function votesOf(election: Evidence, term: number, book: Book, nameOf: NameOf): 
 }
 
 /** Those of the last term before this commit in which any index was acknowledged. */
-function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf: NameOf): Account | null {
+function acknowledgementsOf(index: number, commit: Evidence, book: Messages, nameOf: NameOf): Account | null {
   // A deposed leader may still commit. The acknowledgements of later terms have nothing to do with that.
   const shownBy = commit.observation?.kind === 'raftSent' ? commit.observation['number'] : undefined;
   const termMax = book.sent.find(({ number }) => number === shownBy)?.message.term ?? Infinity;
@@ -111,7 +109,7 @@ function acknowledgementsOf(index: number, commit: Evidence, book: Book, nameOf:
 }
 
 /** The last one of each rule that concerns the entry or the term of the violation. */
-function breachesOf(violation: Violation, book: Book): readonly Sent[] {
+function breachesOf(violation: Violation, book: Messages): readonly Sent[] {
   const related = breachesBehind(violation, book.sent);
   return firstOfEach(related.toReversed(), ({ breach }) => breach!.rule).slice(0, BREACHES_MAX);
 }

@@ -14,6 +14,7 @@ import { brokenRuleOf } from './broken-rule.ts';
 import { explained } from './explained.ts';
 import { MessageBook, sentEvidence } from './message-book.ts';
 import { NotedVoters } from './noted-voters.ts';
+import { UntilOneGroup } from './until-one-group.ts';
 import { UnlessAlone } from './unless-alone.ts';
 
 /** Reports a violation. Without a doubt of its own, it has that of the message that revealed it. */
@@ -53,10 +54,9 @@ export function followRaft(
 
   const notedVoters = NotedVoters.of(context);
   const fail = (violation: Violation): void => {
-    const { readAtUs, syncedAtRead } = book;
-    const messages = { sent: book.listSent(), readAtUs, syncedAtRead };
-    const raftRule = brokenRuleOf(violation, messages, notedVoters.lastEntries);
-    context.fail({ ...explained(violation, book, namesOf(context)), raftRule });
+    const before = book.leadingTo(revealedBy);
+    const raftRule = brokenRuleOf(violation, before, notedVoters.lastEntries);
+    context.fail({ ...explained(violation, before, namesOf(context)), raftRule });
   };
   const ofNotes = new UnlessAlone(context, follow(fail));
   const recorded = onNotes(context, ofNotes.handlers);
@@ -64,6 +64,13 @@ export function followRaft(
     const doubt = own ?? doubtFor(needs, revealedBy!.doubt);
     if (doubt === null) fail(violation);
     else inDoubt.push({ violation, doubt: typeof doubt === 'string' ? settled(doubt, needs) : doubt });
+  });
+  const messages = new UntilOneGroup((sent, envelope) => {
+    if (sent.shows.length === 0 || notesAll(envelope.node)) return;
+    revealedBy = sent;
+    for (const note of sent.shows)
+      (ofMessages[note.name] as ((note: Noted) => void) | undefined)?.(heard(note, sent, envelope, context));
+    revealedBy = null;
   });
 
   return {
@@ -76,17 +83,11 @@ export function followRaft(
         }
         recorded(observation, envelope);
       },
-      raftSent(sent, envelope) {
-        if (sent.shows.length === 0 || notesAll(envelope.node)) return;
-        revealedBy = sent;
-        for (const note of sent.shows)
-          (ofMessages[note.name] as ((note: Noted) => void) | undefined)?.(
-            heard(note, sent, envelope, context),
-          );
-      },
+      raftSent: (sent, envelope) => messages.add(sent, envelope),
     },
     end() {
       ofNotes.end();
+      messages.end();
       // The first messages of a run may come before the notes that settle their doubt.
       if ([...notesByHost.keys()].some(notesAll)) return;
       for (const { violation, doubt } of inDoubt) report(context, violation, doubt);

@@ -6,6 +6,8 @@ import type { Handlers, Watch, WatchContext } from '../../property.ts';
 
 export type Sent = ObservationOf<'raftSent'> & { readonly at: number; readonly node: number };
 
+export type Messages = Pick<MessageBook, 'readAtUs' | 'syncedAtRead'> & { readonly sent: readonly Sent[] };
+
 export class MessageBook implements Watch {
   readonly #sent: (readonly [ObservationOf<'raftSent'>, at: number, node: number])[] = [];
   /** By the number of a message: when its receiver first read it. */
@@ -24,6 +26,21 @@ export class MessageBook implements Watch {
   /** In the order in which they were sent. Each call makes the list anew. */
   listSent(): readonly Sent[] {
     return this.#sent.map(([sent, at, node]) => ({ ...sent, at, node }));
+  }
+
+  /** The messages up to this one, or all for null. If it was read apart, only those of its own address. */
+  leadingTo(last: ObservationOf<'raftSent'> | null): Messages {
+    const { readAtUs, syncedAtRead } = this;
+    if (last === null) return { sent: this.listSent(), readAtUs, syncedAtRead };
+    const { number, message, apart } = last;
+    const earlier = this.listSent().filter((one) => one.number <= number);
+    const sent =
+      message.group === apart?.message.group
+        ? earlier.flatMap((one) =>
+            one.apart?.message.group === message.group ? { ...one, ...one.apart } : [],
+          )
+        : earlier;
+    return { sent, readAtUs, syncedAtRead };
   }
 
   static of(context: WatchContext): MessageBook {

@@ -36,10 +36,12 @@ export class NearMisses {
   readonly #groups = new Map<string | null, ProgramGroup>();
   /** Set if a note is invalid, or if messages may mean something else than they seem to. */
   #isInDoubt = false;
+  /** Whether the addresses of the messages may still stand for several groups. */
+  #isApart = false;
 
   /** Call it after the run. The earliest one comes first. */
   list(): readonly NearMiss[] {
-    const ofPrograms = this.#isInDoubt ? [] : [...this.#groups.values()];
+    const ofPrograms = this.#isInDoubt || this.#isApart ? [] : [...this.#groups.values()];
     const finders = [
       ...this.#ofCore,
       ...ofPrograms.flatMap(({ logs, votes, replies, commits }) => [logs, votes, replies, commits]),
@@ -95,6 +97,7 @@ export class NearMisses {
         const { node, at, seq } = envelope;
         if (to === node) return;
         this.#isInDoubt ||= doubt === 'groups';
+        this.#isApart = sent.apart !== undefined;
         const { logs, votes, replies } = groupOf(message.group);
         replies.sent(sent, envelope);
         if (naming.has(node)) return;

@@ -1,41 +1,65 @@
-/** Turns the bytes of a body or a message into JSON values. */
+/** Turns the bytes of bodies and messages into JSON values, or says why it cannot. */
+import { isUtf8 } from 'node:buffer';
 import { JsonObjects } from '../../../sim/wire/json-objects.ts';
-import type { Payload } from '../../../sim/wire/payloads.ts';
+import { FRAMING_MAX, type Payload } from '../../../sim/wire/payloads.ts';
+import { parsed, type Decoded } from './decoded.ts';
+import type { DecodeGrpc } from './protobuf.ts';
+import { hasPlaceholder, SocketIoPackets } from './socket-io.ts';
 
-const decoder = new TextDecoder();
-/** An event (2) or its acknowledgement (3) of Socket.IO, with its namespace and its number. */
-const socketIoPacket = /^4([23])(?:\/[^,]*,)?(\d*)(\[.*)$/s;
-/** Engine.IO joins the packets of one HTTP body with this character. */
-const PACKET_SEPARATOR = '\x1e';
+const utf8 = new TextDecoder();
 
-/** Empty if the payload has no JSON, no form and no query. */
-export function jsonIn({ data, route, transport, isResponse }: Payload): unknown[] {
-  const text = decoder.decode(data);
-  const whole = parsed(text);
-  if (whole !== undefined) return [whole];
-  const packets = text.split(PACKET_SEPARATOR).flatMap(fromSocketIo);
-  if (packets.length > 0) return packets;
-  if (transport === 'HTTP' && !isResponse) {
-    const form = text === '' ? (route.split('?')[1] ?? '') : text;
-    if (/^[\w%[\]]+=/.test(form)) return [Object.fromEntries(new URLSearchParams(form))];
+export class Decoder {
+  readonly #socketIo = new SocketIoPackets();
+  readonly #decodeGrpc: DecodeGrpc;
+
+  constructor(decodeGrpc: DecodeGrpc) {
+    this.#decodeGrpc = decodeGrpc;
   }
-  return new JsonObjects().read(data).flatMap((one) => parsed(decoder.decode(one.data)) ?? []);
+
+  /** Empty if the rest of the message is still to come. */
+  read(payload: Payload, from: number, connection: string): Decoded[] {
+    const { data: bytes, route, transport, isResponse, isCompressed } = payload;
+    if (isCompressed === true) return [{ bytes, failure: 'the compression is neither gzip nor deflate' }];
+    const ofGrpc = transport === 'gRPC' ? this.#decodeGrpc(payload) : null;
+    if (ofGrpc?.json !== undefined) return [ofGrpc];
+    const text = utf8.decode(bytes);
+    const packets = this.#socketIo.read(payload, text, from, connection);
+    if (packets !== null) return packets;
+    const json = parsed(text);
+    if (json !== undefined) return [{ bytes, json }];
+    if (ofGrpc !== null) return [ofGrpc];
+    if (transport === 'HTTP' && !isResponse) {
+      const form = text === '' ? (route.split('?')[1] ?? '') : text;
+      if (/^[\w%[\]]+=/.test(form)) return [{ bytes, json: Object.fromEntries(new URLSearchParams(form)) }];
+    }
+    return framedJsonIn(bytes, text);
+  }
 }
 
-function fromSocketIo(packet: string): unknown[] {
-  const [, kind, number, json] = socketIoPacket.exec(packet) ?? [];
-  if (json === undefined) return [];
-  const ids = number === '' ? {} : { [kind === '2' ? 'id' : 'replyTo']: `packet ${number}` };
-  return [{ ...ids, body: parsed(json) }];
+/** The JSON objects within a framing that is not known, such as lines or lengths. */
+function framedJsonIn(bytes: Uint8Array, text: string): Decoded[] {
+  if (hasPlaceholder(text))
+    return [{ bytes, failure: 'a binary packet of Socket.IO has an unknown framing' }];
+  const objects = new JsonObjects();
+  const found = objects.read(bytes);
+  const values = found.map(({ data }) => parsed(utf8.decode(data)));
+  if (found.length === 0 && isBinary(bytes))
+    return [{ bytes, failure: 'the encoding is neither JSON nor gRPC' }];
+  if (values.includes(undefined) || objects.isWithinObject)
+    return [{ bytes, failure: 'the JSON is invalid' }];
+  if (found.length === 0) return [{ bytes }];
+  const prefixes = found.map(({ data, to }, at) => bytes.subarray(found[at - 1]?.to ?? 0, to - data.length));
+  // The JSON may be only a header, whose commands point into the data beside it.
+  const unread = [...prefixes.filter(isBinary), bytes.subarray(found.at(-1)?.to)];
+  if (unread.some(({ length }) => length > FRAMING_MAX))
+    return [{ bytes, failure: 'only a part of the message is JSON' }];
+  return prefixes.map((before, at) => {
+    const prefix = isBinary(before) ? before.join(' ') : utf8.decode(before).trim();
+    return { bytes, json: values[at], address: { prefix } };
+  });
 }
 
-/** Undefined if the text is not JSON. */
-export function parsed(text: string): unknown {
-  // An exception costs more than all else that is done with a message.
-  if (!/^\s*([[{"]|true|false)/.test(text)) return undefined;
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+function isBinary(bytes: Uint8Array): boolean {
+  const TAB = 9;
+  return !isUtf8(bytes) || bytes.some((byte) => byte < TAB);
 }

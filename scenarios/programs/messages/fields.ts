@@ -2,7 +2,8 @@
  * Finds the objects of a JSON value that have a term, and flattens each with its envelope. So
  * `{ type: 'vote', body: { Term: 3, last: { index: 7 } } }` has the fields `type`, `term` and `lastindex`.
  */
-import { parsed } from './decode.ts';
+import { isUtf8 } from 'node:buffer';
+import { parsed } from './decoded.ts';
 
 /** By name, in lower case and without punctuation. */
 export type Fields = ReadonlyMap<string, unknown>;
@@ -86,11 +87,18 @@ function addFields(fields: Map<string, unknown>, value: unknown, depth: number, 
   for (const [name, one] of inner) addFields(fields, one, depth - 1, entryName.test(name) ? name : '');
 }
 
-/** JSON is often sent as a text within JSON. */
-export function unwrapped(value: unknown): unknown {
+/** JSON is often sent as a text within JSON, or as a Buffer. */
+export function unwrapped(given: unknown): unknown {
+  const value = bytesAsText(given);
   return typeof value === 'string' && (value[0] === '{' || value[0] === '[')
     ? (parsed(value) ?? value)
     : value;
+}
+
+/** Other values stay as they are. */
+export function bytesAsText(value: unknown): unknown {
+  if (!(value instanceof Uint8Array)) return value;
+  return Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'base64');
 }
 
 export function isObject(value: unknown): value is { readonly [name: string]: unknown } {

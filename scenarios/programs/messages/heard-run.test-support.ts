@@ -3,6 +3,7 @@
  */
 import type { Ports } from '../../../core/ports.ts';
 import { NotedRun } from '../../../properties/raft/noted/noted-run.test-support.ts';
+import type { Payload } from '../../../sim/wire/payloads.ts';
 import { RaftListener, type ReadMessage } from './listener.ts';
 
 export type Host = 'a' | 'b' | 'c';
@@ -27,22 +28,22 @@ export class HeardRun extends NotedRun {
   constructor(message?: ReadMessage) {
     super();
     const programs = new Map(hosts.entries());
-    this.listener = new RaftListener({ programs, decodeGrpc: () => undefined, message, isAimedAt: false });
+    this.listener = new RaftListener({
+      programs,
+      decodeGrpc: ({ data }) => ({ bytes: data }),
+      message,
+      isAimedAt: false,
+    });
   }
 
   get finding() {
     return this.watchers.findings[0]!;
   }
 
-  /** A datagram, or a body of HTTP, that its receiver reads at once. */
-  send(
-    from: Host,
-    to: Host,
-    json: unknown,
-    http?: { route: string; exchange: number; isResponse: boolean },
-  ): this {
-    const data = Buffer.from(JSON.stringify(json));
-    const transport = http === undefined ? 'UDP' : 'HTTP';
+  /** A datagram, or a body of HTTP, that its receiver reads at once. A Buffer is sent as it is. */
+  send(from: Host, to: Host, json: unknown, way?: Partial<Payload>): this {
+    const data = Buffer.isBuffer(json) ? json : Buffer.from(JSON.stringify(json));
+    const transport = way === undefined ? 'UDP' : 'HTTP';
     const payload = {
       data,
       transport,
@@ -50,9 +51,9 @@ export class HeardRun extends NotedRun {
       exchange: null,
       isResponse: false,
       end: 0,
-      ...http,
+      ...way,
     } as const;
-    const server = { host: hosts.indexOf(http?.isResponse ? from : to), port: 7000 };
+    const server = { host: hosts.indexOf(way?.isResponse ? from : to), port: 7000 };
     const sent = { payload, to: hosts.indexOf(to), server, connection: '', lines: [] };
     this.listener.sent(this.#portsOf(from), sent)?.(this.#portsOf(to));
     return this;

@@ -4,12 +4,16 @@ import { formatError } from '../../../core/text/errors.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { OnRead, SentPayload, Wiretap } from '../../../sim/guest/index.ts';
+import { formatPayload } from '../../../sim/wire/format.ts';
 import type { World } from '../../../sim/world.ts';
-import { jsonIn } from './decode.ts';
+import { Decoder } from './decode.ts';
+import { parsed, type Address, type Decoded } from './decoded.ts';
 import { messagesIn } from './fields.ts';
-import { groupInQuery, paperFormOf, type PaperForm } from './paper-form.ts';
+import { paperFormOf, type PaperForm } from './paper-form.ts';
 import type { DecodeGrpc } from './protobuf.ts';
-import { Transcript } from './transcript.ts';
+import { Readings } from './readings.ts';
+import { routingOf, type Routing } from './routing.ts';
+import { Unreadable } from './unreadable.ts';
 
 /** A body or a message that one replica sends to another. */
 export interface ReplicaMessage {
@@ -18,9 +22,12 @@ export interface ReplicaMessage {
   readonly json: any;
   /** Without the framing of HTTP, WebSocket and gRPC. Over TCP, one JSON object, or else one write. */
   readonly bytes: Uint8Array;
-  /** The path of its request in HTTP or gRPC, and whether it is the response. */
+  /** The path of its request in HTTP or gRPC, or of its WebSocket, and whether it is a response. */
   readonly path: string;
   readonly isResponse: boolean;
+  /** The query after that path, without `?`, and its namespace in Socket.IO. Each is empty if it has none. */
+  readonly query?: string;
+  readonly namespace?: string;
   /** The names of the two hosts. */
   readonly from: string;
   readonly to: string;
@@ -43,18 +50,24 @@ export interface ListenerSettings {
 
 /** A response of this size may say that a request has arrived, but it has no room for entries. */
 const RECEIPT_BYTES_MAX = 40;
+const SAMPLE_MAX = 200;
 
 export class RaftListener implements Wiretap {
   /** Why a message could not be read. The run then has no verdict. */
   failure: CannotRun | null = null;
+  /** As of the latest message. */
+  hasGroupsAtAddresses = false;
+  readonly unreadable = new Unreadable();
   readonly #settings: ListenerSettings;
-  readonly #groups = new Map<string | null, Transcript>();
+  readonly #decoder: Decoder;
+  readonly #groups = new Map<string | null, Readings>();
   /** A response of HTTP or gRPC belongs to the group that its request has named. */
   readonly #groupsOfExchanges = new Map<string | null, string>();
   #count = 0;
 
   constructor(settings: ListenerSettings) {
     this.#settings = settings;
+    this.#decoder = new Decoder(settings.decodeGrpc);
   }
 
   listensTo(host: number): boolean {
@@ -76,52 +89,87 @@ export class RaftListener implements Wiretap {
   }
 
   #hear(sender: Ports, sent: SentPayload): OnRead | null {
-    const { payload, to } = sent;
-    const [path = '', query] = payload.route.split('?');
-    const group = query === undefined ? null : groupInQuery(query);
-    const forms: PaperForm[] = [];
-    for (const value of this.#valuesOf(sender.node, sent, path))
-      for (const message of messagesIn(value)) {
-        const form = paperFormOf(message, path, payload.isResponse);
-        if (form !== null) forms.push(group === null ? form : { ...form, group });
-      }
-    if (forms.length === 0 && payload.data.length > (payload.isResponse ? RECEIPT_BYTES_MAX : 0))
-      for (const transcript of this.#groups.values()) transcript.sentUnknown(to);
-    const reads = forms.map((form) => this.#emit(sender, sent, form)).filter((read) => read !== null);
-    return reads.length === 0 ? null : (receiver) => reads.forEach((read) => read(receiver));
+    const { payload, to, connection } = sent;
+    const routing = routingOf(sent);
+    const all = this.#decoder.read(payload, sender.node, connection);
+    const reads = all.flatMap((decoded) => {
+      const address = { ...routing.address, ...decoded.address };
+      return this.#formsOf(sender.node, sent, decoded, routing).map((form) =>
+        this.#emit(sender, sent, form, { exchange: routing.exchange, address }),
+      );
+    });
+    const hasRoom = payload.data.length > (payload.isResponse ? RECEIPT_BYTES_MAX : 0);
+    if (all.length > 0 && reads.length === 0 && hasRoom) this.#sentUnknown(to);
+    return reads.length === 0 ? null : (receiver) => reads.forEach((read) => read?.(receiver));
   }
 
-  #valuesOf(from: number, { payload, to }: SentPayload, path: string): unknown[] {
-    const { decodeGrpc, message: translate } = this.#settings;
-    const decoded = payload.transport === 'gRPC' ? decodeGrpc(payload) : undefined;
-    const values = decoded === undefined ? jsonIn(payload) : [decoded];
-    if (translate === undefined || (values.length === 0 && payload.data.length === 0)) return values;
-    const { data: bytes, isResponse } = payload;
-    const about = { bytes, path, isResponse, from: this.#nameOf(from), to: this.#nameOf(to) };
-    return (values.length > 0 ? values : [undefined]).flatMap((json) => {
-      try {
-        const translated = translate({ ...about, json });
-        return translated === undefined ? json : (translated ?? []);
-      } catch (error) {
-        this.failure ??= failureOf(error, about.from, json);
-        return [];
-      }
+  #formsOf(from: number, sent: SentPayload, decoded: Decoded, routing: Routing): PaperForm[] {
+    const { payload, to } = sent;
+    const { called, group, exchange } = routing;
+    const translated = this.#translated(from, sent, decoded);
+    if (translated === undefined && decoded.failure !== undefined) {
+      const sample = (): string => this.#formatSample(from, sent, decoded);
+      this.unreadable.add({ from, to, exchange }, decoded.failure, sample);
+      this.#sentUnknown(to);
+    }
+    return (translated ?? [decoded.json]).flatMap(messagesIn).flatMap((message) => {
+      const form = paperFormOf(message, called, payload.isResponse);
+      return form === null ? [] : group === null ? form : { ...form, group };
     });
   }
 
-  #emit(sender: Ports, sent: SentPayload, form: PaperForm): OnRead | null {
+  /** What the user's function makes of it. Undefined: it is to be read as it is. */
+  #translated(from: number, sent: SentPayload, decoded: Decoded): unknown[] | undefined {
+    const { message: translate } = this.#settings;
+    if (translate === undefined) return undefined;
+    const { route, isResponse } = sent.payload;
+    const [path = '', query = ''] = route.split('?');
+    const namespace = decoded.address?.namespace ?? '';
+    const about = { path, query, namespace, isResponse, from: this.#nameOf(from), to: this.#nameOf(sent.to) };
+    const ask = ({ json, bytes }: Decoded): object | null | undefined => {
+      try {
+        return json === undefined && bytes.length === 0 ? undefined : translate({ ...about, json, bytes });
+      } catch (error) {
+        this.failure ??= failureOf(error, this.#formatSample(from, sent, { json, bytes }));
+        return null;
+      }
+    };
+    const whole = ask(decoded);
+    if (whole != null) return [whole].flat();
+    // A function that decodes `bytes` finds a message of Socket.IO in its attachment.
+    const attached = (decoded.attachments ?? []).flatMap(
+      (bytes) => ask({ bytes, json: parsed(Buffer.from(bytes).toString()) }) ?? [],
+    );
+    return attached.length > 0 || whole === null ? attached : undefined;
+  }
+
+  #formatSample(from: number, { payload, to }: SentPayload, { json, bytes }: Decoded): string {
+    const way = `${payload.transport} ${payload.route}`.trim();
+    const content = json === undefined ? formatPayload(bytes) : JSON.stringify(json);
+    return `from ${this.#nameOf(from)} to ${this.#nameOf(to)} over ${way}: ${content.slice(0, SAMPLE_MAX)}`;
+  }
+
+  #sentUnknown(to: number): void {
+    for (const readings of this.#groups.values()) readings.sentUnknown(to);
+  }
+
+  #emit(
+    sender: Ports,
+    { payload, to, server, lines }: SentPayload,
+    form: PaperForm,
+    { exchange, address }: { exchange: string | null; address: Address },
+  ): OnRead | null {
     const { node: from, boot } = sender;
-    const { payload, to, server, connection, lines } = sent;
-    const exchange = payload.exchange === null ? null : `${connection} ${payload.exchange}`;
+    this.unreadable.seeTerm(form.term);
     const number = (this.#count += 1);
     const group = form.group ?? this.#groupsOfExchanges.get(exchange) ?? null;
     if (group !== null && exchange !== null) this.#groupsOfExchanges.set(exchange, group);
-    const newTranscript = (): Transcript => new Transcript((host) => this.#nameOf(host));
+    const newReadings = (): Readings => new Readings((host) => this.#nameOf(host), this.unreadable);
     // The replicas within one host cannot be told apart, so their messages must not add up to facts.
-    const transcript = from === to ? newTranscript() : madeAt(this.#groups, group, newTranscript);
-    const transcribed = transcript.sent({ number, from, boot, to, exchange, server }, form);
+    const readings = from === to ? newReadings() : madeAt(this.#groups, group, newReadings);
+    const transcribed = readings.sent({ number, from, boot, to, exchange, server }, form, address);
     if (transcribed === null) return null;
-    const { message, doubt, breach } = transcribed;
+    const { message, doubt, breach, apart } = transcribed;
     const shows = from === to ? [] : transcribed.shows;
     const { isAimedAt, writesOf } = this.#settings;
     const { transport } = payload;
@@ -133,6 +181,7 @@ export class RaftListener implements Wiretap {
       shows,
       doubt,
       breach,
+      apart,
       transport,
       server,
       isAimedAt,
@@ -140,6 +189,7 @@ export class RaftListener implements Wiretap {
       disk: writesOf?.(from),
     });
     if (from === to) return null;
+    this.hasGroupsAtAddresses = apart?.mayNamePeers === false;
     return (receiver) => {
       transcribed.read(receiver.boot);
       receiver.emit({ kind: 'raftGot', number, from, message, disk: writesOf?.(to) });
@@ -151,12 +201,11 @@ export class RaftListener implements Wiretap {
   }
 }
 
-function failureOf(error: unknown, sender: string, json: unknown): CannotRun {
+function failureOf(error: unknown, sample: string): CannotRun {
   const { name, message } = formatError(error);
-  const what = json === undefined ? 'bytes without JSON' : JSON.stringify(json).slice(0, 200);
   return new CannotRun(
     'BAD_MESSAGE',
-    `the function "message" of raftScenario() threw ${name}: ${message}. It got a message of ${sender}: ${what}.`,
+    `the function "message" of raftScenario() threw ${name}: ${message}. It got a message ${sample}.`,
     'Let it return undefined for a message that it does not know.',
   );
 }

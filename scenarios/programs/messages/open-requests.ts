@@ -32,11 +32,13 @@ export class OpenRequests<R extends Asked> {
     if (this.#open.length > OPEN_MAX) this.#unsure.delete(this.#open.shift()!);
   }
 
-  take(reply: FormOf<'Reply'>, exchange: string | null): Pairing<R> {
+  /** @param needsId whether the reply may also be to a request that is not among these */
+  take(reply: FormOf<'Reply'>, exchange: string | null, needsId: boolean): Pairing<R> {
     const named =
-      this.#open.findLast((one) => exchange !== null && one.exchange === exchange) ??
+      this.#open.findLast((one) => !needsId && exchange !== null && one.exchange === exchange) ??
       this.#open.findLast((one) => hasIdOf(reply, one) && (reply.answers ?? one.type) === one.type);
     if (named !== undefined) return this.#taken(named, [named], true);
+    if (needsId) return { request: null, among: [] };
     // Without an id, the receiver of a reply can only go by its term.
     const among = this.#open.filter(
       ({ type, term, isPreVote }) =>

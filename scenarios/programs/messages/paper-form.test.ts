@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { withoutExchange } from '../../../sim/wire/payloads.ts';
-import { jsonIn } from './decode.ts';
+import { Decoder } from './decode.ts';
 import { messagesIn } from './fields.ts';
 import { paperFormOf } from './paper-form.ts';
 
 function formsOf(sent: unknown, route = '', isResponse = false) {
   const data = Buffer.from(typeof sent === 'string' ? sent : JSON.stringify(sent));
   const payload = { ...withoutExchange('HTTP', data, 0), route, isResponse };
-  return jsonIn(payload)
-    .flatMap(messagesIn)
+  return new Decoder(() => ({ bytes: data }))
+    .read(payload, 0, '')
+    .flatMap(({ json }) => messagesIn(json))
     .flatMap((message) => paperFormOf(message, route.split('?')[0]!, isResponse) ?? []);
 }
 

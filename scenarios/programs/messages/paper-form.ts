@@ -1,7 +1,16 @@
 /**
  * Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms.
  */
-import { entriesName, flat, isObject, successName, termName, unwrapped, whole } from './fields.ts';
+import {
+  bytesAsText,
+  entriesName,
+  flat,
+  isObject,
+  successName,
+  termName,
+  unwrapped,
+  whole,
+} from './fields.ts';
 import { addAt } from '../../../properties/map-entries.ts';
 import type { Fields, Flattened } from './fields.ts';
 
@@ -75,7 +84,7 @@ const names = {
   label: /^(msg|message|rpc|event|request)?(type|kind|name)$|^(method|rpc|action|event|op|cmd|command|t)$/,
   /** These tell who sends when, so they differ between requests of the same kind. */
   routine:
-    /^(from|to|src|dst|dest|source|sender|target|receiver|peer|node|server|host|my|self|origin|sent|trace|span|signature|auth)|port|addr|url|time|(?<!candi)date|^ts$/,
+    /^(from|to|src|dst|dest|source|sender|target|receiver|peer|node|server|host|my|self|origin|sent|trace|span|signature|auth)|port|addr|url|time|(?<!candi)date|^(ts|seconds|nanos)$/,
 } as const;
 
 type Meaning = keyof typeof names;
@@ -192,7 +201,7 @@ export function paperFormOf(
       prevIndex,
       prevTerm,
       commit,
-      entries: entriesOf(entriesIn(values)),
+      entries: entriesOf(entriesIn(values) ?? encodedEntriesIn(values)),
     };
   }
   if (!isRequestVote(values, name)) return null;
@@ -224,6 +233,11 @@ export function groupInQuery(query: string): string | null {
 
 function entriesIn(values: Values): unknown {
   return values.of('entries').find(([, one]) => isObject(one) || one === null)?.[1];
+}
+
+/** Entries in an encoding of their own count as one without a term. Their request is no empty heartbeat. */
+function encodedEntriesIn(values: Values): unknown {
+  return values.of('entries').find(([, one]) => typeof one === 'string' && one !== '')?.[1];
 }
 
 /**
@@ -293,7 +307,8 @@ function commandText(fields: readonly [name: string, value: unknown][]): string 
   );
 }
 
-function withSortedKeys(value: unknown): unknown {
+function withSortedKeys(given: unknown): unknown {
+  const value = bytesAsText(given);
   if (!isObject(value)) return typeof value === 'bigint' ? String(value) : value;
   if (Array.isArray(value)) return value.map(withSortedKeys);
   const sorted: { [name: string]: unknown } = {};

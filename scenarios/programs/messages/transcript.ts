@@ -4,10 +4,11 @@ import { madeAt } from '../../../properties/map-entries.ts';
 import { Breaches } from './breaches.ts';
 import { Elections } from './elections.ts';
 import { heardAs, noProof, type Heard, type Hop, type Proof } from './heard.ts';
-import { Numbering } from './numbering.ts';
+import type { Numbering } from './numbering.ts';
 import { OpenRequests, type Asked } from './open-requests.ts';
 import type { FormOf, PaperForm } from './paper-form.ts';
 import { Replication } from './replication.ts';
+import type { Unreadable } from './unreadable.ts';
 
 export interface Sending extends Hop {
   readonly exchange: string | null;
@@ -24,8 +25,9 @@ type Request = Asked & { readonly heard: Heard; readonly channel: string };
 type Understood = { readonly heard: Heard; readonly proof: Proof };
 
 export class Transcript {
-  readonly #numbering = new Numbering();
-  readonly #replication = new Replication(this.#numbering);
+  readonly #numbering: Numbering;
+  readonly #unreadable: Unreadable;
+  readonly #replication: Replication;
   readonly #elections: Elections;
   readonly #breaches: Breaches;
   /** By sender, receiver, and the receiver's start. */
@@ -35,7 +37,10 @@ export class Transcript {
   /** Whether a follower has refused a heartbeat of its own term. Then one that it accepts shows its log. */
   #checksHeartbeats = false;
 
-  constructor(nameOf: (host: number) => string) {
+  constructor(nameOf: (host: number) => string, numbering: Numbering, unreadable: Unreadable) {
+    this.#numbering = numbering;
+    this.#unreadable = unreadable;
+    this.#replication = new Replication(numbering);
     this.#elections = new Elections(nameOf);
     this.#breaches = new Breaches(nameOf);
   }
@@ -48,7 +53,10 @@ export class Transcript {
     this.#breaches.sent(heard);
     const { mayBeOfSeveralGroups } = this.#elections;
     const doubt = mayBeOfSeveralGroups ? 'groups' : (proof.doubt ?? null);
-    const breach = mayBeOfSeveralGroups ? null : (proof.breach ?? null);
+    // The vote or the acknowledgement that a majority lacks may be in a message that could not be read.
+    const lacksMajority = proof.breach?.rule === 'no-majority' || proof.breach?.rule === 'early-commit';
+    const mayBeMissed = lacksMajority && this.#unreadable.failures.size > 0;
+    const breach = mayBeOfSeveralGroups || mayBeMissed ? null : (proof.breach ?? null);
     const read = (boot: number): void => {
       this.#breaches.got(heard);
       if (form.type !== 'Reply')
@@ -115,6 +123,7 @@ export class Transcript {
     const { request, among } = this.#openAt(sending.to, sending.from, sending.boot).take(
       form,
       sending.exchange,
+      this.#unreadable.mayBeAnsweredBy(sending, form.term),
     );
     const likely = among[0]?.type;
     const type = likely !== undefined && among.every((one) => one.type === likely) ? likely : form.answers;

@@ -5,6 +5,7 @@
 import { formatError } from '../../../core/text/errors.ts';
 import { WROTE_AGAIN } from '../../../properties/services/raft-progress.ts';
 import type { Kernel } from '../../../sim/guest/index.ts';
+import { hasGroupsAtAddresses } from '../runtime/raft-messages.ts';
 import type { OwnFunctions } from '../services/callee.ts';
 import { filled, type RequestTemplate, type TemplateValues } from './request-template.ts';
 import { isRefusal, KnownWrites, type Response } from './responses.ts';
@@ -56,6 +57,7 @@ class RaftClient {
   readonly #options: ClientOptions;
   readonly #known: KnownWrites;
   #turn: number;
+  readonly #turnsByKey = new Map<string, number>();
   #serial = 0;
 
   constructor(guest: Guest, number: number, options: ClientOptions) {
@@ -98,7 +100,7 @@ class RaftClient {
    * A new leader's response may have a form that is not known yet. Then a read shows whether a write worked.
    */
   async #writeLast(value: string): Promise<void> {
-    const replica = 1 + (this.#turn % this.#options.replicas.length);
+    const replica = 1 + (this.#turnFor(LAST_KEY) % this.#options.replicas.length);
     try {
       await this.write({ key: LAST_KEY, value });
     } catch (error) {
@@ -114,16 +116,27 @@ class RaftClient {
     resultOf: (response: Response) => T | undefined,
   ): Promise<T> {
     const { replicas } = this.#options;
-    const turn = operation.replica === undefined ? this.#turn : operation.replica - 1;
+    const turn = operation.replica === undefined ? this.#turnFor(operation.key) : operation.replica - 1;
     const target = replicas[turn % replicas.length]!;
     // A visit to another replica changes the client's own only if it is served there.
-    if (operation.replica === undefined) this.#turn += 1;
+    if (operation.replica === undefined) this.#moveTo(turn + 1, operation.key);
     const response = await this.#withTimeout(target, (signal) => this.#send(kind, operation, target, signal));
     const result = resultOf(response);
     if (result === undefined) throw new Error(unclear(kind, target, response));
     // Many Rafts answer reads at any replica, so only a write shows the leader.
-    if (kind === 'write' || operation.replica === undefined) this.#turn = turn;
+    if (kind === 'write' || operation.replica === undefined) this.#moveTo(turn, operation.key);
     return result;
+  }
+
+  /** With several Raft groups, each key may have another leader. */
+  #turnFor(key: string): number {
+    if (!hasGroupsAtAddresses(this.#guest.ports.lan as object)) return this.#turn;
+    return this.#turnsByKey.get(key) ?? this.#turn;
+  }
+
+  #moveTo(turn: number, key: string): void {
+    this.#turn = turn;
+    this.#turnsByKey.set(key, turn);
   }
 
   #withTimeout({ host }: Target, send: (signal: AbortSignal) => Promise<Response>): Promise<Response> {

@@ -4,7 +4,7 @@
  * back. Whatever remains unclear is an unknown outcome, which accuses nobody.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
-import { parsed } from '../messages/decode.ts';
+import { parsed } from '../messages/decoded.ts';
 import { isObject } from '../messages/fields.ts';
 
 export interface Response {

@@ -64,7 +64,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const stopTiming = countLongComputations(plan.world, count);
   runToEnd(run, simulation, checkers);
   stopTiming();
-  checkListener(world);
+  checkListener(world, count);
 
   look();
   for (const property of all?.unchecked ?? []) count('unchecked', property);

@@ -10,7 +10,8 @@ import { grpcDecoderOf, type DecodeGrpc } from '../messages/protobuf.ts';
 
 /** By the folder of a project. */
 const grpcDecoders = new Map<string, DecodeGrpc>();
-const listeners = new WeakMap<World, RaftListener>();
+/** By the object that stands for the network of a world. */
+const listeners = new WeakMap<object, RaftListener>();
 
 /** Call it before the first event. */
 export function listenToRaft(world: World, { system, properties, faults }: Scenario): void {
@@ -20,20 +21,36 @@ export function listenToRaft(world: World, { system, properties, faults }: Scena
   const decoders = folders.map((folder) => madeAt(grpcDecoders, folder, () => grpcDecoderOf(folder)));
   const listener = new RaftListener({
     programs: new Map(hosts.map((host) => [host, hostNames[host]!])),
-    decodeGrpc: (payload) => decoders.map((decode) => decode(payload)).find(Boolean),
+    decodeGrpc: (payload) => {
+      const results = decoders.map((decode) => decode(payload));
+      return results.find(({ json }) => json !== undefined) ?? results[0] ?? { bytes: payload.data };
+    },
     message: ownRaft?.message,
     // With the faults of earlier releases, only notes aim them, so that their seeds keep their hashes.
     isAimedAt: ownRaft !== undefined || faults.some(({ id }) => id === leaderLinkCut.id),
     writesOf: (host) => world.writesOf(host),
   });
-  listeners.set(world, listener);
+  listeners.set(world.lan, listener);
   tapNetwork(world.lan, listener);
 }
 
-/** @throws CannotRun if a message of this world could not be read */
-export function checkListener(world: World): void {
-  const failure = listeners.get(world)?.failure;
-  if (failure != null) throw failure;
+/** Whether the replicas have so far shown several Raft groups, each at an address of its own. */
+export function hasGroupsAtAddresses(lan: object): boolean {
+  return listeners.get(lan)?.hasGroupsAtAddresses === true;
+}
+
+/**
+ * Counts the messages of this world that could not be decoded, and whether it had several groups.
+ * @throws CannotRun if the user's function `message` has failed
+ */
+export function checkListener(world: World, count: Count): void {
+  const listener = listeners.get(world.lan);
+  if (listener?.failure != null) throw listener.failure;
+  if (listener?.hasGroupsAtAddresses === true) count('raft-groups', 'runs');
+  for (const [reason, failure] of listener?.unreadable.failures ?? []) {
+    count('raft-undecoded', reason, failure.count);
+    count('raft-undecoded-sample', failure.sample, 0);
+  }
 }
 
 /** reports/result/raft-messages.ts reads the sections `raft-messages` and `raft-writes`. */
