@@ -3,6 +3,7 @@
 /** A value as its author wrote it. `JSON.stringify` would show NaN as null. */
 export function shown(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;
+  if (typeof value === 'function') return 'a function';
   if (typeof value === 'bigint') return `${value}n`;
   const isPlain = typeof value === 'string' || (typeof value === 'object' && !(value instanceof RegExp));
   return isPlain ? JSON.stringify(value) : String(value);

@@ -1,3 +1,4 @@
+import { shown } from '../../core/text/bad-option.ts';
 import { processOf } from '../data/process-of.ts';
 import { side } from '../finding.ts';
 import { madeAt } from '../map-entries.ts';
@@ -37,7 +38,7 @@ export function atMostHolders(limit = 1, options: AtMostHoldersOptions = {}): Pr
   if (!Number.isInteger(limit) || limit < 1)
     throw badProperty(
       kind,
-      `the limit is ${JSON.stringify(limit)}`,
+      `the limit is ${shown(limit)}`,
       'Write atMostHolders(1), or a higher one.',
     );
   const known = {

@@ -1,4 +1,5 @@
 /** Checks the options of properties over notes. Scenario files are loaded without a type check. */
+import { shown } from '../../core/text/bad-option.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { badProperty } from '../property.ts';
 
@@ -66,8 +67,4 @@ export function idOf(kind: string, { id }: NoteOptions, names: NoteNames | undef
 /** `'done' or 'failed'`. */
 export function quoted(names: NoteNames): string {
   return `'${[names].flat().join("' or '")}'`;
-}
-
-function shown(value: unknown): string {
-  return typeof value === 'function' ? 'a function' : (JSON.stringify(value) ?? String(value));
 }

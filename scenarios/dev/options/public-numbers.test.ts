@@ -148,8 +148,7 @@ test('each public option refuses a value that can mean nothing', async () => {
         () => ({ code: undefined, message: 'accepted' }),
         (error: { code?: string; message: string }) => error,
       );
-      // A message that shows its value as JSON has null for NaN.
-      const showsValue = [String(value), JSON.stringify(value)].some((text) => message.includes(text));
+      const showsValue = message.includes(String(value));
       const isRefused = code?.startsWith('BAD_') && message.includes(option.name) && showsValue;
       if (!isRefused) unchecked.push(`${idOf(option)} = ${String(value)}: ${code}: ${message}`);
     }

@@ -1,3 +1,4 @@
+import { shown } from '../../../core/text/bad-option.ts';
 import { checkNames } from '../author/check-names.ts';
 import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -76,7 +77,7 @@ export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Required<
     const value = bounds[field];
     if (Number.isSafeInteger(value) && value >= least && value <= most[field]) continue;
     throw new ScenarioError(
-      `${name}: ${field} takes a whole number from ${least} to ${most[field]}; got ${JSON.stringify(value)}.`,
+      `${name}: ${field} takes a whole number from ${least} to ${most[field]}; got ${shown(value)}.`,
       `${field}: ${standard[field]}.`,
     );
   }
