@@ -36,11 +36,7 @@ export interface AtMostHoldersOptions extends NoteOptions {
 export function atMostHolders(limit = 1, options: AtMostHoldersOptions = {}): Property {
   const kind = 'at-most-holders';
   if (!Number.isInteger(limit) || limit < 1)
-    throw badProperty(
-      kind,
-      `the limit is ${shown(limit)}`,
-      'Write atMostHolders(1), or a higher one.',
-    );
+    throw badProperty(kind, `the limit is ${shown(limit)}`, 'Write atMostHolders(1), or a higher one.');
   const known = {
     id: 'text',
     acquired: 'texts',

@@ -56,7 +56,10 @@ export function checkListener(world: World, count: Count): void {
 /** reports/result/raft-messages.ts reads the sections `raft-messages` and `raft-writes`. */
 export function raftCounter({ ownRaft }: System, count: Count): Counter {
   const committed = new Set<string>();
-  const writes = new Set<number>();
+  /** The value of each write, by the id of its operation. */
+  const writes = new Map<number, unknown>();
+  const acknowledged = new Set<number>();
+  const readValues = new Set<unknown>();
   const countWrites = (key: string, by = 1): void => {
     if (ownRaft !== undefined) count('raft-writes', key, by);
   };
@@ -72,13 +75,20 @@ export function raftCounter({ ownRaft }: System, count: Count): Counter {
           if (note.name === 'raft.applied') committed.add(`${note.group} ${note.index}`);
       },
       invoked({ id, op }) {
-        if ((op as { f?: unknown } | null)?.f === 'write') writes.add(id);
+        const { f, value } = (op ?? {}) as { f?: unknown; value?: unknown };
+        if (f === 'write') writes.set(id, value);
       },
-      completed({ id, outcome }) {
-        if (writes.delete(id) && outcome === 'ok') countWrites('acknowledged');
+      completed({ id, outcome, value }) {
+        if (ownRaft === undefined || outcome !== 'ok') return;
+        if (writes.has(id)) acknowledged.add(id);
+        else readValues.add(value);
       },
     },
     end() {
+      // Clients trust a response only after its write was read back, so the first writes that succeed have
+      // an unknown outcome. If no response is ever trusted, a lost write could not show, and none counts.
+      const succeeded = [...writes].filter(([id, value]) => acknowledged.has(id) || readValues.has(value));
+      if (acknowledged.size > 0) countWrites('acknowledged', succeeded.length);
       if (committed.size > 0) countWrites('committed', committed.size);
     },
   };
