@@ -1,6 +1,13 @@
 /** The observations of Node programs. Checkers and reports import them from observe.ts. */
 import type { ProtocolNote } from './observe-notes.ts';
-import type { AnswerFacts, CallStack, Cause, RequestFacts, ResultFacts } from './observe-requests.ts';
+import type {
+  AnswerFacts,
+  CallStack,
+  Cause,
+  FieldAccess,
+  RequestFacts,
+  ResultFacts,
+} from './observe-requests.ts';
 import type { ReleasedProtocol } from './released-protocols.ts';
 import type { FileLoss } from './text/file-loss.ts';
 
@@ -351,6 +358,10 @@ export type ProgramObservation =
       isTemporary?: true;
       /** The request has changed the time at which the key expires. */
       hasNewExpiry?: true;
+      /** `before` and `after` show only a part of a long value, and the request has changed another part. */
+      hasHiddenChange?: true;
+      /** Missing if the request may have read the whole value. @internal */
+      access?: FieldAccess;
       /**
        * Only files have an origin, in a run that is recorded for people. `from` is the file's name before a
        * rename.

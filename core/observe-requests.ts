@@ -79,6 +79,17 @@ export interface RequestFacts {
   readonly preparesConnection?: boolean;
 }
 
+/**
+ * The fields of a hash, or the columns of a table, that a request uses. The empty name stands for the key
+ * itself: the value of a string, or the existence of a hash. @internal
+ */
+export interface FieldAccess {
+  readonly read: readonly string[];
+  readonly written: readonly string[];
+  /** The new values of the fields that it has incremented. The program gets them, and may ignore them. */
+  readonly results?: { readonly [field: string]: string };
+}
+
 /** A table or a collection that a statement names. */
 export interface Touched {
   readonly name: string;

@@ -26,6 +26,7 @@ const rewordedPhrases: readonly Rewording[] = [
   ['no response has given an id', 'no answer has given an id'],
   ['In a baseline run,', 'In a calm run,'],
   ['makes only some of its writes.', 'stays half done.'],
+  ['It is unknown whether a request reads', 'No request reads'],
   ['made only some of its writes.', 'is half done.'],
   ['That release was not checked.', 'That release was not judged.'],
   ['Only the first round was checked.', 'Only the first round was judged.'],

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { judgeHalfDone } from './all-or-nothing.ts';
 import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
 import { added, key, outcome, roles, row, step } from './outcomes.test-support.ts';
-import { isFinishedByRepeat } from './repeats.ts';
+import { isFinishedByRepeat, isReissued } from './repeats.ts';
 import type { Roles } from './roles.ts';
 
 const taken = row('products', 1, { id: 1, stock: 5 }, { id: 1, stock: 4 });
@@ -109,6 +109,20 @@ test('a repeat finishes a request only if its caller saw a failure, and nothing 
     });
   };
   expect([isFinished(503, 4), isFinished(200, 4), isFinished(503, 3)]).toEqual([true, false, false]);
+});
+
+test('a login replaces the token of a failed sign-up, but nothing else that it has lost', () => {
+  const done = step(0, 'INSERT INTO users', ['db/users']);
+  const token = step(1, 'INSERT INTO tokens', ['db/tokens']);
+  const login = [step(1, 'SELECT users', [], 0, { reads: ['db/users'] }), token];
+  const isReplaced = (status: number, body: string, ...lost: OwnedStep[]) => {
+    const first = outcome([status], [], [done, ...login]);
+    const responses = [...first.responses, { status: '200', result: 'succeeded', body } as const];
+    return isReissued({ ...first, responses, hit: done }, { done, lost }, roles());
+  };
+  const body = '{"token":"k3j9x7q2m5w8z1"}';
+  expect([503, 409, 200].map((status) => isReplaced(status, body, token))).toEqual([true, true, false]);
+  expect([isReplaced(503, body, insert, token), isReplaced(503, '{}', token)]).toEqual([false, false]);
 });
 
 describe('a job that a crash keeps from its queue', () => {

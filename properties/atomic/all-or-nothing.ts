@@ -12,6 +12,7 @@ import { causedSteps, nameIn, type Outcome, type OwnedStep } from './outcome.ts'
 import type { Roles } from './roles.ts';
 import { addsToNumber, areasIn, isInsert, lastingCommits, type Step } from './steps.ts';
 import { dataRows, type Column, type Row } from './table.ts';
+import { writeOnlyUnread } from './unread-fields.ts';
 
 export interface PartFacts {
   readonly roles: Roles;
@@ -30,6 +31,8 @@ export interface HalfDone {
   /** The last write that remains, and the first that is missing. */
   readonly done: Step;
   readonly missing: Step | null;
+  /** The missing commits that do harm. */
+  readonly lost: readonly Step[];
   /** Their columns are the run with the fault, no run, and the run without the fault. */
   readonly rows: readonly Row[];
   /** All steps of the request without the fault. */
@@ -79,7 +82,7 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
     const [sent, due] = [left, wanted].map((items) => items.filter(({ kind }) => kind === 'mail').length);
     return sent === due
       ? null
-      : { differs: 'mail', done: writeOf(done, broken), missing: null, rows, steps: whole.steps };
+      : { differs: 'mail', done: writeOf(done, broken), missing: null, lost: [], rows, steps: whole.steps };
   }
   if (isHandled(broken, whole, { remains, missing: missingAreas }, roles)) return null;
   // The worker that takes jobs from a list or a stream may be outside of the scenario.
@@ -87,7 +90,7 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
   const queues = [...unseenQueues, ...areasIn(pushes, 'commits').filter((area) => !isLog(area, roles))];
   const isRead = (area: string): boolean =>
     isExternalService(area) || isAmong(area, roles.read) || queues.includes(area);
-  // A key counts even if it only repeats values of other data, because a job for a service outside of the
+  // A set counts even if it only repeats values of other data, because a job for a service outside of the
   // scenario looks just like that: `SADD to-register ann` after `SET name:ann 1`. Such a row that nobody
   // reads does not count, because it looks just like a line of an audit table.
   const counts = (item: Item): boolean =>
@@ -96,18 +99,46 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
       : !onlyTells(item, wholeRun, requests, roles);
   const isData = (area: string): boolean =>
     queues.includes(area) || wanted.some((item) => item.area === area && counts(item));
-  const matters = missingAreas.filter(isData);
-  const isRestUnread = matters.length > 0 && !remains.some(isData);
+  const missingWrites = missing.flatMap((step) => writesOf(step, whole));
+  const lacksOnlyUnread = (area: string): boolean =>
+    rowsIn(left, area) === rowsIn(wanted, area) && writeOnlyUnread(missingWrites, area, roles);
+  // A charge of which the program has stored nothing at all does harm, whoever reads its record.
+  const isUnrecorded = remains.every(isExternalService);
+  const matters = missingAreas.filter((area) => isData(area) && (isUnrecorded || !lacksOnlyUnread(area)));
+  // A copy that nothing reads may be written before its original. A lost job or charge is no such original.
+  const mayBeOriginal = (area: string): boolean =>
+    isAmong(area, roles.read) &&
+    !queues.includes(area) &&
+    wanted.every((item) => item.area !== area || !mayBeWork(item));
+  const isUnreadCopy = (area: string): boolean =>
+    !isRead(area) &&
+    matters.every(mayBeOriginal) &&
+    writeOnlyUnread(causedSteps(broken), area, roles) &&
+    wanted.every((item) => item.area !== area || onlyTells(item, wholeRun, requests, roles));
+  const isRestUnread = matters.length > 0 && remains.every((area) => !isData(area) || isUnreadCopy(area));
   const isHarmful = matters.length > 0 && !isRestUnread && [...matters, ...remains].some(isRead);
-  const first = missing.find((step) => common(areasOf(step), matters).length > 0) ?? firstMissing;
+  const lost = missing.filter((step) => common(areasOf(step), matters).length > 0);
+  const [first = firstMissing] = lost;
   return {
     differs: isHarmful ? 'read' : 'unread',
     ...(isRestUnread && { isRestUnread }),
     done: writeOf(done, broken),
     missing: writeOf(first, whole),
+    lost,
     rows,
     steps: whole.steps,
   };
+}
+
+/** How many rows were added to an area, or removed from it. */
+function rowsIn(items: readonly Item[], area: string): number {
+  return items.filter((item) => item.area === area && item.kind === 'record' && item.action !== 'changed')
+    .length;
+}
+
+/** Whether it is a request to an outside service, or a key with items, which may be jobs. */
+function mayBeWork({ kind, fields }: Item): boolean {
+  return kind === 'request' || (kind === 'key' && fields.some(({ after }) => Array.isArray(after)));
 }
 
 /**
@@ -162,15 +193,20 @@ function lastingAreas(
 }
 
 /** A `COMMIT` means little to a reader, so a finding shows the first write of its transaction. */
-function writeOf(commit: Step, { steps }: Outcome): Step {
-  if (commit.writes.length > 0) return commit;
+function writeOf(commit: Step, outcome: Outcome): Step {
+  return writesOf(commit, outcome)[0] ?? commit;
+}
+
+/** The writes that a step commits. */
+function writesOf(commit: Step, { steps }: Outcome): readonly Step[] {
+  if (commit.writes.length > 0) return [commit];
   const own = steps.filter(
     ({ sender, answeredUs }) => sender === commit.sender && answeredUs < commit.answeredUs,
   );
   const since = own.slice(
     own.findLastIndex(({ commits, server }) => commits.length > 0 && server === commit.server) + 1,
   );
-  return since.find(({ writes }) => common(writes, commit.commits).length > 0) ?? commit;
+  return since.filter(({ writes }) => common(writes, commit.commits).length > 0);
 }
 
 function stepsLacking(broken: Outcome, whole: Outcome): readonly Step[] {

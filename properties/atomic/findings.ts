@@ -3,7 +3,7 @@ import { dataOfKey } from '../../core/text/shapes.ts';
 import { assert } from '../assert.ts';
 import { decidingLines, type Deciding } from '../requests/deciding-lines.ts';
 import type { Mistake } from '../data/mistake.ts';
-import { Plumbing } from '../requests/plumbing.ts';
+import { isOwn, Plumbing } from '../requests/plumbing.ts';
 import { cut, shortLinesOf, type TrialReport } from '../data/trial-report.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import { wholeText } from '../requests/requests.ts';
@@ -13,6 +13,7 @@ import { formerOfHalfDone, formerOfRace, type IsDriver } from './former-lines.ts
 import { causedSteps, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Race } from './race.ts';
 import { racingSteps } from './racing-steps.ts';
+import type { Roles } from './roles.ts';
 import { isWrite, type Step } from './steps.ts';
 import { isLoss, type Row } from './table.ts';
 
@@ -41,6 +42,7 @@ interface RaceWords {
   readonly users: Users;
   readonly queues: readonly string[];
   readonly isDriver: IsDriver;
+  readonly unknownReaders?: Roles['unknownReaders'];
   /** A has lost a race against a third request before. */
   readonly hasLost?: boolean;
   /** For parties that are not just two requests, or another rule. */
@@ -55,6 +57,15 @@ interface OwnWords {
   readonly nouns?: readonly (string | undefined)[];
 }
 
+interface HalfDoneWords {
+  readonly isDriver: IsDriver;
+  readonly isRepeatable: boolean;
+  /** The route that has given the caller a new token in place of the lost one. */
+  readonly reissuer: string | undefined;
+  readonly roles: Roles;
+}
+
+const ROUTES_MAX = 3;
 const userWords = { one: 'by the same user', two: 'by another user', none: 'also without a login' };
 const NOWHERE: Deciding = { first: '', second: '', lines: [], way: [] };
 
@@ -75,7 +86,7 @@ export function describeRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  { onTwo, users, queues, isDriver, own, hasLost = false }: RaceWords,
+  { onTwo, users, queues, isDriver, own, unknownReaders, hasLost = false }: RaceWords,
 ): Described {
   const name = own?.name ?? nameOfPair(a.route, b.route);
   const steps = racingSteps(together, race.orders, queues);
@@ -115,7 +126,7 @@ export function describeRace(
       cause: `Fails when ${overlapOf(readAt, writeAt)}. Passes when B runs before or after A.`,
       message:
         own?.message ??
-        `${messageOfRace(a, b, race, together)}${hasLost ? ' A has lost a race against a third request before.' : ''}`,
+        `${messageOfRace(a, b, race, together, unknownReaders)}${hasLost ? ' A has lost a race against a third request before.' : ''}`,
       evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
       trial,
       details: shortLinesOf(trial),
@@ -131,7 +142,13 @@ export function responseText({ responses }: Outcome, side: number): string {
   return `${responses[side]?.status} ${responses[side]?.body}`.trim();
 }
 
-function messageOfRace(a: Shown, b: Shown, { differs, failed }: Race, together: Outcome): string {
+function messageOfRace(
+  a: Shown,
+  b: Shown,
+  { differs, failed }: Race,
+  together: Outcome,
+  unknownReaders: Roles['unknownReaders'],
+): string {
   const both = a.route === b.route ? `Two requests ${a.route} at once` : `${a.route} and ${b.route} at once`;
   const [statusA, statusB] = together.responses.map((response) => response?.status);
   assert(statusA !== undefined && statusB !== undefined, 'both requests of a race were sent');
@@ -142,9 +159,17 @@ function messageOfRace(a: Shown, b: Shown, { differs, failed }: Race, together: 
     responses: `${both} ${got}. Neither order of the two gives these responses.`,
     repeat: `${both} ${got}. Neither order gives these responses, but the data is that of one order.`,
     read: `${both} leave data that neither order of the two leaves.`,
-    unread: `${both} leave data that neither order of the two leaves. No request reads that data.`,
+    unread: `${both} leave data that neither order of the two leaves. ${unreadWords('that data', unknownReaders)}`,
     bookkeeping: `${both} leave a number that neither order of the two leaves. It may be a version or a duration.`,
   }[differs];
+}
+
+/** Says that no request reads some data, but only if every route has worked. */
+export function unreadWords(data: string, unknownReaders: readonly string[] = []): string {
+  if (unknownReaders.length === 0) return `No request reads ${data}.`;
+  const more = unknownReaders.length - ROUTES_MAX;
+  const routes = `${unknownReaders.slice(0, ROUTES_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  return `It is unknown whether a request reads ${data}. ${routes} never worked, and may read it.`;
 }
 
 /** @param who has failed only beside the other party */
@@ -185,7 +210,7 @@ export function describeHalfDone(
   request: Shown,
   halfDone: HalfDone,
   fault: string,
-  { isDriver, isRepeatable }: { readonly isDriver: IsDriver; readonly isRepeatable: boolean },
+  { isDriver, isRepeatable, reissuer, roles }: HalfDoneWords,
 ): Described {
   const { differs, done, missing, rows, steps } = halfDone;
   const deciding = decidingOf(done, missing ?? done, steps);
@@ -198,11 +223,14 @@ export function describeHalfDone(
     differs === 'mail'
       ? 'sends too few or too many mails'
       : 'makes only some of its writes. Nothing finishes, undoes or marks it';
-  const excuse = isRepeatable
-    ? ' But its caller sees a failure, and a repeat finishes it.'
-    : differs === 'unread'
-      ? ` No request reads the ${halfDone.isRestUnread === true ? 'data that remains' : 'missing data'}.`
-      : '';
+  const finisher = isRepeatable ? 'a repeat' : reissuer;
+  const unread = halfDone.isRestUnread === true ? 'the data that remains' : 'the missing data';
+  const excuse =
+    finisher !== undefined
+      ? ` But its caller sees a failure, and ${finisher} finishes it.`
+      : differs === 'unread'
+        ? ` ${unreadWords(unread, roles.unknownReaders)}`
+        : '';
   const trial: TrialReport = {
     requests: [{ name: '', remark: '', text: request.text }],
     steps: [
@@ -329,8 +357,25 @@ export function describeTwoSteps(facts: TwoSteps): Described {
 
 /** @param all the evidence of what is plumbing */
 function decidingOf(first: Step, second: Step, all: readonly Step[]): Deciding {
-  const deciding = decidingLines(first, second, new Plumbing(all), second.handler);
-  return { ...deciding, first: deciding.first || first.place, second: deciding.second || second.place };
+  const plumbing = new Plumbing(all);
+  // Known findings are stored by these lines, so they come from the steps' own stacks.
+  const { lines } = decidingLines(first, second, plumbing, second.handler);
+  const early = withCaller(first, all);
+  const late = withCaller(second, all);
+  const shown = decidingLines(early, late, plumbing, second.handler);
+  return { ...shown, lines, first: shown.first || early.place, second: shown.second || late.place };
+}
+
+/**
+ * A step that has waited for a new connection may have only the driver on its stack. The same step of another
+ * request then shows its line. Without one, the handler of the route is the nearest line that is known.
+ */
+function withCaller(step: Step, all: readonly Step[]): Step {
+  const { name, stack, handler } = step;
+  if (stack.length === 0 || stack.some((frame) => isOwn(frame) || frame.owner !== stack[0]?.owner))
+    return step;
+  const twin = all.find((other) => other.name === name && other.stack.some(isOwn));
+  return twin ?? (handler === '' ? step : { ...step, stack: [], place: handler });
 }
 
 function ownLineBeside(step: Step, neighbour: Step, all: readonly Step[]): string | undefined {

@@ -7,12 +7,15 @@ import type { Outcome, OwnedStep } from './outcome.ts';
 import type { Roles } from './roles.ts';
 import type { Row } from './table.ts';
 import { isTime } from './tokens.ts';
+import { isUnreadField } from './unread-fields.ts';
 
 export interface Doubled {
   /** Their columns are two deliveries, one, and none. */
   readonly rows: readonly Row[];
   /** Those with a number that requests read, and that cannot be a count of the deliveries. */
   readonly harmful: readonly Row[];
+  /** Whether the rows are only about stored data that no request reads. */
+  readonly isUnread?: boolean;
 }
 
 /**
@@ -52,9 +55,20 @@ export function doubledBy(
     !isExternalService(area) &&
     (counts ||
       (Number(after) - Number(before) === 1 && (skipsWork || isBesideWork(area) || !isAmong(area, read))));
+  const isUnread = ({ area, label }: Row): boolean =>
+    double.some(
+      (item) =>
+        item.area === area &&
+        item.fields.some(
+          ({ path }) => label === labelOf(item.name, path) && isUnreadField(item, path, roles),
+        ),
+    );
   return {
+    isUnread: rows.every(
+      (row) => isUnread(row) || !(isExternalService(row.area) || row.counts || isAmong(row.area, roles.read)),
+    ),
     rows: rows.filter((row) => !mayCount(row) || isAmong(row.area, read)),
-    harmful: rows.filter((row) => !row.counts && !mayCount(row) && isAmong(row.area, read)),
+    harmful: rows.filter((row) => !row.counts && !mayCount(row) && isAmong(row.area, read) && !isUnread(row)),
   };
 }
 

@@ -1,9 +1,11 @@
 /** Decides whether a second request has only repeated the first, and has done no harm. */
-import { common } from './areas.ts';
+import type { HalfDone } from './all-or-nothing.ts';
+import { common, isExternalService } from './areas.ts';
 import { textsIn, valuesIn, type IsExcepted } from './items.ts';
 import { Runs } from './noise.ts';
-import { causedSteps, hasSucceeded, type Outcome } from './outcome.ts';
+import { causedSteps, hasSucceeded, responseIn, type Outcome, type Side } from './outcome.ts';
 import type { Roles } from './roles.ts';
+import { areasIn, type Step } from './steps.ts';
 import { isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 /** The bodies that frameworks send for a status alone. */
@@ -79,4 +81,48 @@ export function isFinishedByRepeat(
         ),
     );
   return own === wanted;
+}
+
+/**
+ * Whether a half-done request has lost only something like a token, and a second request has got a new one,
+ * as a login does after a sign-up. A job or a charge is never replaced in this way.
+ * @param followed the request with the fault, and then that second request
+ */
+export function isReissued(
+  followed: Outcome,
+  { done, lost }: Pick<HalfDone, 'done' | 'lost'>,
+  { queues }: Roles,
+): boolean {
+  if (followed.hit === null || hasSucceeded(followed, 0) || !hasSucceeded(followed, 1)) return false;
+  const second = followed.steps.filter(({ owner }) => owner === 1);
+  const isWork = ({ keys, facts, commits }: Step): boolean =>
+    (keys.length > 0 && facts.action === 'appends') ||
+    commits.some((area) => isExternalService(area) || queues.includes(area));
+  // Another write to the row that remains may well be about another field.
+  const isMadeUpFor = ({ name, commits }: Step): boolean =>
+    common(commits, done.writes).length > 0
+      ? second.some((step) => step.name === name && step.commits.length > 0)
+      : commits.every((area) => areasIn(second, 'commits').includes(area));
+  const startsAnew = second.some(({ name, writes }) => name === done.name && writes.length > 0);
+  return (
+    !startsAnew &&
+    common(done.writes, areasIn(second, 'reads')).length > 0 &&
+    lost.every((step) => !isWork(step) && isMadeUpFor(step)) &&
+    handsOutToken(followed, 1, done)
+  );
+}
+
+/** Whether a response has a cookie, or a random value that is not from the data which `done` has written. */
+export function handsOutToken(outcome: Outcome, side: Side, done: Step): boolean {
+  const { body, setsCookie = false } = responseIn(outcome, side);
+  const first = outcome.steps.find(({ name }) => name === done.name);
+  const known = JSON.stringify([first?.text, first?.values, first?.rows]);
+  const isRandom = (word: string): boolean =>
+    looksGenerated(word) || /^(?=.*\d)(?=.*[a-z]).{8,}$/i.test(word);
+  return (
+    setsCookie ||
+    valuesIn(body)
+      .flatMap(wordsOf)
+      .some((word) => isRandom(word) && !known.includes(word))
+  );
 }

@@ -47,6 +47,10 @@ export interface Roles extends Background {
   readonly logs?: readonly string[];
   /** Counters that requests increment without using the result, such as a count of page views. */
   readonly unusedCounts?: readonly string[];
+  /** By area: the fields that are written and never read. The empty name stands for a whole string. */
+  readonly unreadFields?: { readonly [area: string]: readonly string[] };
+  /** The routes that never worked. They may read any data. */
+  readonly unknownReaders?: readonly string[];
 }
 
 /**

@@ -4,9 +4,10 @@
  * area is a table, a collection, a group of keys or an outside service. `atomicCalls()` uses the areas to
  * find requests that may conflict, and the steps as the points at which it pauses them.
  */
-import type { CallStack, Cause, RequestFacts } from '../../core/observe-requests.ts';
+import type { CallStack, Cause, FieldAccess, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { assert } from '../assert.ts';
+import { hasChangedData } from '../requests/data-change.ts';
 import { asksForWork, WriteLog, type LoggedRequest } from '../services/write-log.ts';
 import {
   areaOfAnyTable,
@@ -65,6 +66,8 @@ export interface Step {
   removes?: true;
   /** Set if the server reported a key or a document that the step used. */
   hasUsedData?: true;
+  /** The fields of the documents that the step has found, where `*` stands for all. */
+  returned?: readonly string[];
   readonly keys: KeyUse[];
   /** The first rows of the statement's result, as text. */
   rows: ObservationOf<'statementRan'>['rows'];
@@ -87,6 +90,8 @@ export interface KeyUse {
   readonly isThere: boolean;
   readonly isChanged: boolean;
   readonly isTemporary: boolean;
+  /** Missing if the step may have read the whole value. */
+  readonly access?: FieldAccess;
 }
 
 export interface HostRole {
@@ -192,14 +197,17 @@ export class StepLog {
     return `${this.#roleOf(sender).service} → ${this.#roleOf(server).service}: ${what}`;
   }
 
-  #useKey(step: Step, { key, before, after, how }: ObservationOf<'dataUsed'>): void {
+  #useKey(step: Step, note: ObservationOf<'dataUsed'>): void {
+    const { key, before, after, how, access } = note;
     const { facts } = step;
     step.hasUsedData = true;
+    if (facts.kind === 'statement' && how === 'read')
+      step.returned = withAll(step.returned ?? [], access?.read ?? ['*']);
     if (facts.kind !== 'command') return;
     const area = areaOfKey(this.#roleOf(step.server).service, key);
-    const isChanged = before !== after;
+    const isChanged = hasChangedData(note);
     const use = { key, area, before, wasThere: before !== null, isThere: after !== null, isChanged };
-    step.keys.push({ ...use, isTemporary: this.#log.temporaryKeys.has(key) });
+    step.keys.push({ ...use, ...(access && { access }), isTemporary: this.#log.temporaryKeys.has(key) });
     const isBlind = how === 'replaced' || facts.action === 'appends' || facts.isBlind === true;
     if (!isBlind) step.reads = withAll(step.reads, [area]);
     if (isChanged || (facts.effect === 'writes' && how !== 'read'))

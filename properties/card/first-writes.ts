@@ -4,6 +4,7 @@
  */
 import { madeAt } from '../map-entries.ts';
 import type { Handlers } from '../property.ts';
+import { hasChangedData } from '../requests/data-change.ts';
 
 export class FirstWrites {
   readonly on: Handlers;
@@ -19,8 +20,8 @@ export class FirstWrites {
     };
     this.on = {
       requestTaken: ({ request, from }, { at }) => void open.set(request, { from, at }),
-      dataUsed: ({ request, before, after, hasNewExpiry }) => {
-        if (before !== after || hasNewExpiry === true) changed(request);
+      dataUsed: (use) => {
+        if (hasChangedData(use) || use.hasNewExpiry === true) changed(use.request);
       },
       statementRan: ({ request, facts }) => {
         if (facts?.hasChanged === true) changed(request);

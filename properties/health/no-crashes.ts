@@ -10,18 +10,24 @@ import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from 
 import { FailedStarts, type FailedStart } from './failed-starts.ts';
 import { neverUp } from './never-up.ts';
 
-type Death = ObservationOf<'exited'> | ObservationOf<'workerDied'>;
+export type Death = ObservationOf<'exited'> | ObservationOf<'workerDied'>;
+
+/** The trials of `atomicCalls()` find crashes by themselves, and take their exceptions from here. */
+export interface CrashCheck extends Property {
+  readonly exceptsCrash: (...names: readonly string[]) => boolean;
+}
 
 /**
  * Exceptions are services, errors (`Error: no route*`), or lines (`shop.ts:14`).
  * @param startRules for the warning of a server that dies before it listens; false: there is none
  */
-export function noCrashes(options: Exceptions, startRules: SuspicionRules | false = {}): Property {
+export function noCrashes(options: Exceptions, startRules: SuspicionRules | false = {}): CrashCheck {
   const isExcepted = exceptedBy(options);
   return {
     ...healthCheck,
     id: 'no-crashes',
     sentence: 'No program dies of an uncaught error, even if it is restarted afterwards.',
+    exceptsCrash: isExcepted,
     watch(context) {
       const judged = judgedCount(context, 'starts of programs');
       const exits = neverUp(context, isExcepted);
@@ -38,8 +44,14 @@ export function noCrashes(options: Exceptions, startRules: SuspicionRules | fals
           }),
       });
       const judge = (o: Death, e: Envelope): void => {
-        const violation = crashOf(context, o, e, isExcepted);
-        if (violation === null) return;
+        if (o.error === undefined) return;
+        const service = serviceOf(context, e.node);
+        if (isExcepted(service, reasonOfDeath(o), o.error.place)) return;
+        const violation = {
+          ...describeCrash(o, e, namesOf(context)(e.node), service),
+          ...entryOf(context, e.node),
+          details: [...o.error.details, ...howToAllow('crashes', o.error.place || service)],
+        };
         if (o.kind === 'exited' && starts.isStarting(e.node)) starts.died(e.node, e.at, violation);
         else context.fail(violation);
       };
@@ -58,31 +70,24 @@ export function noCrashes(options: Exceptions, startRules: SuspicionRules | fals
   };
 }
 
-/** Null: it is excepted, or the program has ended on purpose. */
-function crashOf(
-  context: WatchContext,
-  o: Death,
-  e: Envelope,
-  isExcepted: (...names: readonly string[]) => boolean,
-): Violation | null {
-  if (o.error === undefined) return null;
-  const { name, message, place, details } = o.error;
-  const host = namesOf(context)(e.node);
-  const service = serviceOf(context, e.node);
-  const isRejection = o.how === 'unhandled-rejection';
+/** The error, or the call of `process.exit()`. */
+export function reasonOfDeath(o: Death): string {
+  if (o.error === undefined) return o.kind === 'exited' ? o.message : '';
   // The message of a rejection names its error.
-  const error = isRejection ? message : `${name}: ${message}`;
-  if (isExcepted(service, error, place)) return null;
-  const of = isRejection ? 'an unhandled rejection' : 'an uncaught error';
+  return o.how === 'unhandled-rejection' ? o.error.message : `${o.error.name}: ${o.error.message}`;
+}
+
+/** Describes a death by an uncaught error. */
+export function describeCrash(o: Death, e: Envelope, host: string, service: string): Violation {
+  const error = reasonOfDeath(o);
+  const of = o.how === 'unhandled-rejection' ? 'an unhandled rejection' : 'an uncaught error';
   return {
     rule: o.how ?? 'threw',
     topic: service,
-    ...entryOf(context, e.node),
     message: `${o.kind === 'workerDied' ? `A worker of ${host}` : host} died of ${of}: ${error}`,
     expected: side('no crash', 'A program handles its errors, or exits on purpose.'),
     observed: side('it died', 'Even if it is restarted, all work that it had begun is cut off.'),
     evidence: [evidence(o, e, `died of ${error}`)],
-    details: [...details, ...howToAllow('crashes', place || service)],
   };
 }
 

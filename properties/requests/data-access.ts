@@ -2,6 +2,7 @@
  * Finds what requests read and write, in the terms of the server that has the data: keys, files, rows of
  * tables, resources of HTTP services.
  */
+import { hasChangedData } from './data-change.ts';
 import type { Request } from './requests.ts';
 
 /** One access to data. */
@@ -66,11 +67,11 @@ function accessesIn(request: Request, isLeaf: boolean): readonly Access[] {
 
 function accessesToKeys(request: Request): readonly Access[] {
   const { action } = request.facts;
-  return request.used.map(({ key, before, after, fields, isTemporary = false }) => ({
+  return request.used.map(({ key, before, after, fields, isTemporary = false, ...rest }) => ({
     request,
     name: key,
     where: fields?.length === 1 ? { field: fields[0]! } : {},
-    writes: before !== after || action === 'sets',
+    writes: hasChangedData({ ...rest, before, after }) || action === 'sets',
     replaces: action === 'sets' || action === 'removes',
     seen: request.order,
     before,
@@ -82,7 +83,7 @@ function accessesToKeys(request: Request): readonly Access[] {
 function hasWritten({ facts, used, result, inTransaction }: Request): boolean {
   // The changes of a transaction are noted at its commit, but it holds their documents from now on.
   if (facts.notesChanges === true && inTransaction === true) return result?.hasChanged === true;
-  if (facts.notesChanges === true) return used.some(({ before, after }) => before !== after);
+  if (facts.notesChanges === true) return used.some(hasChangedData);
   // The result of a statement that is not simple may count other rows than those that it wrote.
   return facts.effect === 'writes' && (facts.rows === undefined || result?.isEmpty !== true);
 }

@@ -32,6 +32,7 @@ export interface DataUse {
   readonly isTemporary?: true;
   /** The request has changed the time at which the key expires. */
   readonly hasNewExpiry?: true;
+  readonly hasHiddenChange?: true;
 }
 
 export interface Request {
@@ -319,7 +320,7 @@ class Reader {
   }
 
   #use(o: Noted<ObservationOf<'dataUsed'>>): void {
-    const { request, key, before, after, fields, isTemporary, hasNewExpiry, step } = o;
+    const { request, key, before, after, fields, isTemporary, hasNewExpiry, hasHiddenChange, step } = o;
     const used = {
       key,
       before,
@@ -327,6 +328,7 @@ class Reader {
       ...(fields !== undefined && { fields }),
       ...(isTemporary === true && { isTemporary }),
       ...(hasNewExpiry === true && { hasNewExpiry }),
+      ...(hasHiddenChange === true && { hasHiddenChange }),
     };
     const asked = this.#found.get(request);
     if (asked?.facts.kind === 'command' || asked?.facts.kind === 'statement') asked.used.push(used);

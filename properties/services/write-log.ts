@@ -4,6 +4,7 @@
  */
 import type { Cause, ResultFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
+import { hasChangedData } from '../requests/data-change.ts';
 import { factsOfResult } from '../requests/facts.ts';
 import { madeAt } from '../map-entries.ts';
 import type { IndexedRequest } from './request-index.ts';
@@ -98,8 +99,9 @@ export class WriteLog<Own extends object = object> {
     return request;
   }
 
-  #use(request: LoggedRequest, { key, before, after, isTemporary }: ObservationOf<'dataUsed'>): void {
-    request.hasWritten ||= before !== after;
+  #use(request: LoggedRequest, use: ObservationOf<'dataUsed'>): void {
+    const { key, after, isTemporary } = use;
+    request.hasWritten ||= hasChangedData(use);
     if (request.facts.kind !== 'command') return;
     if (isTemporary === true) this.temporaryKeys.add(key);
     else if (after !== null) this.temporaryKeys.delete(key);

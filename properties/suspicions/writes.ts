@@ -1,6 +1,7 @@
 /** Finds the writes of a request: to rows, documents, keys, or an outside service. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { shapeOfKey, shortShape } from '../../core/text/shapes.ts';
+import { hasChangedData } from '../requests/data-change.ts';
 import { mayOnlyAsk } from '../requests/name-hints.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
 import type { LoggedRequest } from '../services/write-log.ts';
@@ -38,14 +39,14 @@ export function keyWrite(
   { taken: { text }, facts }: IndexedRequest,
   use: ObservationOf<'dataUsed'>,
 ): Written | null {
-  const { key, before, after, how } = use;
+  const { key, after, how } = use;
   if (how === 'read') return null;
   const target = shortShape(shapeOfKey(key.replaceAll(' ', '_')));
   // A list that loses its last item is removed, too.
   const isRemoval = after === null && facts.action === 'removes';
   const label = `${isRemoval ? 'deletion' : 'write'} of ${target}`;
   const kind = isRemoval ? 'removal' : 'change';
-  return { kind, step: label, target, label, text: `${text}\n${key}`, hasChanged: before !== after };
+  return { kind, step: label, target, label, text: `${text}\n${key}`, hasChanged: hasChangedData(use) };
 }
 
 /**

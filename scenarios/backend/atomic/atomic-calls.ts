@@ -9,6 +9,7 @@ import { tryFixes } from './fixes/try-fixes.ts';
 import { LeftOutLog } from './plan/caps.ts';
 import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './plan/options.ts';
 import { ID, taskOf } from './plan/task.ts';
+import { CrashJudge } from './trials/crashes.ts';
 import { judgeRepro } from './trials/judge-repro.ts';
 import { SeedJudge } from './trials/judge-seed.ts';
 import { hostsOf } from './world/hosts.ts';
@@ -64,9 +65,11 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
         leftOut,
         isRestoring: false,
       };
+      const crashes = new CrashJudge(scenario.properties, judge, judging.run);
+      crashes.collect(plan, first);
       return task.type === 'trial'
-        ? judgeRepro(plan, task, first, judge, judging.run)
-        : new SeedJudge(plan, task, first, judge, judging).judge();
+        ? judgeRepro(plan, task, first, judge, crashes)
+        : new SeedJudge(plan, task, first, judge, judging, crashes).judge();
     },
   };
   return property;

@@ -1,4 +1,5 @@
 /** A workload that asks the running application for its routes, fields, logins and roles. */
+import { zeroCounts } from '../../../reports/result/counters.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
 import { showOperations } from '../../engine/run/phases.ts';
@@ -50,7 +51,9 @@ function workloadOf(learnt: Learnt, pace: DiscoveredOptions): Workload {
       "Record your API tests with npx stormglass record -- COMMAND, and write workload: recorded('./journeys.har').",
     );
   if (hasStarted) showOperations(operationsOf(learnt));
-  const counters = hasStarted ? countersOf(learnt) : undefined;
+  const counters = hasStarted
+    ? { ...countersOf(learnt), ...zeroCounts({ 'refused-reads': learnt.refusedReads ?? [] }) }
+    : undefined;
   // The first start of the campaign then says what is wrong, if the system does not run.
   const draws = drawsOf(walked, nowMs);
   const load = calls(Object.keys(draws).length > 0 ? draws : { 'GET /': { base } }, pace);

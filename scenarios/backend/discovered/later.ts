@@ -43,5 +43,6 @@ function laterCounters(first: Learnt, later: Learnt): Counters {
     'discovered-later-help': keysOf('discovered-help'),
     writes: keysOf('writes').filter((key) => !key.startsWith('refused ')),
     'discovered-edits': keysOf('discovered-edits'),
+    'refused-reads': later.refusedReads ?? [],
   });
 }

@@ -45,6 +45,7 @@ function learntFrom(system: System, choices: Choices): Learnt {
   };
   let routeCount = 0;
   let unwanted: readonly string[] = [];
+  let reads: readonly string[] = [];
   let leftOut: readonly Refusal[] = [];
   function* addRoutes(router: SeenRouter, stage: Stage): Script {
     const routes = yield* routesOf(router, stage);
@@ -54,6 +55,7 @@ function learntFrom(system: System, choices: Choices): Learnt {
       prepare === undefined ? [] : [{ name: prepare, method: 'POST', path: '', isFunction: true }];
     search.add([...wanted, ...ofOwner], (route) => fieldsGivenFor(route, choices));
     unwanted = routes.filter((route) => !isSafe(route) && !wanted.includes(route)).map(({ name }) => name);
+    reads = routes.filter(isSafe).map(({ name }) => name);
     leftOut = router.leftOut
       .filter((name) => isWanted({ name }, choices) && routes.every(({ path }) => name !== `POST ${path}/*`))
       .map((route) => ({ route, cause: 'left out', message: '', line: '' }));
@@ -96,6 +98,7 @@ function learntFrom(system: System, choices: Choices): Learnt {
     refusals: [...outcomes.refusals, ...leftOut],
     routes: routeCount,
     unwanted,
+    refusedReads: reads.filter((name) => !search.book.known.has(name) || rehearsal.refusals.has(name)),
     hasFunction: prepare !== undefined,
     nowMs: searcher.nowMs,
     obstacle,

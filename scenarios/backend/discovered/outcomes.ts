@@ -70,6 +70,8 @@ export interface Learnt extends Outcomes {
   readonly hasFunction: boolean;
   /** The writes that the options `only` and `except` leave out. */
   readonly unwanted: readonly string[];
+  /** The reading routes that have never worked, also those that the options leave out. */
+  readonly refusedReads?: readonly string[];
   /** Made-up dates count from here. */
   readonly nowMs: number;
   /** Why the search has ended early, if it has. */

@@ -1,7 +1,7 @@
 /** A workload that replays the journeys of a HAR file. */
 import { inspect } from 'node:util';
 import { sum } from 'd3-array';
-import type { Counters } from '../../../reports/result/counters.ts';
+import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
@@ -122,7 +122,13 @@ function replayOf(file: string, learner: Learner, options: RecordedOptions): Rep
   const dropped = droppedWrites(verdicts, steps);
   const operations = operationsOf(steps, journeys, dropped, losses);
   showOperations(operations);
-  return { to, journeys, variables, counters: countersOf(operations, journeys.length, dropped, warnings) };
+  const left = new Set(journeys.flatMap((journey) => journey.steps.map(({ name }) => name)));
+  const lostReads = steps.flatMap(({ name, effect }) => (effect === 'none' && !left.has(name) ? name : []));
+  const counters = {
+    ...countersOf(operations, journeys.length, dropped, warnings),
+    ...zeroCounts({ 'refused-reads': lostReads }),
+  };
+  return { to, journeys, variables, counters };
 }
 
 /** The variables of this process are no input of a run, so only the given ones are tried as secrets. */

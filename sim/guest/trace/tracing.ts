@@ -5,7 +5,7 @@
  * nothing in runs that are not recorded. This file has the contexts; README.md explains the others.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { CallStack } from '../../../core/observe-requests.ts';
+import type { CallStack, FieldAccess } from '../../../core/observe-requests.ts';
 import type { Observation } from '../../../core/ports.ts';
 import { idOfCause } from '../../../core/text/causes.ts';
 import type { HostPorts } from '../../host.ts';
@@ -191,6 +191,8 @@ export interface DataUse {
   readonly fields?: readonly string[] | undefined;
   readonly isTemporary?: true;
   readonly hasNewExpiry?: true;
+  readonly hasHiddenChange?: true;
+  readonly access?: FieldAccess;
   /**
    * Only files have an origin, in a run that is recorded for people. `from` is the file's name before a
    * rename.

@@ -47,10 +47,17 @@ export class Trace implements Watcher {
     this.id = this.#tracer.take(socket, parsed, left);
   }
 
-  read(namespace: string, doc: Doc, fields?: readonly string[]): void {
+  read(namespace: string, doc: Doc, fields?: readonly string[], shown = doc): void {
     if ((this.#reads += 1) > READS_MAX) return;
     const text = textOf(doc);
-    this.#tracer.use(this.id, { key: keyOf(namespace, doc), before: text, after: text, how: 'read', fields });
+    this.#tracer.use(this.id, {
+      key: keyOf(namespace, doc),
+      before: text,
+      after: text,
+      how: 'read',
+      fields,
+      ...(shown !== doc && { access: { read: [...shown.keys()], written: [] } }),
+    });
   }
 
   used(namespace: string, doc: Doc): void {
@@ -67,10 +74,13 @@ export class Trace implements Watcher {
 
   wrote(namespace: string, before: Doc | null, after: Doc | null, overwritten: readonly string[]): void {
     const replaces = before !== null && after !== null && overwritten.length > 0;
+    const texts = { before: textOf(before), after: textOf(after) };
+    const hasHiddenChange =
+      before !== after && texts.before === texts.after && toJson(before) !== toJson(after);
     this.#tracer.use(this.id, {
       key: keyOf(namespace, (before ?? after)!),
-      before: textOf(before),
-      after: textOf(after),
+      ...texts,
+      ...(hasHiddenChange && { hasHiddenChange }),
       ...(replaces && { how: 'replaced', fields: overwritten }),
     });
   }

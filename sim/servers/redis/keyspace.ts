@@ -55,6 +55,8 @@ export interface KeyKeeper {
 /** Hears of keys before they are used. */
 export interface KeyTrace {
   uses(db: Keyspace, key: string, value: Value | undefined): void;
+  /** @param event as in `KeyEvents` */
+  changed(db: Keyspace, key: string, event: string): void;
   /** A key is removed, whose time ended `agoMs` ago. */
   expires(db: Keyspace, key: string, value: Value | undefined, agoMs: number): void;
 }
@@ -197,6 +199,7 @@ export class Keyspace {
   }
   /** Reports a change, and removes the key if its value is empty. */
   changed(key: string, event: string): void {
+    this.#events.trace?.changed(this, key, event);
     this.#events.changed(this, key, event);
     const value = this.#values.get(key);
     if (value === undefined || typeof value === 'string' || value instanceof Stream) return;
@@ -274,7 +277,8 @@ export class Keyspace {
   }
 }
 
-function sizeOf(value: Exclude<Value, Stream>): number {
+export function sizeOf(value: Value): number {
+  if (value instanceof Stream) return value.entries.length;
   return typeof value === 'string' || value instanceof Sequence ? value.length : value.size;
 }
 

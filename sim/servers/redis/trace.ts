@@ -2,16 +2,17 @@
 import type { Tracer } from '../../guest/index.ts';
 import type { Words } from './command.ts';
 import type { ParsedCommand } from './facts.ts';
+import { fieldAccessOf } from './field-access.ts';
 import { formatRedis } from './wire.ts';
 import { simulator } from '../simulator.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';
-import type { Keyspace, KeyTrace, Value } from './keyspace.ts';
+import { sizeOf, type Keyspace, type KeyTrace, type Value } from './keyspace.ts';
 import type { Reply } from './reply.ts';
 import { encode, Push } from './reply.ts';
 import type { Use } from './use-of-keys.ts';
 import { inOneStep, together, useBy } from './use-of-keys.ts';
-import { textOf } from './value-text.ts';
+import { ITEMS_MAX, textOf } from './value-text.ts';
 import { isWrite } from './writes.ts';
 
 /** Properties compare values, so they need longer ones than people. */
@@ -21,7 +22,12 @@ const VALUE_MAX = 4_000;
 interface Used {
   readonly db: Keyspace;
   readonly key: string;
+  /** A string or a hash is kept whole. Other values may be too long to copy, so this is their text. */
   readonly before: string | Hash | null;
+  readonly sizeBefore: number;
+  readonly commands: Set<readonly string[]>;
+  /** Whether a command has reported a change of its items. */
+  isWritten: boolean;
   readonly expiryBefore: number | null;
   use: Use;
 }
@@ -32,6 +38,8 @@ export class Trace implements KeyTrace {
   #used: Map<string, Used> | null = null;
   #client: Client | null = null;
   #use = inOneStep;
+  /** Empty for a command that has waited. */
+  #words: readonly string[] = [];
   readonly #sockets = new WeakMap<Client, object>();
 
   /** Null if the run is not recorded. */
@@ -54,6 +62,7 @@ export class Trace implements KeyTrace {
 
   /** Call it before a command runs, also within a transaction or a script. */
   runs(client: Client, words: readonly string[]): void {
+    this.#words = words;
     this.#use = client === this.#client ? useBy(words) : inOneStep;
   }
 
@@ -63,12 +72,33 @@ export class Trace implements KeyTrace {
     const name = nameOf(db, key);
     const known = this.#used.get(name);
     if (known !== undefined) {
+      known.commands.add(this.#words);
       known.use = together(known.use, this.#use);
       return;
     }
     // The fields of a hash that matter are known when the whole transaction has run.
-    const before = value instanceof Hash ? value.copy() : textOf(value, inOneStep, VALUE_MAX);
-    this.#used.set(name, { db, key, before, expiryBefore: db.expiryOf(key), use: this.#use });
+    const before =
+      value instanceof Hash
+        ? value.copy()
+        : typeof value === 'string'
+          ? value
+          : textOf(value, inOneStep, VALUE_MAX);
+    this.#used.set(name, {
+      db,
+      key,
+      before,
+      sizeBefore: sizeOf(value ?? ''),
+      commands: new Set([this.#words]),
+      isWritten: false,
+      expiryBefore: db.expiryOf(key),
+      use: this.#use,
+    });
+  }
+
+  changed(db: Keyspace, key: string, event: string): void {
+    const used = this.#used?.get(nameOf(db, key));
+    // LTRIM reports a change even if it removes nothing, so only the size shows what it has done.
+    if (used !== undefined && !['expire', 'persist', 'ltrim'].includes(event)) used.isWritten = true;
   }
 
   expires(db: Keyspace, key: string, value: Value | undefined, agoMs: number): void {
@@ -83,20 +113,27 @@ export class Trace implements KeyTrace {
     this.#used = used;
     this.#client = client;
     this.#use = inOneStep;
+    this.#words = [];
     try {
       return run();
     } finally {
       this.#used = null;
-      for (const [key, { db, key: own, before, expiryBefore, use }] of used) {
-        const text = before instanceof Hash ? textOf(before, use, VALUE_MAX) : before;
+      for (const [key, known] of used) {
+        const { db, key: own, before, expiryBefore, use, commands } = known;
+        const value = db.peek(own);
+        const text = textOf(before ?? undefined, use, VALUE_MAX);
+        const after = textOf(value, use, VALUE_MAX);
+        const access = fieldAccessOf(commands, value);
         this.#tracer.use(request, {
           key,
           before: text,
-          after: textOf(db.peek(own), use, VALUE_MAX),
+          after,
           how: use.how !== 'looked' ? use.how : text === null ? 'read' : undefined,
           fields: use.fields ?? undefined,
           ...(db.expiryOf(own) !== null && { isTemporary: true }),
           ...(db.expiryOf(own) !== expiryBefore && { hasNewExpiry: true }),
+          ...(text === after && hasHiddenChange(known, value) && { hasHiddenChange: true }),
+          ...(access && { access }),
         });
       }
     }
@@ -114,6 +151,17 @@ export class Trace implements KeyTrace {
       this.#tracer.answer(socket, request, text, ahead);
     else this.#tracer.push(socket, this.#used === null ? null : this.#client!.request, text, ahead);
   }
+}
+
+/** Whether a value has changed although its text has not, as a long list does with LPUSH. */
+function hasHiddenChange({ before, sizeBefore, isWritten }: Used, after: Value | undefined): boolean {
+  if (before === null || after === undefined) return false;
+  if (sizeOf(after) !== sizeBefore) return true;
+  if (!isWritten) return false;
+  if (typeof after === 'string') return after !== before;
+  if (before instanceof Hash)
+    return !(after instanceof Hash) || [...after].some(([field, text]) => before.get(field) !== text);
+  return sizeBefore > ITEMS_MAX || before.length > VALUE_MAX;
 }
 
 function nameOf({ index }: Keyspace, key: string): string {

@@ -33,7 +33,7 @@ function plain(value: Exclude<Value, string>, { how, fields }: Use): unknown {
   if (fields === null) return Object.fromEntries(how === undefined ? [...value].slice(-ITEMS_MAX) : value);
   return Object.fromEntries(fields.flatMap((field) => (value.has(field) ? [[field, value.get(field)]] : [])));
 }
-const ITEMS_MAX = 20;
+export const ITEMS_MAX = 20;
 
 function latest<T>(list: Pick<Sequence<T>, 'length' | 'slice'>): readonly T[] {
   return list.slice(Math.max(0, list.length - ITEMS_MAX));

@@ -1,17 +1,18 @@
 /** One request with a fault at one of its steps must do all or nothing. */
 import assert from 'node:assert';
-import { judgeHalfDone, partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { judgeHalfDone, partsOf, type HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
 import { risingIn } from '../../../../properties/atomic/counters.ts';
 import { describeHalfDone, nameOfSingle } from '../../../../properties/atomic/findings.ts';
 import { itemsOf } from '../../../../properties/atomic/items.ts';
 import { causedSteps, type Outcome, type StepName } from '../../../../properties/atomic/outcome.ts';
-import { isFinishedByRepeat } from '../../../../properties/atomic/repeats.ts';
+import { handsOutToken, isFinishedByRepeat, isReissued } from '../../../../properties/atomic/repeats.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { isWrite, namesOfSteps } from '../../../../properties/atomic/steps.ts';
 import { isJourney } from '../../../programs/services/journeys/journey.ts';
 import type { Case, PlannedCall, Request, Trial } from '../plan/trial.ts';
 import { isBefore, keyOfPosition } from '../plan/trial.ts';
 import { textsOf } from '../requests/fields.ts';
+import { followUpsOf } from '../requests/follow-ups.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import * as cases from '../search/cases.ts';
 import { faultsOf } from '../search/holds.ts';
@@ -27,6 +28,8 @@ import { walk } from '../world/walk.ts';
 interface SingleCase extends Case<Request> {
   /** The areas that such a request always writes. */
   readonly usual: readonly string[];
+  /** Other requests that its caller can send after a failure. */
+  readonly followUps?: readonly Request[];
 }
 
 /** `halt`: the program only stands still, which shows what a crash would leave. */
@@ -36,6 +39,8 @@ interface Faulty {
   readonly at: StepName;
   /** The caller then sends the request again. */
   readonly isRepeated?: true;
+  /** The caller sends this one of `followUps` in place of the repeat. */
+  readonly followUp?: number;
 }
 
 type SingleTrial = Trial<SingleCase, Faulty | typeof WHOLE>;
@@ -123,31 +128,41 @@ export const halfDone: TrialKind<SingleTrial> = {
     if (found === null)
       return loss === undefined ? cases.passedIfWorking(trial.case, whole) : { state: 'passed' };
     const isRepeatable = found.differs === 'read' && (yield* tryRepeat(trial, outcome, whole, judge));
+    const reissuer =
+      found.differs === 'read' && !isRepeatable
+        ? yield* tryFollowUps(trial, outcome, whole, found, roles)
+        : undefined;
     const fault = `${faultWords(trial, outcome, judge)}${loss === undefined ? '' : ' after a lost race'}`;
     return {
       state: 'found',
       described: describeHalfDone(cases.shown(request), found, fault, {
         isDriver: cases.isDriver,
         isRepeatable,
+        reissuer,
+        roles,
       }),
-      isHarmful: found.differs === 'read' && !isRepeatable,
+      isHarmful: found.differs === 'read' && !isRepeatable && reissuer === undefined,
       unread: found.differs === 'unread' ? `without ${found.missing?.writes.join()}` : undefined,
     };
   },
 
+  disturbanceOf: ({ schedule }) =>
+    schedule.type === 'fault' && schedule.fault !== 'halt' ? 'fault' : undefined,
   variantOf: (schedule) => (schedule.type === 'whole' ? 1 : schedule.isRepeated === true ? 2 : 0),
   aimOf: (schedule) => (schedule.type === 'whole' ? null : schedule.at),
   isAccepted: (given, settings) =>
     settings.exceptsSubject(halfDone.nameOf(given), given.parties) ||
     settings.mayBeHalfDone(cases.requestOf(given, 0).call, given.usual),
 
-  duringWalk: ({ case: given, schedule }, bench, calls) =>
-    schedule.type === 'whole' ||
-    schedule.fault === 'halt' ||
-    schedule.isRepeated === true ||
-    given.loss !== undefined
+  duringWalk: (trial, bench, calls) => {
+    const { case: given, schedule } = trial;
+    return schedule.type === 'whole' ||
+      schedule.fault === 'halt' ||
+      schedule.isRepeated === true ||
+      given.loss !== undefined
       ? null
-      : breakCall(bench, calls, given, schedule.fault, schedule.at),
+      : breakCall(bench, calls, trial, schedule.fault, schedule.at);
+  },
 };
 
 function listed(operation: Operation, survey: Survey): readonly Listed<SingleCase>[] {
@@ -162,9 +177,14 @@ function listed(operation: Operation, survey: Survey): readonly Listed<SingleCas
         keyOfPosition(position) === keyOfPosition(start) && own.http === request.http,
     );
   // Without a case, the summary names it as unfinished.
-  const own = samples
-    .filter(isWalked)
-    .map((sample) => ({ ...cases.caseOf(sample, [], [operation], survey), usual }));
+  const own = samples.filter(isWalked).map((sample) => {
+    const followUps = followUpsOf(sample.request, operation, survey);
+    return {
+      ...cases.caseOf(sample, [], [operation], survey),
+      usual,
+      ...(followUps.length > 0 && { followUps }),
+    };
+  });
   // Later states mostly take the same steps, and then need only one trial.
   const trialsPerCase = Math.ceil((writingSteps + operation.steps / 2) / Math.max(1, own.length)) + 1;
   return [
@@ -175,9 +195,10 @@ function listed(operation: Operation, survey: Survey): readonly Listed<SingleCas
 function movesOf(given: SingleCase, schedule: SingleTrial['schedule']): readonly Move[] {
   const send = { type: 'send', side: 0, request: cases.requestOf(given, 0) } as const;
   if (schedule.type === 'whole') return [send];
-  const { fault, at, isRepeated = false } = schedule;
+  const { fault, at, isRepeated = false, followUp } = schedule;
   const repeat = (...moves: readonly Move[]): readonly Move[] => (isRepeated ? moves : []);
-  const again = { ...send, side: 1 };
+  const next = followUp === undefined ? undefined : given.followUps?.[followUp];
+  const again = { ...send, side: 1, request: next ?? send.request };
   if (fault !== 'halt')
     return [
       { type: 'inject', fault, at },
@@ -208,6 +229,24 @@ function* tryRepeat(
   return isFinishedByRepeat(repeated, whole, { roles: judge.roles, isExcepted: judge.settings.exceptsData });
 }
 
+/** @returns the route that gives the caller a new token in place of the lost one, if there is one */
+function* tryFollowUps(
+  trial: SingleTrial,
+  broken: Outcome,
+  whole: Outcome,
+  found: HalfDone,
+  roles: Roles,
+): Asking<SingleTrial, string | undefined> {
+  const { schedule } = trial;
+  if (schedule.type === 'whole' || broken.hit?.owner !== 0 || !handsOutToken(whole, 0, found.done))
+    return undefined;
+  for (const [followUp, { route }] of (trial.case.followUps ?? []).entries()) {
+    const followed = yield { ...trial, schedule: { ...schedule, isRepeated: true, followUp } };
+    if (isReissued(followed, found, roles)) return route;
+  }
+  return undefined;
+}
+
 function faultWords({ schedule }: SingleTrial, { hit }: Outcome, { hosts }: Judge): string {
   assert(hit !== null && schedule.type === 'fault', 'only a fault leaves a request half done');
   const { service: server } = hosts.roleOf(hit.server);
@@ -220,10 +259,11 @@ function faultWords({ schedule }: SingleTrial, { hit }: Outcome, { hosts }: Judg
 function* breakCall(
   { lab, roles }: Bench,
   calls: readonly PlannedCall[],
-  given: SingleCase,
+  trial: SingleTrial,
   fault: StepFault,
   at: StepName,
 ): Script<FirstRun | null> {
+  const { case: given } = trial;
   const { start, quietUs } = given;
   // A journey repeats nothing, and all its requests of GraphQL have one target.
   const mayRepeat = !isJourney(calls.at(-1)?.op);
@@ -240,6 +280,7 @@ function* breakCall(
       const saved = yield* prepare(lab, roles, { ...given, quietUs: next === null ? quietUs : 0 }, false);
       const run = new TrialRun(lab, roles);
       run.follow();
+      lab.crashes.trial = trial;
       aimFault(lab, run, fault, at);
       lab.isInTrial = lab.isTold;
       begun = { run, saved, sent: cases.requestOf(withOwnIds(given, lab), 0) };

@@ -134,6 +134,7 @@ export const ownWork: TrialKind<OwnTrial> = {
     return { state: 'found', described, isHarmful: true };
   },
 
+  disturbanceOf: () => 'clock-jump',
   variantOf: ({ isReference }) => Number(isReference === true),
   aimOf: ({ slow }) => slow?.step ?? null,
 };

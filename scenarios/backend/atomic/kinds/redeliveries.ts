@@ -1,7 +1,7 @@
 /** Providers deliver a webhook at least once, so a second delivery of an event must change nothing more. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import { describeTwoSteps, nameOfPair, unreadWords } from '../../../../properties/atomic/findings.ts';
 import { doubledBy } from '../../../../properties/atomic/redelivery.ts';
 import { isNamedAsWebhook } from '../../../../properties/requests/name-hints.ts';
 import { signaturesOf } from '../../../programs/services/signing.ts';
@@ -65,11 +65,12 @@ export const redeliveries: TrialKind<Redelivery> = {
     );
     const [first] = writes;
     const again = writes.findLast(({ name }) => name === first?.name);
+    const unread = doubled.isUnread === true ? ` ${unreadWords('that data', roles.unknownReaders)}` : '';
     const described = describeTwoSteps({
       rule: redeliveries.id,
       name: nameOf(request.route),
       route: request.route,
-      message: `If the same event is delivered again, ${request.route} does its work a second time.${mayBeOrdinary ? ' That does harm only if it is a webhook.' : ''}`,
+      message: `If the same event is delivered again, ${request.route} does its work a second time.${unread}${mayBeOrdinary ? ' That does harm only if it is a webhook.' : ''}`,
       cause: (line) => `Fails when the second delivery also writes${line}. Passes when the event comes once.`,
       requests: cases.toldAsPair([request, request], outcome),
       steps:

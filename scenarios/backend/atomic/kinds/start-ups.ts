@@ -1,6 +1,6 @@
 /** Two programs that start at once must leave the data that they leave one after the other. */
 import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
+import { describeTwoSteps, nameOfPair, unreadWords } from '../../../../properties/atomic/findings.ts';
 import { nameIn, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';
 import { doubledOrLost } from '../../../../properties/atomic/start-ups.ts';
 import { isWrite, type Step } from '../../../../properties/atomic/steps.ts';
@@ -88,6 +88,7 @@ export const startUps: TrialKind<StartTrial> = {
     const saved = lab.data.save();
     lab.steering.reseed(runNumberOf(startUps, trial));
     lab.isInTrial = lab.isTold;
+    lab.crashes.trial = trial;
     const { run } = yield* perform(bench, startUps.moves(trial, lab.hosts), trial.case, saved);
     return { outcome: run.outcome(saved.changes(lab.wallMs)), saved };
   },
@@ -109,7 +110,7 @@ export const startUps: TrialKind<StartTrial> = {
       rule: startUps.id,
       name,
       route: `start of ${a}`,
-      message: `${who} that start at once double or lose data.${isHarmful(rows, trial.case, judge) ? '' : ' No request reads that data.'}`,
+      message: `${who} that start at once double or lose data.${isHarmful(rows, trial.case, judge) ? '' : ` ${unreadWords('that data', judge.roles.unknownReaders)}`}`,
       cause: (first) =>
         `Fails when both have passed the check${first} before one writes. Passes when one starts after the other.`,
       requests: [
@@ -136,6 +137,8 @@ export const startUps: TrialKind<StartTrial> = {
     return { state: 'found', described, isHarmful: isHarmful(rows, trial.case, judge) };
   },
 
+  // A program may lack its data or its peers here, even if it starts alone.
+  referenceForCrashes: (trial) => ({ ...trial, schedule: pairs.ordered(0, 1) }),
   variantOf: pairs.variantOfPair,
   aimOf: pairs.aimOfPair,
 };

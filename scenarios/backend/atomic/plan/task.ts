@@ -36,6 +36,8 @@ export type Task = {
         readonly isTold: boolean;
         /** After the trial, the same world runs its references on restored data. */
         readonly hasReferences?: boolean;
+        /** Names the crash that this repro shows. Its trial may have other findings, too. */
+        readonly crash?: string;
         /** Set in a test: these routes must still work, all steps are tried, and `except` accepts nothing. */
         readonly mustWork?: readonly WorkingRoute[];
       }

@@ -47,6 +47,10 @@ export interface TrialKind<T extends Trial = Trial> {
   variantOf(schedule: T['schedule']): number;
   /** The step at which a schedule pauses a participant or injects a fault. Null if there is none. */
   aimOf?(schedule: T['schedule']): StepName | null;
+  /** What a trial does to the programs besides pausing them. A correct program may exit because of that. */
+  disturbanceOf?(trial: T): 'fault' | 'clock-jump' | undefined;
+  /** Set if the set-up of a trial can crash a program. The crashes that this run has, too, do not count. */
+  referenceForCrashes?(trial: T): T;
   /** Whether the user's options exclude a case. By default, `except` must match its name or a request. */
   isAccepted?(given: T['case'], settings: Settings): boolean;
   /** Makes a case that tests the steps which only the loser of a race sends. Null if none is needed. */

@@ -4,6 +4,7 @@
  */
 import { functionOf } from '../../../../properties/services/calls.ts';
 import type { Counters } from '../../../../reports/result/counters.ts';
+import { refusedRoutes } from '../../../../reports/result/writes.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { SchemaLine } from '../../../../sim/store.ts';
 import { runSteered } from '../../../programs/runtime/run-programs.ts';
@@ -83,7 +84,8 @@ export class Surveyor {
       .map(({ name }) => `${name} was not repeated until it is refused`);
     const failing = new Map([...refused, ...survey.failing]);
     const harmlessRefusals = failing.size === 0 ? survey.harmlessRefusals : [];
-    return { ...survey, failing, harmlessRefusals, untried: [...survey.untried, ...skipped] };
+    const roles = { ...survey.roles, unknownReaders: this.#routesThatNeverWorked(survey, failing) };
+    return { ...survey, roles, failing, harmlessRefusals, untried: [...survey.untried, ...skipped] };
   }
 
   /**
@@ -113,6 +115,14 @@ export class Surveyor {
   /** As in `Selectable`. */
   schema(): readonly SchemaLine[] | undefined {
     return this.#run({ type: 'schema', walk: [] });
+  }
+
+  /** A POST may read, too. The GETs come first, because a warning has room for only a few routes. */
+  #routesThatNeverWorked({ operations }: Survey, failing: Survey['failing']): readonly string[] {
+    const working = operations.flatMap(({ name }) => (failing.has(name) ? [] : name));
+    return [...new Set([...failing.keys(), ...refusedRoutes(this.workload.counters)])]
+      .filter((route) => !working.includes(route))
+      .sort((a, b) => Number(b.startsWith('GET ')) - Number(a.startsWith('GET ')));
   }
 
   #limits(survey: Survey, wanted: readonly Wanted[]): readonly Limit[] {

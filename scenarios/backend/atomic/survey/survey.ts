@@ -16,6 +16,7 @@ import {
   withAll,
   type Step,
 } from '../../../../properties/atomic/steps.ts';
+import { unreadFieldsIn } from '../../../../properties/atomic/unread-fields.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { beginWork, REST } from '../../changed/work.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
@@ -139,7 +140,7 @@ export function* survey(
   const parties = { operations, timers, startUps, replicas, wallMs };
   const surveyed = {
     walk: calls,
-    roles,
+    roles: { ...roles, unreadFields: unreadFieldsSoFar(lab, drafts) },
     ...parties,
     ids: lab.gate.ids,
     walkEvents,
@@ -158,14 +159,26 @@ export function* survey(
   return {
     ...surveyed,
     scheduledJobs,
-    roles: { ...roles, queues: withAll(roles.queues, queues) },
+    roles: { ...roles, queues: withAll(roles.queues, queues), unreadFields: unreadFieldsSoFar(lab, drafts) },
     leftOut: leftOutIn(lab, roles),
   };
 }
 
+function unreadFieldsSoFar({ steps }: Lab, drafts: readonly Draft[]): NonNullable<Roles['unreadFields']> {
+  // A migration names all columns, but it neither looks up rows nor changes them.
+  const background = steps.answered.filter(
+    ({ root, isLookup, writes, keys }) =>
+      root.kind !== 'call' && (isLookup || writes.length + keys.length > 0),
+  );
+  return unreadFieldsIn(
+    drafts.flatMap(({ seen }) => seen),
+    [...drafts.flatMap(({ jobs }) => jobs), ...firstOfEach(background, ({ text }) => text)],
+  );
+}
+
 const AREAS_LEFT_OUT = {
   logs: 'several routes only append to it, so it counts as a log',
-  unusedCounts: 'no request uses the result of its changes',
+  unusedCounts: 'no request that worked uses the result of its changes',
   caches: 'requests fill it after a miss, so it may lack entries',
   queues: 'it is the bookkeeping of a queue',
   incidental: 'requests write it whether they succeed or fail',

@@ -22,9 +22,7 @@ export function withFound(
   const { name, violation } = described;
   const { data } = violation.mistake;
   if (settings.exceptsFinding(name, data)) return result;
-  const line = (option: string, text: string): string =>
-    `atomicCalls({ ${option}: ['${text.replaceAll(/['\\]/g, '\\$&')}'] })`;
-  const toAccept = line('except', data.length === 0 ? name : `${name}: ${data.join(', ')}`);
+  const toAccept = optionLine('except', data.length === 0 ? name : `${name}: ${data.join(', ')}`);
   const requests = requestsIn(trial.case.parties);
   const callers = requests.flatMap(({ route, call }) => [route, call]);
   const finding = withEditLine(findingOf(described, result, requests), editsNeeded(walk, trial.case));
@@ -36,10 +34,14 @@ export function withFound(
   const warning: Suspicion = {
     finding,
     subject: keyOfMistake(violation.mistake),
-    toRule: line('rule', name),
+    toRule: optionLine('rule', name),
     toSilence: toAccept,
   };
   return { ...result, suspicions: [warning] };
+}
+
+export function optionLine(option: 'except' | 'rule', text: string): string {
+  return `atomicCalls({ ${option}: ['${text.replaceAll(/['\\]/g, '\\$&')}'] })`;
 }
 
 function findingOf(

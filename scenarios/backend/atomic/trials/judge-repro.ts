@@ -8,11 +8,36 @@ import type { Subject, Trial } from '../plan/trial.ts';
 import { progressOf, type Judge, type Verdict } from '../search/kind.ts';
 import { isAccepted, searchSubject } from '../search/search.ts';
 import type { Lab } from '../world/lab.ts';
+import type { CrashJudge } from './crashes.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, resultOf } from './fresh-runs.ts';
 import { withEditLines } from './needed-edits.ts';
 
 export function judgeRepro(
+  plan: ScenarioPlan,
+  task: TaskOf<'trial'>,
+  first: SteeredRun,
+  judge: Judge,
+  crashes: CrashJudge,
+): SeedResult {
+  const { trial } = task;
+  const isSkipped = task.mustWork === undefined && isAccepted(kindOf(trial), trial.case, judge.settings);
+  const crashed = isSkipped ? null : crashes.resultOf(plan, task, first);
+  if (crashed !== null) return crashed;
+  const result = judgeOutcome(plan, task, first, judge, crashes.run);
+  if (isSkipped || result.findings.length > 0) return result;
+  // A fix may have moved the crash, or turned a race into one, as a unique index does.
+  const [other] = crashes.confirmAll().flatMap((confirmed) => confirmed.result.findings);
+  if (other === undefined) return result;
+  // The evidence is of another run.
+  return {
+    ...result,
+    undecided: [],
+    findings: [{ ...other, evidence: [], at: result.virtualUs, seq: result.events }],
+  };
+}
+
+function judgeOutcome(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
   first: SteeredRun,
@@ -27,7 +52,7 @@ export function judgeRepro(
       return withEditLines(result, task.walk, trial.case);
     // The code has changed, and a program now fails on restored data. It may do so only there.
     const alone = { ...task, hasReferences: false };
-    return judgeRepro(plan, alone, run(withTask(plan, alone)), judge, run);
+    return judgeOutcome(plan, alone, run(withTask(plan, alone)), judge, run);
   }
   if (task.mustWork === undefined && isAccepted(kind, trial.case, judge.settings)) return result;
   const fresh = new FreshRuns(plan, task.walk, judge, run);

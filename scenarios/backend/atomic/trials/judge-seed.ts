@@ -17,6 +17,7 @@ import { progressOf, type Judge, type Progress, type Suspect } from '../search/k
 import { outweighs, searchSubject } from '../search/search.ts';
 import { guessedReadsIn } from '../survey/survey.ts';
 import type { Lab } from '../world/lab.ts';
+import type { CrashJudge } from './crashes.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, type Confirmation } from './fresh-runs.ts';
 import type { Searched } from './search-world.ts';
@@ -33,6 +34,7 @@ export class SeedJudge {
   readonly #first: SteeredRun;
   readonly #judging: Judging;
   readonly #fresh: FreshRuns;
+  readonly #crashes: CrashJudge;
   /** By the subjects of their findings. */
   readonly #violations = new Map<string, OwnRun>();
   readonly #warnings = new Map<string, Suspicion>();
@@ -62,14 +64,16 @@ export class SeedJudge {
     first: SteeredRun,
     judge: Judge,
     judging: Judging,
+    crashes: CrashJudge,
   ) {
     this.#plan = plan;
     this.#task = task;
     this.#subjects = new Set(task.subjects);
     judge.leftOut.add(...(task.leftOut ?? []));
     this.#first = first;
-    this.#judging = judging;
-    this.#fresh = new FreshRuns(plan, task.walk, judge, judging.run);
+    this.#crashes = crashes;
+    this.#judging = { ...judging, run: crashes.run };
+    this.#fresh = new FreshRuns(plan, task.walk, judge, crashes.run);
   }
 
   judge(): SeedResult {
@@ -80,6 +84,10 @@ export class SeedJudge {
     for (const subject of subjects.filter(({ usesMemory }) => usesMemory))
       this.#searchFreshWorlds(subject, 1);
     for (const confirm of this.#mayWarn) confirm();
+    for (const run of this.#crashes.confirmAll()) {
+      this.#keep(run);
+      for (const warning of run.result.suspicions ?? []) this.#warnings.set(warning.subject ?? '', warning);
+    }
     for (const name of this.#undecided)
       this.#leaveOut(name, 'a run from a fresh start neither confirmed nor ruled out a suspected race');
     return this.#result(true);
@@ -235,7 +243,13 @@ export class SeedJudge {
     const [warning] = result.suspicions ?? [];
     const lines = keyOfMistake(verdict.described.violation.mistake);
     if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
-    if (warning !== undefined && suspect.unread !== undefined) this.#unread.add(suspect.unread);
+    if (warning !== undefined && suspect.unread !== undefined) {
+      this.#unread.add(suspect.unread);
+      const reason =
+        'it never worked. If it reads the data that a warning names, that warning may be a real bug';
+      for (const route of judge.roles.unknownReaders?.slice(0, 1) ?? [])
+        judge.leftOut.add({ subject: route, reason, isGuess: true });
+    }
     const finding = result.findings[0]?.subject;
     if (verdict.isHarmful && finding !== undefined) {
       this.#undecided.delete(name);

@@ -14,6 +14,7 @@ import type { Caller } from '../../../engine/run/clients.ts';
 import type { SteeredWorld } from '../../../programs/runtime/steerer.ts';
 import { AFTERWARDS_TIMER } from '../../../engine/run/load-timer.ts';
 import { LeftOutLog } from '../plan/caps.ts';
+import { CrashLog } from './crash-log.ts';
 import { Gate } from './gate.ts';
 import type { Hosts } from './hosts.ts';
 import { Sends } from './sends.ts';
@@ -69,6 +70,7 @@ const never = (): boolean => false;
 export class Lab<Result = unknown> implements SteeredWorld, Probe {
   readonly hosts: Hosts;
   readonly steps: StepLog;
+  readonly crashes: CrashLog;
   readonly gate: Gate;
   readonly data: ServerData;
   readonly sends: Sends;
@@ -103,6 +105,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     this.timers = needs.watchesTimers ? new Timers() : undefined;
     this.#world = world;
     this.steps = new StepLog((host) => hosts.roleOf(host));
+    this.crashes = new CrashLog(needs.keptDown);
     this.gate = new Gate(hosts, (connection, on) => this.steering.delay(connection, on));
     this.sends = new Sends((connection, on) => this.steering.delay(connection, on));
     this.data = new ServerData(hosts, world);
@@ -276,6 +279,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     if (note.kind === 'requestAnswered' && note.status !== undefined && note.status < 400)
       this.#onCrash = null;
     if (note.kind === 'exited' && note.code !== 0) this.#onCrash?.();
+    this.crashes.hear(note, envelope);
     const step = this.steps.hear(note, envelope);
     if (step === undefined) return;
     if (note.kind === 'requestTaken') this.listener.taken?.(step);

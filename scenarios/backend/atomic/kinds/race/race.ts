@@ -146,6 +146,7 @@ export const race: TrialKind<RaceTrial> = {
       onTwo,
       users: usersOf(cases.requestOf(given, 0), cases.requestOf(given, 1)),
       queues: judge.roles.queues,
+      unknownReaders: judge.roles.unknownReaders,
       isDriver: cases.isDriver,
     };
     const plain = describeRace(requests, found, cases.afterWinner(outcome), {

@@ -3,7 +3,12 @@ import { partsOf } from '../../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong, isExternalService } from '../../../../../properties/atomic/areas.ts';
 import { doubledByTicks, fieldsOfReplicas } from '../../../../../properties/atomic/doubled-ticks.ts';
 import type { Shown } from '../../../../../properties/atomic/findings.ts';
-import { describeRace, describeTwoSteps, errorWords } from '../../../../../properties/atomic/findings.ts';
+import {
+  describeRace,
+  describeTwoSteps,
+  errorWords,
+  unreadWords,
+} from '../../../../../properties/atomic/findings.ts';
 import type { LeftOut } from '../../../../../properties/atomic/left-out.ts';
 import type { Outcome, Side } from '../../../../../properties/atomic/outcome.ts';
 import { causedSteps, stepsOfFirst } from '../../../../../properties/atomic/outcome.ts';
@@ -103,7 +108,8 @@ export const timers: TrialKind<TimerTrial> = {
       found.differs === 'responses'
         ? 'give a response that neither order of the two gives'
         : 'leave data that neither order of the two leaves';
-    const unread = found.differs === 'unread' ? ' No request reads that data.' : '';
+    const unread =
+      found.differs === 'unread' ? ` ${unreadWords('that data', judge.roles.unknownReaders)}` : '';
     const error = `give a server error. ${errorWords('The request', found.differs)}`;
     const own = {
       rule: timers.id,
@@ -121,6 +127,7 @@ export const timers: TrialKind<TimerTrial> = {
     };
   },
 
+  disturbanceOf: () => 'clock-jump',
   variantOf: pairs.variantOfPair,
   aimOf: pairs.aimOfPair,
   // The third party is only a login.
