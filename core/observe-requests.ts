@@ -46,6 +46,8 @@ export interface RequestFacts {
   readonly notesChanges?: boolean;
   /** The effect of a simple statement on the rows of one table. */
   readonly rows?: RowFacts;
+  /** The fields of documents that a statement uses. Missing: it may read all. @internal */
+  readonly access?: FieldAccess;
   /** Without `rows`: each table that it reads has its name in one of these. Missing: it may read any. */
   readonly identifiers?: readonly string[];
 

@@ -12,8 +12,6 @@ const SQL_ASSIGNMENT = /(?:\bset\s|,)\s*(\w+)\s*=\s*(?:(?:coalesce\s*)?\(?(?:\w+
 const SQL_SET_CLAUSE = /\bset\s.*?(?=\b(?:where|from|returning)\b|$)/gs;
 /** These parts of a statement look at no stored column. */
 const SQL_WITHOUT_READS = /\binsert\s+into\s+[\w.]+\s*\([\w\s,]*\)|\bexcluded\.\w+|\bcount\(\*\)/g;
-/** An operator of MongoDB with plain values. One with a `$` inside may refer to other fields. */
-const MONGO_ASSIGNMENTS = /"\$(?:inc|set|setOnInsert|unset|currentDate|min|max)":\{([^{}$]*)\}/g;
 
 export function accessesTo(area: string, step: Step): readonly FieldAccess[] {
   if (step.facts.kind !== 'command') return [accessOfStatement(step)];
@@ -24,12 +22,13 @@ export function accessesTo(area: string, step: Step): readonly FieldAccess[] {
     );
 }
 
-/** Each word of a statement counts as a field that it reads, unless the word only names what it assigns. */
 export function accessOfStatement(step: Step): FieldAccess {
-  if (step.facts.kind !== 'statement' || step.text.endsWith('…')) return UNKNOWN;
-  return step.facts.syntax === 'sql' ? accessOfSql(step) : accessOfMongo(step);
+  const { syntax, access = UNKNOWN } = step.facts;
+  if (syntax === 'sql') return step.text.endsWith('…') ? UNKNOWN : accessOfSql(step);
+  return { read: access.read.map(columnOf), written: access.written.map(columnOf) };
 }
 
+/** Each word counts as a column that is read, unless it only names what the statement assigns. */
 function accessOfSql({ text, rows }: Step): FieldAccess {
   const sql = text.toLowerCase().replaceAll('"', '').replace(SQL_WITHOUT_READS, ' ');
   const clauses = sql.match(SQL_SET_CLAUSE) ?? [];
@@ -38,22 +37,6 @@ function accessOfSql({ text, rows }: Step): FieldAccess {
     // A result may hold a whole row, as that of `row_to_json(t)` does.
     read: wordsIn(`${rest} ${JSON.stringify(rows)}`),
     written: clauses.flatMap((clause) => capturesIn(clause, SQL_ASSIGNMENT)),
-  };
-}
-
-function accessOfMongo({ text, facts, returned }: Step): FieldAccess {
-  const returnsNoDocument = /\.(update|insert|delete|count)\w*$/.test(facts.name);
-  const fields = returned ?? (returnsNoDocument ? [] : [ALL_FIELDS]);
-  return {
-    read: wordsIn([text.replace(MONGO_ASSIGNMENTS, ' '), ...fields].join(' ')),
-    // An update that also pushes to an array, for example, does more than to assign fields.
-    written: /"\$(push|addToSet|pull|pullAll|pop|mul|rename|bit|set|inc)"/.test(
-      text.replace(MONGO_ASSIGNMENTS, ''),
-    )
-      ? []
-      : capturesIn(text, MONGO_ASSIGNMENTS)
-          .flatMap((body) => capturesIn(body, /"([^"]+)":/g))
-          .map(columnOf),
   };
 }
 

@@ -7,7 +7,7 @@
 import type { CallStack, Cause, FieldAccess, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
 import { assert } from '../assert.ts';
-import { hasChangedData } from '../requests/data-change.ts';
+import { hasChangedData } from '../data/data-change.ts';
 import { asksForWork, WriteLog, type LoggedRequest } from '../services/write-log.ts';
 import {
   areaOfAnyTable,
@@ -66,8 +66,6 @@ export interface Step {
   removes?: true;
   /** Set if the server reported a key or a document that the step used. */
   hasUsedData?: true;
-  /** The fields of the documents that the step has found, where `*` stands for all. */
-  returned?: readonly string[];
   readonly keys: KeyUse[];
   /** The first rows of the statement's result, as text. */
   rows: ObservationOf<'statementRan'>['rows'];
@@ -201,8 +199,6 @@ export class StepLog {
     const { key, before, after, how, access } = note;
     const { facts } = step;
     step.hasUsedData = true;
-    if (facts.kind === 'statement' && how === 'read')
-      step.returned = withAll(step.returned ?? [], access?.read ?? ['*']);
     if (facts.kind !== 'command') return;
     const area = areaOfKey(this.#roleOf(step.server).service, key);
     const isChanged = hasChangedData(note);

@@ -9,11 +9,10 @@ import { unreadFieldsIn } from './unread-fields.ts';
 
 const area = 'db/products';
 
-function statement(text: string, more: Partial<OwnedStep> = {}): OwnedStep {
+function statement(text: string): OwnedStep {
   const plain = step(0, text, /update/i.test(text) ? [area] : [], 20);
-  const syntax = text.startsWith('p.') ? 'call' : 'sql';
-  const facts = { ...plain.facts, kind: 'statement', syntax, name: text.replace(/\(.*/, '') } as const;
-  return { ...plain, facts, reads: [area], ...more };
+  const facts = { ...plain.facts, kind: 'statement', syntax: 'sql' } as const;
+  return { ...plain, facts, reads: [area] };
 }
 
 function command(given: Partial<FieldAccess>): OwnedStep {
@@ -38,13 +37,6 @@ test.each([
   ['UPDATE products SET stock = views', ['stock']],
   ['SELECT * FROM products', []],
 ])('%s leaves %j unread', (text, fields) => expect(unread(update, statement(text))).toEqual(fields));
-
-test('a document is read as far as a query returns it', () => {
-  const write = statement('p.updateOne({}, {"$inc":{"views":1,"stock":1}})');
-  const miss = statement('p.find({})');
-  expect(unread(write, miss, { ...miss, returned: ['stock'] })).toEqual(['views']);
-  expect(unread(write, miss)).toEqual([]);
-});
 
 test('an increment is a read if its result is passed on', () =>
   expect(unread(command({ written: ['a', 'b'], results: { a: '77', b: '5' } }))).toEqual(['b']));

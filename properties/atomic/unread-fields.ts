@@ -15,12 +15,9 @@ export function unreadFieldsIn(
   requests: readonly Seen[],
   background: readonly Step[],
 ): NonNullable<Roles['unreadFields']> {
-  const all = [...requests.flatMap((seen) => seen.steps), ...background].filter(
+  const steps = [...requests.flatMap((seen) => seen.steps), ...background].filter(
     ({ to }) => to === 'database',
   );
-  // Only a query that has found a document shows which fields it returns.
-  const found = new Set(all.flatMap(({ name, returned }) => (returned === undefined ? [] : name)));
-  const steps = all.map((step) => (found.has(step.name) ? { returned: [], ...step } : step));
   const areas = areasIn(steps, 'writes');
   // A query that names no written table may read one through a view. SCAN reads the names of all keys.
   const indirect = steps.filter(({ isLookup, reads, facts }) =>

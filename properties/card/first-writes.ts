@@ -2,9 +2,9 @@
  * Keeps when the requests of each worker changed data on a built-in server. A try that is refused changes
  * nothing, so the first change since the start of a call is the earliest one that can have been its grant.
  */
+import { hasChangedData } from '../data/data-change.ts';
 import { madeAt } from '../map-entries.ts';
 import type { Handlers } from '../property.ts';
-import { hasChangedData } from '../requests/data-change.ts';
 
 export class FirstWrites {
   readonly on: Handlers;

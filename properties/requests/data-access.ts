@@ -2,7 +2,7 @@
  * Finds what requests read and write, in the terms of the server that has the data: keys, files, rows of
  * tables, resources of HTTP services.
  */
-import { hasChangedData } from './data-change.ts';
+import { hasChangedData } from '../data/data-change.ts';
 import type { Request } from './requests.ts';
 
 /** One access to data. */

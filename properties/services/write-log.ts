@@ -4,7 +4,7 @@
  */
 import type { Cause, ResultFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
-import { hasChangedData } from '../requests/data-change.ts';
+import { hasChangedData } from '../data/data-change.ts';
 import { factsOfResult } from '../requests/facts.ts';
 import { madeAt } from '../map-entries.ts';
 import type { IndexedRequest } from './request-index.ts';

@@ -1,7 +1,7 @@
 /** Finds the writes of a request: to rows, documents, keys, or an outside service. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { shapeOfKey, shortShape } from '../../core/text/shapes.ts';
-import { hasChangedData } from '../requests/data-change.ts';
+import { hasChangedData } from '../data/data-change.ts';
 import { mayOnlyAsk } from '../requests/name-hints.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
 import type { LoggedRequest } from '../services/write-log.ts';

@@ -1,5 +1,6 @@
 /** States what commands and their results mean to checkers and stories. */
 import type {
+  FieldAccess,
   PauseWords,
   RequestFacts,
   ResultFacts,
@@ -19,6 +20,7 @@ export interface ParsedCommand {
   readonly where: { readonly [field: string]: string };
   /** As in `RequestFacts`. */
   readonly collation?: string | undefined;
+  readonly access?: FieldAccess | undefined;
   readonly isWrite: boolean;
   readonly isUpsert: boolean;
   /** The command sets fields, or replaces a whole document. */
@@ -68,6 +70,7 @@ export function describeCommand(command: ParsedCommand): DescribedRequest {
     pauseWords: isUpsert ? UPSERT_PAUSES : OTHER_PAUSES,
     ...(transaction !== undefined && { transaction }),
     ...(collation !== undefined && { collation }),
+    ...(command.access && { access: command.access }),
     ...(waits === true && { blocks: true, mayPoll: true, mayTakeJob: true }),
     ...(ROUTINE.includes(method) && { routine: 'required' }),
   };

@@ -47,17 +47,10 @@ export class Trace implements Watcher {
     this.id = this.#tracer.take(socket, parsed, left);
   }
 
-  read(namespace: string, doc: Doc, fields?: readonly string[], shown = doc): void {
+  read(namespace: string, doc: Doc, fields?: readonly string[]): void {
     if ((this.#reads += 1) > READS_MAX) return;
     const text = textOf(doc);
-    this.#tracer.use(this.id, {
-      key: keyOf(namespace, doc),
-      before: text,
-      after: text,
-      how: 'read',
-      fields,
-      ...(shown !== doc && { access: { read: [...shown.keys()], written: [] } }),
-    });
+    this.#tracer.use(this.id, { key: keyOf(namespace, doc), before: text, after: text, how: 'read', fields });
   }
 
   used(namespace: string, doc: Doc): void {

@@ -1,6 +1,7 @@
 /** Puts commands and replies into words, as MongoDB's shell would write them. */
 import { MongoError } from './errors.ts';
 import type { ParsedCommand } from './facts.ts';
+import { fieldAccessOf } from './field-access.ts';
 import { Fields } from './fields.ts';
 import { toJson } from './values/text.ts';
 import type { Doc, Value } from './values/value.ts';
@@ -25,12 +26,14 @@ export function parseCommand(command: Doc): ParsedCommand {
     const call = `${method}(${args.map(toJson).join(', ')})`;
     const [filter, update, options] = given;
     const merge = name === 'aggregate' ? mergeIn(command) : undefined;
-    const [statement = command] = new Fields(command, name).each(`${name}s`).map(({ all }) => all);
+    const statements = new Fields(command, name).each(`${name}s`).map(({ all }) => all);
+    const [statement = command] = statements;
     const collation = statement.get('collation');
     return {
       text: cut(collection === null ? call.replace(/\(\)$/, '') : `${collection}.${call}`),
       collection,
       method,
+      access: fieldAccessOf(name, command, statements),
       where: plainValuesOf(filter),
       ...(isDoc(collation) && { collation: toJson(collation) }),
       isWrite,

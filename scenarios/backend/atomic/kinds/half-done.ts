@@ -280,7 +280,7 @@ function* breakCall(
       const saved = yield* prepare(lab, roles, { ...given, quietUs: next === null ? quietUs : 0 }, false);
       const run = new TrialRun(lab, roles);
       run.follow();
-      lab.crashes.trial = trial;
+      lab.crashes.begin(trial);
       aimFault(lab, run, fault, at);
       lab.isInTrial = lab.isTold;
       begun = { run, saved, sent: cases.requestOf(withOwnIds(given, lab), 0) };

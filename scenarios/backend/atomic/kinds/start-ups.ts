@@ -88,7 +88,7 @@ export const startUps: TrialKind<StartTrial> = {
     const saved = lab.data.save();
     lab.steering.reseed(runNumberOf(startUps, trial));
     lab.isInTrial = lab.isTold;
-    lab.crashes.trial = trial;
+    lab.crashes.begin(trial);
     const { run } = yield* perform(bench, startUps.moves(trial, lab.hosts), trial.case, saved);
     return { outcome: run.outcome(saved.changes(lab.wallMs)), saved };
   },

@@ -29,6 +29,8 @@ import { withEditLines } from './needed-edits.ts';
 
 /** A program whose start has failed so often in a row, and that is still down, does not come up. */
 const FAILED_STARTS_MAX = 5;
+/** Most pauses take about 20 ms. One that is this long may run into a program's timeout. */
+const LONG_PAUSE_US = 100_000;
 
 export class CrashJudge {
   readonly #judge: Judge;
@@ -128,7 +130,7 @@ export class CrashJudge {
   }
 
   /** Why a crash is only a warning. Null: it is a violation. */
-  #excuseFor({ trial, death, failedStarts, hasRecovered }: Crash): string | null {
+  #excuseFor({ trial, death, failedStarts, pausedUs, hasRecovered }: Crash): string | null {
     if (failedStarts > 0)
       return hasRecovered || failedStarts < FAILED_STARTS_MAX
         ? 'It was still starting, and was restarted.'
@@ -137,7 +139,10 @@ export class CrashJudge {
     const isOnPurpose = death.error === undefined;
     if (disturbance === 'fault' && (isOnPurpose || this.#check === undefined))
       return 'That followed an injected fault, after which a program may rely on its restart.';
-    return disturbance === 'clock-jump' && isOnPurpose ? 'It may have reacted to a jump of its clock.' : null;
+    const mayBeTimeout = disturbance === 'clock-jump' || pausedUs >= LONG_PAUSE_US;
+    return isOnPurpose && mayBeTimeout
+      ? 'It may have given up because the test delayed it or moved its clock.'
+      : null;
   }
 
   #withCrash(result: SeedResult, crash: Crash, { walk, trial }: TaskOf<'trial'>): SeedResult {

@@ -15,7 +15,7 @@ const SLOWER_US = 2_000;
 /** @param saved the data that is in place */
 export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {
   const { hosts, steering, crashes } = bench.lab;
-  crashes.trial = trial;
+  crashes.begin(trial);
   const { parties, quietUs, quickUs = quietUs, hasSlowRepeats } = trial.case;
   const moves = kindOf(trial).moves(trial, hosts);
   const slowerUs = hasSlowRepeats === true ? trial.repeat * SLOWER_US : 0;

@@ -13,6 +13,8 @@ export interface Crash {
   readonly envelope: Envelope;
   /** How many starts in a row have failed, with this one. It is 0 if the program was up. */
   readonly failedStarts: number;
+  /** The longest time for which the trial had held a step back. */
+  readonly pausedUs: number;
   /** Whether the program has listened again since. */
   hasRecovered: boolean;
 }
@@ -20,7 +22,10 @@ export interface Crash {
 export class CrashLog {
   readonly all: Crash[] = [];
   /** Null until the first trial begins. */
-  trial: Trial | null = null;
+  #trial: Trial | null = null;
+  /** Infinity while no step is held back. */
+  #pausedSinceUs = Infinity;
+  #pausedUs = 0;
   /** The hosts that have listened at some time. A worker never does, so it always counts as up. */
   readonly #servers = new Set<number>();
   /** The hosts that are starting, with the number of their failed starts. */
@@ -31,8 +36,17 @@ export class CrashLog {
     this.#starting = new Map(keptDown.map((host) => [host, 0]));
   }
 
+  begin(trial: Trial): void {
+    this.#trial = trial;
+    this.#pausedSinceUs = Infinity;
+    this.#pausedUs = 0;
+  }
+
   hear(note: KnownObservation, envelope: Envelope): void {
-    const { node } = envelope;
+    const { node, at } = envelope;
+    this.#pausedUs = Math.max(this.#pausedUs, at - this.#pausedSinceUs);
+    if (note.kind === 'faultStarted') this.#pausedSinceUs = Math.min(this.#pausedSinceUs, at);
+    if (note.kind === 'faultEnded') this.#pausedSinceUs = Infinity;
     if (note.kind === 'listened') {
       this.#servers.add(node);
       this.#starting.delete(node);
@@ -45,12 +59,19 @@ export class CrashLog {
   }
 
   #add(death: Death, envelope: Envelope): void {
-    const { trial } = this;
+    const trial = this.#trial;
     if (trial === null) return;
     const earlier = this.#starting.get(envelope.node);
     const failedStarts = earlier === undefined ? 0 : earlier + 1;
     if (failedStarts > 0) this.#starting.set(envelope.node, failedStarts);
     // The world uses its envelope again.
-    this.all.push({ trial, death, envelope: { ...envelope }, failedStarts, hasRecovered: false });
+    this.all.push({
+      trial,
+      death,
+      envelope: { ...envelope },
+      failedStarts,
+      pausedUs: this.#pausedUs,
+      hasRecovered: false,
+    });
   }
 }

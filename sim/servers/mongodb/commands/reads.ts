@@ -50,7 +50,7 @@ function find(request: Request): Doc {
     for (const { doc, match } of selection.found()) {
       if ((skipped -= 1) >= 0) continue;
       const shown = project(doc, match);
-      request.watcher?.read(namespace, doc, shown === doc ? undefined : wholeFields(shown, doc), shown);
+      request.watcher?.read(namespace, doc, shown === doc ? undefined : wholeFields(shown, doc));
       yield shown;
     }
   }

@@ -20,7 +20,7 @@ export interface Client {
 /** Hears what one command does, in a recorded run. */
 export interface Watcher {
   /** @param fields those that the client gets; undefined: all */
-  read(namespace: string, doc: Doc, fields?: readonly string[], shown?: Doc): void;
+  read(namespace: string, doc: Doc, fields?: readonly string[]): void;
   /** The command has used the document in a way that no later write builds on. */
   used(namespace: string, doc: Doc): void;
   /** The command has changed a document, perhaps in a transaction. */
