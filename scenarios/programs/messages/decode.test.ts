@@ -70,6 +70,15 @@ test.each([
   expect([run.verdicts(), run.listener.unreadable.failures.get(reason)?.count]).toEqual([[], 2]);
 });
 
+test.each([
+  [btoa(request), { transport: 'WebSocket' }, ['the encoding is neither JSON nor gRPC']],
+  ['ping', { transport: 'WebSocket' }, []],
+  ['This replica is not the leader, so ask another one.', { exchange: 1, isResponse: true }, []],
+  [`40/${'namespace'.repeat(9)},`, websocket, []],
+] as const)('a text counts as undecoded only if it may be a request: %s', (data, way, reasons) => {
+  expect(reasonsOf(new HeardRun().send('a', 'c', text(data), way))).toEqual(reasons);
+});
+
 test('the reply to an unreadable request is not taken for the reply to another', () => {
   const run = new HeardRun().elects('c', 'a', 1);
   run.call('b', 'c', '/vote', { term: 1, candidateId: 'b', lastLogIndex: 0, lastLogTerm: 0 });

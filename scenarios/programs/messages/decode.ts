@@ -4,9 +4,11 @@ import { JsonObjects } from '../../../sim/wire/json-objects.ts';
 import { FRAMING_MAX, type Payload } from '../../../sim/wire/payloads.ts';
 import { parsed, type Decoded } from './decoded.ts';
 import type { DecodeGrpc } from './protobuf.ts';
-import { hasPlaceholder, SocketIoPackets } from './socket-io.ts';
+import { hasPlaceholder, isOfEngineIo, SocketIoPackets } from './socket-io.ts';
 
 const utf8 = new TextDecoder();
+/** A text of this size may be a greeting or a ping, but it has no room for entries. */
+const SIGNAL_BYTES_MAX = 40;
 
 export class Decoder {
   readonly #socketIo = new SocketIoPackets();
@@ -32,18 +34,24 @@ export class Decoder {
       const form = text === '' ? (route.split('?')[1] ?? '') : text;
       if (/^[\w%[\]]+=/.test(form)) return [{ bytes, json: Object.fromEntries(new URLSearchParams(form)) }];
     }
-    return framedJsonIn(bytes, text);
+    return framedJsonIn(payload, text);
   }
 }
 
+/** Whether a text without JSON may be a request of Raft, as in base64. A response may be an error page. */
+function mayEncodeRequest({ data, route, isResponse }: Payload): boolean {
+  return data.length > SIGNAL_BYTES_MAX && !isResponse && !isOfEngineIo(route.split('?')[1] ?? '');
+}
+
 /** The JSON objects within a framing that is not known, such as lines or lengths. */
-function framedJsonIn(bytes: Uint8Array, text: string): Decoded[] {
+function framedJsonIn(payload: Payload, text: string): Decoded[] {
+  const { data: bytes } = payload;
   if (hasPlaceholder(text))
     return [{ bytes, failure: 'a binary packet of Socket.IO has an unknown framing' }];
   const objects = new JsonObjects();
   const found = objects.read(bytes);
   const values = found.map(({ data }) => parsed(utf8.decode(data)));
-  if (found.length === 0 && isBinary(bytes))
+  if (found.length === 0 && (isBinary(bytes) || (!objects.isWithinObject && mayEncodeRequest(payload))))
     return [{ bytes, failure: 'the encoding is neither JSON nor gRPC' }];
   if (values.includes(undefined) || objects.isWithinObject)
     return [{ bytes, failure: 'the JSON is invalid' }];
