@@ -132,11 +132,12 @@ export class Network {
     }
     if (link.cuts > 0) copies = 0;
     if (link.touches !== null) this.touch(link, link.touches, fate, held);
-    this.firstDelayUs = first;
+    // The range of slowLinks() may start below 0, but no message arrives before it was sent.
+    this.firstDelayUs = Math.max(0, first);
     if (copies === 0) this.lost += 1;
     else if (copies > 1) {
       this.duplicated += 1;
-      this.secondDelayUs = delayOf(this.delay, secondBody, secondTail) + link.extraDelayUs;
+      this.secondDelayUs = Math.max(0, delayOf(this.delay, secondBody, secondTail) + link.extraDelayUs);
     }
     return copies;
   }

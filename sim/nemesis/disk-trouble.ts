@@ -116,7 +116,7 @@ export function fullDisks(
 ): Nemesis {
   const roomBytes = options.restart === false ? LITTLE_ROOM : ([0, 20_000] as const);
   const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], restart: true, roomBytes } as const;
-  checkAmounts('fullDisks()', options, { roomBytes: { ...orRange(count(0, 300)), mayStartBelowZero: true } });
+  checkAmounts('fullDisks()', options, { roomBytes: orRange(count(0, 300)) });
   return limitable('fullDisks()', options, defaults, ({ everyMs, lastMs, ...chosen }) => {
     const kind = startsAt(chosen.restart ? diskFull : diskFullForAWhile, 1, (context) => ({
       target: hosts(drawServer(context)),

@@ -7,7 +7,6 @@ export const rate: NumberRule = {
   takes: 'parts per million, from 0 to 1000000 (50000 is 5 %)',
   example: 50_000,
   accepts: (ppm) => ppm >= 0,
-  mayStartBelowZero: true,
   doubt(ppm) {
     if (ppm > MILLION) return 'The unit is parts per million, so 1000000 is already 100 %.';
     if (ppm === 0 || ppm >= 1) return undefined;

@@ -17,8 +17,6 @@ export interface NumberRule {
   doubt?(value: number): string | undefined;
   /** The option also takes a range [min, max]. */
   readonly isRange?: true;
-  /** Negative draws count as 0, so a range has an effect if it ends above 0. */
-  readonly mayStartBelowZero?: true;
   /** The warning for a number in quotes, if it needs a special one. `false` refuses such a value. */
   readonly text?: string | false;
 }
@@ -74,20 +72,24 @@ function verdictOnRange(range: unknown, rule: NumberRule): Verdict {
   const min = numberIn(first);
   const max = numberIn(second);
   if (!Number.isFinite(min)) return 'refused';
-  const ofMax = verdictOnNumber(max, rule);
-  if (ofMax === 'refused') return 'refused';
+  const [low, high] = [Math.min(min, max), Math.max(min, max)];
+  const ofHigh = verdictOnNumber(high, rule);
+  if (ofHigh === 'refused') return 'refused';
   if (typeof first === 'string') {
     // The draw is appended to the text. A negative one makes it '5-3', which is no number.
     if (rule.text === false || min < 0 || min > max + 1) return 'refused';
     return { doubt: 'A text is not read as the number that it spells. Leave out the quotes.' };
   }
-  if (rule.mayStartBelowZero === true && min < 0 && max > 0)
-    return { doubt: 'Its negative part has no meaning. Let the range start at 0.' };
-  const ofMin = verdictOnNumber(min, rule);
-  if (ofMin === 'refused') return 'refused';
+  const ofLow = verdictOnNumber(low, rule);
+  if (ofLow === 'refused') {
+    // The draws from the valid part of the range still have their effect.
+    const isOnlyTooLow = Number.isInteger(low) || (low < 0 && low > -Infinity);
+    const hasEffect = high > 0 && isOnlyTooLow;
+    return hasEffect ? { doubt: `It takes ${rule.takes}, so raise the ${low}.` } : 'refused';
+  }
   if (range.length > 2 || min > max || first !== min || second !== max)
     return { doubt: 'A range is two numbers, with the smaller one first.' };
-  return { doubt: ofMax.doubt ?? ofMin.doubt };
+  return { doubt: ofHigh.doubt ?? ofLow.doubt };
 }
 
 /** What arithmetic makes of a value. An empty text or list states no number. */

@@ -31,10 +31,26 @@ test.each<[string, Fields, string]>([
   ['the smaller one first', () => ({ workload: sg.mix({ put: 1 }, { thinkMs: [90, 20] }) }), '503a8a93da0b'],
   ['is "100"', () => ({ workload: sg.mix({ put: 1 }, { thinkMs: '100' as never }) }), 'acb5fe7d55d6'],
   ['put of mix()', () => ({ workload: sg.mix({ put: '3' as never }) }), '24380b8386e1'],
+  ['delayUs of', () => ({ faults: [sg.slowLinks({ everyMs: 300, delayUs: [-2, 5] })] }), '76c097eabba9'],
+  [
+    'raise the -1',
+    () => ({ faults: [sg.lossyLinks({ everyMs: 300, lossPpm: [500_000, -1] })] }),
+    'c07465f80ff7',
+  ],
+  ['keys of', () => ({ workload: sg.mix({ put: 1 }, { keys: [0, 5] }) }), 'a88f0ab02bc0'],
+  ['electionMs of', () => ({ process: sg.replica({ electionMs: [0, 300] }) }), 'aa7a494a9163'],
 ])('a slip keeps its run, and warns: %s', (words, fields, hash) => {
   const { made, warnings } = load(fields);
   expect(warnings).toEqual([expect.stringContaining(words)]);
   expect(sg.runSeed(made, 2).hash).toBe(hash);
+});
+
+test('a negative draw of a delay sends no message into the past', () => {
+  const { made } = load(() => ({
+    network: { duplicationPpm: 500_000 },
+    faults: [sg.slowLinks({ everyMs: 100, delayUs: [-900_000, 5] })],
+  }));
+  expect(sg.runSeed(made, 2).findings).toEqual([]);
 });
 
 test('values that mean what they say get no warning', () => {
@@ -50,6 +66,8 @@ test.each<[string, Fields]>([
   ['lossPpm of lossyLinks() is "50000"', () => ({ faults: [sg.lossyLinks({ lossPpm: '50000' as never })] })],
   ['jumpMs', () => ({ faults: [sg.jumpingWallClocks({ jumpMs: [1, 2] as never })] })],
   ['minSeeds', () => ({ minSeeds: [1, 2] as never })],
+  ['sliceBytes', () => ({ process: sg.replica({ sliceBytes: [1.5, 100] }) })],
+  ['delayUs', () => ({ faults: [sg.slowLinks({ delayUs: [-5, 0] })] })],
   ['keys of mix() is [2]', () => ({ workload: sg.mix({ put: 1 }, { keys: [2] as never }) })],
   ['20 uncompacted entries', () => ({ process: sg.replica({ uncompactedEntries: 20 }) })],
   ['never end', () => ({ workload: sg.memberChanges({ founders: 3, everyMs: 0 }, sg.mix({ put: 1 })) })],

@@ -52,7 +52,7 @@ export interface MixOptions {
 }
 
 /** The rule for options such as `thinkMs`. */
-export const waitingTime = orRange({ ...milliseconds, mayStartBelowZero: true });
+export const waitingTime = orRange(milliseconds);
 
 /** Mean time between the bursts of an open loop. */
 const BURST_EVERY_US = 2_000_000;
@@ -132,7 +132,7 @@ export function mix(weights: Mix, options: MixOptions = {}): Workload {
   checkNumbers('mix()', options, {
     keys: orRange(finite(count(1))),
     thinkMs: waitingTime,
-    burst: { ...orRange(count(0)), mayStartBelowZero: true },
+    burst: orRange(count(0)),
     thinkUs: finite(microseconds),
     transferEveryMs: { ...waitingTime, accepts: (ms) => ms >= 0 },
   });
