@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HeardRun, type Host } from './heard-run.test-support.ts';
 
-/** Its address may have GROUP, FROM, TO, TYPE and SERIAL. After `#` comes a namespace of Socket.IO. */
+/** Its address may have GROUP, FROM, TO, TYPE, SERIAL and TOKEN. After `#` comes a namespace of Socket.IO. */
 class AddressedRun extends HeardRun {
   group = 0;
   #serial = 0;
@@ -15,7 +15,14 @@ class AddressedRun extends HeardRun {
   override call(from: Host, to: Host, type: string, request: object, reply?: object): this {
     this.#serial += 1;
     const id = this.#serial;
-    const values = { GROUP: this.group, FROM: from, TO: to, TYPE: type.slice(1), SERIAL: id };
+    const values = {
+      GROUP: this.group,
+      FROM: from,
+      TO: to,
+      TYPE: type.slice(1),
+      SERIAL: id,
+      TOKEN: `${'x-'.repeat(id % 3)}${id}`,
+    };
     const address = this.#address.replace(/[A-Z]+/g, (name) => `${values[name as keyof typeof values]}`);
     if (address.startsWith('?')) return super.call(from, to, type + address, request, reply);
     const [route = '', namespace] = address.split('#');
@@ -39,25 +46,29 @@ class AddressedRun extends HeardRun {
   }
 }
 
-describe.each(['/group-GROUP', '/raft?g=GROUP', '/io#/GROUP', '?g=GROUP', '/GROUP-TO?k=SERIAL'])(
-  'two groups at %s',
-  (address) => {
-    const both = () => new AddressedRun(address).changesLeader('a', 'b').inGroup(1).changesLeader('b', 'a');
+describe.each([
+  '/group-GROUP',
+  '/raft?g=GROUP',
+  '/io#/GROUP',
+  '?g=GROUP',
+  '/GROUP-TO?k=SERIAL',
+  '/TOKEN-GROUP',
+])('two groups at %s', (address) => {
+  const both = () => new AddressedRun(address).changesLeader('a', 'b').inGroup(1).changesLeader('b', 'a');
 
-    test('stay apart', () => {
-      const run = both();
-      expect([run.verdicts(), run.listener.hasGroupsAtAddresses]).toEqual([[], true]);
-    });
+  test('stay apart', () => {
+    const run = both();
+    expect([run.verdicts(), run.listener.hasGroupsAtAddresses]).toEqual([[], true]);
+  });
 
-    test('are each checked', () => {
-      expect(
-        both()
-          .appends('b', 'c', 2, { after: [1, 1] })
-          .verdicts(),
-      ).toEqual(['election-safety']);
-    });
-  },
-);
+  test('are each checked', () => {
+    expect(
+      both()
+        .appends('b', 'c', 2, { after: [1, 1] })
+        .verdicts(),
+    ).toEqual(['election-safety']);
+  });
+});
 
 describe.each(['/FROM', '/TO', '/raft?a=FROM&b=TO', '/TYPE', '/raft?k=SERIAL', '/io#/FROM', '?a=FROM'])(
   'one group at %s',

@@ -103,9 +103,12 @@ function termsWithLeader(form: Exclude<PaperForm, { type: 'Reply' }>): number[] 
 function wordsIn({ query, ...texts }: Address): Words {
   const words = new Map<string, string>();
   const add = (name: string, text: string): void => {
-    for (const [segmentAt, segment] of text.split('/').entries())
-      for (const [at, word] of (segment.match(/[\p{L}\d]+/gu) ?? []).entries())
-        words.set(`${name} ${segmentAt} ${at}`, word);
+    for (const [segmentAt, segment] of text.split('/').entries()) {
+      const all = segment.match(/[\p{L}\d]+/gu) ?? [];
+      // A token may have any number of dashes, so a word after it has a fixed position only from the end.
+      for (const [at, word] of all.entries())
+        words.set(`${name} ${segmentAt} ${at}`, word).set(`${name} ${segmentAt} ${at - all.length}`, word);
+    }
   };
   for (const [name, text] of Object.entries(texts)) add(name, text);
   // A query may be a bare word, as in `?orders`.
