@@ -154,8 +154,8 @@ export interface Violation {
    */
   readonly mistake?: Mistake;
   /**
-   * For the Raft of a program: the rule of the paper whose breach has led to this violation. It identifies the
-   * bug in place of a line, because one bug shows at different lines in different seeds. @internal
+   * For the Raft of a program: the rule of the paper whose breach has led to this violation. It identifies
+   * the bug in place of a line, because one bug shows at different lines in different seeds. @internal
    */
   readonly raftRule?: Breach['rule'] | 'unknown';
   /** @internal */

@@ -76,7 +76,7 @@ test('two rules of one property are two findings, and the same seeds pass once b
 test('two lines of a protocol that throw are two findings, so the same seeds pass after accept', async () => {
   const throwing = readFileSync(accepting.pathOf('two-rules.mjs'), 'utf8').replace(
     /start: .*/,
-    `start() {\n if (ports.random.below(2) === 0) throw new Error('low');\n throw new Error('high');\n },`,
+    `start() {\n ports.emit({ kind: 'worked' });\n if (ports.random.below(2) === 0) throw new Error('low');\n throw new Error('high');\n },`,
   );
   writeFileSync(accepting.pathOf('two-errors.mjs'), throwing.replace('[inRange]', '[]'));
   const run = 'run --scenario two-errors.mjs --seeds 6 --no-shrink --workers 1';

@@ -13,8 +13,8 @@ export interface Exploration extends Omit<Found, 'level' | 'violation'> {
 }
 
 /**
- * Tries every way to add crashes, early timers, and lost or late messages to a run, within the bounds. It does
- * not try duplicated messages, disk faults, slow fsyncs or clock drift.
+ * Tries every way to add crashes, early timers, and lost or late messages to a run, within the bounds. It
+ * does not try duplicated messages, disk faults, slow fsyncs or clock drift.
  * @throws ScenarioError for bounds that do not fit the scenario, and for a system of programs
  */
 export async function explore(scenario: Scenario, given: Partial<Bounds> = {}): Promise<Exploration> {

@@ -30,8 +30,8 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
 }
 
 /**
- * Up to 0.6.0, a hang had no variant, and up to 0.8.0, no finding had a rule of Raft. Repros and known findings
- * of those releases name a finding by this id.
+ * Up to 0.6.0, a hang had no variant, and up to 0.8.0, no finding had a rule of Raft. Repros and known
+ * findings of those releases name a finding by this id.
  */
 export function coarseIdOf(scenario: string, finding: Finding, sources: SourceFiles): string {
   const { raftRule: _, ...coarse } = finding;

@@ -1,6 +1,7 @@
 /** Finds responses by method and path, such as `'GET /charges/:id'`. */
 import { unescape } from 'node:querystring';
 
+/** A request that a route of an HTTP stub has received. */
 export interface StubRequest {
   readonly method: string;
   readonly path: string;
