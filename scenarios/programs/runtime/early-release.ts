@@ -24,10 +24,12 @@ export function endingAtEarlyRelease(
 ): SeedResult {
   const { scenario, plan, options } = run;
   const warnings = (result.suspicions ?? []).map(({ finding }) => finding);
-  if (![...result.findings, ...warnings].some(isOfBarrier)) return result;
+  // A replay that stops at an event gets no final check, and so no warning.
+  const { until } = options;
+  if (until === undefined && ![...result.findings, ...warnings].some(isOfBarrier)) return result;
   if (installationOf(scenario.system).canNote?.('barrier.arrived') !== true) return result;
   const again = { ...repeating(options), goesOn: options.goesOn === true, tellStory: false };
-  const atOnce = { ...again, expectsEarlyNotes: true };
+  const atOnce = { ...again, expectsEarlyNotes: true, ...(until !== undefined && { until }) };
   const short = runOnce({ ...run, options: atOnce });
   const release = short.findings.find(isOfBarrier);
   if (release === undefined) return result;
@@ -36,12 +38,16 @@ export function endingAtEarlyRelease(
   const { phases } = plan.world;
   const longer = withWorld(plan, { phases: { ...phases, allUs: phases.allUs + FOR_NOTES_US } });
   const endsSoon =
+    until !== undefined ||
     Math.min(planLengthUs(plan.world), options.untilUs ?? Infinity) < release.at + FOR_NOTES_US;
   const isProved =
     proves(result) ||
     (endsSoon && proves(runOnce({ ...run, plan: longer, options: { ...again, untilUs: Infinity } })));
   if (!isProved) return result;
-  return options.tellStory === false ? short : runOnce({ ...run, options: { ...atOnce, tellStory: true } });
+  const told =
+    options.tellStory === false ? short : runOnce({ ...run, options: { ...atOnce, tellStory: true } });
+  // Only the first run has the state at the event that the caller has asked for.
+  return until === undefined ? told : { ...result, findings: told.findings };
 }
 
 function isOfBarrier({ property }: Finding): boolean {

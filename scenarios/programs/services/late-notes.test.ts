@@ -1,17 +1,18 @@
 /** Programs whose code has both early and late notes. */
 import { expect, test } from 'vitest';
-import { barrierProperties, lockProperties } from '../../index.ts';
+import { barrierProperties, inMacrotask, lockProperties, runSeed } from '../../index.ts';
 import { noting, resultOf } from './noting.test-support.ts';
 
 const program = (text: string): string =>
   `import { barrier, lock } from './notes.cjs'; ${text}; await sleep(60_000);`;
 
-function barrierWith(lastNote: string, durationMs: number) {
+function barrierWith(lastNote: string, durationMs: number, options = {}) {
   const programs = {
     'a.js': program("await sleep(100); barrier.arriving('x', { parties: 2 }); barrier.released('x')"),
     'b.js': program(`await sleep(300); ${lastNote}('x', { parties: 2 })`),
   };
-  return resultOf(noting(programs, barrierProperties, { durationMs }));
+  const world = noting(programs, barrierProperties, { durationMs });
+  return inMacrotask(() => runSeed(world, 1, { tellStory: false, ...options }));
 }
 
 test.each([2_000, 150])('in a run of %i ms, the last note decides about a release', async (durationMs) => {
@@ -21,6 +22,14 @@ test.each([2_000, 150])('in a run of %i ms, the last note decides about a releas
   const mixed = await barrierWith("barrier[process.env.NOTE ?? 'arriving']", durationMs);
   expect(plain.findings).toHaveLength(1);
   expect([mixed.findings, mixed.hash]).toEqual([plain.findings, plain.hash]);
+});
+
+test('a replay that stops at a wrong release reports it', async () => {
+  const mixed = "barrier[process.env.NOTE ?? 'arriving']";
+  const { findings, events } = await barrierWith(mixed, 2_000);
+  expect((await barrierWith(mixed, 2_000, { until: events })).findings).toEqual(findings);
+  expect((await barrierWith(mixed, 2_000, { until: events - 1 })).findings).toEqual([]);
+  expect((await barrierWith('barrier.arrived', 2_000, { until: events })).findings).toEqual([]);
 });
 
 test.each([
