@@ -4,7 +4,7 @@ import { countersOfWrites } from './writes.ts';
 
 function operationOf(route: string, body = ''): Operation {
   const request = { route, http: { method: route.split(' ')[0], body } };
-  return { name: route, instances: [{ request }] } as unknown as Operation;
+  return { name: route, instances: [{ request, fields: new Map() }] } as unknown as Operation;
 }
 
 const survey = {
@@ -24,3 +24,8 @@ test('the writes of the walk count, and those that the search has given up', () 
 
 test('a workload may bring its own list of writes', () =>
   expect(countersOfWrites(survey, { writes: { 'login POST /a': 0 } })).toEqual(reads));
+
+test('a recorded write counts as refused if no journey has kept it', () => {
+  const { writes } = countersOfWrites(survey, { 'recorded-dropped': { 'POST /a': 0, 'POST /c': 0 } });
+  expect(writes).toMatchObject({ 'works POST /a': 0, 'refused POST /c': 0 });
+});

@@ -2,10 +2,11 @@
 import { isRoute } from '../../../../core/text/call-names.ts';
 import { zeroCounts, type Counters } from '../../../../reports/result/counters.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
+import { sessionRoutesIn } from './sessions.ts';
 
 /** @param brought the counters of the workload, which may know its writes better */
 export function countersOfWrites(
-  { operations, failing }: Pick<Survey, 'operations' | 'failing'>,
+  { operations, failing, login }: Pick<Survey, 'operations' | 'failing' | 'login'>,
   brought: Counters = {},
 ): Counters {
   const isWrite = (name: string): boolean => {
@@ -16,9 +17,15 @@ export function countersOfWrites(
       : mayWrite(operation);
   };
   const names = [...new Set([...operations.map(({ name }) => name), ...failing.keys()])];
-  const writes = names.filter(isWrite).map((name) => `${failing.has(name) ? 'refused' : 'works'} ${name}`);
+  const dropped = Object.keys(brought['recorded-dropped'] ?? {}).filter((name) => !names.includes(name));
+  const refused = [...[...failing.keys()].filter(isWrite), ...dropped];
+  const isKnown = brought['writes'] !== undefined;
+  const sessions = isKnown || refused.length === 0 ? undefined : sessionRoutesIn(operations, login);
+  const writes = [...names.filter(isWrite), ...dropped].map(
+    (name) => `${refused.includes(name) ? 'refused' : (sessions?.get(name) ?? 'works')} ${name}`,
+  );
   return zeroCounts({
-    writes: brought['writes'] === undefined ? writes : [],
+    writes: isKnown ? [] : writes,
     'refused-reads': [...failing.keys()].filter((name) => !isWrite(name)),
   });
 }

@@ -133,6 +133,8 @@ export interface Survey {
   readonly walk: readonly PlannedCall[];
   readonly roles: Roles;
   readonly operations: readonly Operation[];
+  /** What the clients' login function has called and used before the walk. */
+  readonly login?: Pick<Operation, 'reads' | 'writes'> & { readonly routes: readonly string[] };
   readonly timers?: readonly Timer[];
   readonly scheduledJobs?: readonly ScheduledJob[];
   readonly startUps?: readonly StartUp[];

@@ -142,6 +142,7 @@ export function* survey(
     walk: calls,
     roles: { ...roles, unreadFields: unreadFieldsSoFar(lab, drafts) },
     ...parties,
+    ...loginBefore(lab, log.all[0]?.walked.fromUs ?? 0),
     ids: lab.gate.ids,
     walkEvents,
     working,
@@ -255,6 +256,21 @@ function startUpsOf({ hosts, steps }: Lab, untilUs: number): readonly StartUp[] 
       ? [{ service: name, hosts: own, writes, isInSetUp }]
       : [];
   });
+}
+
+/** @param untilUs the time of the first call */
+function loginBefore({ hosts, steps }: Lab, untilUs: number): Pick<Survey, 'login'> {
+  const early = steps.answered.filter(({ takenUs }) => takenUs < untilUs);
+  // The checks of readiness only read.
+  const requests = early.filter(
+    ({ sender, to, isLookup }) => hosts.isClient(sender) && to === 'service' && !isLookup,
+  );
+  if (requests.length === 0) return {};
+  const caused = early.filter(({ takenUs }) =>
+    requests.some((request) => request.takenUs <= takenUs && takenUs <= request.answeredUs),
+  );
+  const routes = [...new Set(requests.map(({ facts }) => facts.shape))];
+  return { login: { routes, reads: areasIn(caused, 'reads'), writes: areasIn(caused, 'commits') } };
 }
 
 function ownSteps({ walked }: Logged, background: Background): readonly Step[] {
