@@ -360,6 +360,8 @@ export type ProgramObservation =
       hasNewExpiry?: true;
       /** `before` and `after` show only a part of a long value, and the request has changed another part. */
       hasHiddenChange?: true;
+      /** It has added to a list or a stream, perhaps in a transaction or a script. @internal */
+      isPushedTo?: true;
       /** Missing if the request may have read the whole value. @internal */
       access?: FieldAccess;
       /**

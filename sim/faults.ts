@@ -36,6 +36,8 @@ export interface ServiceFacts {
   readonly entry?: string;
   /** A job of the set-up runs this program until it listens. @internal */
   readonly isInSetUp?: boolean;
+  /** It is a user's program with `restartMs`. @internal */
+  readonly isRestarted?: boolean;
 }
 
 /** The facts and tools for drawing the episodes of a fault class. */

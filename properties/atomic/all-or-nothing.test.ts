@@ -131,7 +131,7 @@ describe('a job that a crash keeps from its queue', () => {
     const plain = step(0, text, [area], atUs);
     const use = { key: area, area, before: null, wasThere: false, isThere: true, isChanged: true };
     const facts = { ...plain.facts, ...(action && { action }) };
-    return { ...plain, facts, keys: [{ ...use, isTemporary: false }] };
+    return { ...plain, facts, keys: [{ ...use, isTemporary: false, ...(action && { isPushedTo: true }) }] };
   }
   const push = command('RPUSH q 1', 'cache/q', 20, 'appends');
   const pop = { ...command('BLPOP q', 'cache/q', 30), owner: 'job' } as const;
@@ -188,12 +188,15 @@ describe('a job that a crash keeps from its queue', () => {
     expect([isFinished(take), isFinished(take, push)]).toEqual([false, true]);
   });
 
-  test('differs from a count that no request uses, and from a log', () => {
+  test('differs from a count that no request uses', () => {
     const counted = outcome([200], [taken, key('q', '4', '5')], [take, command('INCR q', 'cache/q', 20)]);
     expect(judge(broken([taken]), counted, { logs: [], unusedCounts: ['cache/q'] })?.differs).toBe('unread');
     const scored = outcome([200], [taken, key('q', [['a', 4]], [['a', 5]])], counted.steps);
     expect(judge(broken([taken]), scored, { logs: [], unusedCounts: ['cache/q'] })?.differs).toBe('unread');
+  });
+
+  test('is a violation although many routes fill its list and one shows it, as with a log', () => {
     const logged = outcome([200], [taken, key('q', undefined, ['1'])], [take, push]);
-    expect(judge(broken([taken]), logged, { logs: ['cache/q'] })?.differs).toBe('unread');
+    expect(judge(broken([taken]), logged, { logs: ['cache/q'] })?.differs).toBe('read');
   });
 });

@@ -10,7 +10,7 @@ import type { IsExcepted, Item } from './items.ts';
 import { Runs, type Run } from './noise.ts';
 import { causedSteps, nameIn, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { addsToNumber, areasIn, isInsert, lastingCommits, type Step } from './steps.ts';
+import { addsToNumber, areasIn, isInsert, lastingCommits, pushedAreas, type Step } from './steps.ts';
 import { dataRows, type Column, type Row } from './table.ts';
 import { writeOnlyUnread } from './unread-fields.ts';
 
@@ -40,9 +40,22 @@ export interface HalfDone {
 }
 
 /** The areas of a step's commit that are parts of the work of its request. */
-export function partsOf(step: Step, { caches, incidental, middleware }: Roles): readonly string[] {
+export function partsOf(step: Step, roles: Roles): readonly string[] {
+  return withoutPlumbing(lastingCommits(step), step, roles);
+}
+
+/** The lists and streams in which a step may queue a job. Its worker may be outside of the scenario. */
+export function pushesOf(step: Step, roles: Roles): readonly string[] {
+  return withoutPlumbing(pushedAreas(step), step, roles);
+}
+
+function withoutPlumbing(
+  areas: readonly string[],
+  step: Step,
+  { caches, incidental, middleware }: Roles,
+): readonly string[] {
   if (middleware?.includes(step.name) === true) return [];
-  return lastingCommits(step).filter((area) => !caches.includes(area) && !incidental.includes(area));
+  return areas.filter((area) => !caches.includes(area) && !incidental.includes(area));
 }
 
 /** @param whole the same request without a fault */
@@ -52,9 +65,13 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
   const brokenRun = runs.add(broken);
   const wholeRun = runs.add(whole);
   const parts = causedSteps(whole).flatMap((step) => partsOf(step, roles));
+  const lacking = stepsLacking(broken, whole);
+  // A job is lost even if its list expires. What remains in such a list may be the mark of a rate limiter.
+  const lostPushes = lacking.flatMap((step) => pushesOf(step, roles));
   const isPart = (item: Item): boolean =>
     item.kind === 'mail' ||
-    (isAmong(item.area, parts) && !roles.queues.includes(item.area) && !item.isTemporary);
+    (!roles.queues.includes(item.area) &&
+      (item.isTemporary ? lostPushes.includes(item.area) : isAmong(item.area, parts)));
   const columnOf = (run: Run): Column => {
     const view = runs.viewOf(run);
     return { view, items: run.items.filter((item) => isPart(item) && view.tells(item)) };
@@ -65,12 +82,12 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
   const wanted = withoutFault.items;
   const unseenQueues = queuesOfUnseenWork(whole, facts);
   const areasOf = (step: Step): readonly string[] =>
-    common(common(partsOf(step, roles), usual), [
+    common(common([...partsOf(step, roles), ...pushesOf(step, roles)], usual), [
       ...wanted.map(({ area }) => area),
       // Once the job is in its queue, it is the worker's task.
       ...(common(areasIn(broken.steps, 'commits'), unseenQueues).length > 0 ? [] : unseenQueues),
     ]);
-  const missing = stepsLacking(broken, whole).filter((step) => areasOf(step).length > 0);
+  const missing = lacking.filter((step) => areasOf(step).length > 0);
   const remains = lastingAreas(left, wanted, whole, facts);
   const done = causedSteps(broken).findLast((step) => common(partsOf(step, roles), remains).length > 0);
   if (broken.hit === null || done === undefined) return null;
@@ -85,9 +102,7 @@ export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts)
       : { differs: 'mail', done: writeOf(done, broken), missing: null, lost: [], rows, steps: whole.steps };
   }
   if (isHandled(broken, whole, { remains, missing: missingAreas }, roles)) return null;
-  // The worker that takes jobs from a list or a stream may be outside of the scenario.
-  const pushes = missing.filter(({ keys, facts }) => keys.length > 0 && facts.action === 'appends');
-  const queues = [...unseenQueues, ...areasIn(pushes, 'commits').filter((area) => !isLog(area, roles))];
+  const queues = [...unseenQueues, ...common(lostPushes, missingAreas)];
   const isRead = (area: string): boolean =>
     isExternalService(area) || isAmong(area, roles.read) || queues.includes(area);
   // A set counts even if it only repeats values of other data, because a job for a service outside of the

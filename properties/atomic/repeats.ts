@@ -5,7 +5,7 @@ import { textsIn, valuesIn, type IsExcepted } from './items.ts';
 import { Runs } from './noise.ts';
 import { causedSteps, hasSucceeded, responseIn, type Outcome, type Side } from './outcome.ts';
 import type { Roles } from './roles.ts';
-import { areasIn, type Step } from './steps.ts';
+import { areasIn, pushedAreas, type Step } from './steps.ts';
 import { isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 /** The bodies that frameworks send for a status alone. */
@@ -95,9 +95,9 @@ export function isReissued(
 ): boolean {
   if (followed.hit === null || hasSucceeded(followed, 0) || !hasSucceeded(followed, 1)) return false;
   const second = followed.steps.filter(({ owner }) => owner === 1);
-  const isWork = ({ keys, facts, commits }: Step): boolean =>
-    (keys.length > 0 && facts.action === 'appends') ||
-    commits.some((area) => isExternalService(area) || queues.includes(area));
+  const isWork = (step: Step): boolean =>
+    pushedAreas(step).length > 0 ||
+    step.commits.some((area) => isExternalService(area) || queues.includes(area));
   // Another write to the row that remains may well be about another field.
   const isMadeUpFor = ({ name, commits }: Step): boolean =>
     common(commits, done.writes).length > 0

@@ -88,6 +88,7 @@ export interface KeyUse {
   readonly isThere: boolean;
   readonly isChanged: boolean;
   readonly isTemporary: boolean;
+  readonly isPushedTo?: true;
   /** Missing if the step may have read the whole value. */
   readonly access?: FieldAccess;
 }
@@ -196,14 +197,19 @@ export class StepLog {
   }
 
   #useKey(step: Step, note: ObservationOf<'dataUsed'>): void {
-    const { key, before, after, how, access } = note;
+    const { key, before, after, how, access, isPushedTo } = note;
     const { facts } = step;
     step.hasUsedData = true;
     if (facts.kind !== 'command') return;
     const area = areaOfKey(this.#roleOf(step.server).service, key);
     const isChanged = hasChangedData(note);
     const use = { key, area, before, wasThere: before !== null, isThere: after !== null, isChanged };
-    step.keys.push({ ...use, ...(access && { access }), isTemporary: this.#log.temporaryKeys.has(key) });
+    step.keys.push({
+      ...use,
+      ...(access && { access }),
+      ...(isPushedTo && { isPushedTo }),
+      isTemporary: this.#log.temporaryKeys.has(key),
+    });
     const isBlind = how === 'replaced' || facts.action === 'appends' || facts.isBlind === true;
     if (!isBlind) step.reads = withAll(step.reads, [area]);
     if (isChanged || (facts.effect === 'writes' && how !== 'read'))
@@ -283,6 +289,11 @@ export function isWrite({ writes, commits }: Step): boolean {
 export function lastingCommits({ commits, keys }: Step): readonly string[] {
   if (keys.length === 0) return commits;
   return [...new Set(keys.flatMap((use) => (use.isChanged && !use.isTemporary ? [use.area] : [])))];
+}
+
+/** The lists and streams to which a step has added, whether they expire or not. */
+export function pushedAreas({ keys }: Step): readonly string[] {
+  return keys.flatMap(({ area, isPushedTo }) => (isPushedTo === true ? area : []));
 }
 
 /**

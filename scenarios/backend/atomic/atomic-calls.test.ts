@@ -114,6 +114,11 @@ test('a charge without its mark is half done', async () => {
     POST /charges  1 sent          (none)    1 sent
     paid:c1x1      (none)          (none)    yes
     To accept it: atomicCalls({ except: ['POST /pay/* alone: bank, paid:*'] })",
+      "shop-2 died of an unhandled rejection: TypeError: fetch failed, because of Error: read ECONNRESET
+    Node ends a program that leaves a rejection unhandled.
+    try: await the promise, or catch it
+    in this test of atomicCalls(): POST /pay/* alone
+    to skip that test: atomicCalls({ except: ['POST /pay/* alone'] })",
     ]
   `);
 });

@@ -65,7 +65,7 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
         leftOut,
         isRestoring: false,
       };
-      const crashes = new CrashJudge(scenario.properties, judge, judging.run);
+      const crashes = new CrashJudge(scenario, judge, judging.run);
       crashes.collect(plan, first);
       return task.type === 'trial'
         ? judgeRepro(plan, task, first, judge, crashes)

@@ -27,6 +27,9 @@ const from = programsIn({
       exits: claim(() => process.exit(1)),
       list: write((id) => redis.lpush('jobs', ...Array(21).fill(id))),
       stream: write((id) => redis.xadd('jobs', '*', long, id)),
+      expiring: write((id) => redis.multi().lpush('jobs', id).expire('jobs', 3600).exec()),
+      limited: (id) => redis.multi().lpush('hits', id).expire('hits', 3600).exec().then(() => write(() => {})(id)),
+      fragile: (id) => (redis.on('close', () => { throw new Error('closed'); }), routes.string(id)),
       string: write((id) => redis.set('preview:' + id, 'yes')),
       field: write(() => redis.hincrby('account', 'bytes', 120)),
       balance: () => redis.hget('account', 'balance'),
@@ -49,8 +52,13 @@ const from = programsIn({
     }`,
 });
 
-function backend(routes: string, properties: Scenario['properties'], ERROR = 'duplicate'): Scenario {
-  const api = { run: './api.mjs', replicas: 2, env: { ERROR } };
+function backend(
+  routes: string,
+  properties: Scenario['properties'],
+  ERROR = 'duplicate',
+  more = {},
+): Scenario {
+  const api = { run: './api.mjs', replicas: 2, env: { ERROR }, ...more };
   const workload = calls({ visit: ({ unique }) => ({ routes: routes.split(' '), id: unique() }) });
   withFewCalls(workload);
   const process = services({ redis: redis(), api }, { from, client: './client.mjs' });
@@ -92,8 +100,17 @@ test('an exit in a race is a violation, and a failed start that a restart mends 
 });
 
 test.each([
+  [{}, /^process-alive /],
+  [{ restartMs: 100 }, /^warning: .* may rely on its restart.$/s],
+])('an uncaught error after an injected fault, in a service with %j', async (more, verdict) =>
+  expect(await verdictOf(backend('fragile', [atomicCalls({ skip: ['race'] })], '', more))).toMatch(verdict),
+);
+
+test.each([
   ['list', /^atomic-calls half-done$/],
   ['stream', /^atomic-calls half-done$/],
+  ['expiring', /^atomic-calls half-done$/],
+  ['limited', /^$/],
   ['field balance', /^warning: .* No request reads the missing data.$/],
   ['string closed', /^warning: .* POST \/closed\/\* never worked, and may read it.$/],
   ['signup login refresh', /^warning: .* POST \/login\/\* finishes it.$/],

@@ -117,7 +117,7 @@ export function services(
     addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
-    services: all.map(({ name, run, versions = [], graceMs }) => {
+    services: all.map(({ name, run, versions = [], graceMs, restartMs }) => {
       const own = names.get(name)!;
       const kind = kinds[own[0]!]!;
       const fixed = hasFixedAddress(kind, kinds) && { hasFixedAddress: true };
@@ -133,6 +133,7 @@ export function services(
         ...entry,
         ...grace,
         ...inSetUp,
+        ...(kind === 'program' && restartMs !== undefined && { isRestarted: true }),
       };
     }),
     folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],

@@ -192,6 +192,7 @@ export interface DataUse {
   readonly isTemporary?: true;
   readonly hasNewExpiry?: true;
   readonly hasHiddenChange?: true;
+  readonly isPushedTo?: true;
   readonly access?: FieldAccess;
   /**
    * Only files have an origin, in a run that is recorded for people. `from` is the file's name before a

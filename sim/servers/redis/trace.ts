@@ -28,6 +28,7 @@ interface Used {
   readonly commands: Set<readonly string[]>;
   /** Whether a command has reported a change of its items. */
   isWritten: boolean;
+  isPushedTo: boolean;
   readonly expiryBefore: number | null;
   use: Use;
 }
@@ -90,6 +91,7 @@ export class Trace implements KeyTrace {
       sizeBefore: sizeOf(value ?? ''),
       commands: new Set([this.#words]),
       isWritten: false,
+      isPushedTo: false,
       expiryBefore: db.expiryOf(key),
       use: this.#use,
     });
@@ -97,8 +99,10 @@ export class Trace implements KeyTrace {
 
   changed(db: Keyspace, key: string, event: string): void {
     const used = this.#used?.get(nameOf(db, key));
+    if (used === undefined) return;
+    used.isPushedTo ||= ['lpush', 'rpush', 'linsert', 'xadd'].includes(event);
     // LTRIM reports a change even if it removes nothing, so only the size shows what it has done.
-    if (used !== undefined && !['expire', 'persist', 'ltrim'].includes(event)) used.isWritten = true;
+    if (!['expire', 'persist', 'ltrim'].includes(event)) used.isWritten = true;
   }
 
   expires(db: Keyspace, key: string, value: Value | undefined, agoMs: number): void {
@@ -133,6 +137,7 @@ export class Trace implements KeyTrace {
           ...(db.expiryOf(own) !== null && { isTemporary: true }),
           ...(db.expiryOf(own) !== expiryBefore && { hasNewExpiry: true }),
           ...(text === after && hasHiddenChange(known, value) && { hasHiddenChange: true }),
+          ...(known.isPushedTo && { isPushedTo: true }),
           ...(access && { access }),
         });
       }

@@ -1,5 +1,5 @@
 /** Chooses the steps at which a trial holds a request, or hits it with a fault. */
-import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
+import { partsOf, pushesOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong } from '../../../../properties/atomic/areas.ts';
 import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import { causedSteps, nameIn } from '../../../../properties/atomic/outcome.ts';
@@ -65,7 +65,7 @@ interface AimedFault {
 /** A halt after each commit but the last. Then a lost response or a failing stub at each step. */
 export function faultsOf(whole: Outcome, roles: Roles): readonly AimedFault[] {
   const steps = causedSteps(whole);
-  const commits = steps.filter((step) => partsOf(step, roles).length > 0);
+  const commits = steps.filter((step) => partsOf(step, roles).length + pushesOf(step, roles).length > 0);
   const hasMail = whole.changes.some(({ kind }) => kind === 'mail');
   const first = steps.findIndex(isWrite);
   const last = steps.findLastIndex((step) => commits.includes(step));

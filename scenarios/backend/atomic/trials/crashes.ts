@@ -12,9 +12,8 @@ import {
 } from '../../../../properties/health/no-crashes.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { processAlive } from '../../../../properties/process-alive.ts';
-import type { Property } from '../../../../properties/property.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';
-import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
+import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { inPhase } from '../../../engine/run/phases.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';
@@ -39,13 +38,19 @@ export class CrashJudge {
   readonly #check: CrashCheck | undefined;
   /** The scenario has `healthy({ crashes: false })`. */
   readonly #isOff: boolean;
+  /** The hosts that the scenario itself restarts, by `restartMs` or `production()`. */
+  readonly #restarted: readonly number[];
   readonly #suspects: { readonly plan: ScenarioPlan; readonly crash: Crash }[] = [];
 
-  constructor(properties: readonly Property[], judge: Judge, run: RunSteered) {
+  constructor({ properties, mixed }: Scenario, judge: Judge, run: RunSteered) {
     this.#judge = judge;
     this.#run = run;
     this.#check = properties.find((property): property is CrashCheck => 'exceptsCrash' in property);
     this.#isOff = this.#check === undefined && properties.some(({ family }) => family === healthCheck.family);
+    const restartsAll = (mixed?.mixes.length ?? 0) > 0;
+    this.#restarted = judge.hosts.services.flatMap(({ hosts, isRestarted = restartsAll }) =>
+      isRestarted ? hosts : [],
+    );
   }
 
   /** Makes a further run, and collects its crashes. */
@@ -130,14 +135,15 @@ export class CrashJudge {
   }
 
   /** Why a crash is only a warning. Null: it is a violation. */
-  #excuseFor({ trial, death, failedStarts, pausedUs, hasRecovered }: Crash): string | null {
+  #excuseFor({ trial, death, envelope, failedStarts, pausedUs, hasRecovered }: Crash): string | null {
     if (failedStarts > 0)
       return hasRecovered || failedStarts < FAILED_STARTS_MAX
         ? 'It was still starting, and was restarted.'
         : null;
     const disturbance = kindOf(trial).disturbanceOf?.(trial);
     const isOnPurpose = death.error === undefined;
-    if (disturbance === 'fault' && (isOnPurpose || this.#check === undefined))
+    const isSupervised = death.kind === 'workerDied' || this.#restarted.includes(envelope.node);
+    if (disturbance === 'fault' && (isOnPurpose || (isSupervised && this.#check === undefined)))
       return 'That followed an injected fault, after which a program may rely on its restart.';
     const mayBeTimeout = disturbance === 'clock-jump' || pausedUs >= LONG_PAUSE_US;
     return isOnPurpose && mayBeTimeout
