@@ -68,6 +68,16 @@ export interface JudgedCount {
   count: number;
 }
 
+/** The timings that the replicas of a run were given, in microseconds. @internal */
+export interface ReplicaTimings {
+  readonly heartbeatUs: number;
+  readonly electionMinUs: number;
+  readonly electionMaxUs: number;
+  readonly preVoteUs: number;
+  readonly checkQuorumUs: number;
+  readonly snapshotRetryUs: number;
+}
+
 /** The facts about the watched run. */
 export interface WatchContext {
   /** Voters, ascending. */
@@ -87,6 +97,8 @@ export interface WatchContext {
   readonly progressBoundUs: number;
   /** The clock drift that the system allows for, in ppm. */
   readonly rhoPpm: number;
+  /** Absent unless the system is the built-in replica. @internal */
+  readonly timings?: ReplicaTimings | undefined;
   /** The budget of searches, in states. */
   readonly maxStates: number;
   /** Whether to search even if a witness was found (true for 1 of 16 seeds). */

@@ -200,6 +200,7 @@ export class Watchers {
       groups: facts.groups,
       progressBoundUs: facts.progressBoundUs,
       rhoPpm: facts.rhoPpm,
+      timings: facts.timings,
       maxStates: facts.maxStates,
       searchAnyway: facts.searchAnyway,
       onProgress: facts.onProgress,

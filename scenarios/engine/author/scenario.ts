@@ -8,7 +8,7 @@ import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
 import type { CardLayout } from '../../../properties/data/card.ts';
-import type { Property, Rotation } from '../../../properties/property.ts';
+import type { Property, ReplicaTimings, Rotation } from '../../../properties/property.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
@@ -83,6 +83,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly serversMax?: number;
   /** Draws the system's configuration for a seed (batch limit …). */
   configure?(random: Random, servers: number): C;
+  /** The timings of its replicas, from which properties take their bounds. @internal */
+  timings?(configuration: C): ReplicaTimings;
   /**
    * Draws the groups of a run, for a system that runs several on the same hosts. They never change during the
    * run. Observations must carry the number of the group, and its files must be in a folder with that name

@@ -128,6 +128,7 @@ export class Checkers {
       ...(plan.groups !== undefined && { groups: plan.groups }),
       progressBoundUs: scenario.progressBoundUs,
       rhoPpm: scenario.rhoPpm,
+      timings: scenario.system.timings?.(plan.configuration),
       maxStates: STATES_MAX,
       searchAnyway: streamOf(seed, 'judge/search').below(SEARCH_EVERY) === 0,
       onProgress: () => options.onProgress?.(this.#world?.nowUs ?? 0),

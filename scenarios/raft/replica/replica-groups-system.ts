@@ -25,6 +25,7 @@ import {
   configure,
   optionsOf,
   ReplicaClient,
+  timingsOf,
 } from './replica-system.ts';
 import type { ReplicaConfiguration, ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
 import type { ClientProcess, Range } from '../../engine/author/scenario.ts';
@@ -138,6 +139,7 @@ export function replicaGroups(
   return {
     name: 'replica-groups',
     configure: (random) => configure(draws, random),
+    timings: (configuration) => timingsOf(configuration, parts),
     groups(random, servers) {
       if (!('count' in groups)) return groups;
       const count = drawRange(groups.count, random);

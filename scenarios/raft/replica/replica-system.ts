@@ -19,11 +19,12 @@ import {
 import type { HeldLock } from '../../../core/client/held-lock.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import { replicaCodec, writeFrame } from '../../../core/codec.ts';
-import { CoreError, limits, sessionTtl } from '../../../core/errors.ts';
+import { CoreError, limits, sessionTtl, timings } from '../../../core/errors.ts';
 import { ownLevel } from '../../../core/level.ts';
 import type { Operation } from '../../../core/machine/operations.ts';
 import type { Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
+import type { RaftTimings } from '../../../core/raft/options.ts';
 import { raftRules } from '../../../core/raft/rules.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import { requireLimits, type ReplicaOptions } from '../../../core/replica/options.ts';
@@ -341,6 +342,10 @@ export function optionsOf(
   };
 }
 
+export function timingsOf(configuration: ReplicaConfiguration, { options = {} }: ReplicaParts): RaftTimings {
+  return { ...timings, ...optionsOf(configuration, options, []).timings };
+}
+
 /** Timer key for the client's only deadline. */
 const CLIENT_TIMER = 0;
 /** Clock drift that clients expect. The clocks of a plan may drift more. */
@@ -501,6 +506,7 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     name: 'replica',
     serversMax: limits.clusterSize,
     configure: (random) => configure(draws, random),
+    timings: (configuration) => timingsOf(configuration, parts),
     process(ports, configuration) {
       const options = optionsOf(configuration, parts.options ?? {}, ports.servers);
       return configuration.removedEnd === true
