@@ -1,7 +1,9 @@
 /**
- * `stormglass bugs`: measures how many seeds it takes to catch each planted bug, in three separate ranges of
- * seeds, and checks that the same seeds hold without the bug.
+ * `stormglass bugs`: measures how soon each planted bug is caught. In the scenarios that were chosen for it,
+ * it counts seeds, in three separate ranges, and checks that the same seeds pass without the bug. In the
+ * whole catalogue, it measures CPU time.
  */
+import { median } from 'd3-array';
 import { tuneEngine } from '../engine/campaign/engine.ts';
 import { bugs as planted } from '../raft/bugs/all.ts';
 import type { PlantedBug } from '../raft/bugs/bug.ts';
@@ -9,6 +11,9 @@ import { catchBug, withoutBug, type Catch } from '../raft/bugs/catch.ts';
 import { bugNamed } from '../raft/bugs/planted-scenario.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
+import { seedRange } from './arguments.ts';
+import type { ArgumentsOf } from './commands.ts';
+import { DETECTION_SECONDS_MAX, timeDetection, type Detection } from './detection-time.ts';
 
 const firstSeeds = [1, 10_001, 20_001] as const;
 const seedsMax = 2_000;
@@ -23,7 +28,7 @@ interface Hunt {
   readonly withoutIt: readonly string[];
 }
 
-const columns = [27, 22, 26, 8, 6, 8] as const;
+const columns = [33, 22, 26, 8, 6, 8] as const;
 function row(...cells: readonly string[]): string {
   return cells
     .map((cell, i) => (i < 3 ? cell.padEnd(columns[i] ?? 0) : cell.padStart(columns[i] ?? 0)))
@@ -32,15 +37,55 @@ function row(...cells: readonly string[]): string {
 
 /**
  * Runs the given bugs, or all.
- * @returns 0 if each bug was caught in each range; 1 if one was not, or a seed failed without the bug
+ * @returns 0 if each bug was caught in each range; 1 if one was not, or a seed failed without the bug. CPU
+ *   time depends on the machine, so it never decides this
  * @throws InputError `UNKNOWN_BUG`
  */
-export function bugs(ids: readonly string[], json: boolean, outlet: Outlet): number {
+export async function bugs(args: ArgumentsOf<'bugs'>, outlet: Outlet): Promise<number> {
   tuneEngine();
+  const { ids = [] } = args;
+  const { first } = seedRange({ first: args.first }, 1, Math.random);
   const named = ids.map(bugNamed);
   const wanted = ids.length === 0 ? planted : planted.filter((bug) => named.includes(bug));
+  const hunts = args['only-catalogue'] ? [] : huntInOwnScenarios(wanted, outlet);
+  const detections = await huntInCatalogue(wanted, first, outlet);
+  if (args.json) outlet.document({ hunts, detections });
+  const isFine = hunts.every(({ caught, withoutIt }) => caught !== null && withoutIt.length === 0);
+  return isFine ? exitCodes.held : exitCodes.violated;
+}
+
+async function huntInCatalogue(
+  wanted: readonly PlantedBug[],
+  first: number,
+  outlet: Outlet,
+): Promise<Detection[]> {
+  const detections: Detection[] = [];
+  outlet.say([
+    `In the whole catalogue, as with run --fail-fast --workers 1 --first ${first}:`,
+    row('bug', 'caught by', 'in scenario', 'at seed', 'CPU s'),
+  ]);
+  for (const { id } of wanted) {
+    const detection = await timeDetection(id, first);
+    detections.push(detection);
+    const { property = 'not caught in time', scenario = '', seed = '' } = detection.caught ?? {};
+    outlet.say([row(id, property, scenario, `${seed}`, detection.cpuSeconds.toFixed(1))]);
+  }
+  const times = detections.map(({ caught, cpuSeconds }) => (caught === null ? Infinity : cpuSeconds));
+  const within = (seconds: number): number => times.filter((time) => time < seconds).length;
+  const middle = median(times) ?? Infinity;
+  outlet.say([
+    `Caught ${within(10)} of ${times.length} within 10 s of CPU time, and ${within(Infinity)} within ${DETECTION_SECONDS_MAX} s.` +
+      (Number.isFinite(middle) ? ` The median is ${middle.toFixed(1)} s.` : ''),
+  ]);
+  return detections;
+}
+
+function huntInOwnScenarios(wanted: readonly PlantedBug[], outlet: Outlet): Hunt[] {
   const hunts: Hunt[] = [];
-  outlet.say([row('bug', 'caught by', 'in scenario', 'at seed', 'seeds', 'seconds', '  without the bug')]);
+  outlet.say([
+    'In the scenarios that were chosen for each bug:',
+    row('bug', 'caught by', 'in scenario', 'at seed', 'seeds', 'seconds', '  without the bug'),
+  ]);
   for (const bug of wanted) {
     for (const first of firstSeeds) {
       const hunt = huntOf(bug, first);
@@ -55,9 +100,9 @@ export function bugs(ids: readonly string[], json: boolean, outlet: Outlet): num
     all
       ? 'Every bug was caught in every range of seeds, and the same seeds pass without it.'
       : `Not caught: ${escaped}. Violations without a planted bug: ${alarms}.`,
+    '',
   ]);
-  if (json) outlet.document({ hunts });
-  return all ? exitCodes.held : exitCodes.violated;
+  return hunts;
 }
 
 function huntOf(bug: PlantedBug, first: number): Hunt {

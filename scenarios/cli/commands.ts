@@ -228,8 +228,13 @@ export const commands = {
   },
   bugs: {
     words: '[ids..]',
-    about: 'plant deliberate bugs in the built-in Raft, and measure how many seeds it takes to catch each',
-    options: { ids: several('bugs to plant (default: all; "list --all" prints their ids)'), json },
+    about: 'plant deliberate bugs in the built-in Raft, and measure how long it takes to catch each',
+    options: {
+      ids: several('bugs to plant (default: all; "list --all" prints their ids)'),
+      first: text('first seed of the search in the whole catalogue (default: 1)'),
+      'only-catalogue': flag('skip the search in the scenarios that were chosen for each bug'),
+      json,
+    },
   },
   'consensus-bench': {
     aliases: ['raft-bench'],

@@ -54,8 +54,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     const files = args.files.map((file) => (file === dash ? standardInput : file));
     return (await import('./check.ts')).check({ ...args, files });
   },
-  bugs: async ({ ids = [], json, color }) =>
-    (await import('./bugs.ts')).bugs(ids, json, new Outlet(color, json)),
+  bugs: async (args) => (await import('./bugs.ts')).bugs(args, new Outlet(args.color, args.json)),
   consensus: async ({ seed = '1', plant, json, color }) =>
     (await import('./consensus.ts')).consensus(oneSeed(seed), plant, json, new Outlet(color, json)),
   async 'consensus-bench'(args) {

@@ -37,13 +37,19 @@ export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
   const found =
     all.find((s) => s.ref.name === ref.name && s.ref.exportName === ref.exportName) ??
     all.find((s) => s.ref.name === ref.name);
-  if (found !== undefined) return found.scenario;
+  if (found !== undefined) return ref.bug === undefined ? found.scenario : withBug(found.scenario, ref.bug);
   const where = ref.from === 'catalogue' ? 'the catalogue' : shownPath(ref.file);
   throw new InputError('SCENARIO_GONE', `there is no scenario "${ref.name}" in ${where} any more.`, [
     ref.from === 'catalogue'
       ? 'try: npx stormglass list'
       : 'try: … --scenario FILE, with the file that defines it now',
   ]);
+}
+
+async function withBug(scenario: Scenario, id: string): Promise<Scenario> {
+  const { plant } = await import('../raft/bugs/bug.ts');
+  const { bugNamed } = await import('../raft/bugs/planted-scenario.ts');
+  return plant(scenario, bugNamed(id));
 }
 
 async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScenario[]> {

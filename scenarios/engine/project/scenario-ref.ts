@@ -12,6 +12,8 @@ export interface ScenarioRef {
   readonly ignore?: readonly string[];
   /** Its seeds try only this part. An `Only` as bytes, because masks for secrets would change its names. */
   readonly only?: Uint8Array | undefined;
+  /** The id of a bug to plant in it, for `stormglass bugs`. @internal */
+  readonly bug?: string;
 }
 
 /**
