@@ -12,7 +12,7 @@ export type Steps<Result = void> = Generator<void, Result, void>;
 export const copyFactor = 4;
 
 /** Encoding this takes a few milliseconds. */
-const defaultSliceBytes = 256 * 1_024;
+export const defaultSliceBytes = 256 * 1_024;
 /** Slices begin at least this far apart. Real timers are no finer. */
 const sliceEveryUs = 1_000;
 

@@ -203,12 +203,8 @@ export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
 export { replicaGroups } from './raft/replica/replica-groups-system.ts';
 export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
 export { replica } from './raft/replica/replica-system.ts';
-export type {
-  ReplicaConfiguration,
-  ReplicaDraws,
-  ReplicaParts,
-  ReplicaSystem,
-} from './raft/replica/replica-system.ts';
+export type { ReplicaConfiguration, ReplicaDraws } from './raft/replica/replica-configuration.ts';
+export type { ReplicaParts, ReplicaSystem } from './raft/replica/replica-system.ts';
 export type { Group } from '../core/groups/host.ts';
 
 /* Properties that scenarios use. */

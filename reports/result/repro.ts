@@ -139,7 +139,13 @@ const violation = z.looseObject({
   wrongAnswer: z.looseObject({ operation: whole, expected: z.string(), observed: z.string() }).optional(),
 });
 
-const runSize = z.looseObject({ faults: count, operations: count, servers: count });
+const optionValue = z.union([z.number(), z.string(), z.boolean()]);
+const runSize = z.looseObject({
+  faults: count,
+  operations: count,
+  servers: count,
+  options: z.array(z.looseObject({ name: z.string(), value: optionValue, usual: optionValue })).optional(),
+});
 
 /**
  * The source of the value for which a text has `${NAME}` at the offset `at`. `from` and `to` are set if the

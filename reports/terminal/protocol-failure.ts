@@ -8,7 +8,7 @@ import { storySentence, type StoryStep } from '../story/step.ts';
 import { sidesOf } from '../words/about-words.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, hanging, instant, label, wrap } from '../words/figures.ts';
-import { isWhole, shareOf } from '../words/shrunk-words.ts';
+import { drawnOptionsText, isWhole, shareOf } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import { evidenceLines, formatViolation, headLine, nearMissLines, replayHere } from './why.ts';
 
@@ -93,9 +93,12 @@ function facts(violation: ExplainedViolation): string[] {
   if (active !== '') rows.push(['faults', `active: ${active}`]);
   if (ended !== '') rows.push([active === '' ? 'faults' : '', `just ended: ${ended}`]);
   if (from !== undefined)
-    rows.push([
-      isWhole(from) ? 'run size' : 'shrunk to',
-      `${shareOf(from)}${from.isSmallest ? '' : ' (may shrink further)'}`,
-    ]);
+    rows.push(
+      [
+        isWhole(from) ? 'run size' : 'shrunk to',
+        `${shareOf(from)}${from.isSmallest ? '' : ' (may shrink further)'}`,
+      ],
+      ['options', drawnOptionsText(from.after)],
+    );
   return rows.flatMap(([name, text]) => (text === '' ? [] : hanging(label(name), text)));
 }

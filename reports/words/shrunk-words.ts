@@ -1,11 +1,20 @@
 /** How a shrunk run relates to the run in which its violation was found. */
 import { counted, exact } from './figures.ts';
 
+/** An option of the system to which a seed has given another value than its default, `usual`. */
+export interface DrawnOption {
+  readonly name: string;
+  readonly value: number | string | boolean;
+  readonly usual: number | string | boolean;
+}
+
 /** Counts of what had begun when the violation was found. */
 export interface RunSize {
   readonly faults: number;
   readonly operations: number;
   readonly servers: number;
+  /** Only a scenario with `vary` has any. */
+  readonly options?: readonly DrawnOption[] | undefined;
 }
 
 /** The run in which a violation was found, and how much of it the shrunk one needs. */
@@ -32,6 +41,15 @@ export function shareOf({ before, after }: { readonly before: RunSize; readonly 
   ].join(', ');
 }
 
+/** `watchHistory: 1 (default 10,000)`, or the empty text if all options have their defaults. */
+export function drawnOptionsText({ options = [] }: RunSize): string {
+  const text = (value: DrawnOption['value']): string =>
+    typeof value === 'number' ? exact(value) : `${value}`;
+  return options
+    .map(({ name, value, usual }) => `${name}: ${text(value)} (default ${text(usual)})`)
+    .join(', ');
+}
+
 /** Whether the search removed no fault, operation or server. */
 export function isWhole({ before, after }: Pick<ShrunkFrom, 'before' | 'after'>): boolean {
   return (
@@ -46,13 +64,15 @@ export function isWhole({ before, after }: Pick<ShrunkFrom, 'before' | 'after'>)
  * contains.
  */
 export function shrunkSentence(from: ShrunkFrom): string {
+  const options = drawnOptionsText(from.after);
   const limit = from.isSmallest ? '' : ' The search ended early, so a smaller one may exist.';
+  const notes = options === '' ? limit : ` It runs with ${options}.${limit}`;
   const { without = [] } = from;
   const missing = without.length === 0 ? '' : `, without ${new Intl.ListFormat('en').format(without)}`;
   if (!isWhole(from))
-    return `This is the smallest run found with this violation: ${shareOf(from)}${missing}.${limit}`;
+    return `This is the smallest run found with this violation: ${shareOf(from)}${missing}.${notes}`;
   const none = from.isSmallest ? 'Nothing can be left out of this run' : 'Nothing could be left out so far';
-  return `${none}: ${shareOf(from)}.${limit}`;
+  return `${none}: ${shareOf(from)}.${notes}`;
 }
 
 /** Introduces the short report of a shrunk run. */

@@ -1,7 +1,8 @@
 /** Draws what links and clocks do without any fault. */
 import { driftOf } from '../../../sim/nemesis/clocks.ts';
-import type { ClockPlan, DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
+import type { ClockPlan, DelaySpec, Episode, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { Stream } from '../../../sim/random.ts';
+import { startOf } from './plan-parts.ts';
 import type { Conditions } from './runtime-of.ts';
 
 /** Default delay of a message: 0.3–1 ms, one in 50 up to 20 ms more. */
@@ -41,4 +42,31 @@ export function drawClocks(
     clocks.push({ driftPpm, wallOffsetUs });
   }
   return clocks;
+}
+
+/** Whether the plan keeps every clock within ρ. */
+export function driftStaysWithin(plan: WorldPlan, rhoPpm: number): boolean {
+  const drifts = plan.episodes.filter((episode) => driftOf(episode) !== 0);
+  return plan.clocks.every((clock, host) => {
+    // A selector may choose any server, and a trigger may fire at any time after it is armed.
+    const mine = drifts.filter(({ target }) =>
+      'hosts' in target ? target.hosts.includes(host) : host < plan.servers,
+    );
+    return [null, ...mine].every((start) => {
+      let up = clock.driftPpm;
+      let down = clock.driftPpm;
+      for (const episode of mine) {
+        if (start === null || !overlaps(episode, startOf(start))) continue;
+        up += Math.max(0, driftOf(episode));
+        down += Math.min(0, driftOf(episode));
+      }
+      return up <= rhoPpm && down >= -rhoPpm;
+    });
+  });
+}
+
+function overlaps(episode: Episode, instant: number): boolean {
+  const from = startOf(episode);
+  const to = 'atUs' in episode.when ? from + episode.durationUs : Infinity;
+  return from <= instant && instant < to;
 }

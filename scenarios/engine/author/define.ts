@@ -18,6 +18,7 @@ import type { Reach } from './reach.ts';
 import { traitsOf } from './runtime-of.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan } from './settle-plan.ts';
+import { harmlessFaults, withVariation } from './vary.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -27,7 +28,7 @@ const LONGEST_MS = 86_400_000;
  * functions have ended.
  */
 const JUDGED_MS = 60_000;
-const fields: NamesOf<ScenarioSpec> = {
+const fields: NamesOf<Omit<ScenarioSpec, 'extraFaults'>> = {
   name: true,
   summary: true,
   nodes: true,
@@ -44,6 +45,7 @@ const fields: NamesOf<ScenarioSpec> = {
   properties: true,
   reach: true,
   progressBoundMs: true,
+  vary: true,
 };
 
 function bad(name: string, what: string, next: string): never {
@@ -177,7 +179,10 @@ export function scenario(spec: ScenarioSpec): Scenario {
       "Write name: 'kv/split'.",
     );
   }
-  checkNames(`scenario "${name}"`, spec, fields);
+  const { extraFaults = harmlessFaults, ...written } = spec;
+  checkNames(`scenario "${name}"`, written, fields);
+  if (spec.vary !== undefined && typeof spec.vary !== 'boolean')
+    bad(name, `vary takes true or false; got ${shown(spec.vary)}.`, 'Write vary: true.');
   const system: System =
     typeof spec.process === 'function'
       ? { name: 'process', process: spec.process }
@@ -270,7 +275,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     rhoPpm,
     driftPpm: spec.rhoPpm ?? traitsOf(system).conditions.driftPpm,
   };
-  return {
+  const plain: Scenario = {
     name,
     summary: spec.summary ?? '',
     minSeeds,
@@ -288,4 +293,5 @@ export function scenario(spec: ScenarioSpec): Scenario {
       return settlingPlan(drawn, properties);
     },
   };
+  return spec.vary === true ? withVariation(plain, source, extraFaults) : plain;
 }

@@ -32,7 +32,7 @@ import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenar
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws another plan than before. scenarios/dev/golden/plans.txt guards it. */
-export const seedEpoch = 9;
+export const seedEpoch = 10;
 
 /** The checked and complete fields of a scenario from which a plan is drawn. */
 export interface PlanSource {
@@ -57,27 +57,31 @@ export interface PlanSource {
 /** Default duration of an fsync: 0.1–1 ms, one in 200 up to 20 ms more. */
 const usualFsync: DelaySpec = { minUs: 100, maxUs: 1_000, tailPpm: 5_000, tailMaxUs: 20_000 };
 
+type StreamFor = (part: string) => Stream;
+
 /**
  * Draws the plan of a seed.
+ * @param streams how the names of its random streams begin
  * @throws ScenarioError if a fault aims at a selector that the system does not have
  */
-export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
+export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): ScenarioPlan {
+  const stream: StreamFor = (part) => streamOf(seed, `${streams}/${part}`);
   const { system, weatherUs, quorumUs, allUs } = source;
-  const cluster = streamOf(seed, 'plan/cluster');
+  const cluster = stream('cluster');
   const servers = drawRange(source.nodes, cluster);
   const clients = drawRange(source.clients, cluster);
   // One seed in sixteen encodes its messages as bytes. That is slower, but it tests the codec.
   const bytes = cluster.below(16) === 0;
   const canTravel = system.codec?.encode !== undefined && system.codec.decode !== undefined;
-  const configuration = system.configure?.(streamOf(seed, 'plan/system'), servers) ?? null;
-  const groups = system.groups?.(streamOf(seed, 'plan/groups'), servers);
+  const configuration = system.configure?.(stream('system'), servers) ?? null;
+  const groups = system.groups?.(stream('groups'), servers);
   if (groups !== undefined) checkGroups(source.name, groups, servers);
 
   // The atlas is the minority of servers whose disks may be damaged. An episode is one occurrence of a fault.
-  const atlas = drawAtlas(source, seed, servers, groups);
-  const episodes = drawEpisodes(source, seed, servers, clients, atlas);
+  const atlas = drawAtlas(source, stream, servers, groups);
+  const episodes = drawEpisodes(source, seed, stream, servers, clients, atlas);
   // After the faults, only a quorum is healed at first, and it must make progress by itself.
-  const phases = streamOf(seed, 'plan/phases');
+  const phases = stream('phases');
   const quorum = drawQuorum(servers, groups, clients, atlas, phases);
   if (quorumUs > 0 && quorum.length < servers + clients) {
     episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
@@ -86,7 +90,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
   const { conditions } = traitsOf(system);
   const wanted = source.nemeses.find((one): one is Nemesis => 'conditions' in one)?.conditions?.(seed) ?? {};
   const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
-  const loads = drawLoads(source, seed, { servers, clients, ...(groups !== undefined && { groups }) });
+  const loads = drawLoads(source, stream, { servers, clients, ...(groups !== undefined && { groups }) });
   return {
     world: {
       seed,
@@ -96,18 +100,14 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
         hostNames: hostNamesOf(system.hostNames, servers, clients),
       }),
       wire: bytes && canTravel ? 'bytes' : 'structured',
-      network: drawNetwork(
-        { ...wanted.network, ...source.network },
-        conditions,
-        streamOf(seed, 'plan/network'),
-      ),
+      network: drawNetwork({ ...wanted.network, ...source.network }, conditions, stream('network')),
       ...(system.services !== undefined && { tcpVersion: 2 as const }),
       disk: {
         fsync: source.fsync ?? wanted.fsync ?? usualFsync,
         ...conditions.disk,
         ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
       },
-      clocks: drawClocks(servers + clients, drift, conditions, streamOf(seed, 'plan/clocks')),
+      clocks: drawClocks(servers + clients, drift, conditions, stream('clocks')),
       episodes,
       phases: { weatherUs, quorumUs, allUs, quorum },
       ...(atlas.length > 0 && { atlas }),
@@ -122,13 +122,13 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
 /** The operations of each client, and the pauses between them. */
 function drawLoads(
   { workload, weatherUs, quorumUs, allUs, atEnd }: PlanSource,
-  seed: number,
+  stream: StreamFor,
   cluster: { readonly servers: number; readonly clients: number; readonly groups?: readonly Group[] },
 ): ClientPlan[] {
   const totalUs = weatherUs + quorumUs + (atEnd.length > 0 ? 0 : allUs);
   return Array.from({ length: cluster.clients }, (_, client) => {
-    const random = streamOf(seed, `plan/clients/${client}`);
-    const context = { ...cluster, client, weatherUs, totalUs, random, common: streamOf(seed, 'plan/load') };
+    const random = stream(`clients/${client}`);
+    const context = { ...cluster, client, weatherUs, totalUs, random, common: stream('load') };
     return workload?.draw(context) ?? { mode: 'closed', operations: [] };
   });
 }
@@ -166,7 +166,7 @@ export function isMinority(
  */
 function drawAtlas(
   source: PlanSource,
-  seed: number,
+  stream: StreamFor,
   servers: number,
   groups: readonly Group[] | undefined,
 ): readonly number[] {
@@ -175,7 +175,7 @@ function drawAtlas(
   );
   const spare = (servers - 1) >>> 1;
   if (!damages || spare === 0) return [];
-  const random = streamOf(seed, 'plan/atlas');
+  const random = stream('atlas');
   const order = drawOrder(servers, random);
   const most = random.between(1, spare);
   const atlas: number[] = [];
@@ -225,13 +225,14 @@ function drawQuorum(
 function drawEpisodes(
   source: PlanSource,
   seed: number,
+  stream: StreamFor,
   servers: number,
   clients: number,
   atlas: readonly number[],
 ): Episode[] {
   const episodes: Episode[] = [];
   for (const [position, nemesis] of source.nemeses.entries()) {
-    const random = streamOf(seed, `plan/faults/${position}`);
+    const random = stream(`faults/${position}`);
     const { weatherUs, system } = source;
     const context = { servers, clients, weatherUs, random, atlas, services: system.services, seed };
     for (const draft of drawFrom(nemesis, context)) {

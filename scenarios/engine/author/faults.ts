@@ -68,11 +68,13 @@ const finishing = [partition, partitionOneWay, powerCut];
 
 interface HasFaults {
   readonly faults: readonly Fault[];
+  readonly extraFaults?: readonly Fault[];
 }
 
 /** The fault classes that a plan of the scenario may name. */
-export function knownFaults({ faults }: HasFaults): readonly Fault[] {
-  return [...faults, ...finishing.filter(({ id }) => !faults.some((own) => own.id === id))];
+export function knownFaults({ faults, extraFaults = [] }: HasFaults): readonly Fault[] {
+  const others = [...new Set([...finishing, ...extraFaults])];
+  return [...faults, ...others.filter(({ id }) => !faults.some((own) => own.id === id))];
 }
 
 /** False if a fault class of the user has taken the id of one that second runs need. */

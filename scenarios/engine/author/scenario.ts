@@ -9,6 +9,7 @@ import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
 import type { CardLayout } from '../../../properties/data/card.ts';
 import type { Property, ReplicaTimings, Rotation } from '../../../properties/property.ts';
+import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
@@ -60,6 +61,26 @@ export interface ClientProcess extends Process {
   judge?(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void): void;
 }
 
+/** The options of a system that a varied scenario may draw, because it has not fixed them. @internal */
+export interface Knobs<C> {
+  /** Gives some of them unusual values. Unless `isExtreme`, the system must still make progress in time. */
+  turn(
+    configuration: C,
+    random: Random,
+    plan: { readonly isExtreme: boolean; readonly driftsWithin: (ppm: number) => boolean },
+  ): C;
+  /** Those that do not have their defaults. */
+  turned(configuration: C): readonly DrawnOption[];
+  /** Puts back their defaults. Null: those do not fit the other options. */
+  reset(configuration: C, names: readonly string[]): C | null;
+}
+
+/** Faults that a varied scenario gets in a share of its seeds. @internal */
+export interface ExtraFault {
+  readonly nemesis: Nemesis;
+  readonly percent: number;
+}
+
 /** The processes on the hosts. `C` is the configuration that is drawn for each seed: plain data. */
 export interface System<C = unknown> extends RuntimeHolder {
   readonly name: string;
@@ -83,6 +104,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly serversMax?: number;
   /** Draws the system's configuration for a seed (batch limit …). */
   configure?(random: Random, servers: number): C;
+  /** @internal */
+  readonly knobs?: Knobs<C>;
   /** The timings of its replicas, from which properties take their bounds. @internal */
   timings?(configuration: C): ReplicaTimings;
   /**
@@ -236,6 +259,15 @@ export interface ScenarioSpec {
   readonly reach?: readonly (string | Reach)[];
   /** Longest time for an operation in a healed phase (default 10,000). */
   readonly progressBoundMs?: number;
+  /**
+   * Whether seeds also try what the scenario does not ask for (default: no). Some get jumps of the wall
+   * clock, copied and reordered messages, clocks that drift by all of `rhoPpm`, or a disk that reorders
+   * unsynced names. With `replica()`, they also draw the options that you have not fixed. Seed 1 is never
+   * varied, and the others depend on the scenario's name.
+   */
+  readonly vary?: boolean;
+  /** Replaces the faults that `vary` adds. @internal */
+  readonly extraFaults?: readonly ExtraFault[];
 }
 
 /** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
@@ -260,6 +292,8 @@ export interface Scenario {
   readonly system: System;
   readonly properties: readonly Property[];
   readonly faults: readonly Fault[];
+  /** Only the variation draws these, so coverage does not require them. @internal */
+  readonly extraFaults?: readonly Fault[];
   /** Its author passed this to `scenario()`. @internal */
   readonly spec?: ScenarioSpec;
   /** @internal */

@@ -3,6 +3,7 @@ import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { ClientPlan, Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { asWritten } from '../author/vary.ts';
 import type { Bounds } from './bounds.ts';
 
 const atOnce: DelaySpec = { minUs: 0, maxUs: 0, tailPpm: 0, tailMaxUs: 0 };
@@ -41,7 +42,7 @@ export function withDeviations(plan: ScenarioPlan, deviations: readonly Deviatio
 
 function firstWith(scenario: Scenario, servers: number, first: number): ScenarioPlan {
   for (let seed = first; seed < first + SEEDS_MAX; seed += 1) {
-    const plan = scenario.plan(seed);
+    const plan = asWritten(scenario).plan(seed);
     if (plan.world.servers === servers) return plan;
   }
   throw new Error(

@@ -138,10 +138,14 @@ export class Checkers {
   }
 }
 
-/** The count of each fault of the scenario, also of those that never happened. */
-function byFault({ faults }: Scenario, counts: Readonly<Record<string, number>>): Record<string, number> {
+/** The count of each fault of the scenario, also of those that never happened, and of the extra ones. */
+function byFault(
+  { faults, extraFaults = [] }: Scenario,
+  counts: Readonly<Record<string, number>>,
+): Record<string, number> {
   const all = Object.create(null) as Record<string, number>;
   for (const { id } of faults) all[id] = counts[id] ?? 0;
+  for (const { id } of extraFaults) if (counts[id]) all[id] = counts[id];
   return all;
 }
 

@@ -1,40 +1,11 @@
 /** Decides which properties judge a run. One whose assumption the plan breaks is switched off. */
 import type { Assumption, Property } from '../../../properties/property.ts';
-import { driftOf } from '../../../sim/nemesis/clocks.ts';
-import { type Episode, type WorldPlan } from '../../../sim/plan.ts';
 import { isAtEnd } from '../author/at-end.ts';
+import { driftStaysWithin } from '../author/conditions.ts';
 import { isMinority } from '../author/draw-plan.ts';
-import { startOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import type { Run } from './system-runtime.ts';
-
-/** Whether the plan keeps every clock within ρ. */
-function driftStaysWithin(plan: WorldPlan, rhoPpm: number): boolean {
-  const drifts = plan.episodes.filter((episode) => driftOf(episode) !== 0);
-  return plan.clocks.every((clock, host) => {
-    // A selector may choose any server, and a trigger may fire at any time after it is armed.
-    const mine = drifts.filter(({ target }) =>
-      'hosts' in target ? target.hosts.includes(host) : host < plan.servers,
-    );
-    return [null, ...mine].every((start) => {
-      let up = clock.driftPpm;
-      let down = clock.driftPpm;
-      for (const episode of mine) {
-        if (start === null || !overlaps(episode, startOf(start))) continue;
-        up += Math.max(0, driftOf(episode));
-        down += Math.min(0, driftOf(episode));
-      }
-      return up <= rhoPpm && down >= -rhoPpm;
-    });
-  });
-}
-
-function overlaps(episode: Episode, instant: number): boolean {
-  const from = startOf(episode);
-  const to = 'atUs' in episode.when ? from + episode.durationUs : Infinity;
-  return from <= instant && instant < to;
-}
 
 /** Whether damage hits only a minority of each group. Plans edited by hand may violate that. */
 function damageStaysWithin(scenario: Scenario, { world: plan, groups }: ScenarioPlan): boolean {
@@ -63,6 +34,8 @@ export function propertiesFor(
   const broken = new Set<Assumption>();
   if (!driftStaysWithin(plan.world, scenario.rhoPpm)) broken.add('drift<=rho');
   if (!damageStaysWithin(scenario, plan)) broken.add('damage<=f');
+  const { quorumUs, allUs } = plan.world.phases;
+  const skipsHealing = scenario.spec?.vary === true && quorumUs + allUs === 0;
   const on: Property[] = [];
   const off: string[] = [];
   for (const property of all) {
@@ -71,7 +44,10 @@ export function propertiesFor(
     const judgesHistory = property.id.startsWith('linearizable-');
     const isCut =
       property.settleMs !== undefined ? settlesFromUs(plan) === null : plan.world.schedule !== undefined;
-    if (!isAsked || property.assumes.some((assumption) => broken.has(assumption))) off.push(property.id);
+    const isUnfit =
+      property.assumes.some((assumption) => broken.has(assumption)) ||
+      (skipsHealing && property.id === 'progress');
+    if (!isAsked || isUnfit) off.push(property.id);
     else if (options.judgeHistory !== false || !judgesHistory)
       on.push(!isCut || judgesHistory ? property : withoutEnd(property, off));
   }

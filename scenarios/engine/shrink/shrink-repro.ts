@@ -9,7 +9,7 @@ import { explainSeed, runSeed } from '../run/run-seed.ts';
 import { recordedSought, soughtOf, type FoundViolation } from '../run/same-violation.ts';
 import { verifyRun } from '../run/verify-run.ts';
 import { isLong, needsStory } from './excerpts.ts';
-import { runSize } from './run-size.ts';
+import { runSize, sizeWithOptions } from './run-size.ts';
 import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
 import { isShown, tryRun, watching } from './try-run.ts';
 
@@ -81,11 +81,12 @@ export function shrinkRepro(
     calls: calls ?? needed(),
     ...(isLate !== undefined && { isLate }),
     onProgress,
-    onSmaller: (smaller) => onSmaller({ run: smaller.run, before, after: runSize(smaller) }),
+    onSmaller: (smaller) =>
+      onSmaller({ run: smaller.run, before, after: sizeWithOptions(scenario, smaller) }),
   });
   const late = verifiesLast ? difference(shrunk.shown.run) : null;
   if (late !== null) return late;
-  const smallest = { run: shrunk.shown.run, before, after: runSize(shrunk.shown) };
+  const smallest = { run: shrunk.shown.run, before, after: sizeWithOptions(scenario, shrunk.shown) };
   const { isSmallest, limit, runs } = shrunk;
   // One event may break several properties, and a run tells the story of the first.
   const alone = watching(scenario, sought.property);

@@ -19,6 +19,7 @@ import type { Sought } from '../run/same-violation.ts';
 import { hasSecondRuns, isOfLostEntry } from '../run/second-runs.ts';
 import { aimedKills } from './aimed-kill.ts';
 import { cutAtViolation, judgesLast } from './cut.ts';
+import { drawnOptions, withOnlyOptions } from './drawn-options.ts';
 import { searchExcerpts } from './excerpt-search.ts';
 import { isLong, needsStory } from './excerpts.ts';
 import { fewest } from './fewest.ts';
@@ -202,6 +203,8 @@ class Shrinking {
       this.#step(patience, most, () => this.#calm());
       this.#step(patience, most, () => this.#fewerOperations());
       this.#step(patience, most, () => this.#fewerFaults());
+      // Only now, because with the defaults the violation may need far more operations.
+      this.#step(patience, most, () => this.#fewerOptions());
       this.#step(patience, most, () => this.#fewerHosts());
       this.#step(patience, most, () => this.#shorterPauses());
       this.#step(patience, most, () => this.#plainerNames());
@@ -478,6 +481,13 @@ class Shrinking {
 
   #fewerFaults(): void {
     fewest(faultsOf(this.#plan), (rest, share) => this.#keeps(smaller.withFaults(this.#plan, rest), share));
+  }
+
+  #fewerOptions(): void {
+    fewest(drawnOptions(this.#scenario, this.#plan), (rest) => {
+      const plan = withOnlyOptions(this.#scenario, this.#plan, rest);
+      return plan !== null && this.#keeps(plan, 0.1);
+    });
   }
 
   #fewerHosts(): void {

@@ -6,6 +6,7 @@ import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counters.ts';
 import { selectorOf } from '../../../sim/targets.ts';
+import { knownFaults } from '../../engine/author/faults.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
 import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
@@ -35,7 +36,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const wentPast = new Set<string>();
   const goesPast =
     all?.add ?? (plan.seeks && seeking(scenario, plan.seeks, (one) => wentPast.add(one.property)));
-  const programs = programsPlanOf(scenario.system, plan, scenario.faults);
+  const programs = programsPlanOf(scenario.system, plan, knownFaults(scenario));
   // The harness of a report card makes all notes itself, before their events.
   const canNote =
     scenario.card === undefined && options.expectsEarlyNotes !== true ? installation.canNote : undefined;

@@ -1,4 +1,6 @@
 /** The scenarios that come with the package, in the order in which they are listed and run. */
+import { assert } from '../../../core/errors.ts';
+import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { agentScenarios } from './agents.ts';
 import { barriers } from './barriers.ts';
@@ -7,6 +9,7 @@ import conflictingWrites from './conflicting-writes.ts';
 import coordinationChaos from './coordination-chaos.ts';
 import copiesOnBadDisks from './copies.ts';
 import { disks } from './disks.ts';
+import { extraFaults } from './extra-faults.ts';
 import { followers } from './followers.ts';
 import { leaders } from './leaders.ts';
 import { leaseReads } from './lease-reads.ts';
@@ -14,6 +17,7 @@ import { links } from './links.ts';
 import { locks } from './locks.ts';
 import { many } from './many.ts';
 import { members } from './members.ts';
+import { inRunOrder } from './order.ts';
 import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
 import { slices } from './slices.ts';
@@ -33,34 +37,35 @@ export interface CatalogueEntry {
 
 const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
 
+const subjects = [
+  leaders,
+  locks,
+  disks,
+  members,
+  barriers,
+  agentScenarios,
+  [conflictingWrites, coordinationChaos, standardChaos],
+  many,
+  stragglers,
+  requests,
+  followers,
+  coordination,
+  [...links, copiesOnBadDisks],
+  leaseReads,
+  slices,
+  sizes,
+];
+
+/** A scenario whose promises depend on its faults names its own `extraFaults`. */
+function variedBySeed({ name, spec }: Scenario): Scenario {
+  assert(spec !== undefined, () => `${name} was not made by scenario()`);
+  return scenario({ vary: true, extraFaults, ...spec });
+}
+
 /** All scenarios of the package, in the order in which they run. */
-export const catalogue: readonly CatalogueEntry[] = [
-  ...[
-    ...leaders,
-    ...links,
-    ...disks,
-    ...stragglers,
-    ...followers,
-    ...slices,
-    ...leaseReads,
-    ...sizes,
-    ...locks,
-    ...barriers,
-    ...coordination,
-    ...agentScenarios,
-  ],
-  ...[
-    ...members,
-    conflictingWrites,
-    coordinationChaos,
-    standardChaos,
-    ...many,
-    ...requests,
-    copiesOnBadDisks,
-  ],
-].map((scenario) => ({
-  name: scenario.name,
-  file: new URL(`../../catalogue/${scenario.name}.${extension}`, import.meta.url).href,
+export const catalogue: readonly CatalogueEntry[] = inRunOrder(subjects).map((written) => ({
+  name: written.name,
+  file: new URL(`../../catalogue/${written.name}.${extension}`, import.meta.url).href,
   exportName: 'default',
-  scenario,
+  scenario: variedBySeed(written),
 }));

@@ -10,6 +10,7 @@ import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
+import { harmlessFaults } from '../../engine/author/vary.ts';
 import { acrossGroups, mix } from '../../engine/author/workload.ts';
 import { busyGroups } from '../replica/busy-groups.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';
@@ -159,6 +160,7 @@ export const many: readonly Scenario[] = [
     process: replicaGroups({ count: 4, voters: 3, sleeps: true }),
     workload: acrossGroups(mix({ put: 1, get: 1 }, { keys: 1, thinkMs: [500, 2_000], mode: 'closed' })),
     faults: [partitions({ everyMs: [3_000, 4_000], lastMs: [400, 1_500], kinds: { bridge: 1 } })],
+    extraFaults: harmlessFaults,
     properties: [...safety, leaderStays],
     reach: ['groups-led-apart'],
   }),

@@ -9,6 +9,7 @@ import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
+import { harmlessFaults } from '../../engine/author/vary.ts';
 import { inTurn, mix } from '../../engine/author/workload.ts';
 import { memberChanges, rivalChanges } from '../replica/member-changes.ts';
 import { replica } from '../replica/replica-system.ts';
@@ -204,6 +205,7 @@ export const members: readonly Scenario[] = [
       readerSleeperWriter,
     ),
     faults: [crashes({ everyMs: [1_500, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 })],
+    extraFaults: harmlessFaults,
     properties: [...safetyAndProgress, ...memberProperties],
     reach: ['members-disjoint', 'leader-removed', 'removed-unaware'],
   }),

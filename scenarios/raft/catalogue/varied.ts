@@ -115,6 +115,7 @@ export function variedScenario(base: Scenario, given: Variation): Scenario {
     durationMs: variation.durationMs ?? base.spec.durationMs,
     faults: drawn?.map((one) => faultNamed(one, base)) ?? base.spec.faults ?? [],
     ...(variation.faults?.length === 0 && { healMs: healedAtOnce(base) }),
+    ...(drawn !== undefined && { extraFaults: [] }),
     reach: [],
   };
   const varied = scenario(spec);

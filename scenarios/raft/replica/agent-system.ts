@@ -9,7 +9,8 @@ import type { WatchSubject } from '../../../core/machine/change.ts';
 import type { Ports } from '../../../core/ports.ts';
 import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
 import { replica } from './replica-system.ts';
-import type { ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
+import type { ReplicaDraws } from './replica-configuration.ts';
+import type { ReplicaParts, ReplicaSystem } from './replica-system.ts';
 
 /** Both end *ok* after `waitUs`, or earlier with `{ error }`. */
 export type ListenOperation =

@@ -16,18 +16,13 @@ import { count, finite, integer, orRange } from '../../../sim/nemesis/number-rul
 import { checkList, checkNumbers } from '../../engine/author/check-numbers.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { GroupSelectors } from './raft-selectors.ts';
+import { replicaKnobs } from './knobs.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { drawRange } from '../../engine/author/workload.ts';
-import {
-  checkDraws,
-  checkLimits,
-  checkRules,
-  configure,
-  optionsOf,
-  ReplicaClient,
-  timingsOf,
-} from './replica-system.ts';
-import type { ReplicaConfiguration, ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
+import { configure, optionsOf, timingsOf } from './replica-configuration.ts';
+import { checkDraws, checkLimits, checkRules, ReplicaClient } from './replica-system.ts';
+import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
+import type { ReplicaParts, ReplicaSystem } from './replica-system.ts';
 import type { ClientProcess, Range } from '../../engine/author/scenario.ts';
 
 /** Draws groups for each seed: numbered 1, 2 …, each with its own hosts. */
@@ -139,7 +134,8 @@ export function replicaGroups(
   return {
     name: 'replica-groups',
     configure: (random) => configure(draws, random),
-    timings: (configuration) => timingsOf(configuration, parts),
+    timings: (configuration) => timingsOf(configuration, parts.options),
+    knobs: replicaKnobs(draws, parts.options),
     groups(random, servers) {
       if (!('count' in groups)) return groups;
       const count = drawRange(groups.count, random);

@@ -22,7 +22,8 @@ import { catalogued } from '../bugs/catch.ts';
 import { followerAcksBeforeFsync } from '../bugs/disks.ts';
 import { lockTurns } from './lock-workload.ts';
 import { replicaGroups } from './replica-groups-system.ts';
-import type { ReplicaConfiguration, ReplicaSystem } from './replica-system.ts';
+import type { ReplicaConfiguration } from './replica-configuration.ts';
+import type { ReplicaSystem } from './replica-system.ts';
 import { replica, ReplicaClient } from './replica-system.ts';
 
 const threeGroups = catalogued('three-groups');

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { raftRules } from '../../../core/raft/rules.ts';
 import { streamOf } from '../../../sim/random.ts';
-import { configure, optionsOf, replica } from './replica-system.ts';
-import type { ReplicaDraws } from './replica-system.ts';
+import { configure, optionsOf } from './replica-configuration.ts';
+import { replica } from './replica-system.ts';
+import type { ReplicaDraws } from './replica-configuration.ts';
 
 const drawn = (draws: ReplicaDraws, seed = 1) => configure(draws, streamOf(seed, 'test/replica'));
 const leases = (draws: ReplicaDraws) =>

@@ -1,0 +1,111 @@
+/**
+ * Varies a scenario by its seed (`vary: true`), so that it also tries what its author did not think of. The
+ * scenario keeps its own load and faults, because a deep bug needs just that combination. Each seed adds a
+ * different subset of the rest, as in swarm testing (Groce et al., ISSTA 2012): more faults, the worst clocks
+ * and disks that are allowed, and unusual options of the system.
+ */
+import type { Nemesis } from '../../../sim/faults.ts';
+import { wallJump } from '../../../sim/nemesis/clocks.ts';
+import { duplicatingLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
+import { startsAt, storm } from '../../../sim/nemesis/storm.ts';
+import { oneOf } from '../../../sim/distributions.ts';
+import type { ClockPlan } from '../../../sim/plan.ts';
+import { inUtc } from '../../../sim/platform/utc.ts';
+import { streamOf } from '../../../sim/random.ts';
+import { driftBound, driftStaysWithin } from './conditions.ts';
+import { drawPlan, type PlanSource } from './draw-plan.ts';
+import { flattenFaults } from './faults.ts';
+import { withWorld } from './plan-parts.ts';
+import type { ExtraFault, Scenario, ScenarioPlan } from './scenario.ts';
+import { settlingPlan } from './settle-plan.ts';
+
+/** This seed runs the scenario as it is written, which gives its author a run to compare the others with. */
+const PLAIN_SEED = 1;
+
+/** Shares of the seeds, in percent. */
+const percentWith = { extremeOptions: 25, worstClocks: 30, worstDisk: 50 };
+
+/** Half of all hosts jump at once, so that it also hits whoever leads or holds a lock just then. */
+const restlessWallClocks: Nemesis = storm({
+  everyMs: [100, 900],
+  lastMs: [100, 1_500],
+  kinds: [
+    startsAt(wallJump, 1, ({ servers, clients, random }) => {
+      const mostMs = oneOf([2_000, 60_000, 3_600_000], random);
+      return {
+        target: { hosts: [...Array(servers + clients).keys()].filter(() => random.below(2) === 0) },
+        args: { deltaUs: random.between(-mostMs, mostMs) * 1_000 },
+      };
+    }),
+  ],
+});
+
+/** These take no host and no message away. */
+export const harmlessFaults: readonly ExtraFault[] = [
+  { nemesis: restlessWallClocks, percent: 40 },
+  { nemesis: duplicatingLinks(), percent: 20 },
+  { nemesis: reorderingLinks(), percent: 20 },
+];
+
+/** What the author of a scenario has left to the variation. */
+interface Freedom {
+  readonly extraFaults: readonly ExtraFault[];
+  /** False if a property can check nothing without the healing, as `atEnd()`. */
+  readonly maySkipHealing: boolean;
+}
+
+function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): ScenarioPlan {
+  // With the same streams, all scenarios would draw the same size, load and options for a seed.
+  const streams = `plan/${source.name}`;
+  const random = streamOf(seed, `${streams}/vary`);
+  const has = (percent: number): boolean => random.below(100) < percent;
+  const { knobs } = source.system;
+
+  // Extreme options may make a correct system too slow for its load. So such a run promises only safety, and
+  // ends with its faults.
+  const isExtreme = has(percentWith.extremeOptions) && knobs !== undefined && freedom.maySkipHealing;
+  const added = freedom.extraFaults.filter(({ percent }) => has(percent)).map(({ nemesis }) => nemesis);
+  const nemeses = [...source.nemeses, ...added];
+  const drawn = drawPlan({ ...source, nemeses, ...(isExtreme && { quorumUs: 0, allUs: 0 }) }, seed, streams);
+
+  const { clocks, disk, episodes } = drawn.world;
+  const boundPpm = driftBound(source.rhoPpm, source.rhoPpm, episodes);
+  const atBound = (clock: ClockPlan): ClockPlan => ({
+    ...clock,
+    driftPpm: has(50) ? boundPpm : 0 - boundPpm,
+  });
+  const plan = withWorld(drawn, {
+    ...(has(percentWith.worstClocks) && { clocks: clocks.map(atBound) }),
+    ...(has(percentWith.worstDisk) && { disk: { ...disk, reordersNames: true } }),
+  });
+  if (knobs === undefined) return plan;
+  const facts = { isExtreme, driftsWithin: (ppm: number) => driftStaysWithin(plan.world, ppm) };
+  return { ...plan, configuration: knobs.turn(plan.configuration, random, facts) };
+}
+
+/** For the function `plan` of a varied scenario, the one without variation. Copies of a scenario share it. */
+const plainPlans = new WeakMap<Scenario['plan'], Scenario['plan']>();
+
+/** @throws ScenarioError if a fault class of the scenario has the id of an extra one */
+export function withVariation(
+  plain: Scenario,
+  source: PlanSource,
+  extraFaults: readonly ExtraFault[],
+): Scenario {
+  const { name, properties, faults } = plain;
+  const maySkipHealing = source.atEnd.length === 0 && properties.every((one) => one.settleMs === undefined);
+  const plan = (seed: number): ScenarioPlan => {
+    if (seed === PLAIN_SEED) return plain.plan(seed);
+    const drawn = inUtc(() => drawVariedPlan(source, seed, { extraFaults, maySkipHealing }));
+    return settlingPlan(drawn, properties);
+  };
+  plainPlans.set(plan, plain.plan);
+  const all = flattenFaults(name, [...source.nemeses, ...extraFaults.map(({ nemesis }) => nemesis)], false);
+  return { ...plain, plan, extraFaults: all.filter((fault) => !faults.includes(fault)) };
+}
+
+/** The same scenario, with no seed varied. */
+export function asWritten(scenario: Scenario): Scenario {
+  const plan = plainPlans.get(scenario.plan);
+  return plan === undefined ? scenario : { ...scenario, plan };
+}
