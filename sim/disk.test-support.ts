@@ -1,6 +1,7 @@
 /** Drives a disk step by step in tests. */
 import type { Disk } from '../core/ports.ts';
 import { SimDisk } from './disk.ts';
+import type { DiskPlan } from './plan.ts';
 import { streamOf } from './random.ts';
 
 /** A disk with its world: a clock, and the fsyncs that are due. */
@@ -12,7 +13,7 @@ export class Bench {
   readonly disk: SimDisk;
   port: Required<Disk>;
 
-  constructor(seed = 1, rotsAtOnce: string | null = null, leavesHoles = true) {
+  constructor(seed = 1, rotsAtOnce: string | null = null, leavesHoles = true, plan: Partial<DiskPlan> = {}) {
     const spec = { minUs: 100, maxUs: 1_000, tailPpm: 0, tailMaxUs: 0 };
     this.disk = new SimDisk(
       spec,
@@ -26,6 +27,7 @@ export class Bench {
       },
       rotsAtOnce,
       leavesHoles,
+      plan,
     );
     this.port = this.disk.mount() as Required<Disk>;
   }

@@ -17,8 +17,8 @@
  * **A power cut** loses or tears data. Each 512-byte sector that was not durable survives or not,
  * independently, because drives reorder. A lost sector holds zeros or old garbage. The file's length may
  * survive its bytes, so a hole can lie inside a file; or the file is shorter than what was written. Durable
- * bytes of a sector stay. Of the changes to names, a prefix survives, as in a journal. What is there after
- * the cut is durable.
+ * bytes of a sector stay. Of the changes to names, a prefix survives, as in a journal, or with
+ * `DiskPlan.reordersNames` any subset. What is there after the cut is durable.
  *
  * **Disks of ordinary programs are kinder** (`DiskPlan.tears`): of appended data only the end is lost, so a
  * file has no holes. Linux's usual file systems write data before the new length of its file (ext4 with
@@ -51,6 +51,10 @@ import { byCodeUnit } from '../core/text/by-code-unit.ts';
 import { misdirect, rot } from './disk-damage.ts';
 import type { Damage, Damageable, DamageKind } from './disk-damage.ts';
 import type { DiskContents } from './disk-losses.ts';
+import { NamesInAnyOrder } from './disk-names-in-any-order.ts';
+import { NamesInOrder } from './disk-names-in-order.ts';
+import { applyChange, folderOf, isIn, namesAtFirst } from './disk-names.ts';
+import type { FolderNode, NameChange, NameDurability, Names } from './disk-names.ts';
 import { keepSectors, Overwrites, restoreSector, sectorBytes } from './disk-overwrites.ts';
 import type { Sectors } from './disk-overwrites.ts';
 import { digestOfData } from './digest.ts';
@@ -88,13 +92,6 @@ export interface FsyncOutcome {
   readonly error: DiskError | null;
 }
 
-/** A folder, without its name. */
-interface FolderNode {
-  readonly id: number;
-  /** Metadata of the process, created on first use. */
-  notes: DiskEntry['notes'] | null;
-}
-
 /**
  * The content of a file, without its name. A renamed file keeps its node, and so does a removed one that is
  * still open.
@@ -127,19 +124,6 @@ class FileNode implements FolderNode {
   }
 }
 
-/** A change to names that is not durable yet. */
-interface NameChange {
-  readonly number: number;
-  readonly atUs: number;
-  /** The folder whose sync makes it durable. */
-  readonly folder: string;
-  readonly kind: 'folder' | 'link' | 'unlink' | 'rename' | 'move-folder' | 'remove-folder';
-  readonly path: string;
-  /** The new path of a rename, else the same path. */
-  readonly to: string;
-  readonly node: FileNode | FolderNode;
-}
-
 interface Request extends FsyncOutcome {
   readonly number: number;
   readonly node: FileNode | null;
@@ -150,65 +134,14 @@ interface Request extends FsyncOutcome {
   /** How many of the covered bytes no truncation has removed since it started. */
   kept: number;
   readonly truncations: number;
-  /** Changes to names up to this number are covered. */
-  readonly changes: number;
+  /** Null for a file. */
+  readonly makeNamesDurable: (() => void) | null;
   /** `bytesWritten` of the disk when it started. */
   readonly written: number;
   /** When it completes without a stall. */
   readonly dueUs: number;
   /** A stall delays it until then. */
   heldUntilUs: number;
-}
-
-/** The names on the drive, or in the page cache. */
-interface Names {
-  readonly files: Map<string, FileNode>;
-  readonly folders: Map<string, FolderNode>;
-}
-
-const slashCode = 47;
-
-function folderOf(path: string): string {
-  const slash = path.lastIndexOf('/');
-  return slash < 0 ? '' : path.slice(0, slash);
-}
-
-/**
- * Whether `folderOf(path)` is this folder. It allocates nothing, because a disk may hold the files of
- * thousands of groups.
- */
-function isIn(folder: string, path: string): boolean {
-  const from = folder === '' ? 0 : folder.length + 1;
-  return (
-    (from === 0 || (path.charCodeAt(from - 1) === slashCode && path.startsWith(folder))) &&
-    path.indexOf('/', from) < 0
-  );
-}
-
-function applyChange(names: Names, change: NameChange): void {
-  if (change.kind === 'folder') names.folders.set(change.path, change.node);
-  else if (change.kind === 'remove-folder') names.folders.delete(change.path);
-  else if (change.kind === 'move-folder') {
-    moveBelow(names.files, change.path, change.to);
-    moveBelow(names.folders, change.path, change.to);
-    names.folders.delete(change.path);
-    names.folders.set(change.to, change.node);
-  } else {
-    if (change.kind !== 'link') names.files.delete(change.path);
-    if (change.kind !== 'unlink') names.files.set(change.to, change.node as FileNode);
-  }
-}
-
-function moveBelow<Node>(names: Map<string, Node>, from: string, to: string): void {
-  for (const [path, node] of [...names]) {
-    if (!path.startsWith(`${from}/`)) continue;
-    names.delete(path);
-    names.set(to + path.slice(from.length), node);
-  }
-}
-
-function namesAtFirst(): Names {
-  return { files: new Map(), folders: new Map([['', { id: 0, notes: null }]]) };
 }
 
 /** The disk of one host. It lives as long as the host and survives its boots; each boot mounts it anew. */
@@ -218,16 +151,9 @@ export class SimDisk {
   private readonly tears: Words;
   private readonly hooks: DiskHooks;
   /** As readers see it. */
-  private readonly cached = namesAtFirst();
-  /** The state after a power cut. */
-  private readonly platter = namesAtFirst();
-  private changes: NameChange[] = [];
+  private readonly cached = namesAtFirst<FileNode>();
+  private readonly durability: NameDurability<FileNode>;
   private changesMade = 0;
-  /**
-   * The newest change to several folders. It becomes durable only together with all earlier ones, as in a
-   * journal.
-   */
-  private lastShared = 0;
   private readonly inFlight: Request[] = [];
   private requestsMade = 0;
   private stalledUntilUs = 0;
@@ -267,7 +193,7 @@ export class SimDisk {
     hooks: DiskHooks,
     rotsAtOnce: string | null = null,
     leavesHoles = true,
-    { writeBackUs, freesSpace = false }: Pick<DiskPlan, 'writeBackUs' | 'freesSpace'> = {},
+    { writeBackUs, freesSpace = false, reordersNames = false }: Partial<DiskPlan> = {},
   ) {
     this.fsyncDelay = delayTable(fsync);
     this.random = random;
@@ -277,6 +203,7 @@ export class SimDisk {
     this.leavesHoles = leavesHoles;
     this.writeBackUs = writeBackUs;
     this.freesSpace = freesSpace;
+    this.durability = reordersNames ? new NamesInAnyOrder(this.cached) : new NamesInOrder();
   }
 
   get fsyncsInFlight(): number {
@@ -341,7 +268,7 @@ export class SimDisk {
   private end(done: Request): FsyncOutcome {
     if (this.failing > 0) return this.fail(done);
     if (done.node === null) {
-      this.makeNamesDurable(done.path, done.changes);
+      done.makeNamesDurable?.();
       return done;
     }
     if (this.rotsAtOnce !== null) this.settle(done.path, done.node);
@@ -365,11 +292,9 @@ export class SimDisk {
    * durable does not belong to the log yet.
    */
   private settle(path: string, node: FileNode): void {
-    if (this.isWhole(path) || this.platter.files.get(path) !== node) return;
-    const folder = folderOf(path);
-    for (const [other, file] of this.platter.files) {
-      if (isIn(folder, other) && file.durable > file.settled) file.settled = file.durable;
-    }
+    if (this.isWhole(path) || !this.durability.isDurable(path, node)) return;
+    for (const file of this.durability.durableIn(folderOf(path)))
+      file.settled = Math.max(file.settled, file.durable);
   }
 
   /** Whether the file has a checksum of the whole. */
@@ -383,7 +308,7 @@ export class SimDisk {
       throw new Error('the plan does not name this host as one whose disk may be damaged');
     const files: Damageable[] = [];
     for (const [path, node] of this.cached.files) {
-      if (this.platter.files.get(path) !== node || (how === 'snapshot-rot' && !this.isWhole(path))) continue;
+      if (!this.durability.isDurable(path, node) || (how === 'snapshot-rot' && !this.isWhole(path))) continue;
       const settled = this.isWhole(path) ? node.durable : Math.min(node.settled, node.durable);
       if (settled > 0) files.push({ path, bytes: node.bytes, settled });
     }
@@ -493,7 +418,7 @@ export class SimDisk {
    * @param isShared whether the change concerns several folders
    */
   change(
-    kind: NameChange['kind'],
+    kind: NameChange<FileNode>['kind'],
     path: string,
     to: string,
     node: FileNode | FolderNode,
@@ -501,10 +426,9 @@ export class SimDisk {
   ): void {
     this.changesMade += 1;
     const atUs = this.hooks.nowUs();
-    const change = { number: this.changesMade, atUs, folder: folderOf(path), kind, path, to, node };
+    const change = { number: this.changesMade, atUs, kind, path, to, node, isShared };
+    this.durability.willChange(change);
     applyChange(this.cached, change);
-    this.changes.push(change);
-    if (isShared) this.lastShared = this.changesMade;
   }
 
   /** For the mounted disk: the number of the next file or folder. */
@@ -519,7 +443,7 @@ export class SimDisk {
     this.changesMade += 1;
     const folder = { id: this.changesMade, notes: null };
     this.cached.folders.set(path, folder);
-    this.platter.folders.set(path, folder);
+    this.durability.added?.(path, folder);
   }
 
   /** For the mounted disk: starts an fsync of a file, or (node `null`) of a folder's names. */
@@ -558,7 +482,7 @@ export class SimDisk {
       since: null,
       kept: length,
       truncations: node === null ? 0 : node.truncations,
-      changes: this.changesMade,
+      makeNamesDurable: node === null ? this.durability.startSync(path, this.changesMade) : null,
       written: this.bytesWritten,
       dueUs,
       heldUntilUs: 0,
@@ -621,33 +545,13 @@ export class SimDisk {
     if (node.lostFrom !== null && length <= node.lostFrom) node.lostFrom = null;
   }
 
-  private makeNamesDurable(folder: string, upTo: number): void {
-    let kept = 0;
-    const { changes } = this;
-    const shared = Math.min(upTo, this.lastShared);
-    for (let i = 0; i < changes.length; i += 1) {
-      const change = changes[i] as NameChange;
-      if ((change.folder === folder && change.number <= upTo) || change.number <= shared)
-        applyChange(this.platter, change);
-      else {
-        changes[kept] = change;
-        kept += 1;
-      }
-    }
-    while (changes.length > kept) changes.pop();
-  }
-
   private cutPower(): void {
     const writtenUntilUs = this.hooks.nowUs() - (this.writeBackUs ?? Infinity);
-    const written = this.changes.filter(({ atUs }) => atUs <= writtenUntilUs).length;
-    const survivors = written + this.tears.below(this.changes.length - written + 1);
-    for (let i = 0; i < survivors; i += 1) applyChange(this.platter, this.changes[i] as NameChange);
-    this.changes = [];
-    dropUnreachable(this.platter);
+    const survivors = this.durability.cutPower(writtenUntilUs, this.tears);
     this.cached.files.clear();
     this.cached.folders.clear();
-    for (const [path, folder] of this.platter.folders) this.cached.folders.set(path, folder);
-    for (const [path, node] of this.platter.files) {
+    for (const [path, folder] of survivors.folders) this.cached.folders.set(path, folder);
+    for (const [path, node] of survivors.files) {
       this.writeBack(node);
       this.tear(node);
       this.cached.files.set(path, node);
@@ -689,14 +593,6 @@ export class SimDisk {
       start = end;
     }
   }
-}
-
-/** Removes files and folders inside a folder whose own name did not survive. */
-function dropUnreachable(names: Names): void {
-  const reachable = (folder: string): boolean =>
-    names.folders.has(folder) && (folder === '' || reachable(folderOf(folder)));
-  for (const folder of [...names.folders.keys()]) if (!reachable(folder)) names.folders.delete(folder);
-  for (const path of [...names.files.keys()]) if (!reachable(folderOf(path))) names.files.delete(path);
 }
 
 /** Fills a lost sector with zeros or garbage. */
@@ -747,13 +643,13 @@ function makeBytesDurable(node: FileNode, done: Request): void {
 /** The port of one boot. */
 class MountedDisk implements Disk {
   private readonly disk: SimDisk;
-  private readonly names: Names;
+  private readonly names: Names<FileNode>;
   /** By handle; null: closed. */
   readonly nodes: (FileNode | null)[] = [];
   private readonly paths: string[] = [];
   private alive = true;
 
-  constructor(disk: SimDisk, names: Names) {
+  constructor(disk: SimDisk, names: Names<FileNode>) {
     this.disk = disk;
     this.names = names;
   }

@@ -52,6 +52,11 @@ export interface DiskPlan {
   readonly writeBackUs?: number;
   /** Whether removing or truncating a file makes room on a full disk. Default: no. */
   readonly freesSpace?: boolean;
+  /**
+   * Whether a power cut loses any subset of the unsynced changes to names, and an fsync of a folder covers
+   * only that folder. Default: no, the changes become durable in order.
+   */
+  readonly reordersNames?: boolean;
 }
 
 /**
