@@ -1,4 +1,5 @@
 /** Many servers in one group, and many groups on the same servers. */
+import { timings } from '../../../core/errors.ts';
 import { raftSafety } from '../../../properties/raft/groups.ts';
 import { crashes, majorityRestarts, minorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
 import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
@@ -157,7 +158,8 @@ export const many: readonly Scenario[] = [
     nodes: 3,
     clients: 1,
     durationMs: 12_000,
-    process: replicaGroups({ count: 4, voters: 3, sleeps: true }),
+    // With fewer heartbeats in an election timeout, the usual loss of messages could depose a leader.
+    process: replicaGroups({ count: 4, voters: 3, sleeps: true }, {}, { options: { timings } }),
     workload: acrossGroups(mix({ put: 1, get: 1 }, { keys: 1, thinkMs: [500, 2_000], mode: 'closed' })),
     faults: [partitions({ everyMs: [3_000, 4_000], lastMs: [400, 1_500], kinds: { bridge: 1 } })],
     extraFaults: harmlessFaults,

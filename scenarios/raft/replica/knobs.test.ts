@@ -1,0 +1,140 @@
+import { describe, expect, test } from 'vitest';
+import { Replica } from '../../../core/replica/replica.ts';
+import { progress } from '../../../properties/progress.ts';
+import { workUnderLease } from '../../../properties/raft/coordination/work-under-lease.ts';
+import { shrunkSentence } from '../../../reports/words/shrunk-words.ts';
+import { driftingClocks } from '../../../sim/nemesis/clocks.ts';
+import { driftStaysWithin } from '../../engine/author/conditions.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { ScenarioSpec } from '../../engine/author/scenario.ts';
+import { asWritten } from '../../engine/author/vary.ts';
+import { mix } from '../../engine/author/workload.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { shrinkRepro } from '../../engine/shrink/shrink-repro.ts';
+import { replicaKnobs } from './knobs.ts';
+import type { ReplicaConfiguration } from './replica-configuration.ts';
+import { replica } from './replica-system.ts';
+
+const spec: ScenarioSpec = {
+  name: 'case',
+  nodes: 3,
+  clients: 1,
+  durationMs: 5_000,
+  process: replica(),
+  workload: mix({ put: 1 }, { thinkMs: 500, mode: 'closed' }),
+  properties: [progress],
+};
+const varied = (more: Partial<ScenarioSpec> = {}) => scenario({ ...spec, vary: true, ...more });
+const plansOf = ({ plan } = varied()) =>
+  Array.from({ length: 100 }, (_, i) => plan(i + 2)).map((one) => ({
+    ...one,
+    configuration: one.configuration as ReplicaConfiguration,
+  }));
+
+describe('a scenario with vary', () => {
+  test('runs seed 1 as it is written, and can give back its plain plans', () => {
+    expect(varied().plan(1)).toEqual(scenario(spec).plan(1));
+    expect(varied().plan(2)).not.toEqual(scenario(spec).plan(2));
+    expect(asWritten(varied()).plan(2)).toEqual(scenario(spec).plan(2));
+  });
+
+  test('draws other options than a scenario with another name', () => {
+    expect(varied({ name: 'other' }).plan(2).configuration).not.toEqual(varied().plan(2).configuration);
+  });
+
+  test('adds only harmless faults, and keeps the clocks within their bound', () => {
+    const worlds = plansOf().map(({ world }) => world);
+    const faults = new Set(worlds.flatMap(({ episodes }) => episodes.map(({ fault }) => fault)));
+    expect([...faults].sort()).toEqual(['duplicating', 'reordering', 'rest-cut-off', 'wall-jump']);
+    expect(new Set(worlds.map(({ disk }) => disk.reordersNames))).toEqual(new Set([undefined, true]));
+    expect(worlds.some(({ clocks }) => clocks[0]!.driftPpm === -10_000)).toBe(true);
+    const drifting = plansOf(varied({ faults: [driftingClocks()] }));
+    expect(drifting.every(({ world }) => driftStaysWithin(world, 10_000))).toBe(true);
+  });
+
+  test('leaves alone what the scenario has fixed', () => {
+    const options = { timings: { heartbeatUs: 10_000 }, limits: { snapshotWindowChunks: 2 } };
+    const process = replica({ snapshotEvery: 77, leaseReads: false }, { options });
+    for (const { configuration } of plansOf(varied({ process }))) {
+      expect(configuration.snapshotEveryEntries).toBe(77);
+      for (const name of ['leaseReads', 'electionMinUs', 'windowChunks'])
+        expect(configuration).not.toHaveProperty(name);
+    }
+  });
+
+  test('draws no lease for reads if the clocks are worse than the replicas expect', () => {
+    const plans = plansOf(varied({ rhoPpm: 400_000 }));
+    expect(plans.filter(({ configuration }) => configuration.leaseReads)).toEqual([]);
+  });
+
+  test('says that progress is not checked in a seed with extreme options', () => {
+    const extreme = plansOf().find(({ configuration }) => configuration.pendingProposals === 1)!;
+    expect(runSeed(varied(), extreme.world.seed)).toMatchObject({ findings: [], switchedOff: ['progress'] });
+  });
+
+  test('refuses a value that is neither true nor false', () => {
+    expect(() => varied({ vary: 'no' as never })).toThrow(/vary takes true or false; got .no./);
+  });
+});
+
+describe('shrinking', () => {
+  test('puts back every default but the one that the violation needs', () => {
+    const process = replica(
+      {},
+      {
+        make(ports, options) {
+          if (options.watchHistory === 1) throw new Error('the history is too short');
+          return new Replica(ports, options);
+        },
+      },
+    );
+    const buggy = varied({ process });
+    const plan = plansOf(buggy).find(
+      (one) => one.configuration.watchHistory === 1 && one.world.disk.reordersNames,
+    )!;
+    const [finding] = runSeed(buggy, plan.world.seed).findings;
+    const quiet = { eventsMax: 100_000, onSmaller() {}, onProgress() {} };
+    const shrunk = shrinkRepro(buggy, { plan, decisions: [], resolutions: [] }, finding!, quiet);
+    if (shrunk.answer !== 'shrunk') throw new Error(shrunk.answer);
+    expect(shrunkSentence({ ...shrunk.smallest, seed: 1, repro: null, isSmallest: true })).toContain(
+      'It runs with watchHistory: 1 (default 10,000).',
+    );
+  });
+
+  test('puts back no default with which a correct group could do nothing', () => {
+    const plain = scenario(spec).plan(1).configuration as ReplicaConfiguration;
+    const tight = { ...plain, snapshotEveryEntries: 2, entriesKeptBehindSnapshot: 0, uncompactedEntries: 56 };
+    expect(replicaKnobs({}).reset(tight, ['snapshotEveryEntries'])).toBeNull();
+    expect(replicaKnobs({}).reset(tight, ['uncompactedEntries'])).toMatchObject({
+      uncompactedEntries: 10_000,
+    });
+  });
+});
+
+test('clients allow for the drift that their replicas were given', () => {
+  const rhoPpm = 400_000;
+  const turn = {
+    f: 'withLock',
+    lock: 'l',
+    holder: 'h',
+    waitUs: 0,
+    ttlUs: 1_000_000,
+    steps: 200,
+    stepUs: 20_000,
+    key: 'k',
+  };
+  const operations = Array.from({ length: 20 }, (_, i) => ({
+    waitUs: 100_000,
+    op: { ...turn, value: i * 1_000 },
+  }));
+  const drifting = scenario({
+    ...spec,
+    durationMs: 8_000,
+    rhoPpm,
+    network: { lossPpm: 200_000 },
+    process: replica({ rhoPpm }),
+    workload: { draw: () => ({ mode: 'closed', operations }) },
+    properties: [workUnderLease],
+  });
+  expect(runSeed(drifting, 33).findings).toEqual([]);
+});
