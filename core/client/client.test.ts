@@ -169,6 +169,13 @@ describe('reads', () => {
     expect(bench.take().map(({ message }) => message.type)).toEqual([type]);
   });
 
+  test('a read at any replica tries all others before it returns to a silent one', () => {
+    const bench = new Bench({ readsAt: 'any' });
+    bench.ask(1, { f: 'get', key: 'k' });
+    bench.wait(900 * ms);
+    expect(bench.take().map(({ to }) => to)).toEqual([0, 1, 2, 0]);
+  });
+
   test('a read through the log has its own number, and is retried like a write', () => {
     const bench = new Bench({ readsAt: 'log' });
     bench.start();

@@ -346,7 +346,6 @@ export class Client {
     call.lastRefusal = { error: message.code };
     // A leader that is deposed in the middle of a change refuses it, and the next one may finish it.
     if (message.code === 'NOT_LEADER' && call.op?.f === 'changeMembers') call.maybe = true;
-    if (message.code === 'NOT_MEMBER') this.#dispatcher.someAreStrangers = true;
     if (call.traits.isRead && isBeyondReplica(message.code)) return this.#askAnother(nowUs, call, peer);
     if (isFinal(message.code)) {
       if (call.op !== null) this.#giveUp(call);

@@ -25,11 +25,6 @@ export class Dispatcher {
   #peers: readonly Peer[];
   /** The replica to ask next. */
   #target: Peer;
-  /**
-   * Some replicas are no members of the group. The members may be so few that chance misses them for too
-   * long, so reads go from one to the next.
-   */
-  someAreStrangers = false;
   #nonce: number;
   /** Nonces of this boot are greater than this one. */
   readonly #firstNonce: number;
@@ -89,10 +84,13 @@ export class Dispatcher {
     return this.#peers[this.#random.below(this.#peers.length)]!;
   }
 
-  /** The replica for a read that any member can answer. */
+  /**
+   * The replica for a read that any member can answer. Only the first is drawn, because chance could send
+   * every attempt to the same silent one.
+   */
   #reader(call: PendingCall): Peer {
     if (call.unable !== null) return this.#nextAble(call) ?? this.#target;
-    if (!this.someAreStrangers || call.peer === null) return this.#anyPeer();
+    if (call.peer === null) return this.#anyPeer();
     return this.#peers[(this.#peers.indexOf(call.peer) + 1) % this.#peers.length]!;
   }
 

@@ -31,7 +31,8 @@ export interface ClientConfig {
   /** 10 s … 10 min (30 s). */
   readonly sessionTtlUs?: number;
   /**
-   * The replicas that answer reads (default: the leader). With `any`, each attempt goes to a random replica.
+   * The replicas that answer reads (default: the leader). With `any`, a read begins at a random replica, and
+   * tries the others in turn.
    */
   readonly readsAt?: ReadsAt;
   /** How often a waiting request is repeated (1 s). */
