@@ -341,8 +341,8 @@ export type WorldObservation =
    * read.
    */
   | { kind: 'damaged'; file: string; from: number; to: number }
-  /** The disk failed an fsync (`EIO`), or had no room (`ENOSPC`). */
-  | { kind: 'diskRefused'; file: string; code: string }
+  /** The disk failed a `call` or else an fsync (`EIO`), or had no room (`ENOSPC`). */
+  | { kind: 'diskRefused'; file: string; code: string; call?: 'read' | 'write' }
   /**
    * A fault hit one TCP connection, which `client` had made to `port` of `server`. It was `reset`, `silenced`
    * for good, `held` until it is `released`, or `closed` by the server's machine before its program saw it.

@@ -116,7 +116,7 @@ export interface Disk {
   size(file: FileHandle): number;
   /**
    * A copy of up to `length` bytes from `offset` (shorter at the end of the file).
-   * @throws RangeError where one of them is negative.
+   * @throws RangeError where one of them is negative; DiskError `EIO`.
    */
   read(file: FileHandle, offset: number, length: number): Uint8Array;
   /**

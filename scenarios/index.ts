@@ -87,6 +87,7 @@ export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';
 export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/nemesis/crashes.ts';
 export { deployments } from '../sim/nemesis/deployments.ts';
 export type { DeploymentOptions } from '../sim/nemesis/deployments.ts';
+export { diskStalls, readErrors, writeErrors } from '../sim/nemesis/disk-io.ts';
 export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
 export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
 export { slowStatements } from '../sim/nemesis/statements.ts';

@@ -11,7 +11,8 @@
  * **Where.** Only on hosts of the *fault atlas* in the plan, at most ⌊(voters − 1) / 2⌋, because no protocol
  * can restore what a majority has lost. And only in data that the log's last fsync but one had covered.
  * Nothing durable vouches for newer data yet, so a recovery could not tell its loss from a torn tail. Files
- * that the plan names (snapshots) may rot at once, because each has a checksum of the whole.
+ * that the plan names (snapshots) may rot at once, because each has a checksum of the whole. So may
+ * `SavedFiles`, with `DiskPlan.damagesSavedFiles`.
  */
 import type { Random } from '../core/ports.ts';
 import { sectorBytes } from './disk-overwrites.ts';
@@ -83,4 +84,32 @@ export function misdirect(files: readonly Damageable[], random: Random): readonl
     { path: source.file.path, from, to: from + moved.length },
     { path: target.file.path, from: to, to: end },
   ];
+}
+
+/**
+ * Knows the files that were saved as a whole: written, synced, renamed, and not changed since. No power cut
+ * tears them, so their program can tell any damage. That does not hold for a log that is compacted or rotated
+ * by a rename, whose recovery must still expect a torn tail.
+ */
+export class SavedFiles {
+  private readonly files = new Set<number>();
+  private readonly logs = new Set<string>();
+
+  /** An fsync has made a durable file longer. */
+  grew(path: string): void {
+    this.logs.add(path);
+  }
+
+  /** A file whose bytes are all durable has got another path. */
+  renamed(id: number, from: string, to: string): void {
+    if (!this.logs.has(from) && !this.logs.has(to)) this.files.add(id);
+  }
+
+  changed(id: number): void {
+    this.files.delete(id);
+  }
+
+  has(id: number): boolean {
+    return this.files.has(id);
+  }
 }

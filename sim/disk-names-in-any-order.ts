@@ -55,6 +55,11 @@ export class NamesInAnyOrder<File> implements NameDurability<File> {
     this.unsynced.push({ number, atUs, before, changes, needs });
   }
 
+  keepNewest(): void {
+    const newest = this.unsynced.at(-1);
+    this.unsynced = lostIfKept(this.unsynced, (change) => change === newest);
+  }
+
   startSync(folder: string, upTo: number): () => void {
     const id = this.idOf(folder);
     return () => {

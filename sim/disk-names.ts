@@ -33,6 +33,8 @@ export interface NameDurability<File> {
   willChange(change: NameChange<File>): void;
   /** A folder was added as if it had always been there. */
   added?(path: string, folder: FolderNode): void;
+  /** No later change may survive without the newest one. */
+  keepNewest?(): void;
   /** An fsync of this folder starts after change number `upTo`. @returns what its success does */
   startSync(folder: string, upTo: number): () => void;
   isDurable(path: string, file: File): boolean;
@@ -62,13 +64,13 @@ export function isIn(folder: string, path: string): boolean {
 }
 
 export function applyChange<File>(names: Names<File>, change: NameChange<File>): void {
-  if (change.kind === 'folder') names.folders.set(change.path, change.node);
+  if (change.kind === 'folder') names.folders.set(change.path, change.node as FolderNode);
   else if (change.kind === 'remove-folder') names.folders.delete(change.path);
   else if (change.kind === 'move-folder') {
     moveBelow(names.files, change.path, change.to);
     moveBelow(names.folders, change.path, change.to);
     names.folders.delete(change.path);
-    names.folders.set(change.to, change.node);
+    names.folders.set(change.to, change.node as FolderNode);
   } else {
     if (change.kind !== 'link') names.files.delete(change.path);
     if (change.kind !== 'unlink') names.files.set(change.to, change.node as File);

@@ -37,6 +37,8 @@
  * (Rebello and others, "Can Applications Recover from fsync Failures?", ATC 2020). Only bytes that are
  * written again can become durable.
  *
+ * **Reads and writes may fail or hang** during a fault: disk-io-faults.ts.
+ *
  * **The disk may be full** (ENOSPC): an append writes what fits, and fails; nothing new can be created. Space
  * returns when the fault ends. With `DiskPlan.freesSpace` it is as on Linux: an empty file needs no room,
  * and a file gives its room back when it is truncated, or has neither a name nor a handle any more.
@@ -48,8 +50,10 @@
 import { DiskError } from '../core/ports.ts';
 import type { Disk, DiskEntry, FileHandle, Random } from '../core/ports.ts';
 import { byCodeUnit } from '../core/text/by-code-unit.ts';
-import { misdirect, rot } from './disk-damage.ts';
+import { misdirect, rot, SavedFiles } from './disk-damage.ts';
 import type { Damage, Damageable, DamageKind } from './disk-damage.ts';
+import { IoFaults } from './disk-io-faults.ts';
+import type { IoErrors } from './disk-io-faults.ts';
 import type { DiskContents } from './disk-losses.ts';
 import { NamesInAnyOrder } from './disk-names-in-any-order.ts';
 import { NamesInOrder } from './disk-names-in-order.ts';
@@ -62,6 +66,7 @@ import { delayTable, drawFrom } from './distributions.ts';
 import type { DelayTable, Words } from './distributions.ts';
 import type { FileView } from './inspect.ts';
 import type { DelaySpec, DiskPlan } from './plan.ts';
+import type { ProgramDisk } from './program-disk.ts';
 
 /** Files start small, because many stay small. The first growth is large enough for a log of some seconds. */
 const BYTES_AT_FIRST = 1024;
@@ -80,6 +85,10 @@ export interface DiskHooks {
   fsyncMoved(request: number, doneAtUs: number): void;
   /** The disk is full and refused to write to this file. */
   refused(path: string, error: DiskError): void;
+  /** A read or a write has failed with EIO. */
+  failed?(path: string, call: IoErrors['call']): void;
+  /** A file or a folder was renamed or removed. */
+  renamed?(): void;
 }
 
 export interface FsyncOutcome {
@@ -152,7 +161,7 @@ export class SimDisk {
   private readonly hooks: DiskHooks;
   /** As readers see it. */
   private readonly cached = namesAtFirst<FileNode>();
-  private readonly durability: NameDurability<FileNode>;
+  readonly durability: NameDurability<FileNode>;
   private changesMade = 0;
   private readonly inFlight: Request[] = [];
   private requestsMade = 0;
@@ -176,6 +185,10 @@ export class SimDisk {
   private readonly leavesHoles: boolean;
   private readonly writeBackUs: number | undefined;
   readonly freesSpace: boolean;
+  readonly ioFaults: IoFaults;
+  private readonly savedFiles: SavedFiles | null;
+  /** See `ProgramDisk.spare`. */
+  isSpared = false;
 
   /**
    * @param fsync how long an fsync takes
@@ -193,7 +206,12 @@ export class SimDisk {
     hooks: DiskHooks,
     rotsAtOnce: string | null = null,
     leavesHoles = true,
-    { writeBackUs, freesSpace = false, reordersNames = false }: Partial<DiskPlan> = {},
+    {
+      writeBackUs,
+      freesSpace = false,
+      reordersNames = false,
+      damagesSavedFiles = false,
+    }: Partial<DiskPlan> = {},
   ) {
     this.fsyncDelay = delayTable(fsync);
     this.random = random;
@@ -203,6 +221,8 @@ export class SimDisk {
     this.leavesHoles = leavesHoles;
     this.writeBackUs = writeBackUs;
     this.freesSpace = freesSpace;
+    this.ioFaults = new IoFaults(() => hooks.nowUs());
+    this.savedFiles = damagesSavedFiles && rotsAtOnce !== null ? new SavedFiles() : null;
     this.durability = reordersNames ? new NamesInAnyOrder(this.cached) : new NamesInOrder();
   }
 
@@ -293,6 +313,7 @@ export class SimDisk {
    */
   private settle(path: string, node: FileNode): void {
     if (this.isWhole(path) || !this.durability.isDurable(path, node)) return;
+    if (node.durable > 0 && node.length > node.durable) this.savedFiles?.grew(path);
     for (const file of this.durability.durableIn(folderOf(path)))
       file.settled = Math.max(file.settled, file.durable);
   }
@@ -308,12 +329,27 @@ export class SimDisk {
       throw new Error('the plan does not name this host as one whose disk may be damaged');
     const files: Damageable[] = [];
     for (const [path, node] of this.cached.files) {
-      if (!this.durability.isDurable(path, node) || (how === 'snapshot-rot' && !this.isWhole(path))) continue;
-      const settled = this.isWhole(path) ? node.durable : Math.min(node.settled, node.durable);
+      if (how === 'snapshot-rot' && !this.isWhole(path)) continue;
+      const settled = this.damageableBytes(path, node);
       if (settled > 0) files.push({ path, bytes: node.bytes, settled });
     }
     files.sort((a, b) => byCodeUnit(a.path, b.path));
     return how === 'misdirected-write' ? misdirect(files, random) : rot(files, random);
+  }
+
+  private damageableBytes(path: string, node: FileNode): number {
+    if (!this.isSpared && this.savedFiles?.has(node.id) === true) return node.durable;
+    if (!this.durability.isDurable(path, node)) return 0;
+    return this.isWhole(path) ? node.durable : Math.min(node.settled, node.durable);
+  }
+
+  /** A file or a folder is about to be renamed. */
+  private noteSavedFiles(from: string, to: string): void {
+    if (this.savedFiles === null) return;
+    for (const [path, { id, durable, length }] of this.cached.files) {
+      if (durable === length && (path === from || path.startsWith(`${from}/`)))
+        this.savedFiles.renamed(id, path, to + path.slice(from.length));
+    }
   }
 
   /** Makes fsyncs fail. Each call with `true` needs one with `false`. */
@@ -353,15 +389,16 @@ export class SimDisk {
     return used;
   }
 
-  /** Whether fsyncs fail or there is no room. A process that met this has stopped. */
+  /** Whether calls fail or there is no room. A process that met this has stopped. */
   get inTrouble(): boolean {
-    return this.failing > 0 || this.isFillingFatal;
+    return this.failing > 0 || this.isFillingFatal || this.ioFaults.needsRestart;
   }
 
-  /** Ends stalls, failing fsyncs and lack of room. Damage stays. */
+  /** Ends stalls, failing calls and lack of room. Damage stays. */
   heal(): void {
     this.endStall();
     this.failing = 0;
+    this.ioFaults.heal();
     this.endFillings();
   }
 
@@ -372,6 +409,12 @@ export class SimDisk {
     const taken = Math.min(length, this.room);
     this.room -= taken;
     return taken;
+  }
+
+  /** For the mounted disk: reports an error of a read or a write. */
+  failCall(path: string, call: IoErrors['call']): never {
+    this.hooks.failed?.(path, call);
+    throw new DiskError('EIO', `${call} of ${path} failed`);
   }
 
   /** For the mounted disk: reports that the disk is full. */
@@ -428,7 +471,9 @@ export class SimDisk {
     const atUs = this.hooks.nowUs();
     const change = { number: this.changesMade, atUs, kind, path, to, node, isShared };
     this.durability.willChange(change);
+    if (path !== to) this.noteSavedFiles(path, to);
     applyChange(this.cached, change);
+    if (kind !== 'link' && kind !== 'folder') this.hooks.renamed?.();
   }
 
   /** For the mounted disk: the number of the next file or folder. */
@@ -491,6 +536,7 @@ export class SimDisk {
 
   /** For the mounted disk: the content of a file is about to change. */
   willChange(node: FileNode): void {
+    this.savedFiles?.changed(node.id);
     if (this.writeBackUs === undefined) return;
     this.writeBack(node);
     node.writtenBackAtUs = Math.min(node.writtenBackAtUs, this.hooks.nowUs() + this.writeBackUs);
@@ -641,7 +687,7 @@ function makeBytesDurable(node: FileNode, done: Request): void {
 }
 
 /** The port of one boot. */
-class MountedDisk implements Disk {
+class MountedDisk implements ProgramDisk {
   private readonly disk: SimDisk;
   private readonly names: Names<FileNode>;
   /** By handle; null: closed. */
@@ -701,7 +747,9 @@ class MountedDisk implements Disk {
   read(file: FileHandle, offset: number, length: number): Uint8Array {
     const node = this.node(file);
     if (!(offset >= 0 && length >= 0)) throw new RangeError(`read of ${length} bytes from ${offset} on`);
-    return node.bytes.slice(offset, Math.min(node.length, offset + length));
+    const bytes = node.bytes.slice(offset, Math.min(node.length, offset + length));
+    if (this.bytesBeforeError('read', bytes.length) < bytes.length) this.fail(file, 'read');
+    return bytes;
   }
 
   append(file: FileHandle, bytes: Uint8Array, length: number): void {
@@ -709,6 +757,12 @@ class MountedDisk implements Disk {
     if (!(length >= 0 && length <= bytes.length)) {
       throw new RangeError(`append of ${length} bytes from an array of ${bytes.length}`);
     }
+    const good = this.bytesBeforeError('write', length);
+    this.extend(file, node, bytes, good);
+    if (good < length) this.fail(file, 'write');
+  }
+
+  private extend(file: FileHandle, node: FileNode, bytes: Uint8Array, length: number): void {
     this.disk.willChange(node);
     const taken = this.disk.take(length);
     const start = node.length;
@@ -770,8 +824,11 @@ class MountedDisk implements Disk {
     if (!(offset >= 0 && offset <= node.length))
       throw new RangeError(`write at ${offset} into a file of ${node.length} bytes`);
     const over = Math.min(length, node.length - offset);
-    if (over > 0) this.disk.overwrite(node, offset, bytes.subarray(0, over));
-    if (length > over) this.append(file, bytes.subarray(over), length - over);
+    if (length === 0) return;
+    if (over === 0) return this.append(file, bytes, length);
+    if (this.bytesBeforeError('write', length) < length) this.fail(file, 'write');
+    this.disk.overwrite(node, offset, bytes.subarray(0, over));
+    if (length > over) this.extend(file, node, bytes.subarray(over), length - over);
   }
 
   link(from: string, to: string): void {
@@ -820,6 +877,36 @@ class MountedDisk implements Disk {
 
   freeBytes(): number {
     return this.disk.freeBytes();
+  }
+
+  peek(file: FileHandle, length: number): Uint8Array {
+    const node = this.node(file);
+    return node.bytes.slice(0, Math.min(node.length, length));
+  }
+
+  waitUs(): number {
+    return this.disk.ioFaults.waitUs();
+  }
+
+  keepNewestName(): void {
+    this.disk.durability.keepNewest?.();
+  }
+
+  folderWith(notes: object): string | undefined {
+    for (const [path, folder] of this.names.folders) if (folder.notes === notes) return path;
+    return undefined;
+  }
+
+  spare(): void {
+    this.disk.isSpared = true;
+  }
+
+  private bytesBeforeError(call: IoErrors['call'], length: number): number {
+    return this.disk.isSpared ? length : this.disk.ioFaults.bytesBeforeError(call, length);
+  }
+
+  private fail(file: FileHandle, call: IoErrors['call']): never {
+    return this.disk.failCall(this.paths[file] as string, call);
   }
 
   private find(path: string): FileNode {

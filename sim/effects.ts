@@ -8,6 +8,7 @@
 import type { ProcessHit } from '../core/observe-card.ts';
 import type { CallToRepeat, Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
+import type { IoErrors } from './disk-io-faults.ts';
 import type { ConnectionFacts, FaultControl, LinkWeather, Trouble } from './faults.ts';
 import type { HiccupCause } from './hiccups.ts';
 import type { Host } from './host.ts';
@@ -38,7 +39,7 @@ export class Effects {
   readonly lan: Lan;
   readonly life: HostLife;
   readonly connections: ConnectionFaults;
-  private readonly plan: WorldPlan;
+  readonly plan: WorldPlan;
   /** The hosts that effects reach; `null`: all. */
   private within: readonly number[] | null = null;
 
@@ -262,6 +263,22 @@ export class EpisodeControl implements FaultControl {
   failFsyncs(number: number, on: boolean): void {
     const host = this.effects.on(number, ({ disk }) => disk.failFsyncs(on));
     if (on) this.awaits(host, 'failed');
+  }
+  failIo(number: number, errors: IoErrors | null): void {
+    this.hasActed = true;
+    this.effects.on(number, (host) => {
+      host.disk.ioFaults.fail(this.cause, errors);
+      if (errors?.restartsFirst !== true || !host.up) return;
+      // Unlike `crash`, this does not count as an effect. Only a call that fails does.
+      this.effects.life.takeDown(host, false);
+      this.effects.life.bringUp(host);
+    });
+  }
+  stallDisk(number: number, durationUs: number): void {
+    // Healing cannot wake a call that hangs already.
+    const untilUs = Math.min(this.nowUs() + durationUs, this.effects.plan.phases.weatherUs);
+    this.effects.on(number, ({ disk }) => disk.ioFaults.hang(this.cause, untilUs));
+    this.stallFsync(number, untilUs - this.nowUs());
   }
   fillDisk(number: number, roomBytes: number, restarts = true): void {
     this.awaits(

@@ -85,6 +85,7 @@ export class Episodes {
   private lingering: Running[] = [];
   /** Each list by ascending `afterUs`. */
   private readonly onSends: Trigger[] = [];
+  private readonly onRenames: Trigger[] = [];
   private readonly onFsyncs: Trigger[] = [];
   private readonly onRequests: Trigger[] = [];
   private readonly onStatements: Trigger[] = [];
@@ -149,6 +150,10 @@ export class Episodes {
 
   fsyncStarted(host: number, nowUs: number): void {
     this.count(this.onFsyncs, host, nowUs);
+  }
+
+  renamed(host: number, nowUs: number): void {
+    this.count(this.onRenames, host, nowUs);
   }
 
   observed(kind: string, host: number, nowUs: number): void {
@@ -296,6 +301,7 @@ export class Episodes {
     this.lingering = still;
     this.onSends.length = 0;
     this.onFsyncs.length = 0;
+    this.onRenames.length = 0;
     this.onRequests.length = 0;
     this.onStatements.length = 0;
     this.onObservations.clear();
@@ -325,6 +331,7 @@ export class Episodes {
   private listOf(pattern: Pattern, episode: Episode): Trigger[] {
     if (pattern.on === 'send') return this.onSends;
     if (pattern.on === 'fsync') return this.onFsyncs;
+    if (pattern.on === 'rename') return this.onRenames;
     if (pattern.on === 'request') return this.onRequests;
     if (pattern.on === 'statement') return this.onStatements;
     const { kind } = pattern;

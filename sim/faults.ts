@@ -7,6 +7,7 @@ import type { FaultExcuse } from '../core/fault-excuse.ts';
 import type { ProcessHit } from '../core/observe-card.ts';
 import type { CallToRepeat, Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
+import type { IoErrors } from './disk-io-faults.ts';
 import type { DelaySpec, Episode, NetworkPlan, WorldPlan } from './plan.ts';
 import type { AnsweredRequest } from './request-match.ts';
 import type { ConnectionFacts } from './streams/connection-faults.ts';
@@ -123,6 +124,10 @@ export interface FaultControl {
   stallFsync(host: number, durationUs: number): void;
   /** Makes fsyncs of this host fail. Each call with `true` needs one with `false`. */
   failFsyncs(host: number, on: boolean): void;
+  /** Makes reads or writes of this host fail. Null ends what this episode has begun there. @internal */
+  failIo?(host: number, errors: IoErrors | null): void;
+  /** Reads, writes and fsyncs of this host hang for this long, at most until the healing. @internal */
+  stallDisk?(host: number, durationUs: number): void;
   /**
    * Limits the free space on the disk until `freeSpace`. Of several limits, the least counts.
    * @param restarts whether the process is restarted if healing finds the disk still full (default: yes)

@@ -43,6 +43,8 @@ export interface DiskPlan {
    * because they have a checksum of the whole (snapshots).
    */
   readonly rotsAtOnce?: string;
+  /** Whether a file that was written, synced and then renamed may be damaged at once, too. Default: no. */
+  readonly damagesSavedFiles?: boolean;
   /**
    * The part that a power cut loses of the data that no fsync has covered. `false`: all of it. `'ends'`: each
    * file from some point on. Default: any sectors.
@@ -84,9 +86,10 @@ export type Target =
 export interface Pattern {
   /**
    * `request`: a server of programs has just sent its response. `statement`: an SQL statement is about to
-   * write or lock a row. It has the `host`, `step` and `text` of its request.
+   * write or lock a row. It has the `host`, `step` and `text` of its request. `rename`: a file or a folder
+   * was renamed or removed.
    */
-  readonly on: 'fsync' | 'send' | 'observation' | 'request' | 'statement';
+  readonly on: 'fsync' | 'rename' | 'send' | 'observation' | 'request' | 'statement';
   /** For observations: the kind. For requests: `reads`, `writes` or `commits`; absent: any. */
   readonly kind?: string;
   /** For requests: their sender or their server, which may also be a client. */

@@ -75,6 +75,9 @@ export interface Moment {
  */
 export const inFsync: Moment = { match: { on: 'fsync' }, delayUs: [0, 90], nthMax: 24 };
 
+/** A file was just renamed or removed, and no fsync of its folder has covered that yet. */
+export const atRename: Moment = { match: { on: 'rename' }, delayUs: [0, 90], nthMax: 4 };
+
 /** A replica took over a higher term. The term, and often a vote, is on its way to the disk. */
 export const atTermChange: Moment = {
   match: { on: 'observation', kind: 'termChanged' },

@@ -555,6 +555,9 @@ export class World {
           host.touches.meets('full', this.now);
           this.observe(host, { kind: 'diskRefused', file: path, code });
         },
+        failed: (file, call) =>
+          this.observe(this.hosts[id] as Host, { kind: 'diskRefused', file, code: 'EIO', call }),
+        renamed: () => this.episodes.renamed(id, this.now),
       },
       plan.atlas?.includes(id) === true ? (plan.disk.rotsAtOnce ?? '') : null,
       plan.disk.tears !== 'ends',
@@ -924,11 +927,14 @@ export class World {
   }
 
   private takeDown(host: Host, power: boolean): void {
-    // Only the timelines of programs name files.
-    const before = power && this.isTold && this.plan.disk.tears === 'ends' ? host.disk.contents() : null;
+    // The timelines of programs name all lost data. Others name only what a reordering disk did to names.
+    const { tears, reordersNames = false } = this.plan.disk;
+    const before = power && this.isTold && (tears === 'ends' || reordersNames) ? host.disk.contents() : null;
     this.endBoot(host, power);
     if (before === null) return;
-    const losses = lossesBetween(before, host.disk.contents());
+    const losses = lossesBetween(before, host.disk.contents()).filter(
+      ({ how }) => tears === 'ends' || (how !== 'shortened' && how !== 'reverted'),
+    );
     if (losses.length > 0) this.note?.(host, { kind: 'filesLost', losses });
   }
 

@@ -29,7 +29,7 @@ const when = z.union([
   z.looseObject({ atUs: count }),
   z.looseObject({
     match: z.looseObject({
-      on: z.enum(['fsync', 'send', 'observation', 'request', 'statement']),
+      on: z.enum(['fsync', 'rename', 'send', 'observation', 'request', 'statement']),
       kind: z.string().optional(),
       host: count.optional(),
       step: z.string().optional(),

@@ -102,6 +102,7 @@ const host: Weigh = {
   damageFound: (_, mine) => (mine ? as('host', 72) : as('host', 32)),
   snapshotRewritten: (_, mine) => (mine ? as('host', 40) : null),
   rejoined: (_, mine) => (mine ? as('host', 62) : null),
+  filesLost: (_, mine) => (mine ? as('host', 70) : null),
   diskRefused: (_, mine) => (mine ? as('host', 71) : null),
   threw: () => as('host', 79),
 };

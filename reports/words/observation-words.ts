@@ -252,7 +252,8 @@ const world = {
   fsynced: (o) => `had ${exact(o.length)} bytes of ${shortValue(o.file)} durable`,
   folderSynced: (o) => `had the names in ${shortValue(o.folder === '' ? '/' : o.folder)} durable`,
   damaged: (o) => `had bytes ${exact(o.from)}–${exact(o.to - 1)} of ${shortValue(o.file)} damaged`,
-  diskRefused: (o) => `was refused by its disk (${shortValue(o.code)})`,
+  diskRefused: (o) =>
+    `${o.call === undefined ? 'was refused by its disk' : `could not ${oneLine(o.call)} ${oneLine(o.file)}`} (${shortValue(o.code)})`,
   connectionHit: (o, name) => `had its connection to ${name(o.server)}:${o.port} ${o.how}`,
   addressChanged: (o) => `moved from ${shortValue(o.from)} to ${shortValue(o.to)}`,
   faultStarted: (o) => `saw ${shortValue(o.fault)} begin`,

@@ -7,6 +7,7 @@ import { drift, wallJump } from './clocks.ts';
 import * as connections from './connections.ts';
 import * as crashes from './crashes.ts';
 import { deployment } from './deployments.ts';
+import { diskStall, readError, writeError } from './disk-io.ts';
 import {
   diskFull,
   diskFullForAWhile,
@@ -37,6 +38,8 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
     leaderCrash,
     crashAtElection,
     crashes.powerCutInChange,
+    crashes.crashAtRename,
+    crashes.powerCutAtRename,
   ],
   lostAnswers: [lostAnswer],
   lateAnswers: [lateAnswer],
@@ -71,6 +74,9 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
   fsyncStalls: [fsyncStall, leaderFsyncStall, fsyncStallInVote],
   isolatedStalledLeaders: [isolatedStalledLeader],
   fsyncErrors: [fsyncError],
+  readErrors: [readError],
+  writeErrors: [writeError],
+  diskStalls: [diskStall],
   fullDisks: [diskFull, diskFullForAWhile],
   damage: [rotted, misdirectedWrite],
   rottingSnapshots: [snapshotRotted],

@@ -12,6 +12,7 @@ import type { Fault, Nemesis } from '../faults.ts';
 import {
   afterElection,
   atElection,
+  atRename,
   atTermChange,
   atVote,
   drawTrigger,
@@ -78,6 +79,16 @@ export const powerCutInChange = down(
   'A server loses its power just after it adopts a new list of members, during a membership change.',
   true,
 );
+export const crashAtRename = down(
+  'crash-at-rename',
+  "A server's process dies just after it has renamed or removed a file.",
+  false,
+);
+export const powerCutAtRename = down(
+  'power-cut-at-rename',
+  'A server loses its power just after it has renamed or removed a file.',
+  true,
+);
 export const leaderCrash = down('leader-crash', "The leader's process dies.", false);
 export const minorityRestart = down(
   'minority-restart',
@@ -93,7 +104,14 @@ export const outage = down('outage', 'One server is down for a very long time.',
 
 /** Whether an episode of a built-in fault may cost this host the writes that no fsync has covered. */
 export function mayCutPower({ fault, when, target }: Episode, host: number): boolean {
-  const cutting = [powerCut, powerCutInFsync, powerCutInVote, powerCutInChange, majorityRestart];
+  const cutting = [
+    powerCut,
+    powerCutInFsync,
+    powerCutInVote,
+    powerCutInChange,
+    powerCutAtRename,
+    majorityRestart,
+  ];
   if (!cutting.some(({ id }) => id === fault)) return false;
   return 'hosts' in target
     ? target.hosts.includes(host)
@@ -126,6 +144,8 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
  * @param options.power share of power cuts among the crashes of random servers, 0 … 1 (default 0.5). Leaders
  *   lose their process, and crashes aimed at an fsync, a vote or a change are power cuts.
  * @param options.aimedAtFsync share of power cuts aimed at an fsync in flight (default 0)
+ * @param options.aimedAtRename share aimed at a file that was just renamed or removed (default 0). `power`
+ *   applies to these, too.
  * @param options.aimedAtVote share aimed at a vote that is being written or given (default 0)
  * @param options.aimedAtElection share that hits a leader within 60 ms of its election (default 0)
  * @param options.aimedAtChange share that hits a server at any step of a change of the members (default 0)
@@ -140,6 +160,7 @@ export function crashes(
     readonly downMs?: Span;
     readonly power?: number;
     readonly aimedAtFsync?: number;
+    readonly aimedAtRename?: number;
     readonly aimedAtVote?: number;
     readonly aimedAtElection?: number;
     readonly aimedAtChange?: number;
@@ -153,6 +174,7 @@ export function crashes(
     downMs: [200, 2_000],
     power: 0.5,
     aimedAtFsync: 0,
+    aimedAtRename: 0,
     aimedAtVote: 0,
     aimedAtElection: 0,
     aimedAtChange: 0,
@@ -163,6 +185,7 @@ export function crashes(
   checkAmounts('crashes()', options, {
     power: part,
     aimedAtFsync: part,
+    aimedAtRename: part,
     aimedAtVote: part,
     aimedAtElection: part,
     aimedAtChange: part,
@@ -174,7 +197,14 @@ export function crashes(
   );
 }
 
-type Share = 'power' | 'aimedAtFsync' | 'aimedAtVote' | 'aimedAtElection' | 'aimedAtChange' | 'leader';
+type Share =
+  | 'power'
+  | 'aimedAtFsync'
+  | 'aimedAtRename'
+  | 'aimedAtVote'
+  | 'aimedAtElection'
+  | 'aimedAtChange'
+  | 'leader';
 
 function crashKinds(shares: Readonly<Record<Share, number>>): StormKind[] {
   const inFsyncShare = share(shares.aimedAtFsync);
@@ -182,9 +212,11 @@ function crashKinds(shares: Readonly<Record<Share, number>>): StormKind[] {
   const atElectionShare = share(shares.aimedAtElection);
   const inChangeShare = share(shares.aimedAtChange);
   const leaderShare = share(shares.leader);
+  const atRenameShare = share(shares.aimedAtRename);
+  const cutsAtRename = Math.round(atRenameShare * shares.power);
   const rest = Math.max(
     0,
-    1_000 - inFsyncShare - inVoteShare - atElectionShare - inChangeShare - leaderShare,
+    1_000 - inFsyncShare - inVoteShare - atElectionShare - inChangeShare - leaderShare - atRenameShare,
   );
   const cuts = Math.round((rest * share(shares.power)) / 1_000);
   return [
@@ -195,6 +227,8 @@ function crashKinds(shares: Readonly<Record<Share, number>>): StormKind[] {
     aimedKind(crashAtElection, atElectionShare, [atElection, afterElection]),
     aimedKind(powerCutInChange, inChangeShare, [inChange]),
     crashKind(leaderCrash, leaderShare, selected('leader')),
+    aimedKind(crashAtRename, atRenameShare - cutsAtRename, [atRename]),
+    aimedKind(powerCutAtRename, cutsAtRename, [atRename]),
   ];
 }
 

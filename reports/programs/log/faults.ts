@@ -14,7 +14,9 @@ export function faultEntries(record: RunRecord): readonly Draft[] {
     const names = listOf(fault.hosts.map((host) => hostName(host, record)));
     const ofNetwork = networkEffect(record, fault, names, observedIn(record, fault.seq));
     const effect =
-      ofNetwork === undefined ? (onProcess(record, fault) ?? onSurroundings(record, fault)) : ofNetwork;
+      ofNetwork === undefined
+        ? (onData(record, fault) ?? onProcess(record, fault) ?? onSurroundings(record, fault))
+        : ofNetwork;
     if (effect === null) return [];
     const { host, what, inPresent, lasts, kills = false } = effect;
     const subject = host === null ? '' : `${hostName(host, record)} `;
@@ -36,6 +38,18 @@ function lengthOf({ fromUs, toUs }: RecordedFault): string {
   return toUs === Infinity ? 'from here on' : `for ${preciseDuration(toUs - fromUs)}, until ${instant(toUs)}`;
 }
 
+/** Damage comes with a crash, but the crash alone would not explain what the program reads afterwards. */
+function onData(record: RunRecord, fault: RecordedFault): Effect | null {
+  const found = observedIn(record, fault.seq).filter(({ observation }) => observation.kind === 'damaged');
+  const [first] = found;
+  if (first === undefined) return null;
+  const files = found.map(({ observation }) => `/${oneLine((observation as ObservationOf<'damaged'>).file)}`);
+  const damage = `${listOf([...new Set(files)])} corrupted`;
+  const crash = onProcess(record, fault);
+  if (crash === null) return { host: first.host, what: `had ${damage}`, lasts: null };
+  return { ...crash, what: `${crash.what} and had ${damage}`, inPresent: `has ${damage}` };
+}
+
 /** Faults of any name can crash or pause a process, so the observations of their event decide. */
 function onProcess(record: RunRecord, fault: RecordedFault): Effect | null {
   const found = observedIn(record, fault.seq).filter(({ observation: { kind } }) =>
@@ -43,6 +57,10 @@ function onProcess(record: RunRecord, fault: RecordedFault): Effect | null {
   );
   const [first] = found;
   if (first === undefined) return null;
+  if (fault.args?.['restartsFirst'] === 1) {
+    const errors = onSurroundings(record, fault);
+    return errors && { ...errors, what: `${hostName(first.host, record)} restarted, and ${errors.what}` };
+  }
   const { kind } = first.observation;
   const did = clauseOf(record, first.observation);
   const names = listOf(found.map(({ host }) => hostName(host, record)));
@@ -131,6 +149,12 @@ function wordsFor(
       return `${links} failed and recovered every 40 ms`;
     case 'fsync-error':
       return `fsyncs of ${names} failed`;
+    case 'read-error':
+      return `reads from the disk of ${names} failed`;
+    case 'write-error':
+      return `writes to the disk of ${names} failed`;
+    case 'disk-stall':
+      return `the disk of ${names} hung`;
     case 'hiccup':
       return `${names} was prone to hiccups (${preciseDuration(Number(args['stillUs']))} each)`;
     case 'disk-full-for-a-while':

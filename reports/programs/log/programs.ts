@@ -113,8 +113,8 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
     case 'crashed':
       return { kind: 'host', text: text(), isBad: true, isCrash: true };
     case 'diskRefused': {
-      const { file, code } = observation as ObservationOf<'diskRefused'>;
-      const what = code === 'ENOSPC' ? 'had no room for all that it wrote to' : 'could not fsync';
+      const { file, code, call = 'fsync' } = observation as ObservationOf<'diskRefused'>;
+      const what = code === 'ENOSPC' ? 'had no room for all that it wrote to' : `could not ${call}`;
       return { kind: 'host', text: `${what} /${oneLine(file)} (${code})`, isBad: true, isDiskError: true };
     }
     case 'timerRan':

@@ -4,6 +4,7 @@ import type { Nemesis } from '../../../sim/faults.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { driftingClocks, jumpingWallClocks } from '../../../sim/nemesis/clocks.ts';
 import { crashes, majorityRestarts, minorityRestarts } from '../../../sim/nemesis/crashes.ts';
+import { diskStalls, readErrors, writeErrors } from '../../../sim/nemesis/disk-io.ts';
 import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { leaderChurn } from '../../../sim/nemesis/leader-churn.ts';
@@ -41,6 +42,9 @@ export const namedFaults: ReadonlyMap<string, Nemesis> = new Map([
   ['client-crashes', clientFaults({ crash: 1 })],
   ['client-pauses', clientFaults({ pause: 1 })],
   ['leader-churn', leaderChurn()],
+  ['read-errors', readErrors()],
+  ['write-errors', writeErrors()],
+  ['disk-stalls', diskStalls()],
 ]);
 
 /** Also takes the spelling of scenario files, `lossyLinks`, and that of reports, `lossy`. */

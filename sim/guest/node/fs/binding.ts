@@ -2,6 +2,7 @@
  * The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of
  * the machine.
  */
+import { isBuiltInProgram } from '../../checkout/own-code.ts';
 import type { Binding } from '../../engine/binding.ts';
 import type { Device } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';
@@ -59,6 +60,7 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
   const watches = new HostWatches(guest);
   const image = new Image(guest.machine, program.name);
   const volume = new Volume(ports, image, watches, () => process().umask());
+  if (program.process === undefined && isBuiltInProgram(program.entry)) volume.disk.spare();
   const trace = FileTrace.of(guest, volume);
   const files = new OpenFiles(
     volume,

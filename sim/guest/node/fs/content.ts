@@ -6,7 +6,7 @@ import type { Path } from './paths.ts';
 import { textOf } from './paths.ts';
 import { Problem } from './problems.ts';
 import type { Steps } from './steps.ts';
-import { call, callOpen, fsync } from './steps.ts';
+import { call, callOpen, fsync, transfer } from './steps.ts';
 import type { FileTrace } from './trace.ts';
 import { copyMode, descriptorOf } from './validity.ts';
 import type { Volume } from './volume.ts';
@@ -40,7 +40,9 @@ export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Arra
     ): Steps<number> {
       const descriptor = descriptorOf(file);
       const into = viewOf(buffer).subarray(offset, offset + length);
-      const bytes = yield* call('read', () => files.read(descriptor, length, positionOf(position), into));
+      const bytes = yield* transfer('read', files.isOnDisk(descriptor), () =>
+        files.read(descriptor, length, positionOf(position), into),
+      );
       if (bytes.buffer !== into.buffer) into.set(bytes);
       filled(into.subarray(0, bytes.length));
       return bytes.length;
@@ -48,7 +50,7 @@ export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Arra
     *readBuffers(file: number, buffers: readonly ArrayBufferView[], position: unknown): Steps<number> {
       const descriptor = descriptorOf(file);
       const total = buffers.reduce((sum, { byteLength }) => sum + byteLength, 0);
-      const bytes = yield* call('read', () => {
+      const bytes = yield* transfer('read', files.isOnDisk(descriptor), () => {
         if (buffers.length === 0) throw new Problem('EINVAL');
         return files.read(descriptor, total, positionOf(position));
       });
@@ -84,7 +86,7 @@ export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Arra
       const [source, target] = [textOf(from), textOf(to)];
       const [fullSource, fullTarget] = [at(source), at(target)];
       const { O_RDONLY, O_WRONLY, O_CREAT, O_EXCL, O_TRUNC, S_IFMT } = constants;
-      const copying = <T>(act: () => T): Steps<T> => call('copyfile', act, source, target);
+      const copying = <T>(act: () => T): Steps<T> => transfer('copyfile', true, act, source, target);
       const input = yield* copying(() => files.open(fullSource, O_RDONLY, 0));
       let output: number | null = null;
       try {
@@ -104,7 +106,8 @@ export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Arra
         for (let copied = 1; copied > 0;) {
           copied = yield* copying(() => {
             const bytes = files.read(input, CHUNK_BYTES, null);
-            return bytes.length === 0 ? 0 : files.write(output!, bytes, null);
+            for (let done = 0; done < bytes.length;) done += files.write(output!, bytes.subarray(done), null);
+            return bytes.length;
           });
         }
       } catch (error) {
@@ -159,7 +162,7 @@ function* write(
   const descriptor = descriptorOf(file);
   const user = files.isLog(descriptor) ? undefined : trace?.user;
   const act = (): number => files.write(descriptor, bytes, positionOf(position), user);
-  if (!files.isLog(descriptor)) return yield* call('write', act);
+  if (!files.isLog(descriptor)) return yield* transfer('write', files.isOnDisk(descriptor), act);
   // Node's threads write at once, so a line survives a `process.exit` that follows it.
   const written = act();
   return yield* call('write', () => written);
@@ -179,7 +182,9 @@ function* sync({ files, trace }: Surroundings, name: string, descriptor: number)
 function* readText({ files }: Surroundings, descriptor: number): Steps<string> {
   const parts: Uint8Array[] = [];
   for (;;) {
-    const part = yield* call('read', () => files.read(descriptor, CHUNK_BYTES, null));
+    const part = yield* transfer('read', files.isOnDisk(descriptor), () =>
+      files.read(descriptor, CHUNK_BYTES, null),
+    );
     parts.push(part);
     if (part.length < CHUNK_BYTES) return viewOf(parts.length === 1 ? part : Buffer.concat(parts)).toString();
   }

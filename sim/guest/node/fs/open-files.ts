@@ -1,6 +1,6 @@
 /** The open files of a program, by descriptor. */
 import { dirname } from 'node:path/posix';
-import type { FileHandle } from '../../../../core/ports.ts';
+import type { DiskError, FileHandle } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Descriptors, Device } from '../../program/descriptors.ts';
 import { readNow, writeNow } from '../../program/descriptors.ts';
@@ -171,6 +171,11 @@ export class OpenFiles {
     return bytes;
   }
 
+  /** False for pipes, devices and the files of the image, which no fault of the disk reaches. */
+  isOnDisk(descriptor: number): boolean {
+    return typeof this.#files[descriptor - FIRST]?.handle === 'number';
+  }
+
   isLog(descriptor: number): boolean {
     return this.#inherited.get(descriptor) === 'log';
   }
@@ -204,7 +209,8 @@ export class OpenFiles {
       disk.write(file.handle, at, bytes, bytes.length);
     } catch (error) {
       written = disk.size(file.handle) - at;
-      if (written <= 0) throw error;
+      // An overwrite that fails with EIO has written nothing.
+      if (written <= 0 || (at < size && (error as DiskError).code === 'EIO')) throw error;
     }
     if (position === null) file.position = at + written;
     this.#wrote(file, bytes.subarray(0, written), user);
@@ -241,7 +247,8 @@ export class OpenFiles {
     if (handle !== null)
       return { now: () => disk.fsyncNow(handle), start: (token) => disk.fsync(handle, token) };
     if (found.kind === 'file') return { now: () => 0, start: null };
-    const name = this.#volume.nameOf(path);
+    // The folder may have been renamed since it was opened.
+    const name = disk.folderWith(found.notes) ?? this.#volume.nameOf(path);
     // A folder of the image without changes.
     if (disk.entry(name) === null) return { now: () => 0, start: null };
     return { now: () => disk.fsyncFolderNow(name), start: (token) => disk.fsyncFolder(name, token) };
@@ -287,7 +294,9 @@ export class OpenFiles {
   #install(folder: string): void {
     if (!isInstalled(folder)) return;
     const place = this.#volume.locate(folder);
-    if (place.found === null) this.#volume.makeFolder(place, 0o755);
+    if (place.found !== null) return;
+    this.#volume.makeFolder(place, 0o755);
+    this.#volume.disk.keepNewestName();
   }
 
   #file(descriptor: number): OpenFile {

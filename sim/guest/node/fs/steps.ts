@@ -4,6 +4,7 @@
  * that does not wait may see half of a file.
  */
 import type { DiskError } from '../../../../core/ports.ts';
+import type { ProgramDisk } from '../../../program-disk.ts';
 import { stopIfEnded } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
 import { timingOf } from '../../program/timing.ts';
@@ -14,7 +15,7 @@ import { named, systemCall } from './problems.ts';
 export type Steps<T> = Generator<Step, T, unknown>;
 
 type Step =
-  | ({ readonly kind: 'call' } & SystemCall)
+  | ({ readonly kind: 'call'; readonly mayHang?: boolean } & SystemCall)
   | { readonly kind: 'fsync'; readonly name: string; readonly find: () => Sync };
 
 /** The duration of a system call in microseconds. Mostly the data is in memory. */
@@ -27,6 +28,24 @@ const BLOCKING_US = 10;
 /** One system call. */
 export function* call<T>(name: string, act: () => T, path?: string, dest?: string): Steps<T> {
   return (yield { kind: 'call', name, path, dest, act: () => systemCall(name, act, path, dest) }) as T;
+}
+
+/** A system call that reads or writes. @param mayHang whether it waits for a stalled disk */
+export function* transfer<T>(
+  name: string,
+  mayHang: boolean,
+  act: () => T,
+  path?: string,
+  dest?: string,
+): Steps<T> {
+  return (yield {
+    kind: 'call',
+    name,
+    path,
+    dest,
+    mayHang,
+    act: () => systemCall(name, act, path, dest),
+  }) as T;
 }
 
 /** The system call `open`. Timelines show its flags, because they decide whether it is exclusive. */
@@ -47,6 +66,17 @@ export function* fsync(name: string, find: () => Sync): Steps<void> {
   yield { kind: 'fsync', name, find: () => systemCall(name, find) };
 }
 
+/** The rest of a stall of the disk. A program that blocks runs ahead of the world, so it has spent a part. */
+function stallOf(guest: Guest): { readonly spentUs: number; readonly leftUs: number } {
+  const waitUs = (guest.ports.disk as ProgramDisk).waitUs();
+  const spentUs = waitUs === 0 ? 0 : Math.min(waitUs, guest.clockUs - guest.ports.clock.monotonicUs());
+  return { spentUs, leftUs: waitUs - spentUs };
+}
+
+function hangUs(guest: Guest, step: Step): number {
+  return step.kind === 'call' && step.mayHang === true ? stallOf(guest).leftUs : 0;
+}
+
 /**
  * Runs all steps at once. Their duration blocks the program's event loop.
  * @param isFree whether a system call takes no time
@@ -58,8 +88,11 @@ export function runNow<T>(guest: Guest, steps: Steps<T>, isFree: (name: string) 
     const step = result.value;
     let value: unknown;
     try {
-      if (step.kind === 'fsync') guest.spend(systemCall(step.name, step.find().now));
+      if (step.kind === 'fsync')
+        guest.spend(Math.max(0, systemCall(step.name, step.find().now) - stallOf(guest).spentUs));
       else {
+        const waitUs = hangUs(guest, step);
+        if (waitUs > 0) guest.spend(waitUs);
         value = noted(guest, step)();
         if (!isFree(step.name)) guest.spend(BLOCKING_US);
       }
@@ -97,7 +130,12 @@ function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unkn
   const act = step.kind === 'call' ? noted(guest, step) : null;
   const random = timingOf(guest.ports);
   const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : CALL_US;
-  guest.work(random.between(min, max) + (guest.program.beforeFileCall?.() ?? 0), () => {
+  const finish = (): void => {
+    const waitUs = hangUs(guest, step);
+    if (waitUs > 0) {
+      guest.work(waitUs, finish);
+      return;
+    }
     let value: unknown;
     try {
       if (step.kind === 'fsync') {
@@ -110,7 +148,8 @@ function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unkn
       return;
     }
     resume(null, value);
-  });
+  };
+  guest.work(random.between(min, max) + (guest.program.beforeFileCall?.() ?? 0), finish);
 }
 
 function startSync(guest: Guest, name: string, { start, now }: Sync, resume: (error: unknown) => void): void {

@@ -63,7 +63,7 @@ export class FileTrace {
     const entry = disk.entry(name);
     if (entry === null || entry.isFolder) return null;
     const file = disk.open(name);
-    const text = new TextDecoder().decode(disk.read(file, 0, BYTES_MAX));
+    const text = new TextDecoder().decode(disk.peek(file, BYTES_MAX));
     disk.close(file);
     return entry.size > BYTES_MAX ? `${text}…` : text;
   }

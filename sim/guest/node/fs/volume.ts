@@ -3,7 +3,8 @@
  * before it changes. Everything that is written is subject to the disk's fault model (sim/disk.ts).
  */
 import { dirname } from 'node:path/posix';
-import type { Disk, FileHandle, Ports } from '../../../../core/ports.ts';
+import type { FileHandle, Ports } from '../../../../core/ports.ts';
+import type { ProgramDisk } from '../../../program-disk.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { HostWatches } from './host-watches.ts';
 import type { Image } from './image.ts';
@@ -31,11 +32,11 @@ export class Volume {
     this.#image = image;
   }
 
-  get disk(): Required<Disk> {
+  get disk(): ProgramDisk {
     const { disk } = this.#ports;
     if (disk.entry === undefined)
       throw unsupported('node:fs on a disk that keeps logs only', 'Use the disk of the simulated world.');
-    return disk as Required<Disk>;
+    return disk as ProgramDisk;
   }
 
   get nowMs(): number {
@@ -213,6 +214,7 @@ export class Volume {
       }
       // As in overlay file systems of containers: a copy gets its name only when it is complete.
       this.disk.fsyncNow(file);
+      this.disk.keepNewestName();
     } catch (error) {
       this.disk.unlink(name);
       throw error;
