@@ -11,6 +11,7 @@ import { isAtEnd } from './at-end.ts';
 import { checkDelay, checkedNetwork } from './check-conditions.ts';
 import { checkNames } from './check-names.ts';
 import { checkNumbers } from './check-numbers.ts';
+import { checkDisk } from './disk-plan.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
@@ -41,6 +42,7 @@ const fields: NamesOf<Omit<ScenarioSpec, 'extraFaults'>> = {
   faults: true,
   network: true,
   fsync: true,
+  disk: true,
   rhoPpm: true,
   properties: true,
   reach: true,
@@ -240,6 +242,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
   if (network.delay !== undefined) checkDelayNames(name, 'network.delay', network.delay);
   if (spec.fsync !== undefined) checkDelayNames(name, 'fsync', spec.fsync);
   checkDelay('scenario()', 'fsync', spec.fsync);
+  checkDisk('scenario()', spec.disk);
 
   const listed = spec.properties.filter(
     (one, _, all) => one.isDefault !== true || !all.some(({ id, isDefault }) => id === one.id && !isDefault),
@@ -272,6 +275,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     nemeses,
     network: checkedNetwork('scenario()', network),
     fsync: spec.fsync,
+    disk: spec.disk,
     rhoPpm,
     driftPpm: spec.rhoPpm ?? traitsOf(system).conditions.driftPpm,
   };

@@ -24,6 +24,7 @@ import { streamOf, type Stream } from '../../../sim/random.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
+import { damagePlanOf } from './disk-plan.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
 import { missingSelector } from './missing-selector.ts';
@@ -49,6 +50,7 @@ export interface PlanSource {
   readonly nemeses: readonly (Fault | Nemesis)[];
   readonly network: Partial<NetworkPlan>;
   readonly fsync: DelaySpec | undefined;
+  readonly disk?: 'ordered' | 'reordering' | undefined;
   /** How much faults may change the rate of clocks, and how much it differs without any. */
   readonly rhoPpm: number;
   readonly driftPpm: number;
@@ -105,7 +107,8 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
       disk: {
         fsync: source.fsync ?? wanted.fsync ?? usualFsync,
         ...conditions.disk,
-        ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
+        ...(source.disk === 'reordering' && { reordersNames: true }),
+        ...(atlas.length > 0 && damagePlanOf(system)),
       },
       clocks: drawClocks(servers + clients, drift, conditions, stream('clocks')),
       episodes,

@@ -26,6 +26,7 @@ import { checkList, checkNumbers } from './check-numbers.ts';
 import { missingSelector } from './missing-selector.ts';
 import { checkNames } from './check-names.ts';
 import { drawClocks } from './conditions.ts';
+import { checkDisk, damagePlanOf, diskOf } from './disk-plan.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
 import { traitsOf } from './runtime-of.ts';
@@ -62,6 +63,8 @@ export interface ExactRun {
   readonly network?: Partial<NetworkPlan>;
   /** A varying duration of fsyncs, as in `scenario()`. */
   readonly fsync?: DelaySpec;
+  /** As in `scenario()`. Default: the disk of the scenario. */
+  readonly disk?: 'ordered' | 'reordering';
   /** Clocks that drift, by host. Default: none. */
   readonly driftPpm?: { readonly [host: string]: number };
   /** Servers of each group, for a system that runs several. Default: drawn. */
@@ -84,7 +87,7 @@ export interface ExactFault {
   readonly forMs?: number;
   /**
    * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its response is sent), `statement` (SQL is
-   * about to write or lock a row), or an observation such as `voted`.
+   * about to write or lock a row), `rename` (or removal of a file), or an observation such as `voted`.
    */
   readonly on?: {
     readonly event: string;
@@ -143,6 +146,7 @@ const runFields: NamesOf<ExactRun> = {
   quorum: true,
   network: true,
   fsync: true,
+  disk: true,
   driftPpm: true,
   groups: true,
   messageMs: true,
@@ -230,6 +234,7 @@ class Exactly {
     );
     const network = checkedNetwork('exactly()', this.#run.network ?? {});
     checkDelay('exactly()', 'fsync', this.#run.fsync);
+    checkDisk('exactly()', this.#run.disk);
     checkNumbers('exactly()', this.#run.driftPpm, forAll(this.#run.driftPpm, drift), 'driftPpm.');
     const drifts = Object.entries(this.#run.driftPpm ?? {}).map(
       ([host, ppm]) => [this.#host('driftPpm', host), ppm] as const,
@@ -261,6 +266,7 @@ class Exactly {
       const { mode = 'closed' } = usualPlan().clients[0] ?? {};
       const delay = givenDelay ?? constant(usual.network.delay);
       const fsync = givenFsync ?? constant(usual.disk.fsync);
+      const { disk = diskOf(usual.disk) } = this.#run;
       const episodes = faults.map(({ episode }, i) => ({ id: i + 1, ...episode }));
       if (quorumUs > 0 && phases.quorum.length < hosts) {
         const random = streamOf(seed, 'plan/phases');
@@ -286,7 +292,8 @@ class Exactly {
           disk: {
             fsync: this.#run.fsync ?? fsync,
             ...traitsOf(system).conditions.disk,
-            ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
+            ...(disk === 'reordering' && { reordersNames: true }),
+            ...(atlas.length > 0 && damagePlanOf(system)),
           },
           clocks,
           episodes,
@@ -364,7 +371,11 @@ class Exactly {
     afterUs: number,
   ): Episode['when'] {
     const match: Pattern =
-      event === 'fsync' || event === 'send' || event === 'request' || event === 'statement'
+      event === 'fsync' ||
+      event === 'rename' ||
+      event === 'send' ||
+      event === 'request' ||
+      event === 'statement'
         ? { on: event, ...request }
         : { on: 'observation', kind: event };
     return {

@@ -129,7 +129,7 @@ export interface System<C = unknown> extends RuntimeHolder {
   /**
    * Part of the paths of files that have their own checksum (snapshots), so that each is valid or invalid as
    * a whole. Damage may hit them as soon as they are durable. Other files are damaged only in the part that
-   * was durable before the last fsync of their folder.
+   * was durable before the last fsync of their folder. Default: files that were synced and then renamed.
    */
   readonly rotsAtOnce?: string;
   /**
@@ -249,6 +249,11 @@ export interface ScenarioSpec {
   readonly network?: Partial<NetworkPlan>;
   /** Duration of an fsync (default 0.1–1 ms, one in 200 up to 20 ms more). */
   readonly fsync?: DelaySpec;
+  /**
+   * Which unsynced creations, renames and removals of files survive a power cut. `'ordered'` (default): all
+   * up to some point, as on ext4. `'reordering'`: any of them, as POSIX allows.
+   */
+  readonly disk?: 'ordered' | 'reordering';
   /**
    * Bound of the clocks' drift in ppm (default 10,000: 1 %). Each host draws its drift within it. Clocks of
    * `services()` drift only if you set it, or by a fault.

@@ -27,7 +27,11 @@ export function calmPlan(scenario: Scenario, { servers, operations, events, seed
       clients: clients.length,
       wire: 'structured',
       network: { delay: atOnce, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0, reorderMaxUs: 0 },
-      disk: { fsync: atOnce, tears: false },
+      disk: {
+        fsync: atOnce,
+        tears: false,
+        ...(world.disk.reordersNames === true && { reordersNames: true }),
+      },
       clocks: world.clocks.map((clock) => ({ ...clock, driftPpm: 0 })),
       episodes: [],
       phases: { weatherUs: LENGTH_US, quorumUs: 0, allUs: 0, quorum: [] },

@@ -3,6 +3,7 @@
  * to seeds, so that it survives changes of the code. So each simpler form is tried with several seeds, and
  * kept if enough of them show the violation.
  */
+import { diskOf } from '../author/disk-plan.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
 import type { Episode } from '../../../sim/plan.ts';
@@ -188,7 +189,7 @@ class Writing {
 /** Fields that may be left out, the hardest to read first. */
 const optional = [
   ...(['configuration', 'network', 'fsync', 'driftPpm', 'groups', 'messages', 'clients'] as const),
-  ...(['quorum', 'healMs'] as const),
+  ...(['quorum', 'healMs', 'disk'] as const),
 ];
 
 function changing(list: 'faults' | 'operations', i: number, field: 'atMs' | 'forMs') {
@@ -257,6 +258,7 @@ function wholeRun(scenario: Scenario, shown: Shown): ExactRun {
     }),
     ...(!isSame(world.network, calmNetwork(usual.network)) && { network: world.network }),
     ...(!isSame(world.disk.fsync, constant(usual.disk.fsync)) && { fsync: world.disk.fsync }),
+    ...(diskOf(world.disk) !== diskOf(usual.disk) && { disk: diskOf(world.disk) }),
     ...(drifting.length > 0 && { driftPpm: Object.fromEntries(drifting) }),
     ...(faults.length > 0 && { faults }),
     ...(operations.length > 0 && { operations }),

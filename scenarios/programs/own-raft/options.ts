@@ -45,6 +45,8 @@ export interface RaftOptions extends Pick<
   readonly durationMs?: number;
   /** Whether replicas crash and lose power. That is only fair if they keep their state on a disk. */
   readonly crashes: boolean;
+  /** As in `scenario()`. With `'reordering'`, a power cut may lose any of the unsynced changes to names. */
+  readonly disk?: 'ordered' | 'reordering';
   /** Translates messages whose names or encoding Stormglass does not know. */
   readonly message?: ReadMessage;
   /** Faults in place of the usual ones. */
@@ -75,6 +77,7 @@ export function checkOptions(options: RaftOptions): void {
     startMs: true,
     durationMs: true,
     crashes: true,
+    disk: true,
     message: true,
     faults: true,
     from: true,

@@ -7,6 +7,7 @@ import { stateMachineSafety } from '../../../properties/raft/state-machine-safet
 import { voteOnce } from '../../../properties/raft/vote-once.ts';
 import { raftProgress } from '../../../properties/services/raft-progress.ts';
 import { raftFaults } from '../../../sim/nemesis/raft-faults.ts';
+import { checkDisk } from '../../engine/author/disk-plan.ts';
 import type { Scenario, Workload } from '../../engine/author/scenario.ts';
 import { scenario } from '../scenario.ts';
 import { callerFolder } from '../services/caller-folder.ts';
@@ -29,6 +30,7 @@ const VISITS_EVERY = 4;
  */
 export function raftScenario(options: RaftOptions): Scenario {
   checkOptions(options);
+  checkDisk('raftScenario()', options.disk);
   const { name = 'raft', electionMs, startMs = 0, crashes = false } = options;
   const { faults = raftFaults({ electionMs, startMs, crashes }) } = options;
   const from = options.from === undefined ? callerFolder(raftScenario) : folderAt(options.from);
@@ -42,6 +44,7 @@ export function raftScenario(options: RaftOptions): Scenario {
     ...(clients !== null && { clients: CLIENTS, workload: loadOf(clients) }),
     // A client's request over UDP would be applied twice, which Raft alone does not prevent.
     network: { duplicationPpm: 0 },
+    ...(options.disk !== undefined && { disk: options.disk }),
     faults,
     properties: [
       electionSafety,

@@ -1,10 +1,20 @@
-/** Where the disks of programs follow Linux: a full disk, and write-back. */
+/** Where the disks of programs follow Linux: a full disk, write-back, names and errors. */
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario } from '../../index.ts';
-import { crashes, fullDisks, scenario, services } from '../../index.ts';
+import {
+  crashes,
+  damage,
+  diskStalls,
+  fullDisks,
+  readErrors,
+  redis,
+  scenario,
+  services,
+  writeErrors,
+} from '../../index.ts';
 import { observedRun } from './machines.test-support.ts';
 
 function worldOf(app: string, spec: Partial<Parameters<typeof scenario>[0]>): Scenario {
@@ -137,4 +147,63 @@ describe('write-back', () => {
     expect((await outcomes(29_000)).size).toBeGreaterThan(1);
     expect((await outcomes(31_000, true)).size).toBeGreaterThan(1);
   });
+});
+
+describe('the option disk', () => {
+  const app = (syncs: boolean): string => `
+    const numbers = fs.readdirSync('/data').map(Number).filter((n) => n > 0);
+    if (fs.existsSync('/data/begun') && numbers.length === 0) console.log('lost');
+    const folder = await fs.promises.open('/data');
+    for (let n = Math.max(0, ...numbers) + 1; ; n += 1) {
+      fs.writeFileSync('/data/new', 'state', { flush: true });
+      await fs.promises.rename('/data/new', '/data/' + n);
+      if (${syncs}) await folder.sync();
+      await fs.promises.rm('/data/' + (n - 1), { force: true });
+      await folder.sync();
+      fs.writeFileSync('/data/begun', '');
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    }`;
+  const faults = [crashes({ everyMs: 100, downMs: 5, power: 1, aimedAtRename: 1 })];
+
+  test.each([
+    ['reordering', false, true],
+    ['reordering', true, false],
+    ['ordered', false, false],
+  ] as const)('%s, with an fsync before the old state is removed: %s', async (disk, syncs, loses) => {
+    const { lines, findings } = await observedRun(worldOf(app(syncs), { disk, faults }));
+    expect(findings).toEqual([]);
+    expect(lines.includes('lost')).toBe(loses);
+  });
+
+  test('is checked', () => {
+    expect(() => worldOf('', { disk: 'posix' as never })).toThrow("disk must be 'ordered' or 'reordering'");
+  });
+});
+
+test('a program that reads its state only at its start meets read errors and damage', async () => {
+  const from = folderWith({
+    'app.mjs': `import fs from 'node:fs';
+      try { console.log(fs.readFileSync('state', 'latin1') === 'good' ? 'good' : 'damaged'); }
+      catch ({ code }) { console.log(code); }
+      fs.writeFileSync('new', 'good', { flush: true });
+      fs.renameSync('new', 'state');
+      setInterval(() => {}, 1_000);`,
+  });
+  const process = services({ app: { run: './app.mjs', replicas: 3 } }, { from });
+  const faults = [readErrors({ everyMs: 200, lastMs: 50 }), damage({ everyMs: 500, downMs: 10 })];
+  const { lines } = await observedRun(worldOf('', { process, faults }));
+  expect(new Set(lines)).toEqual(new Set(['ENOENT', 'good', 'EIO', 'damaged']));
+});
+
+test('no read or write of a built-in server fails', async () => {
+  const from = folderWith({
+    'app.mjs': `import net from 'node:net';
+      setInterval(() => net.connect(6379, 'cache').on('error', () => {}).end('INCR n\\r\\n').resume(), 50);`,
+  });
+  const process = services({ app: './app.mjs', cache: redis({ appendonly: true }) }, { from });
+  const faults = [readErrors, writeErrors, diskStalls].map((make) =>
+    make({ everyMs: 400, lastMs: 200, only: 'cache' }),
+  );
+  const run = await observedRun(worldOf('', { process, faults }));
+  expect([...run.findings, ...run.of('diskRefused')]).toEqual([]);
 });
