@@ -152,3 +152,25 @@ export const rejoinsAtOnce: PlantedBug = {
   scenarios: ['copies-on-bad-disks'],
   parts: raftRule({ mayRejoin: () => true }),
 };
+
+/** The log's next segment rests on the snapshot, and may survive a power cut without it. */
+export const snapshotFolderNotSynced: PlantedBug = {
+  id: 'snapshot-folder-not-synced',
+  mistake: 'A snapshot counts as durable after its rename, without an fsync of its folder.',
+  source: 'ClickHouse Keeper',
+  breaks: ['committed-durable', 'process-alive'],
+  scenarios: ['one-node', 'disk-full'],
+  parts: {
+    make(ports, options) {
+      const { disk } = ports;
+      let isSnapshot = false;
+      replace(disk, 'rename', (rename) => (from, to) => {
+        rename(from, to);
+        isSnapshot = to.includes('snapshot-');
+      });
+      // An fsync of the parent takes as long, and does not cover the name.
+      replace(disk, 'fsyncFolder', (sync) => (folder, token) => sync(isSnapshot ? '' : folder, token));
+      return new Replica(ports, options);
+    },
+  },
+};

@@ -1,11 +1,13 @@
 /** Disks that stall, fail, fill up and rot. */
 import { crashes, majorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
+import { readErrors, writeErrors } from '../../../sim/nemesis/disk-io.ts';
 import { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls, isolatedStalledLeaders } from '../../../sim/nemesis/disks.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { mix } from '../../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
+import { crashesAtRenames } from './crashes-at-renames.ts';
 import { replicated } from './standards.ts';
 
 export const disks: readonly Scenario[] = [
@@ -48,6 +50,7 @@ export const disks: readonly Scenario[] = [
     faults: [
       crashes({ everyMs: [150, 900], downMs: [5, 400], power: 1, aimedAtFsync: 0.6 }),
       majorityRestarts({ everyMs: [2_000, 5_000], downMs: [20, 300] }),
+      crashesAtRenames,
     ],
     reach: ['crashed-in-fsync', 'torn-tail-cut', 're-elected', 'restarted-from-snapshot'],
   }),
@@ -58,13 +61,15 @@ export const disks: readonly Scenario[] = [
   replicated({
     name: 'fsync-errors',
     summary:
-      'Fsyncs fail, so servers stop and restart, and they also lose power. No server may rely on data whose fsync failed.',
+      'Fsyncs, writes and reads fail, so servers stop and restart, and they also lose power. No server may rely on data whose fsync failed.',
     durationMs: 15_000,
     workload: mix({ put: 6, get: 3, delete: 1 }, { thinkMs: [5, 60] }),
     faults: [
       fsyncErrors({ everyMs: [400, 2_000], lastMs: [20, 1_000] }),
       crashes({ everyMs: [800, 3_000], downMs: [20, 500], power: 0.8 }),
       majorityRestarts({ everyMs: [4_000, 8_000], downMs: [20, 300] }),
+      writeErrors({ lastMs: [20, 600] }),
+      readErrors({ lastMs: [20, 300] }),
     ],
     reach: ['disk-failed', 're-elected', 'crashed-in-fsync'],
   }),
@@ -79,6 +84,7 @@ export const disks: readonly Scenario[] = [
     faults: [
       fullDisks({ everyMs: [400, 2_000], lastMs: [100, 1_200] }),
       crashes({ everyMs: [800, 3_000], downMs: [20, 500], power: 0.5 }),
+      crashesAtRenames,
     ],
     reach: ['disk-was-full', 'disk-failed', 're-elected', 'snapshot-taken'],
   }),
@@ -125,6 +131,7 @@ export const disks: readonly Scenario[] = [
       outages({ perMs: 4_000, lastMs: [300, 2_000], atMs: [500, 3_000] }),
       crashes({ everyMs: [700, 2_500], downMs: [20, 500], power: 0.5, leader: 0.6 }),
       partitions({ everyMs: [2_000, 5_000], lastMs: [300, 1_500] }),
+      readErrors({ lastMs: [300, 1_500] }),
     ],
     reach: ['snapshot-rewritten', 'snapshot-damaged', 'repaired', 'snapshot-installed'],
   }),
@@ -149,6 +156,9 @@ export const disks: readonly Scenario[] = [
       fullDisks({ everyMs: [2_000, 5_000], lastMs: [50, 600] }),
       fsyncStalls({ everyMs: [3_000, 7_000] }),
       partitions({ everyMs: [3_000, 6_000], lastMs: [200, 1_000] }),
+      readErrors({ everyMs: [3_000, 7_000], lastMs: [20, 300] }),
+      writeErrors({ everyMs: [3_000, 7_000], lastMs: [20, 300] }),
+      crashesAtRenames,
     ],
     reach: [
       'damage-found',

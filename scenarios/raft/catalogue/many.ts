@@ -2,6 +2,7 @@
 import { timings } from '../../../core/errors.ts';
 import { raftSafety } from '../../../properties/raft/groups.ts';
 import { crashes, majorityRestarts, minorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
+import { readErrors, writeErrors } from '../../../sim/nemesis/disk-io.ts';
 import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { duplicatingLinks, lossyLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
@@ -15,6 +16,7 @@ import { harmlessFaults } from '../../engine/author/vary.ts';
 import { acrossGroups, mix } from '../../engine/author/workload.ts';
 import { busyGroups } from '../replica/busy-groups.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';
+import { crashesAtRenames } from './crashes-at-renames.ts';
 import { replicated, safety, safetyAndProgress } from './standards.ts';
 
 /**
@@ -86,6 +88,9 @@ export const many: readonly Scenario[] = [
       fsyncErrors({ everyMs: [2_000, 5_000], lastMs: [20, 400] }),
       fullDisks({ everyMs: [2_000, 5_000], lastMs: [50, 400] }),
       fsyncStalls({ everyMs: [4_000, 8_000], lastMs: [200, 1_000] }),
+      readErrors({ everyMs: [3_000, 7_000], lastMs: [20, 300] }),
+      writeErrors({ everyMs: [3_000, 7_000], lastMs: [20, 300] }),
+      crashesAtRenames,
     ],
     reach: [
       'fsync-shared',

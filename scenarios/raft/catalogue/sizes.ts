@@ -8,6 +8,7 @@ import type { Scenario } from '../../engine/author/scenario.ts';
 import { acrossGroups, mix } from '../../engine/author/workload.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';
 import { replica } from '../replica/replica-system.ts';
+import { crashesAtRenames } from './crashes-at-renames.ts';
 import { replicated } from './standards.ts';
 
 export const sizes: readonly Scenario[] = [
@@ -28,6 +29,7 @@ export const sizes: readonly Scenario[] = [
       fsyncErrors({ everyMs: [2_000, 5_000], lastMs: [20, 300] }),
       fsyncStalls({ everyMs: [2_000, 5_000], lastMs: [200, 1_000], leader: 0, inVote: 0 }),
       pauses(),
+      crashesAtRenames,
     ],
     reach: [
       'crashed-in-fsync',
