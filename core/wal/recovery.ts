@@ -59,6 +59,8 @@ export interface ReadableLog extends KeptLog {
   readonly lastSequence: number;
   /** Segments that count, oldest first. Older ones are left over from a compaction. */
   readonly counted: readonly number[];
+  /** The newest segment has taken a batch, which it does only once its name is durable. */
+  readonly hasDurableName: boolean;
   /** The newest segment says that a repair is under way. */
   readonly repairing: boolean;
 }
@@ -259,6 +261,7 @@ class Replay {
       unvouched: this.#unvouched(newest),
       lastSequence: this.#expected - 1,
       counted: counted.map((segment) => segment.header.file),
+      hasDurableName: this.#expected - 1 > newest.header.durableSequence,
       repairing: newest.header.repairing,
     };
   }

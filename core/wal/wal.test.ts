@@ -610,3 +610,24 @@ test('the log agrees with a model through any sequence of writes, crashes and co
     { numRuns: 200 },
   );
 });
+
+test.each(['segment', 'snapshot'])(
+  'recovery names no segment before the name of the %s under it is durable',
+  (kind) => {
+    const before = new MemoryDisk();
+    const { wal } = openReady(before);
+    wal.write(batch(1, 2, [entry(1, 1)]));
+    drain(wal, before);
+    if (kind === 'snapshot') wal.saveSnapshot(snapshotAt(5, 1));
+    else wal.rebase(0, 0, 1, 2, [entry(1, 1)]);
+    wal.synced(before.complete() ?? 0, null);
+
+    const disk = before.afterProcessCrash();
+    const rename = vi.spyOn(disk, 'rename');
+    const { wal: next } = open(disk);
+    // The newest fsync is that of the new segment's bytes.
+    next.synced(disk.complete(disk.fsyncsInFlight - 1) ?? 0, null);
+    expect(rename).not.toHaveBeenCalled();
+    expect(drain(next, disk)).toEqual([{ kind: 'ready' }]);
+  },
+);

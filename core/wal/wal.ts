@@ -322,6 +322,10 @@ export class Wal {
     this.#snapshotIndex = recovered.snapshot?.index ?? 0;
     this.#repairing = recovered.repairing;
     this.#records.lastSequence = lastSequence;
+    // The new segment rests on a snapshot or on older segments. After a crash of the process, their names may
+    // be only in the page cache, and a power cut could keep the new name without them.
+    const restsOnUnsyncedName = continued === null ? recovered.base > 0 : !continued.hasDurableName;
+    if (restsOnUnsyncedName) this.#folder.syncFoundNames();
     if (continued === null) this.#startWholeSegment(newest + 1, recovered, null);
     else this.#startTailSegment(newest + 1, continued);
   }
