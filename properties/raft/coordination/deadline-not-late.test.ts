@@ -138,6 +138,14 @@ describe('deadline-not-late', () => {
     expect(run.wait(8 * second).entry().findings).toEqual([]);
   });
 
+  test('gives a session its time again after an outage, but no more', () => {
+    const run = new Script().opened().wait(20 * second);
+    run.elect(0, 1, 1, 1, [0, 1]).commit(0, 2, 1, true);
+    expect(run.wait(9 * second).entry().findings).toEqual([]);
+    run.wait(2 * second).entry();
+    expect(run.only().rule).toBe('session-not-ended');
+  });
+
   test('gives a leader that has restarted from a snapshot the whole time again', () => {
     const run = new Script().opened().wait(9 * second);
     run.restart(0, { term: 1, votedFor: 0, base: 1, baseTerm: 1, terms: [] });

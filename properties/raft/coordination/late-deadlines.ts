@@ -8,11 +8,13 @@
  *   (1 − ρ)
  *
  * Each later entry judges the deadlines of clients that are gone. A replica arms a deadline when it applies
- * the entry that set it, or restores a snapshot that contains it.
+ * the entry that set it, or restores a snapshot that contains it. A session counts from the end of the last
+ * possible outage, if that is later.
  */
 import type { Envelope, ObservationOf, OfBarrier } from '../../../core/observe.ts';
 import type { Evidence } from '../../finding.ts';
 import type { Handlers, JudgedCount, Watch, WatchContext } from '../../property.ts';
+import { PossibleOutages } from './possible-outages.ts';
 import { Proposers } from './proposers.ts';
 import { LogOrder } from './log-order.ts';
 import type { Seen } from './seen.ts';
@@ -109,6 +111,7 @@ export class LateDeadlines implements Watch {
   readonly #order = new LogOrder();
   readonly #listeners = new Map<DeadlineKind, Listener>();
   readonly #proposers = new Proposers();
+  readonly #outages: PossibleOutages;
   readonly #leases = new Map<string, Deadline>();
   readonly #sessions = new Map<number, Deadline>();
   /** By the log index of the request. */
@@ -134,6 +137,7 @@ export class LateDeadlines implements Watch {
       ...this.#ofSessions(),
       ...this.#ofBarriers(),
     };
+    this.#outages = new PossibleOutages(this.#proposers, rhoPpm);
   }
 
   /** Shared by all properties of a run. */
@@ -154,6 +158,7 @@ export class LateDeadlines implements Watch {
         for (const deadline of this.#all) if (deadline.o.index <= o.index) deadline.arm(e);
       },
       applied: (o, e) => {
+        this.#outages.applied(o, e);
         if (o.session > 0 && !o.repeated) this.#renew(this.#sessions.get(o.session), o, e);
         if (e.at >= this.#notBefore && this.#order.isFirst(o.index, e)) this.#judge(o);
       },
@@ -323,7 +328,8 @@ export class LateDeadlines implements Watch {
     const { leader, boot, at, readyAt } = append;
     for (const deadline of this.#all) {
       const { kind, lengthUs } = deadline;
-      const endsAt = deadline.armedAt(leader, boot) + lengthUs * this.#stretch;
+      const runsSince = kind === 'session' ? this.#outages.endedAt(leader) : 0;
+      const endsAt = Math.max(deadline.armedAt(leader, boot), runsSince) + lengthUs * this.#stretch;
       if (at <= Math.max(endsAt, readyAt) + this.#lookUs) continue;
       this.#listeners.get(kind)?.late({ kind, start: deadline, lengthUs, entry: index, term, leader, at });
     }

@@ -327,7 +327,7 @@ export const limits: Section = {
     {
       id: 'deadline-not-late',
       promise:
-        "This is the rule of [`lease-not-late`](#lease-not-late) for the core's other deadlines: that of a client's session, of a wait for a lock, and of a barrier's generation. When such a deadline has passed, the leader appends an entry for the timeout by its next heartbeat.",
+        "This is the rule of [`lease-not-late`](#lease-not-late) for the core's other deadlines: that of a client's session, of a wait for a lock, and of a barrier's generation. When such a deadline has passed, the leader appends an entry for the timeout by its next heartbeat. After an outage of the group, a session may last its whole time to live again.",
       history: [
         ['c0 opens a session that expires after 10 seconds of silence, and then crashes.', lead, open(2, c0)],
         [
