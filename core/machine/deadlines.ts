@@ -41,6 +41,8 @@ export class Deadlines implements DeadlineSink {
    * after it has passed.
    */
   #notBeforeUs = never;
+  /** Time that the deadlines of sessions do not include yet. It is added late, because it grows often. */
+  #postponedUs = 0;
 
   /** @param rhoPpm bound of the clocks' drift, in parts per million. */
   constructor(rhoPpm: number) {
@@ -57,6 +59,7 @@ export class Deadlines implements DeadlineSink {
    * already.
    */
   arm(kind: DeadlineKind, id: DeadlineId, version: number, ttlUs: number): void {
+    if (this.#postponedUs > 0) this.#moveSessions();
     const ofKind = this.#armed[kind];
     const armed = ofKind.get(id);
     if (armed !== undefined && armed.version === version) return;
@@ -75,6 +78,16 @@ export class Deadlines implements DeadlineSink {
     this.#armed[kind].delete(id);
   }
 
+  /** Gives the sessions that are armed now more time. */
+  postponeSessions(byUs: number): void {
+    this.#postponedUs += byUs;
+  }
+
+  #moveSessions(): void {
+    for (const armed of this.#armed.session.values()) armed.atUs += this.#postponedUs;
+    this.#postponedUs = 0;
+  }
+
   /** A time before which nothing is due; `Number.MAX_SAFE_INTEGER` if nothing is armed. */
   nextAtUs(): number {
     return this.size === 0 ? never : this.#notBeforeUs;
@@ -87,6 +100,7 @@ export class Deadlines implements DeadlineSink {
    */
   due(nowUs: number, term: number, max: number): readonly DueDeadline[] {
     if (nowUs < this.#notBeforeUs || this.size === 0) return nothingDue;
+    if (this.#postponedUs > 0) this.#moveSessions();
     const found: Armed[] = [];
     let earliest = never;
     for (const ofKind of Object.values(this.#armed)) {

@@ -275,20 +275,34 @@ describe('a replica', () => {
   test('proposes the expiry of a session that is not renewed', () => {
     const alone = new Alone().lead();
     const session = alone.open();
-    alone.now += 31_000_000;
-    alone.replica.wake(0);
-    alone.settle();
+    alone.wait(31_000_000);
     alone.put(session, 1);
     alone.settle();
     expect(alone.sent.at(-1)).toMatchObject({ value: { error: 'SESSION_NOT_OPEN' } });
   });
 
+  test.each([
+    ['is paused', 60_000_000],
+    ['cannot commit', 50_000],
+  ])('does not count the time in which it %s against a session', (_, stepUs) => {
+    const alone = new Alone().lead();
+    alone.open();
+    alone.wait(10_000_000);
+    alone.request({ kind: 'keepAlive', session: 99 });
+    for (let us = 0; us < 60_000_000; us += stepUs) {
+      alone.now += stepUs;
+      alone.replica.wake(0);
+    }
+    alone.wait(18_000_000);
+    expect(alone.all('sessionEnded')).toEqual([]);
+    alone.wait(3_000_000);
+    expect(alone.all('sessionEnded')).toHaveLength(1);
+  });
+
   test('applies only commands that its machine has decoded, also expiries', () => {
     const alone = new Alone({ machine: () => new Wrapping() }).lead();
     const session = alone.open();
-    alone.now += 31_000_000;
-    alone.replica.wake(0);
-    alone.settle();
+    alone.wait(31_000_000);
     expect(alone.all('sessionEnded')).toHaveLength(1);
     expect(session).toBe(2);
   });
