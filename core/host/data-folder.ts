@@ -288,6 +288,23 @@ export function requireUsable(path: string, write?: () => void): void {
   }
 }
 
+/** File systems put these at the root of a new volume: ext4, ZFS, NetApp's NFS, NTFS and those of macOS. */
+const namesOfVolumes: ReadonlySet<string> = new Set([
+  'lost+found',
+  '.zfs',
+  '.snapshot',
+  'System Volume Information',
+  '$RECYCLE.BIN',
+  '.fseventsd',
+  '.Spotlight-V100',
+  '.Trashes',
+]);
+
+/** The names in a folder, without those that belong to its file system. */
+export function contentsOf(path: string): readonly string[] {
+  return readdirSync(path).filter((name) => !namesOfVolumes.has(name));
+}
+
 /**
  * A folder without an identity must be empty. Otherwise a log that lost its identity would be used by a new
  * replica.
@@ -297,7 +314,7 @@ function requireNew(path: string, joins: boolean): void {
     name === 'joined.json'
       ? joins && (readJson(path, 'boots.json') as Boots | null)?.log !== true
       : /^(lock|boots\.json|.*\.aside)/.test(name);
-  const strange = readdirSync(path).filter((name) => !isOfFirstStart(name));
+  const strange = contentsOf(path).filter((name) => !isOfFirstStart(name));
   if (strange.length === 0) return;
   throw new HostError(
     'FOLDER_DAMAGED',

@@ -17,7 +17,7 @@ import type { RecoveredLog } from '../wal/contract.ts';
 import { folderOfGroup, segmentsAmong } from '../wal/file-names.ts';
 import { Wal } from '../wal/wal.ts';
 import { parseAddress } from './address.ts';
-import { folderFormat, makeFolder, unusable } from './data-folder.ts';
+import { contentsOf, folderFormat, makeFolder, unusable } from './data-folder.ts';
 import { FileDisk } from './file-disk.ts';
 import { HostError } from './host-error.ts';
 import { writeJoined } from './join.ts';
@@ -110,7 +110,7 @@ export async function restoreAs(options: RestoreOptions): Promise<number> {
 function makeEmpty(folder: string): boolean {
   try {
     const isNew = mkdirSync(folder, { recursive: true }) !== undefined;
-    if (readdirSync(folder).length === 0) return isNew;
+    if (contentsOf(folder).length === 0) return isNew;
   } catch (error) {
     throw unusable(folder, error);
   }
@@ -120,7 +120,7 @@ function makeEmpty(folder: string): boolean {
 /** A folder that was there before stays: it may be a mount point. */
 function clear(folder: string, isNew: boolean): void {
   try {
-    const paths = isNew ? [folder] : readdirSync(folder).map((name) => join(folder, name));
+    const paths = isNew ? [folder] : contentsOf(folder).map((name) => join(folder, name));
     for (const path of paths) rmSync(path, { recursive: true, force: true });
   } catch {
     // The first error matters more. No replica starts in the rest, because its identity is written last.

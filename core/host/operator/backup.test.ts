@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { waitMs } from '../../../build/time-limits.ts';
@@ -93,4 +93,17 @@ test('a backup is complete or absent, and restore refuses one that is damaged', 
   await Promise.all([group.stop(all[0]!), group.stop(all[1]!)]);
   await expect(backUp()).rejects.toThrow('replica 2: it has no quorum');
   expect(readdirSync(group.root).filter((name) => name.startsWith('other'))).toEqual([]);
+});
+
+test('replicas start, join and are restored on new volumes', async () => {
+  for (const name of ['n0', 'joined', 'second'])
+    mkdirSync(join(group.root, name, 'lost+found'), { recursive: true, mode: 0o700 });
+  await group.startAll();
+  const client = group.client();
+  await client.put('a', 1);
+  const address = `127.0.0.1:${(await freePorts(1))[0]}`;
+  await Promise.all([group.join(address), client.changeMembers({ add: [address] })]);
+  await backUp();
+  expect(await (await restored(to, 'second')).get('a')).toMatchObject({ value: 1 });
+  expect(readdirSync(join(group.root, 'second'))).toContain('lost+found');
 });
