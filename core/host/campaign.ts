@@ -35,10 +35,6 @@ const passing: ReadonlySet<string> = new Set([
   'UNKNOWN',
   'NOT_GRANTED',
   'STALE_TOKEN',
-  'SESSION_NOT_OPEN',
-  'NOT_LEADER',
-  'NOT_MEMBER',
-  'TRANSFERRING',
   'LEASE_TOO_SHORT',
 ]);
 

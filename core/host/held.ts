@@ -1,4 +1,5 @@
 /** Work under a lock, with promises (core/client/held-lock.ts has the rules). */
+import { errorOf } from '../client/answers.ts';
 import type { Sent } from '../client/client.ts';
 import { holderOf } from '../client/election.ts';
 import { HeldLock } from '../client/held-lock.ts';
@@ -42,7 +43,7 @@ export interface Held {
 
 /** The lock was not acquired, or it was lost. */
 export class LockError extends Error {
-  /** `BUSY` | `TIMEOUT` | `CANCELLED` | `LOST` | `UNKNOWN`, or the name of a refusal (`QUEUE_FULL` …). */
+  /** `BUSY` | `TIMEOUT` | `CANCELLED` | `LOST` | `UNKNOWN`, or another code of locks in the manual. */
   readonly code: string;
   constructor(code: string, message: string) {
     super(`${code}: ${message}`);
@@ -219,9 +220,9 @@ export class HeldLocks {
       this.#host.changed();
     });
     if (!granted) {
-      const { error = 'LOST' } = (answer ?? {}) as { readonly error?: string };
-      const why = error === 'LOST' ? 'the lease is over' : JSON.stringify(answer);
-      throw new LockError(error, `${name} was not acquired again: ${why}.`);
+      const error = errorOf(answer);
+      if (error !== null && error !== 'SESSION_NOT_OPEN') throw refusalError(name, answer);
+      throw new LockError('LOST', `${name} was not acquired again: the lease is over.`);
     }
     try {
       return await work();
@@ -238,7 +239,6 @@ function endError(name: string, how: LockEnd, answer: unknown): LockError {
     readonly timeout?: boolean;
     readonly cancelled?: boolean;
     readonly closed?: boolean;
-    readonly error?: string;
   };
   if (reported.closed === true) return closedError(name);
   if (how === 'lost') return new LockError('LOST', `the lease of ${name} ended while the work ran.`);
@@ -250,8 +250,36 @@ function endError(name: string, how: LockEnd, answer: unknown): LockError {
   if (reported.busy === true) return new LockError('BUSY', `another client holds ${name}.`);
   if (reported.timeout === true) return new LockError('TIMEOUT', `${name} did not become free in time.`);
   if (reported.cancelled === true) return new LockError('CANCELLED', `the wait for ${name} was cancelled.`);
-  const { error = 'NOT_GRANTED' } = reported;
-  return new LockError(error, `${name} was refused${valuesOf(answer ?? {})}.${nextAfter(error)}`);
+  return refusalError(name, answer);
+}
+
+/** These refusals are codes of a `LockError`. The others only say why the group did not take the request. */
+const lockRefusals: ReadonlySet<string> = new Set([
+  'STALE_TOKEN',
+  'NOT_OWNER',
+  'ALREADY_QUEUED',
+  'LEASE_TOO_SHORT',
+  'LEASE_TTL_OUT_OF_RANGE',
+  'WAIT_OUT_OF_RANGE',
+  'QUEUE_FULL',
+  'TOO_MANY_LOCKS',
+  'REENTRY_LIMIT',
+  'NAME_TOO_LONG',
+  'TOO_MANY_SESSIONS',
+  'BAD_COMMAND',
+]);
+
+function refusalError(name: string, answer: unknown): LockError {
+  const error = errorOf(answer);
+  // Only its name can make a request for a lock too large.
+  const code = error === 'ENTRY_TOO_LARGE' ? 'NAME_TOO_LONG' : error;
+  if (code !== null && lockRefusals.has(code))
+    return new LockError(code, `${name} was refused${valuesOf(answer)}.${nextAfter(code)}`);
+  const last = code === null ? '' : ` The last refusal was ${code}.`;
+  return new LockError(
+    'NOT_GRANTED',
+    `no leader accepted the request for ${name} in time.${last} Try again.`,
+  );
 }
 
 function closedError(name: string): LockError {
