@@ -124,6 +124,8 @@ export type CoreErrorCode =
   | 'LEARNER_BEHIND'
   | 'NO_QUORUM'
   | 'ENTRY_TOO_LARGE'
+  /** The write would take the keys and values above the leader's quota. */
+  | 'QUOTA_EXCEEDED'
   | 'NOT_LEADER'
   | 'NOT_MEMBER'
   /** The request needs an operator's certificate. */

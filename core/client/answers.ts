@@ -33,9 +33,14 @@ export function isWantOfRoom(code: string): boolean {
   return code === 'UNCOMMITTED_FULL' || code === 'TOO_MANY_PROPOSALS' || code === 'LOG_FULL';
 }
 
-/** Whether no replica accepts the request, however often it is repeated. */
+/** Whether it is no use to repeat the request. */
 export function isFinal(code: string): boolean {
-  return code === 'ENTRY_TOO_LARGE' || code === 'NOT_OPERATOR' || code === 'MEMBER_TOO_OLD';
+  return (
+    code === 'ENTRY_TOO_LARGE' ||
+    code === 'QUOTA_EXCEEDED' ||
+    code === 'NOT_OPERATOR' ||
+    code === 'MEMBER_TOO_OLD'
+  );
 }
 
 /** Whether this replica can never answer the read, although another one may. */

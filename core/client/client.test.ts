@@ -726,3 +726,17 @@ test('a change of the members whose leader was deposed may still happen', () => 
   bench.wait(6_000 * ms);
   expect(bench.ended).toMatchObject([{ id: 1, outcome: 'info' }]);
 });
+
+test.each([
+  ['both', 'fail'],
+  ['only the second', 'info'],
+])('if the quota refuses %s of two attempts, the write ends with %s', (refused, outcome) => {
+  const bench = new Bench();
+  const earlier = bench.start();
+  bench.wait(300 * ms);
+  bench.welcome(1);
+  const later = bench.request();
+  if (refused === 'both') bench.refuse(earlier, 0, 'QUOTA_EXCEEDED');
+  bench.refuse(later, 1, 'QUOTA_EXCEEDED');
+  expect(bench.ended).toMatchObject([{ outcome, value: { error: 'QUOTA_EXCEEDED' } }]);
+});

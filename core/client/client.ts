@@ -347,12 +347,16 @@ export class Client {
     // A leader that is deposed in the middle of a change refuses it, and the next one may finish it.
     if (message.code === 'NOT_LEADER' && call.op?.f === 'changeMembers') call.maybe = true;
     if (call.traits.isRead && isBeyondReplica(message.code)) return this.#askAnother(nowUs, call, peer);
+    const isCurrent = call.state === 'sent' && call.peer === peer && call.attempt === message.attempt;
+    // A later attempt may find room, so only its answer tells the outcome.
+    if (message.code === 'QUOTA_EXCEEDED' && !isCurrent && call.open.length > 0) return;
     if (isFinal(message.code)) {
       if (call.op !== null) this.#giveUp(call);
+      if (call.kind === 'operation') this.#giveTurn(nowUs);
       return;
     }
     // This is the refusal of an earlier attempt; the current one goes on.
-    if (call.state !== 'sent' || call.peer !== peer || call.attempt !== message.attempt) return;
+    if (!isCurrent) return;
     if (this.#dispatcher.redirect(nowUs, call, peer, message.leader)) return;
     if (isElsewhere(message.code)) this.#dispatcher.turnFrom(peer);
     call.hops = 0;

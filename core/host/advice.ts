@@ -9,6 +9,7 @@ const next: { readonly [code: string]: string } = {
   BAD_COMMAND:
     'One of its arguments has the wrong type. Names are strings, numbers are whole, and a value is either.',
   TOO_MANY_KEYS: `Delete keys, ${raise('keys')}`,
+  QUOTA_EXCEEDED: 'The group is full. Delete keys, or let an operator raise --quota-bytes of its replicas.',
   TOO_MANY_SESSIONS: `Close clients, ${raise('sessions')}`,
   TOO_MANY_LOCKS: `Release locks, ${raise('locksHeld')}`,
   TOO_MANY_BARRIERS: `Remove barriers, ${raise('barriers')}`,

@@ -26,6 +26,7 @@ import type { Log } from './log-to.ts';
 import { withCheckedMachine } from './machine-fit.ts';
 import type { MemberList } from './member-list.ts';
 import { Membership } from './membership.ts';
+import { MemoryShare } from './memory-share.ts';
 import type { Network } from './network.ts';
 import { Admin } from './operator/admin.ts';
 import { warningsTo } from './operator/warnings.ts';
@@ -70,6 +71,7 @@ export class Host implements RunningReplica {
   readonly #notice: (line: string) => void;
   readonly #router: Router;
   readonly #membership: Membership;
+  readonly #memory = new MemoryShare();
   #leaving: NodeJS.Immediate | null = null;
   readonly #envelope: Envelope;
   #sentProgress = 0;
@@ -145,6 +147,7 @@ export class Host implements RunningReplica {
         rhoPpm,
         founders: founders === 0 ? [] : founding,
         memberHosts: this.#membership,
+        defaultQuota: () => this.#memory.quotaBytes,
         ...withCheckedMachine(options.replica),
       },
     );
@@ -213,7 +216,15 @@ export class Host implements RunningReplica {
   }
 
   status(): ReplicaStatus {
-    return this.#admin.status();
+    return {
+      ...this.#admin.status(),
+      storedBytes: this.#replica.storedBytes,
+      quotaBytes: this.#quotaBytes(),
+    };
+  }
+
+  #quotaBytes(): number {
+    return this.#options.replica?.quotaBytes ?? this.#memory.quotaBytes;
   }
 
   async whyNotReady(): Promise<string | null> {
@@ -235,6 +246,7 @@ export class Host implements RunningReplica {
   async #end(): Promise<void> {
     this.#timers.stop();
     this.#admin.stop();
+    this.#memory.release();
     clearInterval(this.#progressTimer);
     if (this.#leaving !== null) clearImmediate(this.#leaving);
     const steps = [
@@ -271,6 +283,7 @@ export class Host implements RunningReplica {
     this.#envelope.at = systemClock.monotonicUs();
     try {
       react(this.#envelope.at);
+      this.#memory.use(this.#replica.storedBytes);
       this.#folder.raiseFormat(this.#replica.level);
       this.#membership.follow();
       this.#admin.afterEvent(this.#replica.leader >= 0);
@@ -312,6 +325,14 @@ export class Host implements RunningReplica {
       case 'damageFound': {
         const { code, message } = observation as ObservationOf<'damageFound'>;
         this.#notice(message.startsWith(code) ? message : `${code}: ${message}`);
+        break;
+      }
+      case 'refused': {
+        const { code } = observation as ObservationOf<'refused'>;
+        if (code === 'QUOTA_EXCEEDED')
+          this.#notice(
+            `${code}: a write did not fit the quota of ${this.#quotaBytes()} bytes. Delete keys, or raise --quota-bytes.`,
+          );
         break;
       }
       case 'rejoined':

@@ -17,7 +17,11 @@ export class OperationError extends Error {
 }
 
 /** Replicas send these before the request enters the log. They say more than `FAILED`. */
-const namedFailures: ReadonlySet<string | null> = new Set(['NOT_OPERATOR', 'MEMBER_TOO_OLD']);
+const namedFailures: ReadonlySet<string | null> = new Set([
+  'NOT_OPERATOR',
+  'MEMBER_TOO_OLD',
+  'QUOTA_EXCEEDED',
+]);
 
 /** @param refusal has an `error`, and the values that led to it */
 export function refused(operation: string, refusal: unknown, outcome: Outcome = 'ok'): OperationError {

@@ -25,6 +25,10 @@ export interface ReplicaStatus {
   readonly alarms: readonly string[];
   /** The number of connected clients. */
   readonly clients: number;
+  /** The bytes of all keys and values. */
+  readonly storedBytes?: number;
+  /** While this replica leads, it refuses writes that take `storedBytes` above this. */
+  readonly quotaBytes?: number;
   /** The other members. */
   readonly peers: readonly {
     readonly id: number;

@@ -92,6 +92,10 @@ export interface Machine {
   isReserved(command: unknown): boolean;
   /** The lowest level (core/level.ts) of a replica that can restore the present state. Default: the first. */
   level?(): number;
+  /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
+  storedBytes?(): number;
+  /** How much a command from `decode` would add to `storedBytes` now; 0 or less if it needs no room. */
+  growthBy?(command: unknown): number;
   /** Short text for people: `put k7 = 41`. */
   describe(command: unknown): string;
 }

@@ -359,6 +359,22 @@ class GroupMachine implements SlicingMachine, Effects {
     }
   }
 
+  storedBytes(): number {
+    return this.#state.registers.bytes + this.#state.siblings.bytes;
+  }
+
+  growthBy(decoded: unknown): number {
+    const command = decoded as DecodedCommand;
+    if (command.kind !== 'request' || !('value' in command.op)) return 0;
+    const { sessions, registers, siblings } = this.#state;
+    const { number, op } = command;
+    const session = sessions.find(command.session);
+    // Such a request is not executed. It may have been earlier, so it must get the machine's answer.
+    if (session === undefined || sessions.remembered(session, number) !== undefined) return 0;
+    const hasSiblings = op.f === 'putSiblings' || op.f === 'casSiblings';
+    return hasSiblings ? siblings.growthBy(op) : registers.growthBy(op.key, op.value);
+  }
+
   level(): number {
     return this.#state.level;
   }

@@ -10,13 +10,32 @@ import { compareWrittenText, readText, writeText } from './plain-data.ts';
 export interface ValueCodec<Value> {
   write(writer: ByteWriter, value: Value): void;
   read(reader: ByteReader, key: string): Value;
-  /** Only small values are packed, because each read decodes them and each packing copies them. */
+  /** Small values share a buffer. Each other one gets its own, so that packing a page does not copy it. */
   isSmall(value: Value): boolean;
 }
 
 export interface MapEntry<Value> {
   readonly key: string;
   readonly value: Value;
+}
+
+/** An entry whose value is not small. It is kept outside the heap (off-heap.ts says why). */
+class LargeEntry<Value> implements MapEntry<Value> {
+  readonly key: string;
+  readonly bytes: Uint8Array;
+  readonly #codec: ValueCodec<Value>;
+
+  constructor(codec: ValueCodec<Value>, { key, value }: MapEntry<Value>) {
+    scratch.reset();
+    codec.write(scratch, value);
+    this.key = key;
+    this.bytes = scratch.finish();
+    this.#codec = codec;
+  }
+
+  get value(): Value {
+    return this.#codec.read(new ByteReader(this.bytes), this.key);
+  }
 }
 
 /** An entry, or the offset at which it is packed. Its length in bytes comes before that offset. */
@@ -105,8 +124,7 @@ export class MapPage<Value> {
     scratch.reset();
     for (let index = 0; index < slots.length; index += 1) {
       const slot = slots[index]!;
-      if (typeof slot === 'number' || this.#codec.isSmall(slot.value))
-        slots[index] = this.#addToScratch(index);
+      if (!(slot instanceof LargeEntry)) slots[index] = this.#addToScratch(index);
     }
     this.#packed = new ByteWriter(scratch.length + spareBytes(scratch.length, slots.length));
     this.#packed.raw(scratch.buffer.subarray(0, scratch.length));
@@ -120,13 +138,18 @@ export class MapPage<Value> {
       writer.raw(buffer.subarray(slot, slot + getU32(buffer, slot - lengthBytes)));
     } else {
       writeText(writer, slot.key);
-      this.#codec.write(writer, slot.value);
+      if (slot instanceof LargeEntry) writer.raw(slot.bytes);
+      else this.#codec.write(writer, slot.value);
     }
   }
 
-  #packEntry(index: number, { value }: MapEntry<Value>): void {
+  #packEntry(index: number, entry: MapEntry<Value>): void {
+    if (!this.#codec.isSmall(entry.value)) {
+      this.#slots[index] = new LargeEntry(this.#codec, entry);
+      return;
+    }
     const packed = this.#packed;
-    if (packed === null || !this.#codec.isSmall(value)) return;
+    if (packed === null) return;
     scratch.reset();
     const offset = this.#addToScratch(index);
     if (packed.length + scratch.length > packed.buffer.length) return this.pack();

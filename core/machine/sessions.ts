@@ -12,6 +12,7 @@ import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { isAcknowledged, noRanges, unite } from './acknowledged.ts';
 import type { DeadlineSink, Reply } from './contract.ts';
 import { mixInteger, mixWord } from './digest.ts';
+import { inHeapUnitsMax, withValueOffHeap } from './off-heap.ts';
 import { readPlain, writePlain } from './plain-data.ts';
 import { replyOf } from './reply.ts';
 import type { Steps } from '../slices.ts';
@@ -107,8 +108,9 @@ export class Sessions {
   remember(session: Session, reply: Reply): void {
     const { replies } = session;
     const place = behind(replies, reply.number);
-    if (place === replies.length) replies.push(reply);
-    else replies.splice(place, 0, reply);
+    const kept = unitsShownBy(reply.value) > inHeapUnitsMax ? withValueOffHeap(reply) : reply;
+    if (place === replies.length) replies.push(kept);
+    else replies.splice(place, 0, kept);
     this.repliesDigest ^= rememberedHash(session, reply);
   }
 
@@ -245,4 +247,13 @@ function behind(replies: readonly Reply[], number: number): number {
 function rememberedHash(session: Session, reply: Reply): number {
   // The reply's digest covers all fields.
   return mixWord(session.replySeed, reply.digest);
+}
+
+/** The length of the keys' values in an answer. */
+function unitsShownBy(answer: unknown): number {
+  if (typeof answer === 'string') return answer.length;
+  if (typeof answer !== 'object' || answer === null) return 0;
+  if (Array.isArray(answer)) return answer.reduce((sum: number, item) => sum + unitsShownBy(item), 0);
+  const { value, values, siblings } = answer as { readonly [field: string]: unknown };
+  return unitsShownBy(value ?? siblings ?? values);
 }

@@ -42,7 +42,8 @@ test.each([4, 16])('holds what a Map holds, and saves its state of that moment (
       if (action === 'set') [map, model].forEach((either) => either.set(key, { n }));
       if (action === 'delete') remove(key);
       if (action === 'delete-from') remove(from(key)[0]?.key ?? key);
-      expect(JSON.stringify([map.get(key), map.size, ...map.from(key)])).toBe(
+      const entries = [...map.from(key)].map((entry) => ({ key: entry.key, value: entry.value }));
+      expect(JSON.stringify([map.get(key), map.size, ...entries])).toBe(
         JSON.stringify([model.get(key), model.size, ...from(key)]),
       );
       if (action !== 'save') return [];
@@ -57,13 +58,13 @@ test.each([4, 16])('holds what a Map holds, and saves its state of that moment (
   fc.assert(agrees, { seed: 1, numRuns: 60 });
 });
 
-test('outside its last page, a map keeps objects only for large values', () => {
+test('a map keeps objects only for the small values of its last page', () => {
   const map = new SortedMap(codec, 16);
   for (const round of ['insert', 'replace']) {
     const values = Array.from({ length: 100 }, (_, i) => ({ n: 100 + ((i * 37) % 100) }));
     for (const value of values) map.set(`k${value.n}`, value);
-    const early = values.filter(({ n }) => n < 180);
-    const kept = early.filter((value) => map.get(`k${value.n}`) === value);
-    expect(kept, round).toEqual(early.filter((value) => !codec.isSmall(value)));
+    const packed = values.filter((value) => value.n < 180 || !codec.isSmall(value));
+    const kept = packed.filter((value) => map.get(`k${value.n}`) === value);
+    expect(kept, round).toEqual([]);
   }
 });

@@ -1,7 +1,7 @@
 /** The log in memory: entries base + 1 … lastIndex. A snapshot has the state up to `base`. */
 import { assert, brokenInvariant } from '../errors.ts';
 import type { Entry, LazyEntries } from './entry.ts';
-import { entriesIn, entryIn, packBlock } from './packed-entries.ts';
+import { entriesIn, entryIn, packBlock, withCommandOffHeap } from './packed-entries.ts';
 import type { LogPacking, LogSlot } from './packed-entries.ts';
 
 /** The newest entries are still sent, written and applied, so this many blocks of them are not packed. */
@@ -73,8 +73,9 @@ export class RaftLog {
   append(entry: Entry): void {
     if (entry.index !== this.lastIndex + 1)
       throw brokenInvariant(`append of ${entry.index} after ${this.lastIndex}`);
+    const kept = this.#packing === undefined ? entry : withCommandOffHeap(entry, this.#packing.decode);
     // V8 does not inline `push` for arrays that began empty.
-    this.#entries[this.#entries.length] = entry;
+    this.#entries[this.#entries.length] = kept;
     this.lastIndex = entry.index;
     this.#packOlder();
   }

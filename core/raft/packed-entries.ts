@@ -24,6 +24,29 @@ export function logPacking(sliceBytes: number, decode: LogPacking['decode']): Lo
   return { blockEntries: Math.max(2, Math.floor(sliceBytes / packedBodyMax)), decode };
 }
 
+/** Whether the log keeps only this body, and decodes its command at each use. */
+export function isLongBody(body: Uint8Array): boolean {
+  return body.length > packedBodyMax;
+}
+
+/** A log holds over a thousand entries. Decoded, long ones could fill the heap, even if all write one key. */
+export function withCommandOffHeap(entry: Entry, decode: LogPacking['decode']): Entry {
+  return isLongBody(entry.body) && entry.kind === 'command' ? decodedAtEachUse(entry, decode) : entry;
+}
+
+function decodedAtEachUse({ index, term, kind, body, sum }: Entry, decode: LogPacking['decode']): Entry {
+  return {
+    index,
+    term,
+    kind,
+    body,
+    sum,
+    get command(): unknown {
+      return decode(body);
+    },
+  };
+}
+
 const scratch = new ByteWriter();
 
 /** Commands of one term. A block never changes. */
@@ -65,7 +88,7 @@ class PackedEntries {
 /** Packs the small commands of the first slot's term. The other slots stay as they are. */
 export function packBlock(slots: readonly LogSlot[], decode: LogPacking['decode']): readonly LogSlot[] {
   const fits = (slot: LogSlot): slot is Entry =>
-    slot.kind === 'command' && slot.term === slots[0]!.term && slot.body.length <= packedBodyMax;
+    slot.kind === 'command' && slot.term === slots[0]!.term && !isLongBody(slot.body);
   if (!slots.some(fits)) return slots;
   const block = new PackedEntries(slots.filter(fits), decode);
   return slots.map((slot) => (fits(slot) ? block : slot));

@@ -13,6 +13,9 @@ import type { WatchRules } from './watches.ts';
 /** The log must have room for this many entries besides its reserve. */
 const usableEntriesMin = 16;
 
+/** The rest of the largest snapshot is for sessions, locks and barriers. */
+export const quotaBytesMax = (operatorLimits.snapshotBytes / 8) * 7;
+
 /** Knows where members are. Worlds have none: there, a number is enough to reach a server. */
 export interface MemberHosts {
   /** Where the founders are, as text for this host alone (host/member-list.ts). */
@@ -67,6 +70,13 @@ export interface ReplicaOptions {
    * more for each 4,096 characters.
    */
   readonly watchHistory?: number;
+  /**
+   * While this replica leads, it refuses writes that take all keys and values above this many bytes: 1 to
+   * 3.5 GiB. On real hosts the default depends on the memory. Simulated replicas have no default.
+   */
+  readonly quotaBytes?: number;
+  /** The quota without `quotaBytes`. It changes as other replicas of the process grow. @internal */
+  readonly defaultQuota?: () => number;
   /** Replaced to plant mistakes. @internal */
   readonly watchRules?: WatchRules;
   /** Whether each change of a key is an observation, `keyChanged`, for properties that need it. */
@@ -120,10 +130,12 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
   const { electionMinUs, electionMaxUs } = { ...timings, ...options.timings };
   if (!(electionMinUs < electionMaxUs))
     wrong(`electionMinUs (${electionMinUs}) must be below electionMaxUs (${electionMaxUs})`);
-  for (const name of ['watchHistory', 'snapshotSliceBytes'] as const) {
+  for (const name of ['watchHistory', 'snapshotSliceBytes', 'quotaBytes'] as const) {
     const value = options[name] ?? 1;
     if (!Number.isSafeInteger(value) || value < 1) wrong(`${name} is a whole number from 1; got ${value}`);
   }
+  if ((options.quotaBytes ?? 0) > quotaBytesMax)
+    wrong(`quotaBytes is at most ${quotaBytesMax}; got ${options.quotaBytes}`);
   if (limits.snapshotChunkBytes > operatorLimits.messageBytes / 2) {
     wrong(
       `a chunk of ${limits.snapshotChunkBytes} bytes does not fit a message of ${operatorLimits.messageBytes}`,

@@ -91,6 +91,58 @@ class Alone {
   }
 }
 
+describe('a leader with a quota', () => {
+  const value = '€'.repeat(3_000);
+  const put = (key: string): object => ({ f: 'put', key, value });
+
+  /** Two of these values fit. `ask` returns the code of a refusal. */
+  function start() {
+    const options = { quotaBytes: 20_000, snapshotEveryEntries: 4 };
+    const alone = new Alone(options).lead();
+    const session = alone.open();
+    const ask = (number: number, op: object, settles = true): string | null => {
+      const before = alone.sent.length;
+      alone.request({ kind: 'request', session, number, floor: 0, ranges: [], op });
+      if (settles) alone.settle();
+      const answer = alone.sent[before];
+      return answer?.type === 'refusal' ? answer.code : null;
+    };
+    return { alone, ask, options };
+  }
+
+  test('counts writes in flight, and refuses for good only when they are applied', () => {
+    const { alone, ask } = start();
+    expect([1, 2, 3].map((n) => ask(n, put(`k${n}`), false))).toEqual([null, null, 'UNCOMMITTED_FULL']);
+    alone.settle();
+    expect(ask(3, put('k3'))).toBe('QUOTA_EXCEEDED');
+    expect(ask(4, put('k1'))).toBeNull();
+    expect([ask(5, { f: 'delete', key: 'k1' }), ask(6, put('k3'))]).toEqual([null, null]);
+  });
+
+  test('counts siblings, answers a retry from memory, and lets a client merge them', () => {
+    const { alone, ask } = start();
+    const op = { f: 'putSiblings', key: 'k', actor: 'a', value };
+    expect([1, 2, 3, 2].map((n) => ask(n, op))).toEqual([null, null, 'QUOTA_EXCEEDED', null]);
+    expect(alone.sent.at(-1)).toMatchObject({ value: { siblings: [{ value }, { value }] } });
+    expect(ask(4, { ...op, context: { key: 'k', clock: [['a', 2]] } })).toBeNull();
+    expect(ask(5, op)).toBeNull();
+  });
+
+  test('starts above a lower quota with the same data, and still deletes', () => {
+    const { alone, ask, options } = start();
+    for (const n of [1, 2, 3]) ask(n, put(`k${n % 2}`));
+    const { storedBytes, status } = alone.replica;
+    options.quotaBytes = 1;
+    alone.restart(alone.disk);
+    expect([alone.lead().replica.storedBytes, alone.replica.status.digest]).toEqual([
+      storedBytes,
+      status.digest,
+    ]);
+    expect([ask(4, put('new')), ask(5, { f: 'delete', key: 'k1' })]).toEqual(['QUOTA_EXCEEDED', null]);
+    expect(alone.replica.storedBytes).toBe(storedBytes / 2);
+  });
+});
+
 describe('a replica', () => {
   test('answers no request before the writes of its recovery are durable', () => {
     const alone = new Alone();

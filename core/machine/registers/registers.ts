@@ -58,9 +58,12 @@ export function isRegisterValue(value: unknown): value is RegisterValue {
   return typeof value === 'string' || Number.isSafeInteger(value);
 }
 
-/** A page of such values is packed in less than a slice. */
-export function isSmallValue(value: RegisterValue): boolean {
-  return unitsOfValue(value) <= 256;
+/** A page of values of this length is packed in less than a slice. */
+export const smallUnitsMax = 2_048;
+
+/** The bytes that a value under a name takes in a snapshot, with a bound for its numbers and lengths. */
+export function storedBytes(name: string, value: RegisterValue): number {
+  return 40 + textBytes(name) + (typeof value === 'string' ? textBytes(value) : 0);
 }
 
 interface Register {
@@ -74,6 +77,12 @@ function registerOf(key: string, value: RegisterValue, version: number): Registe
   return { value, version, hash: mixInteger(mixPlain(mixText(0x72656773, key), value), version) };
 }
 
+function growth(key: string, before: Register | undefined, value: RegisterValue): number {
+  return before === undefined
+    ? storedBytes(key, value)
+    : storedBytes('', value) - storedBytes('', before.value);
+}
+
 const registerCodec: ValueCodec<Register> = {
   write(writer, { value, version }) {
     writePlain(writer, value);
@@ -84,7 +93,7 @@ const registerCodec: ValueCodec<Register> = {
     if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
     return registerOf(key, value, reader.u53());
   },
-  isSmall: ({ value }) => isSmallValue(value),
+  isSmall: ({ value }) => unitsOfValue(value) <= smallUnitsMax,
 };
 
 const absent = { value: null, version: 0 } as const;
@@ -99,6 +108,8 @@ export class Registers {
   readonly #keys = new SortedMap(registerCodec);
   /** Each write updates it, so the cost of a write does not grow with the number of keys. */
   digest = 0;
+  /** The `storedBytes` of all keys. */
+  bytes = 0;
 
   constructor(rules: RegisterRules, settings: Settings) {
     this.#rules = rules;
@@ -128,6 +139,11 @@ export class Registers {
     else if (this.#rules.writeDetachesKey()) this.ephemeral.detach(key);
     effects.changed?.({ type: 'put', index, key, value }, session);
     return operation.f === 'cas' ? { done: true, version } : { version };
+  }
+
+  /** How much a write of this value would add to `bytes`. */
+  growthBy(key: string, value: RegisterValue): number {
+    return growth(key, this.#keys.get(key), value);
   }
 
   /** Removes the ephemeral keys of a session. @param closed the client closed the session */
@@ -163,6 +179,7 @@ export class Registers {
 
   #set(key: string, before: Register | undefined, after: Register): void {
     this.digest ^= before === undefined ? after.hash : before.hash ^ after.hash;
+    this.bytes += growth(key, before, after.value);
     this.#keys.set(key, after);
   }
 
@@ -170,6 +187,7 @@ export class Registers {
     const register = this.#keys.get(key);
     if (register === undefined) return false;
     this.digest ^= register.hash;
+    this.bytes -= storedBytes(key, register.value);
     this.#keys.delete(key);
     this.ephemeral.detach(key);
     effects.changed?.({ type: 'delete', index, key }, 0);

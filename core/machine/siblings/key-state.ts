@@ -3,7 +3,7 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { ValueCodec } from '../map-page.ts';
 import { mixPlain, readPlain, readText, writePlain, writeText } from '../plain-data.ts';
-import { isRegisterValue, isSmallValue } from '../registers/registers.ts';
+import { isRegisterValue, smallUnitsMax, storedBytes } from '../registers/registers.ts';
 import type { RegisterValue } from '../registers/registers.ts';
 import type { VersionClock } from './dotted-clock.ts';
 import type { Sibling } from './resolve.ts';
@@ -13,6 +13,8 @@ export interface KeyState {
   readonly siblings: readonly Sibling[];
   readonly clock: VersionClock;
   readonly hash: number;
+  /** The `storedBytes` of the key, its values and its clock. */
+  readonly bytes: number;
   /** A cache for the next write; `null` in a decoded state. */
   readonly strategy: PrefixStrategy | null;
 }
@@ -24,12 +26,17 @@ export function keyStateOf(
   strategy: PrefixStrategy | null,
 ): KeyState {
   let hash = mixText(0x7369626c, key);
+  let bytes = storedBytes(key, 0);
   for (const { actor, counter, value, index, wallUs } of siblings) {
     hash = mixPlain(mixInteger(mixText(hash, actor), counter), value);
     hash = mixInteger(mixInteger(hash, index), wallUs);
+    bytes += storedBytes(actor, value);
   }
-  for (const [actor, counter] of clock) hash = mixInteger(mixText(hash, actor), counter);
-  return { siblings, clock, hash, strategy };
+  for (const [actor, counter] of clock) {
+    hash = mixInteger(mixText(hash, actor), counter);
+    bytes += storedBytes(actor, counter);
+  }
+  return { siblings, clock, hash, bytes, strategy };
 }
 
 export function siblingOf(
@@ -72,7 +79,6 @@ function read(reader: ByteReader, key: string): KeyState {
   return keyStateOf(key, siblings, clock, null);
 }
 
-/** A key with few writers is not much larger than a register. */
-function isSmall({ siblings, clock }: KeyState): boolean {
-  return siblings.length <= 2 && clock.length <= 4 && siblings.every(({ value }) => isSmallValue(value));
+function isSmall({ bytes }: KeyState): boolean {
+  return bytes <= smallUnitsMax;
 }

@@ -10,6 +10,7 @@ import { limits } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
+import { storedBytes } from '../registers/registers.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Steps } from '../../slices.ts';
 import { readSavedMap, SortedMap } from '../sorted-map.ts';
@@ -24,7 +25,7 @@ import { strategyOf } from './strategies.ts';
 import type { ConflictConfiguration } from './strategies.ts';
 
 // Frozen, because all machines of the process share it, and answers contain clocks without a copy.
-const empty: KeyState = { siblings: [], clock: Object.freeze<[]>([]), hash: 0, strategy: null };
+const empty: KeyState = { siblings: [], clock: Object.freeze<[]>([]), hash: 0, bytes: 0, strategy: null };
 
 type Op<F extends SiblingOperation['f']> = Extract<SiblingOperation, { readonly f: F }>;
 type Write = Op<'putSiblings'> | Op<'deleteSiblings'> | Op<'casSiblings'>;
@@ -35,6 +36,8 @@ export class Siblings {
   readonly #conflicts: ConflictConfiguration;
   readonly #keys = new SortedMap(keyStateCodec);
   digest = 0;
+  /** The `storedBytes` of all keys. */
+  bytes = 0;
 
   constructor(rules: SiblingRules, settings: Settings, conflicts: ConflictConfiguration) {
     this.#settings = settings;
@@ -50,6 +53,15 @@ export class Siblings {
     const { key } = op;
     if (!fitsName(key)) return { error: 'KEY_TOO_LONG', limit: limits.keyBytes };
     return op.f === 'getSiblings' ? this.read(key) : this.#write(index, op, effects);
+  }
+
+  /** How much a write would add to `bytes`, if all concurrent values were kept. */
+  growthBy({ key, actor, value, context }: Op<'putSiblings' | 'casSiblings'>): number {
+    const before = this.#keys.get(key) ?? empty;
+    const seen = (context === undefined ? null : clockOf(context))?.clock ?? empty.clock;
+    const kept = before.siblings.filter((one) => !this.#rules.replaces(seen, one));
+    const clock = withDot(before.clock, actor, counterOf(before.clock, actor) + 1);
+    return keyStateOf(key, kept, clock, null).bytes + storedBytes(actor, value) - before.bytes;
   }
 
   #write(index: number, op: Write, effects: Effects): unknown {
@@ -118,6 +130,7 @@ export class Siblings {
 
   #set(key: string, before: KeyState, after: KeyState): void {
     this.digest ^= before.hash ^ after.hash;
+    this.bytes += after.bytes - before.bytes;
     this.#keys.set(key, after);
   }
 

@@ -38,6 +38,9 @@ export const groupCommands = {
       'snapshot-every': text(
         'take a snapshot after this many entries (default: 1000, and more as the state grows)',
       ),
+      'quota-bytes': text(
+        'refuse writes that take all keys and values above this size (default: depends on the memory)',
+      ),
       observe: text(
         'append the events of the replica, such as elections and commits, to this file as JSON Lines',
       ),

@@ -20,6 +20,8 @@ const ofReplica: readonly (readonly [string, string, (status: ReplicaStatus) => 
   ['applied_index', 'The last entry that the state contains.', ({ applied }) => applied],
   ['alarms', 'The number of alarms that are raised.', ({ alarms }) => alarms.length],
   ['client_connections', 'The number of connected clients.', ({ clients }) => clients],
+  ['stored_bytes', 'The size of all keys and values.', ({ storedBytes = 0 }) => storedBytes],
+  ['quota_bytes', 'As leader, this replica refuses to store more.', ({ quotaBytes = 0 }) => quotaBytes],
 ];
 
 const ofPeers: readonly (readonly [string, string, (peer: Peer) => number | boolean | null])[] = [

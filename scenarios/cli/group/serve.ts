@@ -4,6 +4,7 @@ import { joinGroup, startReplica } from '../../../core/host/index.ts';
 import type { RunningReplica, StartOptions, Stopped } from '../../../core/host/index.ts';
 import { HostError } from '../../../core/host/host-error.ts';
 import type { Log } from '../../../core/host/log-to.ts';
+import { quotaBytesMax } from '../../../core/replica/options.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { printed } from '../../../reports/words/style.ts';
@@ -68,11 +69,22 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
 function replicaOptionsOf(given: ArgumentsOf<'serve'>): ReplicaOptions {
   const timings = timingsOf(given.heartbeat, given['election-timeout']);
   const every = given['snapshot-every'];
-  if (every === undefined) return { timings };
+  const quota = given['quota-bytes'];
   const [most, example] = [limits.uncompactedEntries / 2, '… --snapshot-every 1000'];
   return {
     timings,
-    snapshotEveryEntries: wholeNumber(every, '--snapshot-every', 'BAD_OPTION', most, example),
+    ...(every !== undefined && {
+      snapshotEveryEntries: wholeNumber(every, '--snapshot-every', 'BAD_OPTION', most, example),
+    }),
+    ...(quota !== undefined && {
+      quotaBytes: wholeNumber(
+        quota,
+        '--quota-bytes',
+        'BAD_OPTION',
+        quotaBytesMax,
+        '… --quota-bytes 500000000',
+      ),
+    }),
   };
 }
 

@@ -1,0 +1,24 @@
+/**
+ * Keeps long values as bytes, outside V8's heap. A replica holds a value in several places, also after it was
+ * overwritten. As strings, these copies could fill the heap while the keys are far below their quota.
+ */
+import { ByteReader, ByteWriter } from '../bytes.ts';
+import { readPlain, writePlain } from './plain-data.ts';
+
+/** Shorter texts stay strings, because a buffer takes some hundred bytes of the heap, too. */
+export const inHeapUnitsMax = 1_024;
+
+const scratch = new ByteWriter();
+
+/** A copy of `holder` that decodes its `value`, which is plain data, at each access. */
+export function withValueOffHeap<Holder extends { readonly value: unknown }>(holder: Holder): Holder {
+  scratch.reset();
+  writePlain(scratch, holder.value);
+  const bytes = scratch.finish();
+  return {
+    ...holder,
+    get value(): unknown {
+      return readPlain(new ByteReader(bytes));
+    },
+  };
+}
