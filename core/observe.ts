@@ -191,6 +191,8 @@ export type MachineObservation =
    * many.
    */
   | { kind: 'sessionRefused'; index: number; ttlUs: number; error: string }
+  /** The group accepted a change of its limits. `asked`: the limits that the request named. */
+  | { kind: 'limitsSet'; index: number; asked: { readonly [limit: string]: number | undefined } }
   /** A keepAlive renewed the session. So does each executed request, which `applied` shows. */
   | { kind: 'sessionRenewed'; index: number; session: number }
   | { kind: 'sessionEnded'; index: number; session: number; reason: 'closed' | 'expired' }

@@ -892,6 +892,7 @@ export class World {
       case 'termChanged':
       case 'voted':
       case 'leaderElected':
+      case 'limitsSet':
       case 'sessionRefused':
       case 'sessionRenewed':
       case 'steppedDown':

@@ -195,7 +195,7 @@ class GroupMachine implements SlicingMachine, Effects {
       case 'putEphemeral':
         return answered(this.#state.registers.apply(index, plainWriteOf(op), this.#outer, session.id));
       case 'setLimits':
-        return answered(this.#state.settings.setLimits(op));
+        return answered(this.#setLimits(index, op));
       case 'close':
         this.#endSessions(index, [session], 'closed');
         this.#settle(index);
@@ -219,6 +219,13 @@ class GroupMachine implements SlicingMachine, Effects {
       case 'cancel':
         return answered(this.#cancel(index, session, number, op));
     }
+  }
+
+  #setLimits(index: number, op: Extract<Operation, { readonly f: 'setLimits' }>): unknown {
+    const { f: _f, guard: _guard, ...asked } = op;
+    const result = this.#state.settings.setLimits(asked);
+    if (!('error' in result)) this.observe({ kind: 'limitsSet', index, asked });
+    return result;
   }
 
   /**

@@ -128,6 +128,7 @@ const transitions: { readonly [kind: string]: number } = {
   sessionEnded: 58,
   sessionOpened: 24,
   sessionRefused: 24,
+  limitsSet: 24,
   sessionRenewed: 20,
   answeredLate: 30,
 };

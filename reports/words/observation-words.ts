@@ -93,6 +93,7 @@ const raft = {
 
 const locks = {
   sessionOpened: (o, _, run) => `opened ${sessionName(o, run)}, for ${us(o.ttlUs)}`,
+  limitsSet: (o) => `changed the limits of the group to ${JSON.stringify(o.asked)}`,
   sessionRefused: (o) => `refused to open a session (${o.error})`,
   sessionRenewed: (o, _, run) => `renewed ${sessionName(o, run)}`,
   keyChanged: (o) =>
