@@ -17,6 +17,7 @@ import type { JudgedCount, Property, Watch, WatchContext } from '../property.ts'
 import { namesOf } from '../words.ts';
 import { isRuledOut, isSameRoles, leadsTowards, mayContinue, membersIn } from './change-history.ts';
 import type { Configuration, Request, Roles, Step } from './change-history.ts';
+import { LogBook } from './log-book.ts';
 
 /** Judges what the callers of changes of the members were answered. */
 export const changeAnswers: Property = {
@@ -33,6 +34,12 @@ interface Answer extends Roles {
   readonly since: number;
   readonly committed?: boolean;
   readonly error?: string;
+}
+
+interface Appended {
+  readonly configuration: Configuration;
+  readonly term: number;
+  readonly at: number;
 }
 
 /** The leader had begun the change, and stopped it. */
@@ -53,13 +60,14 @@ function flawsOf({ voters, learners }: Roles): readonly unknown[] {
 class ChangeWatch implements Watch {
   readonly on: Watch['on'];
   readonly #context: WatchContext;
+  readonly #book: LogBook;
   readonly #judged: JudgedCount;
   readonly #nameOf: (host: number) => string;
   readonly #requests = new Map<number, Request>();
   /** Open questions for the members, by their ids. */
   readonly #questions = new Set<number>();
   /** By `index term`: what leaders have appended, and when. The founders have `0 0`. */
-  readonly #appended = new Map<string, { readonly configuration: Configuration; readonly at: number }>();
+  readonly #appended = new Map<string, Appended>();
   /** By server: the term of the last configuration that it appended as leader; 0: it did so as follower. */
   readonly #leadingIn: number[] = [];
   readonly #committed: Configuration[] = [];
@@ -67,6 +75,7 @@ class ChangeWatch implements Watch {
 
   constructor(context: WatchContext) {
     this.#context = context;
+    this.#book = LogBook.of(context);
     this.#judged = judgedCount(context, 'changes and responses');
     this.#nameOf = namesOf(context);
     this.on = {
@@ -96,16 +105,33 @@ class ChangeWatch implements Watch {
     this.#leadingIn[node] = 0;
     const areFounders = since === 0 && voters.length > 0 && this.#committed.length === 0;
     if (areFounders) this.#committed.push(configuration);
-    if (areFounders || term > 0) this.#appended.set(`${since} ${term}`, { configuration, at });
+    if (areFounders || term > 0) this.#appended.set(`${since} ${term}`, { configuration, term, at });
   }
 
   #applied(o: ObservationOf<'applied'>, e: Envelope): void {
-    const from = this.#committed.at(-1);
     const appended = this.#appended.get(`${o.index} ${o.term}`);
-    if (from === undefined || appended === undefined || o.index <= from.since) return;
+    if (appended === undefined) return;
+    this.#commit(
+      appended,
+      evidence(o, e, `applied ${this.#format(appended.configuration)} (entry ${o.index})`),
+    );
+  }
+
+  /** A leader answers when a change is committed. With a backlog, that is before anybody applies it. */
+  #noteUnapplied(): void {
+    const { committed } = this.#book;
+    const known = this.#committed.at(-1)?.since ?? 0;
+    for (const appended of this.#appended.values()) {
+      const { since } = appended.configuration;
+      if (since > known && since <= committed.last && committed.termAt(since) === appended.term)
+        this.#commit(appended, committed.evidenceAt(since));
+    }
+  }
+
+  #commit({ configuration: to, at }: Appended, committed: Evidence): void {
+    const from = this.#committed.at(-1);
+    if (from === undefined || to.since <= from.since) return;
     this.#judged.count += 1;
-    const { configuration: to, at } = appended;
-    const committed = evidence(o, e, `applied ${this.#format(to)} (entry ${to.since})`);
     const wishing = [...this.#requests.values()].filter(
       (request) => request.invoked.at <= at && leadsTowards(request, from, to),
     );
@@ -119,6 +145,7 @@ class ChangeWatch implements Watch {
   #completed(o: ObservationOf<'completed'>, e: Envelope): void {
     const request = this.#requests.get(o.id);
     if (request === undefined && !this.#questions.delete(o.id)) return;
+    this.#noteUnapplied();
     this.#judged.count += 1;
     const answer = o.value as Answer;
     const heard = (text: string): Evidence => ({ ...evidence(o, e, `heard ${text}`), operation: o.id });

@@ -15,11 +15,17 @@ import type { Envelope } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence } from '../finding.ts';
 import { judgedCount } from '../judged.ts';
-import type { Property, Watch, WatchContext } from '../property.ts';
+import type { Property, ReplicaTimings, Watch, WatchContext } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
+import { defaultTimings, timingsOf } from './timings.ts';
 
 /** Enough for several elections, and for the second after which an idle group sleeps. */
-const settleUs = 4_000_000;
+function settleUsOf({ electionMaxUs, checkQuorumUs, preVoteUs, snapshotRetryUs }: ReplicaTimings): number {
+  // Shorter timeouts do not make the network or the disks faster.
+  const roundUs = Math.max(defaultTimings.electionMaxUs, electionMaxUs, checkQuorumUs, preVoteUs);
+  return 1_000_000 + Math.max(10 * roundUs, 3 * snapshotRetryUs);
+}
+
 /** The end of that time, in which the group must be silent. */
 const silentUs = 1_000_000;
 
@@ -42,6 +48,7 @@ function stillAt(at: number, node: number, text: string): Evidence {
 function watchRest(context: WatchContext): Watch {
   const judged = judgedCount(context, 'idle periods');
   const { servers } = context;
+  const settleUs = settleUsOf(timingsOf(context));
   const nameOf = namesOf(context);
   let healed: readonly number[] = [];
   /** The healing, or the last work that a client has caused since. */

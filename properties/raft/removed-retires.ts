@@ -10,13 +10,22 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
 import { judgedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
-import type { Property } from '../property.ts';
+import type { Property, ReplicaTimings } from '../property.ts';
 import { namesOf } from '../words.ts';
+import { defaultTimings, timingsOf } from './timings.ts';
 
 type Configuration = ObservationOf<'membersChanged'>;
 
 /** A healed network may still lose or delay a message, but not those of so many rounds in a row. */
-const roundsMax = 10;
+function roundsMaxOf({ electionMinUs, preVoteUs }: ReplicaTimings): number {
+  // More short rounds fit into one delay.
+  const haste = Math.max(
+    1,
+    defaultTimings.electionMinUs / electionMinUs,
+    defaultTimings.preVoteUs / preVoteUs,
+  );
+  return Math.ceil(10 * haste);
+}
 
 /** What one server knows in its current boot. */
 interface Server {
@@ -45,6 +54,7 @@ export const removedRetires: Property = {
   watch(context) {
     const judged = judgedCount(context, 'campaigns and removals');
     const nameOf = namesOf(context);
+    const roundsMax = roundsMaxOf(timingsOf(context));
     const fresh = (): Server => ({ members: null, committed: 0, told: null, rounds: 0 });
     const servers = new Map<number, Server>();
     /** By server: the first entry that has made it a voter, as far as that entry is committed. */

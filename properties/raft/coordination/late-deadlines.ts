@@ -15,12 +15,10 @@ import type { Envelope, ObservationOf, OfBarrier } from '../../../core/observe.t
 import type { Evidence } from '../../finding.ts';
 import type { Handlers, JudgedCount, Watch, WatchContext } from '../../property.ts';
 import { PossibleOutages } from './possible-outages.ts';
+import { timingsOf } from '../timings.ts';
 import { Proposers } from './proposers.ts';
 import { LogOrder } from './log-order.ts';
 import type { Seen } from './seen.ts';
-
-/** How often a leader looks for what is due, on its own clock. */
-const heartbeatUs = 50_000;
 
 /** The observations that set the deadlines of each kind. A renewal sets a deadline again. */
 export interface DeadlineStarts {
@@ -126,10 +124,10 @@ export class LateDeadlines implements Watch {
   readonly #stretch: number;
   readonly #lookUs: number;
 
-  private constructor({ rhoPpm }: WatchContext) {
-    const drift = rhoPpm / 1_000_000;
+  private constructor(context: WatchContext) {
+    const drift = context.rhoPpm / 1_000_000;
     this.#stretch = (1 + drift) / (1 - drift);
-    this.#lookUs = heartbeatUs / (1 - drift);
+    this.#lookUs = timingsOf(context).heartbeatUs / (1 - drift);
     this.on = {
       ...this.#proposers.on,
       ...this.#ofReplicas(),

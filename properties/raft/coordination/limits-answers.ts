@@ -24,7 +24,7 @@ export interface Limit {
   /** The errors by which the machine refuses a request for this limit. */
   readonly codes: readonly string[];
   /** A request was refused with one of these. */
-  refused(answer: Answer): void;
+  refused?(answer: Answer): void;
   /** A request was carried out. */
   accepted?(answer: Answer): void;
 }

@@ -67,7 +67,7 @@ export class AskedLimit implements Limit {
   }
 }
 
-function isAllowed({ amount, from, to }: RequestedAmount): boolean {
+export function isAllowed({ amount, from, to }: RequestedAmount): boolean {
   return amount >= from && amount <= to;
 }
 

@@ -8,6 +8,7 @@ import { evidence, side, type About } from '../../finding.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { WatchContext } from '../../property.ts';
 import { decisionOf, refusedBelowLimit, type Answer, type Decision, type Limit } from './limits-answers.ts';
+import type { LimitAt } from './limits-in-force.ts';
 
 /**
  * A count at each index of the log. It is needed later, because a client receives a refusal after the count
@@ -42,7 +43,7 @@ export class CountedLimit implements Limit {
   readonly codes: readonly string[];
   private readonly byName = new Map<string, Counted>();
   private readonly context: WatchContext;
-  private readonly limit: number;
+  private readonly limitAt: LimitAt;
   private readonly what: string;
   private readonly of: 'lock' | 'barrier' | 'key' | null;
 
@@ -51,10 +52,16 @@ export class CountedLimit implements Limit {
    * @param what the kind of thing that is counted
    * @param of its owner, as named in refusals. `null`: all of a group are counted together, under the name ''
    */
-  constructor(context: WatchContext, code: string, limit: number, what: string, of: CountedLimit['of']) {
+  constructor(
+    context: WatchContext,
+    code: string,
+    limit: number | LimitAt,
+    what: string,
+    of: CountedLimit['of'],
+  ) {
     this.context = context;
     this.codes = [code];
-    this.limit = limit;
+    this.limitAt = typeof limit === 'number' ? () => limit : limit;
     this.what = what;
     this.of = of;
   }
@@ -69,9 +76,11 @@ export class CountedLimit implements Limit {
 
   /** From the entry of `o` on, there are `count` of them. */
   set(name: string, count: number, o: MachineObservation, e: Envelope): void {
-    this.counted(name).set(o.index, count);
-    const { limit } = this;
-    if (count <= limit) return;
+    const counted = this.counted(name);
+    counted.set(o.index, count);
+    const limit = this.limitAt(o.index);
+    // A lowered limit removes nothing, and a lock may still pass from its holder to a waiter.
+    if (count <= limit || count <= counted.before(o.index)) return;
     const things = this.thingsOf(name);
     this.context.fail({
       rule: 'beyond-limit',
@@ -93,7 +102,7 @@ export class CountedLimit implements Limit {
 
   /** A request was refused because there were too many. */
   judge(name: string, decision: Decision): void {
-    const { limit } = this;
+    const limit = this.limitAt(decision.place);
     // A client that got no session hears of it later. `sessionRefused` says when it was decided.
     if (decision.place === 0) return;
     const count = this.counted(name).before(decision.place);

@@ -12,6 +12,7 @@ import { AskedLimit, longest, time } from './limits-asked.ts';
 import type { RequestedAmount } from './limits-asked.ts';
 import { CountedLimit } from './limits-counted.ts';
 import { LeaseLengths, OneWaitLimit } from './limits-holders.ts';
+import { LimitsInForce, wishedLimit, type LimitAt } from './limits-in-force.ts';
 import { KeyLimit } from './limits-keys.ts';
 import { WindowLimit } from './limits-window.ts';
 import { LogOrder } from './log-order.ts';
@@ -19,32 +20,38 @@ import { LogOrder } from './log-order.ts';
 const second = 1_000_000;
 const names = ['key', 'lock', 'holder', 'barrier', 'participant', 'actor'];
 
-/** The judges need these facts about sessions and barriers, which come from transitions. */
+/** The judges need these facts about limits, sessions and barriers, which come from transitions. */
 interface Known {
+  readonly inForce: LimitsInForce;
   readonly ttlOfSession: Map<number, number>;
   /** By creation of the barrier. */
   readonly firstGeneration: Map<unknown, number>;
 }
 
 /** The numbers are not imported from the core, because the core's limits are what is checked. */
-function limitsOf(context: WatchContext, { ttlOfSession, firstGeneration }: Known) {
-  const counted = (...rest: [string, number, string, 'lock' | 'barrier' | 'key' | null]): CountedLimit =>
-    new CountedLimit(context, ...rest);
+function limitsOf(context: WatchContext, { inForce, ttlOfSession, firstGeneration }: Known) {
+  const valueBytesAt = inForce.of('valueBytes');
+  const counted = (
+    ...rest: [string, number | LimitAt, string, 'lock' | 'barrier' | 'key' | null]
+  ): CountedLimit => new CountedLimit(context, ...rest);
   const asked = (codes: readonly string[], of: (answer: Answer) => RequestedAmount | null): AskedLimit =>
     new AskedLimit(context, codes, of);
   return {
-    sessions: counted('TOO_MANY_SESSIONS', 1_024, 'open sessions', null),
+    sessions: counted('TOO_MANY_SESSIONS', inForce.of('sessions'), 'open sessions', null),
     sessionWindow: new WindowLimit(context, 128),
-    keys: new KeyLimit(context, 10_000),
+    keys: new KeyLimit(context, inForce.of('keys')),
     keyBytes: asked(['KEY_TOO_LONG', 'NAME_TOO_LONG'], ({ op }) => longest(op, names, 'longest name', 256)),
-    valueBytes: asked(['VALUE_TOO_LARGE'], ({ op, value }) =>
+    valueBytes: asked(['VALUE_TOO_LARGE'], ({ o, op, value }) => {
       // A compare-and-set that finds another version writes nothing.
-      value['done'] === false ? null : longest(op, ['value'], 'value', 131_072),
-    ),
-    locksHeld: counted('TOO_MANY_LOCKS', 256, 'locks held', null),
-    lockQueue: counted('QUEUE_FULL', 64, 'waiters', 'lock'),
+      if (value['done'] === false || typeof op['value'] !== 'string') return null;
+      // The limit for siblings cannot be changed.
+      const most = String(op['f']).endsWith('Siblings') ? 131_072 : valueBytesAt(o.place);
+      return longest(op, ['value'], 'value', most);
+    }),
+    locksHeld: counted('TOO_MANY_LOCKS', inForce.of('locksHeld'), 'locks held', null),
+    lockQueue: counted('QUEUE_FULL', inForce.of('lockQueue'), 'waiters', 'lock'),
     lockReentries: counted('REENTRY_LIMIT', 16, 'holdings of one owner', 'lock'),
-    barriers: counted('TOO_MANY_BARRIERS', 64, 'barriers', null),
+    barriers: counted('TOO_MANY_BARRIERS', inForce.of('barriers'), 'barriers', null),
     barrierParticipants: counted('TOO_MANY_PARTICIPANTS', 256, 'participants', 'barrier'),
     barrierOutcomes: asked(['GENERATION_FORGOTTEN'], ({ op, value }) => {
       const { generation, current } = value;
@@ -70,7 +77,7 @@ function limitsOf(context: WatchContext, { ttlOfSession, firstGeneration }: Know
   } satisfies { readonly [L in MachineLimit]: Limit };
 }
 
-/** The settings of a barrier and the lengths of leases, which are no lines of the machine's table. */
+/** The settings of a group or a barrier, and the lengths of leases, which are no lines of the machine's table. */
 function rangesOf(context: WatchContext, { ttlOfSession }: Known): readonly Limit[] {
   const leases = new LeaseLengths();
   const setting = (op: Fields, field: string, to: number): RequestedAmount | null => {
@@ -78,6 +85,7 @@ function rangesOf(context: WatchContext, { ttlOfSession }: Known): readonly Limi
     return op['f'] === 'createBarrier' ? { amount, from: 1, to, clause: `its ${field} is ${amount}` } : null;
   };
   return [
+    new AskedLimit(context, ['LIMIT_OUT_OF_RANGE'], wishedLimit),
     new AskedLimit(context, ['BAD_MIN_PARTICIPANTS'], ({ op }) => setting(op, 'minParticipants', 256)),
     new AskedLimit(context, ['BAD_RATIO'], ({ op }) => {
       const denominator = Number(op['denominator'] ?? 1);
@@ -119,11 +127,12 @@ export const limitsExact: Property = {
   needs: 'global-order',
   watch(context) {
     const judged = judgedCount(context, 'requests');
-    const known: Known = { ttlOfSession: new Map(), firstGeneration: new Map() };
+    const inForce = new LimitsInForce(context);
+    const known: Known = { inForce, ttlOfSession: new Map(), firstGeneration: new Map() };
     const limits = limitsOf(context, known);
     const { lockQueue, locksHeld, lockReentries, barriers, barrierParticipants } = limits;
     const oneWait = new OneWaitLimit(context);
-    const all: readonly Limit[] = [...Object.values(limits), ...rangesOf(context, known), oneWait];
+    const all: readonly Limit[] = [...Object.values(limits), ...rangesOf(context, known), oneWait, inForce];
     const byCode = new Map(all.flatMap((limit) => limit.codes.map((code) => [code as unknown, limit])));
     const judgingAccepted = all.filter((limit) => limit.accepted !== undefined);
     const open = new Map<number, Open>();
@@ -143,7 +152,7 @@ export const limitsExact: Property = {
           const answer = { o, e, op: asked?.op ?? noFields, value, endedBefore };
           if (o.outcome === 'info') limits.keys.unknown(answer.op);
           const code = value['error'];
-          if (code !== undefined) byCode.get(code)?.refused(answer);
+          if (code !== undefined) byCode.get(code)?.refused?.(answer);
           // A request that was cancelled before it came was not looked at.
           else if (o.outcome === 'ok' && o.place > 0 && !('cancelled' in value))
             for (const limit of judgingAccepted) limit.accepted!(answer);
@@ -153,6 +162,8 @@ export const limitsExact: Property = {
           judged.count += 1;
           limits.sessionWindow.executed(o, e);
         },
+        limitsSet: order.first((o) => inForce.changed(o)),
+        keyChanged: order.first((o, e) => limits.keys.changed(o, e)),
         sessionOpened: order.first((o, e) => {
           const { index, session, ttlUs } = o;
           known.ttlOfSession.set(session, ttlUs);
@@ -199,6 +210,7 @@ export const limitsExact: Property = {
         barrierJoined: order.first((o, e) => barrierParticipants.add(o.barrier, 1, o, e)),
         barrierLeft: order.first((o, e) => barrierParticipants.add(o.barrier, -1, o, e)),
         siblingsWritten: order.first((o, e) => {
+          limits.keys.changed(o, e);
           limits.siblings.set(o.key, o.kept.length, o, e);
           limits.keyActors.set(o.key, o.clock.length, o, e);
         }),

@@ -313,7 +313,7 @@ export const limits: Section = {
     {
       id: 'limits-exact',
       promise:
-        'No limit of the replicated state is exceeded, and a request is refused because of a limit only when that limit is reached. The checker assumes the default limits, so do not use it in a run that changes them.',
+        'No limit of the replicated state is exceeded, and a request is refused because of a limit only when that limit is reached. The checker follows each change of the limits.',
       history: [
         ['One request waits for a lock, whose queue has room for 64.', queue(2, c0)],
         [

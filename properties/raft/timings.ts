@@ -1,0 +1,17 @@
+/** The timings from which properties take their bounds. */
+import type { ReplicaTimings, WatchContext } from '../property.ts';
+
+/** They are not imported from the core, because the core is what is checked. */
+export const defaultTimings: ReplicaTimings = {
+  heartbeatUs: 50_000,
+  electionMinUs: 150_000,
+  electionMaxUs: 300_000,
+  preVoteUs: 100_000,
+  checkQuorumUs: 300_000,
+  snapshotRetryUs: 500_000,
+};
+
+/** A system that does not tell its timings is held to the defaults. */
+export function timingsOf({ timings }: WatchContext): ReplicaTimings {
+  return timings ?? defaultTimings;
+}
