@@ -19,6 +19,7 @@ export function recordInto(recorder: HistoryRecorder, groups: boolean): Handlers
       lockQueued: (o) => recorder.lockQueued(o),
       lockGranted: (o) => recorder.lockGranted(o),
       barrierArrived: (o) => recorder.barrierArrived(o),
+      sessionOpened: (o) => recorder.sessionOpened(o),
       sessionEnded: (o, envelope) => recorder.sessionEnded(o, envelope),
     }),
   };

@@ -194,6 +194,14 @@ export class HistoryRecorder {
     if (!this.#arrivals.has(request)) this.#arrivals.set(request, o.index);
   }
 
+  /** The shortest time to live of a session so far. @internal */
+  shortestSessionUs = Infinity;
+
+  /** @internal */
+  sessionOpened({ ttlUs }: ObservationOf<'sessionOpened'>): void {
+    if (ttlUs < this.shortestSessionUs) this.shortestSessionUs = ttlUs;
+  }
+
   /** A session has ended by now. */
   sessionEnded(o: ObservationOf<'sessionEnded'>, envelope: Envelope): void {
     if (this.#ends.has(o.session)) return;

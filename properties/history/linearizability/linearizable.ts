@@ -13,6 +13,7 @@ import { checkLinearizable, type NotLinearizable } from './check.ts';
 import { either } from './for-people.ts';
 import { describeOperation, type AnyModel } from './model.ts';
 import { namingClients } from './models/lock-clients.ts';
+import { withObservedSessions } from './models/session-lifetime.ts';
 import { modelNamed, type ModelName } from './models-by-name.ts';
 
 /**
@@ -57,7 +58,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
         on: {},
         end() {
           const ends = judge.sessionEnds === true ? run.sessionEnds : [];
-          const named = namingClients(judge, namesOf(context));
+          const named = namingClients(withObservedSessions(judge, run.shortestSessionUs), namesOf(context));
           const result = checkLinearizable(named, [...run.history, ...ends], {
             maxStates: context.maxStates,
             searchAnyway: context.searchAnyway,
@@ -106,6 +107,10 @@ class RecordedRun implements Watch {
   /** Complete only after the run. */
   get history(): readonly RecordedOperation[] {
     return (this.#history ??= this.#recorder.history());
+  }
+
+  get shortestSessionUs(): number {
+    return this.#recorder.shortestSessionUs;
   }
 
   get sessionEnds(): readonly RecordedOperation[] {

@@ -21,6 +21,7 @@ import { isLinearizability } from '../../../properties/history/linearizability/l
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
 import { namingClients } from '../../../properties/history/linearizability/models/lock-clients.ts';
+import { withObservedSessions } from '../../../properties/history/linearizability/models/session-lifetime.ts';
 import { orderToShow, type OrderedStep } from '../../../properties/history/linearizability/order-to-show.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { routed } from '../../../properties/per-group.ts';
@@ -73,11 +74,14 @@ export function placedHistory(
     .map((property) => property.model);
   if (judges.length === 0) return null;
   const plan = options.plan ?? scenario.plan(seed);
-  const models = judges.map((model) => namingClients(model, (host) => hostName(host, plan.world)));
   const heard =
     history === undefined
       ? hear(scenario, seed, plan, finding?.seq ?? Infinity, options)
       : [{ whole: history, before: history }];
+  const sessionUs = Math.min(...heard.map(({ whole }) => whole.shortestSessionUs));
+  const models = judges.map((model) =>
+    namingClients(withObservedSessions(model, sessionUs), (host) => hostName(host, plan.world)),
+  );
   const judging = {
     maxStates: STATES_MAX,
     ...(options.onProgress && { onProgress: () => options.onProgress!(0) }),

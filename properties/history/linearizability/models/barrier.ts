@@ -25,6 +25,7 @@
 import { checkNotNegative } from '../../../../core/text/bad-option.ts';
 import type { Model } from '../model.ts';
 import { coversBy, undominated } from './possible-cases.ts';
+import { preparingFor } from './session-lifetime.ts';
 import { isSamePlain } from '../same-plain.ts';
 import { foreseeArrivals, prepareBarriers, type BarrierOp } from './barrier-history.ts';
 import {
@@ -146,7 +147,7 @@ export const barrier: Model<BarrierState, BarrierOp, BarrierValue> = barrierWith
  */
 export function barrierWithSessionsOf(sessionTtlUs: number): Model<BarrierState, BarrierOp, BarrierValue> {
   checkNotNegative('sessionTtlUs', sessionTtlUs);
-  return { ...rules, needsWhole: true, prepare: (operations) => prepareBarriers(operations, sessionTtlUs) };
+  return { ...rules, needsWhole: true, prepare: preparingFor(sessionTtlUs, prepareBarriers) };
 }
 
 /** The possible trees after `op` was answered `value`, or took effect without an answer. */

@@ -29,6 +29,7 @@ import type { Operation, Waited } from '../../history.ts';
 import { asClient } from '../for-people.ts';
 import type { Model } from '../model.ts';
 import { coversBy, undominated } from './possible-cases.ts';
+import { preparingFor } from './session-lifetime.ts';
 
 /** Requests of clients. Times are in microseconds. */
 export type LockRequest =
@@ -251,7 +252,7 @@ export const lock: Model<LockState, LockOp, LockValue> = lockWithSessionsOf(usua
  */
 export function lockWithSessionsOf(sessionTtlUs: number): Model<LockState, LockOp, LockValue> {
   checkNotNegative('sessionTtlUs', sessionTtlUs);
-  return { ...rules, needsWhole: true, prepare: (operations) => prepare(operations, sessionTtlUs) };
+  return { ...rules, needsWhole: true, prepare: preparingFor(sessionTtlUs, prepare) };
 }
 
 /** The current token when an operation with this answer takes effect; `undefined`: any. */
