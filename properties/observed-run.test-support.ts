@@ -1,7 +1,7 @@
 /** Builds the observations of a run by hand, as a world would report them to properties. */
 import type { Envelope, Observation } from '../core/observe.ts';
 import type { About, Finding } from './finding.ts';
-import type { Property } from './property.ts';
+import type { Property, ReplicaTimings } from './property.ts';
 import { Watchers } from './watchers.ts';
 
 /** The checksum of an entry, unless a test gives another one. */
@@ -20,13 +20,14 @@ export class ObservedRun {
   private readonly seen: { readonly at: number; readonly node: number; readonly observation: Observation }[] =
     [];
 
-  constructor(properties: readonly Property[], servers = 3, clients = 1) {
+  constructor(properties: readonly Property[], servers = 3, clients = 1, timings?: ReplicaTimings) {
     this.servers = servers;
     this.watchers = new Watchers(properties, {
       servers: Array.from({ length: servers }, (_, node) => node),
       hosts: servers + clients,
       progressBoundUs: 10_000_000,
       rhoPpm: 10_000,
+      timings,
       maxStates: 1_000,
       searchAnyway: false,
     });

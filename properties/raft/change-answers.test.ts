@@ -153,3 +153,12 @@ test.each([
     ).toBe('false-refusal');
   },
 );
+
+test('a change is done when it is committed, even if nobody has applied it', () => {
+  const proposed = () => new Changing().append(0, 1, 1).ask(1, 0, [0, 1, 2], [3]).propose(2, [0, 1, 2], [3]);
+  const done = told(2, [0, 1, 2], [3]);
+  expect(proposed().commit(0, 2, 1, true).hear(1, done).findings).toEqual([]);
+  expect(proposed().commit(0, 1, 1, true).hear(1, done).only().rule).toBe('not-done');
+  const overwritten = proposed().append(1, 1, 1).append(1, 2, 2).commit(1, 2, 2, true);
+  expect(overwritten.hear(1, done).only().rule).toBe('not-done');
+});

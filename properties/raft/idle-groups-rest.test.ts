@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ObservedRun } from '../observed-run.test-support.ts';
 import { idleGroupsRest } from './idle-groups-rest.ts';
+import { defaultTimings } from './timings.ts';
 
 const client = 3;
 const led = () => new ObservedRun([idleGroupsRest]).elect(0, 1, 0, 0, [0, 1]);
@@ -40,4 +41,11 @@ test('a group must fall silent, unless a client has woken it', () => {
   const talk = (run: ObservedRun) => run.see(1, { kind: 'heard', from: 0 }).end();
   expect(talk(idle()).only().rule).toBe('not-silent');
   expect(talk(idle().see(0, { kind: 'heard', from: client })).findings).toEqual([]);
+});
+
+test('a group with slow elections has more time', () => {
+  const slow = () =>
+    heal(new ObservedRun([idleGroupsRest], 3, 1, { ...defaultTimings, electionMaxUs: 2_000_000 }), [1, 2]);
+  expect(slow().wait(5_000_000).end().findings).toEqual([]);
+  expect(slow().wait(22_000_000).end().only().rule).toBe('no-leader');
 });

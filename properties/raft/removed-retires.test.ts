@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { ObservedRun } from '../observed-run.test-support.ts';
 import { removedRetires } from './removed-retires.ts';
+import { defaultTimings } from './timings.ts';
 
 /** n0, n1 and n2 have founded the group. Entry 5 replaces n2 by n3, and only n0 has that entry. */
 class Replaced extends ObservedRun {
-  constructor() {
-    super([removedRetires], 4);
+  constructor(timings = defaultTimings) {
+    super([removedRetires], 4, 1, timings);
     for (const node of [0, 1, 2]) this.members(node, 0, [0, 1, 2]);
     this.members(0, 5, [0, 1, 3]);
   }
@@ -53,4 +54,10 @@ test.each<[string, () => Replaced]>([
 
 test('a few rounds may be lost, and a member may ask as often as it likes', () => {
   expect(committed().healed().campaigns(2, 10).see(2, told).campaigns(1, 30).findings).toEqual([]);
+});
+
+test('more rounds may be lost if they are short', () => {
+  const run = new Replaced({ ...defaultTimings, electionMinUs: 50_000 }).commit(0, 5, 1).healed();
+  expect(run.campaigns(2, 30).findings).toEqual([]);
+  expect(run.campaigns(2, 1).only().rule).toBe('never-learns');
 });

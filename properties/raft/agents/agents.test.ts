@@ -206,3 +206,15 @@ describe('leader-known', () => {
     expect(asked().answer({ holder: 'h1 ann', token: 1 }).only().rule).toBe('wrong-leader');
   });
 });
+
+test('a watch is refused only before the history, which a snapshot may shorten', () => {
+  const written = () => new Run().put(1, 'a', 1).put(2, 'a', 2).put(3, 'a', 3);
+  const refused = (run: Run, after: number) =>
+    run
+      .ask({ f: 'watch', subject: { key: 'a' }, after })
+      .says('watchAimed', { after, history: 2 })
+      .answer({ error: 'WATCH_BEHIND' });
+  expect(refused(written(), 0).findings).toEqual([]);
+  expect(refused(written(), 1).only().rule).toBe('refused-within-history');
+  expect(refused(written().see(1, { kind: 'snapshotRestored', index: 2 }), 1).findings).toEqual([]);
+});

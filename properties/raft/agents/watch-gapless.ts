@@ -2,18 +2,21 @@
  * A watch reports the changes of its subject as the log has them. It may end with an error, but it may not go
  * on after a gap (the guarantees of etcd's watch: ordered, unique, reliable).
  */
-import type { Envelope } from '../../../core/observe.ts';
+import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
 import { judgedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { ChangeBook, entryEvidence, textOf, type Entry } from './change-book.ts';
+import { keptAfter } from './kept-changes.ts';
 
 type Subject = { readonly key?: string; readonly prefix?: string; readonly lock?: string };
 
 /** A client emits these. `id` is that of its operation `watch`, which ends when the watch does. */
 type WatchStarted = { kind: string; id: number; after: number };
 type WatchHeard = { kind: string; id: number; change: { readonly [field: string]: unknown } };
+/** The watch asks to begin after an applied entry, at replicas that keep `history` changes. */
+type WatchAimed = { kind: string; id: number; after: number; history: number };
 
 interface Watched {
   readonly subject: Subject;
@@ -22,6 +25,7 @@ interface Watched {
   readonly sinceUs: number;
   /** The place in the book from which on nothing was reported; −1: the watch has not started. */
   next: number;
+  aim?: WatchAimed;
 }
 
 function concerns({ key, prefix, lock }: Subject, { o }: Entry): boolean {
@@ -48,6 +52,8 @@ export const watchGapless: Property = {
     const book = ChangeBook.of(context);
     const nameOf = namesOf(context);
     const watches = new Map<number, Watched>();
+    /** No replica's history begins at a later snapshot than this. */
+    let restored = 0;
     const dueOf = ({ subject, next }: Watched): number =>
       book.entries.findIndex((entry, at) => at >= next && concerns(subject, entry));
 
@@ -70,8 +76,34 @@ export const watchGapless: Property = {
       });
     }
 
+    function judgeRefusal(
+      { after, history }: WatchAimed,
+      error: unknown,
+      o: ObservationOf<'completed'>,
+      e: Envelope,
+    ): void {
+      if (error !== 'WATCH_BEHIND' && error !== 'WATCH_AHEAD') return;
+      const oldest = Math.max(restored, keptAfter(book.entries, history));
+      if (error === 'WATCH_BEHIND' && after < oldest) return;
+      context.fail({
+        rule: 'refused-within-history',
+        message: `A watch of ${nameOf(e.node)} after entry ${after} was refused with ${error}, but that entry was applied, and the replicas had to keep all changes after entry ${oldest}.`,
+        about: { entry: after },
+        expected: side('not refused', `A replica keeps ${history} changes since its snapshot.`, oldest),
+        observed: side(error, 'The watch ended with that.', after),
+        evidence: [evidence(o, e, `was refused with ${error}`)],
+      });
+    }
+
     return {
       on: {
+        snapshotRestored({ index }) {
+          restored = Math.max(restored, index);
+        },
+        watchAimed(o: WatchAimed) {
+          const watch = watches.get(o.id);
+          if (watch !== undefined) watch.aim = o;
+        },
         invoked({ id, op }, { at }) {
           const { f, subject, after } = op as { f?: unknown; subject: Subject; after?: unknown };
           if (f !== 'watch') return;
@@ -108,8 +140,9 @@ export const watchGapless: Property = {
         completed(o, e) {
           const watch = watches.get(o.id);
           watches.delete(o.id);
-          const hasFailed = (o.value as { readonly error?: unknown } | null)?.error !== undefined;
-          if (watch === undefined || watch.next < 0 || o.outcome !== 'ok' || hasFailed) return;
+          const error = (o.value as { readonly error?: unknown } | null)?.error;
+          if (watch?.aim !== undefined) judgeRefusal(watch.aim, error, o, e);
+          if (watch === undefined || watch.next < 0 || o.outcome !== 'ok' || error !== undefined) return;
           const due = book.entries[dueOf(watch)];
           if (due === undefined || !book.isOverdue(due, watch.sinceUs, e.at)) return;
           context.fail({

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ObservedRun } from '../../observed-run.test-support.ts';
+import { defaultTimings } from '../timings.ts';
 import { deadlineNotLate } from './deadline-not-late.ts';
 
 const client = 3;
@@ -9,8 +10,8 @@ const second = 1_000_000;
 class Script extends ObservedRun {
   index = 0;
 
-  constructor() {
-    super([deadlineNotLate]);
+  constructor(heartbeatUs = 50_000) {
+    super([deadlineNotLate], 3, 1, { ...defaultTimings, heartbeatUs });
     this.elect(0, 1, 0, 0, [0, 1]).commit(0, 1, 1, true);
   }
 
@@ -159,4 +160,15 @@ describe('deadline-not-late', () => {
         .only().rule,
     ).toBe('session-not-ended');
   });
+});
+
+test.each([10_000, 300_000])('a leader has one heartbeat of %i us to end a session', (heartbeatUs) => {
+  const withDriftUs = 10_202_000;
+  const after = (beats: number) =>
+    new Script(heartbeatUs)
+      .opened()
+      .wait(withDriftUs + beats * heartbeatUs)
+      .entry();
+  expect(after(0.7).findings).toEqual([]);
+  expect(after(1.3).only().rule).toBe('session-not-ended');
 });

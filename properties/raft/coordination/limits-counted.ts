@@ -7,7 +7,14 @@ import { countWhile } from '../../count-while.ts';
 import { evidence, side, type About } from '../../finding.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { WatchContext } from '../../property.ts';
-import { decisionOf, refusedBelowLimit, type Answer, type Decision, type Limit } from './limits-answers.ts';
+import {
+  decisionOf,
+  refusedBelowLimit,
+  type Answer,
+  type Decision,
+  type Fields,
+  type Limit,
+} from './limits-answers.ts';
 import type { LimitAt } from './limits-in-force.ts';
 
 /**
@@ -37,6 +44,37 @@ class Counted {
     return this.counts[countWhile(this.indices.length, (i) => this.indices[i]! < index) - 1] ?? 0;
   }
 }
+
+/** A full table still serves what it holds: a request for such a thing needs no new place. */
+export class HeldThings {
+  readonly #context: WatchContext;
+  readonly #held = new Map<string, Counted>();
+
+  constructor(context: WatchContext) {
+    this.#context = context;
+  }
+
+  /** @param code of the refusal when the table is full */
+  set(code: keyof typeof thingOf, fields: Fields & { readonly index: number }, isHeld: boolean): void {
+    madeAt(this.#held, thingOf[code](fields), () => new Counted()).set(fields.index, Number(isHeld));
+  }
+
+  refused(answer: Answer): void {
+    const code = String(answer.value['error']);
+    if (!Object.hasOwn(thingOf, code)) return;
+    const thing = thingOf[code as keyof typeof thingOf](answer.op);
+    if (this.#held.get(thing)?.before(answer.o.place) !== 1) return;
+    refusedBelowLimit(this.#context, decisionOf(answer), `${thing} was counted already`, {});
+  }
+}
+
+const thingOf = {
+  TOO_MANY_LOCKS: ({ lock }: Fields) => `lock ${String(lock)}`,
+  TOO_MANY_BARRIERS: ({ barrier }: Fields) => `barrier ${String(barrier)}`,
+  TOO_MANY_PARTICIPANTS: ({ participant, creation }: Fields) =>
+    `participant ${String(participant)} of the barrier of entry ${String(creation)}`,
+  KEY_ACTORS_FULL: ({ actor, key }: Fields) => `actor ${String(actor)} of key ${String(key)}`,
+};
 
 /** Things of one kind that have a limit. */
 export class CountedLimit implements Limit {

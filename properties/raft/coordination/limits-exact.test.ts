@@ -51,6 +51,16 @@ class Script extends ObservedRun {
     return this.entry('sessionOpened', { session: 9, ttlUs });
   }
 
+  limited(asked: object): this {
+    return this.entry('limitsSet', { asked });
+  }
+
+  /** The next entry is this request. */
+  answered(op: object, value: object = {}): this {
+    this.index += 1;
+    return this.asked(1, op).heard(this.index, value);
+  }
+
   asked(id: number, op: object): this {
     return this.see(3, { kind: 'invoked', process: id, id, op });
   }
@@ -303,4 +313,49 @@ test('limits-exact keeps a lease at the length that was asked for, or else withi
   expect([...renewed({ ttlUs: 2_000_000 }, 2_000_000), ...renewed({}, 30_000_000)]).toEqual([]);
   expect(renewed({ ttlUs: 2_000_000 }, 3_000_000)).toEqual(['limits-exact']);
   expect(renewed({}, 30_000_001)).toEqual(['limits-exact']);
+});
+
+const write = (key: string, value: unknown = 1) => ({ f: 'put', key, value });
+const noKey = { error: 'TOO_MANY_KEYS' };
+const noLock = { error: 'TOO_MANY_LOCKS' };
+const twoKeys = (keys: number) => new Script().answered(write('a')).answered(write('b')).limited({ keys });
+const twoLocks = (locksHeld: number) => new Script().granted('red').granted('blue').limited({ locksHeld });
+const shortValues = () => new Script().limited({ valueBytes: 1_024 });
+const oneEphemeral = () =>
+  new Script().limited({ keys: 1 }).entry('keyChanged', { key: 'a', value: 1, session: 9 });
+
+test.each<[string, string | null, () => Script]>([
+  ['a refusal at the limit', null, () => twoKeys(2).answered(write('c'), noKey).limited({ keys: 9 })],
+  ['an early refusal', 'refused-below-limit', () => twoKeys(3).answered(write('c'), noKey)],
+  ['a key too many', 'beyond-limit', () => twoKeys(2).limited({ barriers: 1 }).answered(write('c'))],
+  ['an overwrite above the limit', null, () => twoKeys(1).answered(write('a'))],
+  ['a refused overwrite', 'refused-below-limit', () => twoKeys(2).answered(write('a'), noKey)],
+  ['an ephemeral key that fills the table', null, () => oneEphemeral().answered(write('b'), noKey)],
+  [
+    'a vanished key that keeps its place',
+    'refused-below-limit',
+    () => oneEphemeral().entry('keyChanged', { key: 'a', value: null }).answered(write('b'), noKey),
+  ],
+  ['a lock too many', 'beyond-limit', () => twoLocks(1).freed('red').granted('red')],
+  [
+    'a handover above the limit',
+    null,
+    () => twoLocks(1).queued(1).freed('red').entry('lockGranted', { index: 5, lock: 'red', queuedAt: 4 }),
+  ],
+  ['a refusal of a new lock', null, () => twoLocks(2).answered({ f: 'acquire', lock: 'new' }, noLock)],
+  [
+    'a refusal of a held lock',
+    'refused-below-limit',
+    () => twoLocks(2).answered({ f: 'acquire', lock: 'red' }, noLock),
+  ],
+  ['the longest value', null, () => shortValues().answered(write('a', 'é'.repeat(512)))],
+  ['a longer value', 'beyond-limit', () => shortValues().answered(write('a', 'é'.repeat(513)))],
+  ['a forgotten limit', 'wrong-limit', () => twoKeys(2).answered({ f: 'setLimits' }, { keys: 10_000 })],
+  [
+    'a refusal of the lowest limit',
+    'refused-below-limit',
+    () => new Script().answered({ f: 'setLimits', keys: 1 }, { error: 'LIMIT_OUT_OF_RANGE' }),
+  ],
+])('with changed limits, limits-exact judges %s', (_, rule, run) => {
+  expect(run().end().findings[0]?.rule ?? null).toBe(rule);
 });

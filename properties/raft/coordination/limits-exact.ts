@@ -10,7 +10,7 @@ import type { Property, WatchContext } from '../../property.ts';
 import type { Answer, Fields, Limit } from './limits-answers.ts';
 import { AskedLimit, longest, time } from './limits-asked.ts';
 import type { RequestedAmount } from './limits-asked.ts';
-import { CountedLimit } from './limits-counted.ts';
+import { CountedLimit, HeldThings } from './limits-counted.ts';
 import { LeaseLengths, OneWaitLimit } from './limits-holders.ts';
 import { LimitsInForce, wishedLimit, type LimitAt } from './limits-in-force.ts';
 import { KeyLimit } from './limits-keys.ts';
@@ -131,6 +131,7 @@ export const limitsExact: Property = {
     const known: Known = { inForce, ttlOfSession: new Map(), firstGeneration: new Map() };
     const limits = limitsOf(context, known);
     const { lockQueue, locksHeld, lockReentries, barriers, barrierParticipants } = limits;
+    const held = new HeldThings(context);
     const oneWait = new OneWaitLimit(context);
     const all: readonly Limit[] = [...Object.values(limits), ...rangesOf(context, known), oneWait, inForce];
     const byCode = new Map(all.flatMap((limit) => limit.codes.map((code) => [code as unknown, limit])));
@@ -152,9 +153,13 @@ export const limitsExact: Property = {
           const answer = { o, e, op: asked?.op ?? noFields, value, endedBefore };
           if (o.outcome === 'info') limits.keys.unknown(answer.op);
           const code = value['error'];
-          if (code !== undefined) byCode.get(code)?.refused?.(answer);
+          if (code !== undefined) {
+            byCode.get(code)?.refused?.(answer);
+            held.refused(answer);
+            return;
+          }
           // A request that was cancelled before it came was not looked at.
-          else if (o.outcome === 'ok' && o.place > 0 && !('cancelled' in value))
+          if (o.outcome === 'ok' && o.place > 0 && !('cancelled' in value))
             for (const limit of judgingAccepted) limit.accepted!(answer);
         },
         applied: (o, e) => {
@@ -191,6 +196,7 @@ export const limitsExact: Property = {
           if (o.queuedAt > 0) lockQueue.add(o.lock, -1, o, e);
           oneWait.left(o, e);
           locksHeld.add('', 1, o, e);
+          held.set('TOO_MANY_LOCKS', o, true);
           lockReentries.set(o.lock, 1, o, e);
         }),
         // Only the last release is observed, so this is the highest count since the grant.
@@ -199,20 +205,32 @@ export const limitsExact: Property = {
         ),
         lockFreed: order.first((o, e) => {
           locksHeld.add('', -1, o, e);
+          held.set('TOO_MANY_LOCKS', o, false);
           lockReentries.set(o.lock, 0, o, e);
         }),
         barrierCreated: order.first((o, e) => {
           known.firstGeneration.set(o.creation, o.generation);
           barriers.add('', 1, o, e);
+          held.set('TOO_MANY_BARRIERS', o, true);
           barrierParticipants.set(o.barrier, 0, o, e);
         }),
-        barrierDestroyed: order.first((o, e) => barriers.add('', -1, o, e)),
-        barrierJoined: order.first((o, e) => barrierParticipants.add(o.barrier, 1, o, e)),
-        barrierLeft: order.first((o, e) => barrierParticipants.add(o.barrier, -1, o, e)),
+        barrierDestroyed: order.first((o, e) => {
+          barriers.add('', -1, o, e);
+          held.set('TOO_MANY_BARRIERS', o, false);
+        }),
+        barrierJoined: order.first((o, e) => {
+          barrierParticipants.add(o.barrier, 1, o, e);
+          held.set('TOO_MANY_PARTICIPANTS', o, true);
+        }),
+        barrierLeft: order.first((o, e) => {
+          barrierParticipants.add(o.barrier, -1, o, e);
+          held.set('TOO_MANY_PARTICIPANTS', o, false);
+        }),
         siblingsWritten: order.first((o, e) => {
           limits.keys.changed(o, e);
           limits.siblings.set(o.key, o.kept.length, o, e);
           limits.keyActors.set(o.key, o.clock.length, o, e);
+          held.set('KEY_ACTORS_FULL', o, true);
         }),
       },
       end() {

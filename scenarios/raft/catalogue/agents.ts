@@ -1,5 +1,6 @@
 /** Watches, listings, ephemeral keys and elections among clients. */
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { agentProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
@@ -8,13 +9,16 @@ import { partitions } from '../../../sim/nemesis/partitions.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { agents } from '../replica/agent-system.ts';
 import { campaigns, presence } from '../replica/agent-workloads.ts';
+import { longestTexts, oldestWatches, smallLimits, withEdges } from '../replica/edge-requests.ts';
 import { replicated } from './standards.ts';
 
 /**
  * Progress of single operations is not judged: who ends a session does not learn how its other requests
  * ended. The properties of watches and observers judge that these catch up after the healing.
  */
-const properties = [...raftSafety, ...agentProperties, deadlineNotLate];
+const properties = [...raftSafety, ...agentProperties, deadlineNotLate, limitsExact];
+
+const edges = [smallLimits({ keys: [1, 10] }), oldestWatches, longestTexts];
 
 export const agentScenarios: readonly Scenario[] = [
   replicated({
@@ -24,7 +28,7 @@ export const agentScenarios: readonly Scenario[] = [
     clients: [3, 5],
     durationMs: 25_000,
     process: agents({ sessionTtlMs: 10_000 }, 10_000),
-    workload: presence([80, 400]),
+    workload: withEdges(presence([80, 400]), ...edges),
     faults: [
       crashes({ everyMs: [1_500, 5_000], downMs: [100, 1_500], leader: 0.7, power: 0.3 }),
       partitions({ everyMs: [3_000, 9_000], lastMs: [500, 3_000] }),
@@ -43,7 +47,7 @@ export const agentScenarios: readonly Scenario[] = [
     clients: [3, 5],
     durationMs: 25_000,
     process: agents({ sessionTtlMs: 10_000, snapshotEvery: [5, 40], keptBehind: 0 }, 24),
-    workload: presence([80, 300]),
+    workload: withEdges(presence([80, 300]), ...edges),
     faults: [
       majorityRestarts({ everyMs: [4_000, 12_000], downMs: [50, 500] }),
       crashes({ everyMs: [2_000, 6_000], downMs: [500, 2_500], leader: 0.5 }),

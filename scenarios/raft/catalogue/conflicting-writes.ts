@@ -2,6 +2,7 @@ import { jumpingWallClocks } from '../../../sim/nemesis/clocks.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { smallLimits, withEdges } from '../replica/edge-requests.ts';
 import { conflicts } from '../replica/sibling-workload.ts';
 import { siblingSafety, replicated } from './standards.ts';
 
@@ -15,7 +16,7 @@ export default replicated({
     'Clients write the same keys concurrently under each conflict strategy, such as last writer wins. Meanwhile the network splits, servers restart and wall clocks jump.',
   clients: [2, 6],
   durationMs: 20_000,
-  workload: conflicts(),
+  workload: withEdges(conflicts(), smallLimits({ keys: [1, 10] })),
   faults: [
     partitions({ everyMs: [1_500, 5_000], lastMs: [300, 2_500] }),
     crashes({ everyMs: [2_000, 6_000], downMs: [100, 1_500], leader: 0.6, power: 0.3 }),

@@ -10,6 +10,7 @@ import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { inTurn } from '../../engine/author/workload.ts';
+import { smallLimits, withEdges } from '../replica/edge-requests.ts';
 import { guardedChanges, lockTurns } from '../replica/lock-workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { turns } from '../replica/turn-workload.ts';
@@ -310,13 +311,16 @@ export const locks: readonly Scenario[] = [
     clients: [10, 14],
     durationMs: 75_000,
     process: replica({ sessionTtlMs: 60_000, snapshotEvery: [300, 1_000], batchEntries: [8, 64] }),
-    workload: lockTurns({
-      locks: [4, 6],
-      thinkMs: [40, 90],
-      waitsMs: [0, 500],
-      reenterChance: 0,
-      closeChance: 0,
-    }),
+    workload: withEdges(
+      lockTurns({
+        locks: [4, 6],
+        thinkMs: [40, 90],
+        waitsMs: [0, 500],
+        reenterChance: 0,
+        closeChance: 0,
+      }),
+      smallLimits({ sessions: [16, 200] }),
+    ),
     faults: [
       clientFaults({ everyMs: [15, 45], lastMs: [1, 10], crash: 1 }),
       crashes({ everyMs: [10_000, 30_000], downMs: [200, 1_500], leader: 0.7 }),

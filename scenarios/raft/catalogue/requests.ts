@@ -8,6 +8,7 @@ import { slowLinks } from '../../../sim/nemesis/links.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { inTurn, mix } from '../../engine/author/workload.ts';
+import { oldestGenerations, smallLimits, withEdges } from '../replica/edge-requests.ts';
 import { replica } from '../replica/replica-system.ts';
 import {
   anyBarrierRequest,
@@ -39,7 +40,10 @@ export const requests: readonly Scenario[] = [
     ...fromSnapshots,
     name: 'any-lock-request',
     summary: 'Clients send random lock requests in any order, with values at and beyond the limits.',
-    workload: drawnRequests('closed', 100, anyLockRequest(30_000_000)),
+    workload: withEdges(
+      drawnRequests('closed', 100, anyLockRequest(30_000_000)),
+      smallLimits({ locksHeld: [1, 3], lockQueue: [1, 2] }),
+    ),
     properties: lockSafety.filter(isSafety),
     reach: ['granted-from-queue', 'lease-expired', 'waiter-timed-out', 'restarted-from-snapshot'],
   }),
@@ -48,7 +52,11 @@ export const requests: readonly Scenario[] = [
     name: 'any-barrier-request',
     summary:
       'Clients send random requests for parent and child barriers in any order, with valid and invalid settings.',
-    workload: drawnRequests('closed', 50, anyBarrierRequest),
+    workload: withEdges(
+      drawnRequests('closed', 50, anyBarrierRequest),
+      smallLimits({ barriers: [1, 7] }),
+      oldestGenerations,
+    ),
     properties: barrierSafety.filter(isSafety),
     reach: ['barrier-tripped', 'barrier-timed-out', 'barrier-broken-by-parent', 'restarted-from-snapshot'],
   }),

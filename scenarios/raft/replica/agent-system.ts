@@ -8,6 +8,7 @@ import type { WatchClient } from '../../../core/client/watch.ts';
 import type { WatchSubject } from '../../../core/machine/change.ts';
 import type { Ports } from '../../../core/ports.ts';
 import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
+import { OldestPosition } from './oldest-position.ts';
 import { replica } from './replica-system.ts';
 import type { ReplicaDraws } from './replica-configuration.ts';
 import type { ReplicaParts, ReplicaSystem } from './replica-system.ts';
@@ -17,8 +18,11 @@ export type ListenOperation =
   | {
       readonly f: 'watch';
       readonly subject: WatchSubject;
-      /** The watch begins at the newest index in an answer to this client. Default: the present one. */
-      readonly after?: 'last-answer';
+      /**
+       * The watch begins at the newest index in an answer to this client, or at the first or next step of a
+       * search for the oldest possible index. Default: the present one.
+       */
+      readonly after?: 'last-answer' | 'new-search' | 'search';
       readonly waitUs: number;
     }
   | { readonly f: 'observe'; readonly lock: string; readonly waitUs: number };
@@ -35,10 +39,13 @@ class AgentClient implements ClientProcess {
   readonly #listeners = new Map<number, { readonly listener: Watch | Observer; readonly endUs: number }>();
   #lastPollId = firstPollId;
   #lastPlace = 0;
+  #search = new OldestPosition(0);
+  readonly #watchHistory: number;
 
-  constructor(ports: Ports, done: Done, makeInner: (done: Done) => ClientProcess) {
+  constructor(ports: Ports, done: Done, watchHistory: number, makeInner: (done: Done) => ClientProcess) {
     this.#ports = ports;
     this.#done = done;
+    this.#watchHistory = watchHistory;
     this.#inner = makeInner((id, outcome, value, place = 0, ...request) => {
       this.#lastPlace = Math.max(this.#lastPlace, place);
       if (id < firstPollId) return done(id, outcome, value, place, ...request);
@@ -75,11 +82,23 @@ class AgentClient implements ClientProcess {
         failed,
       });
     }
-    return new Watch(client, op.subject, op.after === undefined ? null : this.#lastPlace, {
-      started: (after) => ports.emit({ kind: 'watchStarted', id, after }),
+    return new Watch(client, op.subject, this.#startOf(id, op), {
+      started: (after) => {
+        this.#search.began(after);
+        ports.emit({ kind: 'watchStarted', id, after });
+      },
       changed: (changes) => changes.forEach((change) => ports.emit({ kind: 'watchHeard', id, change })),
       failed,
     });
+  }
+
+  #startOf(id: number, op: Extract<ListenOperation, { f: 'watch' }>): number | null {
+    if (op.after === undefined) return null;
+    if (op.after === 'last-answer') return this.#lastPlace;
+    if (op.after === 'new-search') this.#search = new OldestPosition(this.#lastPlace);
+    const after = Math.min(this.#search.next(), this.#lastPlace);
+    this.#ports.emit({ kind: 'watchAimed', id, after, history: this.#watchHistory });
+    return after;
   }
 
   #end(id: number, value: unknown): void {
@@ -118,7 +137,9 @@ export function agents(draws: ReplicaDraws, watchHistory: number, parts: Replica
   return {
     ...system,
     client: (ports, configuration, done, ...rest) =>
-      new AgentClient(ports, done, (inner) => system.client!(ports, configuration, inner, ...rest)),
+      new AgentClient(ports, done, watchHistory, (inner) =>
+        system.client!(ports, configuration, inner, ...rest),
+      ),
     planted: (replaced) => agents(draws, watchHistory, replaced),
   };
 }

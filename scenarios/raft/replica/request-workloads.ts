@@ -15,9 +15,23 @@ import type { ClientPlan, PlannedOperation, Workload } from '../../engine/author
 import { operationsMax } from '../../engine/author/workload.ts';
 
 /** Draws a few requests. A number between two of them is a pause in microseconds. */
-type Requests = (random: Words, client: number) => readonly (object | number)[];
+export type Requests = (random: Words, client: number) => readonly (object | number)[];
 
 const second = 1_000_000;
+
+/** Gives each request the pauses before it. */
+export function planned(requests: ReturnType<Requests>, firstWaitUs: number): PlannedOperation[] {
+  const operations: PlannedOperation[] = [];
+  let waitUs = firstWaitUs;
+  for (const op of requests) {
+    if (typeof op === 'number') waitUs += op;
+    else {
+      operations.push({ waitUs, op });
+      waitUs = 0;
+    }
+  }
+  return operations;
+}
 
 /** @param meanMs the mean pause between two draws */
 export function drawnRequests(mode: ClientPlan['mode'], meanMs: number, draw: Requests): Workload {
@@ -26,14 +40,10 @@ export function drawnRequests(mode: ClientPlan['mode'], meanMs: number, draw: Re
       const operations: PlannedOperation[] = [];
       const most = operationsMax(totalUs);
       for (let spentUs = 0; spentUs < totalUs && operations.length < most;) {
-        let waitUs = drawExponential(meanMs * 1_000, random);
-        for (const op of draw(random, client)) {
-          if (typeof op === 'number') waitUs += op;
-          else {
-            operations.push({ waitUs, op });
-            spentUs += waitUs;
-            waitUs = 0;
-          }
+        const waitUs = drawExponential(meanMs * 1_000, random);
+        for (const operation of planned(draw(random, client), waitUs)) {
+          operations.push(operation);
+          spentUs += operation.waitUs;
         }
       }
       return { mode, operations };
@@ -47,10 +57,10 @@ function mostly<T>(usual: readonly T[], odd: readonly T[], random: Words): T {
 }
 
 /** The bounds of a range, and the numbers just outside it. */
-const edges = (min: number, max: number): number[] => [min - 1, min, max, max + 1];
+export const edges = (min: number, max: number): number[] => [min - 1, min, max, max + 1];
 
-/** The longest name that is allowed, and one that is too long. */
-const longNames = ['n'.repeat(256), 'n'.repeat(257)];
+/** The longest names that are allowed, and those of one byte more. */
+const longNames = ['n'.repeat(256), 'n'.repeat(257), `${'€'.repeat(85)}n`, `${'€'.repeat(85)}é`];
 
 /** @param sessionTtlUs how long the sessions live, which also limits a lease */
 export function anyLockRequest(sessionTtlUs: number): Requests {
