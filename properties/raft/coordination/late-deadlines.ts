@@ -135,7 +135,7 @@ export class LateDeadlines implements Watch {
       ...this.#ofSessions(),
       ...this.#ofBarriers(),
     };
-    this.#outages = new PossibleOutages(this.#proposers, rhoPpm);
+    this.#outages = new PossibleOutages(this.#proposers, context.rhoPpm);
   }
 
   /** Shared by all properties of a run. */

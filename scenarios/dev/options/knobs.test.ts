@@ -9,7 +9,7 @@ import { replica } from '../../raft/replica/replica-system.ts';
 
 const exempt = {
   'It replaces code, to plant a bug.': ['machine', 'rules', 'watchRules', 'deadlines'],
-  'The host provides it.': ['memberHosts', 'hosts', 'servers', 'node', 'boot'],
+  'The host provides it.': ['memberHosts', 'hosts', 'defaultQuota', 'servers', 'node', 'boot'],
   "A scenario's load and properties are written for its value.": [
     'conflicts',
     'founders',

@@ -76,7 +76,8 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
   });
   const plan = withWorld(drawn, {
     ...(has(percentWith.worstClocks) && { clocks: clocks.map(atBound) }),
-    ...(has(percentWith.worstDisk) && { disk: { ...disk, reordersNames: true } }),
+    ...(has(percentWith.worstDisk) &&
+      source.disk === undefined && { disk: { ...disk, reordersNames: true } }),
   });
   if (knobs === undefined) return plan;
   const facts = { isExtreme, driftsWithin: (ppm: number) => driftStaysWithin(plan.world, ppm) };

@@ -3,12 +3,13 @@ import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 
-const worstDisk: DrawnOption = { name: 'disk.reordersNames', value: true, usual: false };
+const worstDisk: DrawnOption = { name: 'disk', value: 'reordering', usual: 'ordered' };
 
 export function drawnOptions({ spec, system }: Scenario, plan: ScenarioPlan): readonly DrawnOption[] {
   if (spec?.vary !== true) return [];
   const ofSystem = system.knobs?.turned(plan.configuration) ?? [];
-  return plan.world.disk.reordersNames === true ? [...ofSystem, worstDisk] : ofSystem;
+  const hasDrawnDisk = spec.disk === undefined && plan.world.disk.reordersNames === true;
+  return hasDrawnDisk ? [...ofSystem, worstDisk] : ofSystem;
 }
 
 /** All other options have their defaults. Null: those do not fit the options that are kept. */

@@ -14,6 +14,7 @@ import { pause, pauses } from '../../../sim/nemesis/pauses.ts';
 import { matched } from '../../../sim/targets.ts';
 import type { ExtraFault } from '../../engine/author/scenario.ts';
 import { harmlessFaults } from '../../engine/author/vary.ts';
+import { crashesAtRenames } from './crashes-at-renames.ts';
 
 /** All that a replica can report. The type makes sure that no kind is missing. */
 const steps = Object.keys({
@@ -109,6 +110,7 @@ export const extraFaults: readonly ExtraFault[] = [
     majorityRestarts({ everyMs }),
     fsyncStalls({ everyMs }),
     fsyncErrors({ everyMs }),
+    crashesAtRenames,
     lossyLinks({ everyMs }),
     slowLinks({ everyMs }),
   ].map((nemesis) => ({ nemesis, percent: 12 })),

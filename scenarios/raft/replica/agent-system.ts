@@ -128,16 +128,18 @@ class AgentClient implements ClientProcess {
   }
 }
 
-/** @param watchHistory changes that a replica keeps. With few, watches fall behind within a run */
+/** @param watchHistory changes that a replica keeps, unless the seed draws a number */
 export function agents(draws: ReplicaDraws, watchHistory: number, parts: ReplicaParts = {}): ReplicaSystem {
   const system = replica(draws, {
     ...parts,
-    options: { ...parts.options, watchHistory, emitsKeyChanges: true },
+    options: { ...parts.options, emitsKeyChanges: true },
   });
   return {
     ...system,
+    process: (ports, configuration, groups) =>
+      system.process(ports, { watchHistory, ...configuration }, groups),
     client: (ports, configuration, done, ...rest) =>
-      new AgentClient(ports, done, watchHistory, (inner) =>
+      new AgentClient(ports, done, configuration.watchHistory ?? watchHistory, (inner) =>
         system.client!(ports, configuration, inner, ...rest),
       ),
     planted: (replaced) => agents(draws, watchHistory, replaced),

@@ -3,8 +3,8 @@
  * knobs. A rare state becomes common at an extreme: a history of one change is always just full.
  */
 import { withDefaults } from '../../../core/client/options.ts';
-import { limits, timings } from '../../../core/errors.ts';
-import type { ReplicaOptions } from '../../../core/replica/options.ts';
+import { limits, sessionTtl, timings } from '../../../core/errors.ts';
+import { quotaBytesMax, type ReplicaOptions } from '../../../core/replica/options.ts';
 import { defaultSliceBytes } from '../../../core/slices.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import type { Knobs } from '../../engine/author/scenario.ts';
@@ -62,6 +62,7 @@ const table: { readonly [N in Name]: Knob<Required<ReplicaConfiguration>[N]> } =
   },
   sliceBytes: { usual: defaultSliceBytes, mild: [200], extreme: [16], option: 'snapshotSliceBytes' },
   watchHistory: { usual: limits.watchHistory, mild: [1, 2, 4, 16] },
+  quotaBytes: { usual: quotaBytesMax, extreme: [1_000, 5_000] },
   announcesMembers: { usual: false, mild: [true], fixedBy: 'clientsFollow' },
   leaseReads: { usual: false, mild: [true] },
 
@@ -83,7 +84,12 @@ const table: { readonly [N in Name]: Knob<Required<ReplicaConfiguration>[N]> } =
   snapshotRetryUs: { usual: timings.snapshotRetryUs, mild: [100_000], extreme: [1_000, 5_000_000] },
 
   readsAt: { usual: client.readsAt, mild: ['any'], extreme: ['log'] },
-  sessionTtlUs: { usual: client.sessionTtlUs, mild: [10_000_000], fixedBy: 'sessionTtlMs' },
+  sessionTtlUs: {
+    usual: client.sessionTtlUs,
+    mild: [sessionTtl.minUs],
+    extreme: [sessionTtl.minUs, sessionTtl.maxUs],
+    fixedBy: 'sessionTtlMs',
+  },
   attemptTimeoutUs: { usual: client.attemptTimeoutUs, mild: [200_000], extreme: [30_000, 2_000_000] },
   giveUpUs: { usual: client.giveUpUs, extreme: [400_000, 30_000_000] },
   resubscribeUs: { usual: client.resubscribeUs, mild: [200_000], extreme: [50_000, 5_000_000] },

@@ -64,6 +64,7 @@ export interface ReplicaConfiguration {
   readonly preVoteUs?: number;
   readonly snapshotRetryUs?: number;
   readonly commandsPerProposal?: number;
+  readonly quotaBytes?: number;
   readonly watchHistory?: number;
   readonly attemptTimeoutUs?: number;
   readonly giveUpUs?: number;
@@ -233,7 +234,7 @@ export function optionsOf(
     ]),
   };
   return {
-    ...present(configuration, ['watchHistory', 'announcesMembers']),
+    ...present(configuration, ['watchHistory', 'quotaBytes', 'announcesMembers']),
     ...more,
     timings: ownTimings,
     ...(leaseReads !== undefined && { leaseReads }),
