@@ -77,7 +77,7 @@ function limitsOf(context: WatchContext, { inForce, ttlOfSession, firstGeneratio
   } satisfies { readonly [L in MachineLimit]: Limit };
 }
 
-/** The settings of a group or a barrier, and the lengths of leases, which are no lines of the machine's table. */
+/** The settings of a group or a barrier, and the lengths of leases, which the machine's table lacks. */
 function rangesOf(context: WatchContext, { ttlOfSession }: Known): readonly Limit[] {
   const leases = new LeaseLengths();
   const setting = (op: Fields, field: string, to: number): RequestedAmount | null => {

@@ -73,7 +73,7 @@ export const longestTexts: Requests = (random) => {
   return [{ f: 'setLimits', valueBytes }, 50_000, ...writes, 200_000, { f: 'delete', key: textOf(256) }];
 };
 
-/** Short watches that close in on the oldest position that the replicas still have. Ten cover 1,024 entries. */
+/** Watches that close in on the oldest position that the replicas still have. Ten cover 1,024 entries. */
 export const oldestWatches: Requests = () =>
   Array.from({ length: 10 }, (_, step) => [
     40_000,
