@@ -16,7 +16,6 @@ test.each([
   ['fail', 'NOT_LEADER', 'NOT_GRANTED', 'NOT_GRANTED'],
   ['fail', 'LOG_FULL', 'NOT_GRANTED', 'NOT_GRANTED'],
   ['fail', 'OF_A_LATER_RELEASE', 'NOT_GRANTED', 'NOT_GRANTED'],
-  ['fail', 'ENTRY_TOO_LARGE', 'NAME_TOO_LONG', 'NAME_TOO_LONG'],
   ['info', 'SESSION_NOT_OPEN', 'UNKNOWN', 'LOST'],
   ['ok', 'TOO_MANY_LOCKS', 'TOO_MANY_LOCKS', 'TOO_MANY_LOCKS'],
 ] as const)(

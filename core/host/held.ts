@@ -265,14 +265,13 @@ const lockRefusals: ReadonlySet<string> = new Set([
   'TOO_MANY_LOCKS',
   'REENTRY_LIMIT',
   'NAME_TOO_LONG',
+  'ENTRY_TOO_LARGE',
   'TOO_MANY_SESSIONS',
   'BAD_COMMAND',
 ]);
 
 function refusalError(name: string, answer: unknown): LockError {
-  const error = errorOf(answer);
-  // Only its name can make a request for a lock too large.
-  const code = error === 'ENTRY_TOO_LARGE' ? 'NAME_TOO_LONG' : error;
+  const code = errorOf(answer);
   if (code !== null && lockRefusals.has(code))
     return new LockError(code, `${name} was refused${valuesOf(answer)}.${nextAfter(code)}`);
   const last = code === null ? '' : ` The last refusal was ${code}.`;
