@@ -4,7 +4,7 @@ import { getHeapStatistics } from 'node:v8';
 import { quotaBytesMax } from '../replica/options.ts';
 
 /** The state, the newest snapshot, the next one and the log each hold the data. The rest is for garbage. */
-const copiesOfData = 5;
+const copiesOfData = 6;
 
 const shares = new Set<MemoryShare>();
 
