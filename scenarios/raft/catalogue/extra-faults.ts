@@ -71,6 +71,7 @@ const steps = Object.keys({
   barrierMoved: true,
   barrierAnswered: true,
   siblingsWritten: true,
+  limitsSet: true,
 } satisfies Record<(ReplicaObservation | MachineObservation)['kind'], true>);
 
 const blows = [crash, powerCut, powerCut, pause, isolated];
