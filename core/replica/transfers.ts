@@ -48,6 +48,7 @@ export class Transfers {
       replies.send(asked, { leader: raft.leader }, 0);
     } else if (raft.transferTarget >= 0) return;
     else if (raft.role === 'leader') replies.send(asked, { error: 'TRANSFER_GIVEN_UP' }, 0);
+    else replies.refuse(asked, 'NOT_LEADER', raft.leader);
     this.#pending = null;
   }
 }
