@@ -114,6 +114,7 @@ const observations = [
   'core/observe-notes.ts',
   'core/observe-card.ts',
   'core/observe-requests.ts',
+  'core/observe-traffic.ts',
   'core/fault-excuse.ts',
   'core/released-protocols.ts',
 ];

@@ -47,6 +47,7 @@ import type { HeldBack } from './held-back.ts';
 import { Host, NoSuchNodeError, portsOf } from './host.ts';
 import type { HostView } from './inspect.ts';
 import { MEMBERS, Members } from './members.ts';
+import type { MessageTap } from './message-tap.ts';
 import { Network } from './network.ts';
 import { hostName, planLengthUs } from './plan.ts';
 import type { Decision, Resolution, WorldPlan } from './plan.ts';
@@ -160,6 +161,8 @@ export interface WorldSpec {
   readonly onEvent?: ((event: RecordedEvent, delivered: DeliveredMessage | null) => void) | undefined;
   /** Receives every message when it is sent, before `onEvent` reports the event that sent it. */
   readonly onSend?: ((sent: SentMessage) => void) | undefined;
+  /** @internal */
+  readonly tap?: MessageTap | undefined;
   /** Receives notes of processes, which change nothing. The envelope is reused. */
   readonly onNote?: ((observation: Observation, envelope: Envelope) => void) | undefined;
   /** Whether people will read this run. Default: no. */
@@ -242,6 +245,8 @@ export class World {
   private stopped = false;
   /** The observer is running, so an error is not the process's fault. */
   private observing = false;
+  /** Null until the first healing. */
+  private tap: MessageTap | null = null;
   private undelivered = 0;
   private crashCount = 0;
   private crashInFsyncCount = 0;
@@ -646,6 +651,7 @@ export class World {
       }
     }
     this.begin(host.id, DELIVER, mixed(from, this.codec.digest(message)));
+    this.tap?.delivered(from, message, this.envelopeOf(host, 0));
     this.react(host, DELIVER, from, message);
   }
 
@@ -789,6 +795,11 @@ export class World {
     if (this.spec.onSend !== undefined) {
       const { seq, now: at } = this;
       this.spec.onSend({ from: from.id, to, number, copies, delayUs, seq, at, message });
+    }
+    if (this.tap !== null) {
+      this.observing = true;
+      this.tap.sent(to, message, this.envelopeOf(from, 0));
+      this.observing = false;
     }
     if (copies === 0) return;
     const body = this.bytes ? this.codec.encode!(message) : message;
@@ -981,6 +992,7 @@ export class World {
     this.episodes.endAll(hosts, this.now);
     this.effects.limitTo(null);
     this.effects.heal(hosts);
+    this.tap = this.spec.tap ?? null;
     this.observe(this.hosts[0] as Host, { kind: 'healed', phase: quorumOnly ? 'quorum' : 'all', hosts });
   }
 

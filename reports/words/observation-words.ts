@@ -59,6 +59,9 @@ const raft = {
   leaderElected: (o) => `became leader of term ${o.term}, last entry ${o.lastIndex} (term ${o.lastTerm})`,
   steppedDown: (o) =>
     `stepped down in term ${o.term} (${o.reason}), ${o.uncommitted === 0 ? 'nothing' : exact(o.uncommitted)} uncommitted`,
+  attemptArrived: (o) => `received attempt ${o.attempt} of a client`,
+  attemptAnswered: (o) => `responded to attempt ${o.attempt} of a client`,
+  heartbeatArrived: (o) => `received a heartbeat of term ${o.term}`,
   readServed: (o) =>
     `answered a read from what it had applied, up to ${o.index}${o.leading ? ', as leader' : ''}${o.byLease === true ? ' with a lease' : ''}`,
   transferStarted: (o, name) => `began to hand its leadership of term ${o.term} to ${name(o.target)}`,

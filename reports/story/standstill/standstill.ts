@@ -23,7 +23,8 @@ export function standstill({ record, past, conflict }: StorySources, finding: Fi
   const still = { record, past, exchanges, fromUs: steps.at[from]!, until, group };
   const leader = heardLeader(still);
   if (leader === null) return votesAskedFor(still);
-  const behind = finding.rule === 'left-behind' ? [steps.host[until]!] : followersBehind(still, leader);
+  const isOfOneServer = finding.about?.['host'] !== undefined;
+  const behind = isOfOneServer ? [steps.host[until]!] : followersBehind(still, leader);
   const followers = behind.filter((host) => host !== leader).slice(0, hostsMax);
   return [
     ...followers.flatMap((host) => sentToFollower(still, leader, host)),

@@ -51,7 +51,7 @@ export const liveness: Section = {
     {
       id: 'progress',
       promise:
-        'The system works again once a majority of its servers is healed, and also once all hosts are healed. An operation that a healed client begins must succeed within `progressBoundMs`, which is 10 seconds by default. Some failures are excused, such as that of a session that expired during the faults. An operation that asks to wait, as for a lock, may take that much longer. Within `progressBoundMs`, the healed members of a group of the core must also catch up with the committed entries, unless disk damage has stopped them.',
+        'The system works again once a majority of its servers is healed, and also once all hosts are healed. An operation that a healed client begins must succeed within `progressBoundMs`, which is 10 seconds by default. Some failures are excused, such as that of a session that expired during the faults. An operation that asks to wait, as for a lock, may take that much longer. Within `progressBoundMs`, each healed member of a group of the core, including a learner, must also apply the committed entries, unless disk damage has stopped it. It must answer or refuse each request that reaches it, even if the client has already retried elsewhere, and send a result that it already has within half a second. Only a request whose entry was replaced, by another leader or by a snapshot, may go unanswered. A member that hears its leader must name that leader to clients, and must not refuse every read.',
       history: [
         ['A partition ends, and all hosts can reach each other again.', healed],
         ['c0 sends a write.', invoke(c0, 1, { f: 'put' })],
@@ -59,7 +59,7 @@ export const liveness: Section = {
       ],
       observes: ['invoked', 'completed'],
       needs:
-        'The clients must keep sending operations after the faults. [Progress](docs/testbed/properties.md#check-liveness-with-progress) explains how to use this checker with a protocol of your own.',
+        'The clients must keep sending operations after the faults. Reads at followers and learners are checked only in seeds whose clients read at any replica. [Progress](docs/testbed/properties.md#check-liveness-with-progress) explains how to use this checker with a protocol of your own.',
     },
     {
       id: 'raft-progress',
