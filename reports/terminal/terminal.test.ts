@@ -64,6 +64,11 @@ describe('a campaign', () => {
     );
   });
 
+  test('that is undecided ends with the command for the undecided seed', () => {
+    const open = { ...outcome(2), undecided: [{ property: 'progress', message: 'Nothing was asked.' }] };
+    expect(formatCampaign(campaign([outcome(1), open]), plain).at(-1)).toContain('--seed 2 --trace');
+  });
+
   test('that is not deterministic says where to look', () => {
     const trouble = {
       scenario: 'crash-during-fsync',

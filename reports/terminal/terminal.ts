@@ -497,6 +497,12 @@ export function nextSteps(campaign: CampaignTally): string[] {
   if (kind !== undefined) {
     return [`  Rerun the first failure:  ${rerunCommand(kind.told, campaign.eventLimitMs)}`];
   }
+  for (const { about, undecided } of campaign.scenarios) {
+    const [open] = undecided;
+    if (open === undefined) continue;
+    const command = seedCommand('replay', about.name, about.file);
+    return [`  Trace the undecided run:  ${command} --seed ${open.seed} --trace`];
+  }
   const busiest = [...campaign.scenarios].sort((a, b) => b.counts.crashes - a.counts.crashes)[0];
   if (busiest === undefined || busiest.seeds === 0) return [];
   const { name, file } = busiest.about;

@@ -12,6 +12,7 @@ import type { Property, ReplicaTimings, Rotation } from '../../../properties/pro
 import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';
 import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
+import type { MessageTap } from '../../../sim/message-tap.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { Reach } from './reach.ts';
 import type { RuntimeHolder } from './runtime-of.ts';
@@ -108,6 +109,10 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly knobs?: Knobs<C>;
   /** The timings of its replicas, from which properties take their bounds. @internal */
   timings?(configuration: C): ReplicaTimings;
+  /** Makes observations of its messages, which only the checkers get. @internal */
+  tap?(show: (observation: Observation, envelope: Envelope) => void): MessageTap;
+  /** An operation that changes nothing, and that succeeds whenever a quorum works. @internal */
+  readonly harmlessRead?: unknown;
   /**
    * Draws the groups of a run, for a system that runs several on the same hosts. They never change during the
    * run. Observations must carry the number of the group, and its files must be in a folder with that name

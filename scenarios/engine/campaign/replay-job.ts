@@ -76,10 +76,13 @@ export function replayJob(
     }),
   };
   const own = run(scenario, seed, { ...options, secondRuns: false, tellStory: !request.trace });
-  const { secondRun, warnings = [] } = request.nearMisses ?? {};
+  const { secondRun, warnings = [], undecided } = request.nearMisses ?? {};
   const ran = {
     ...own,
     ...(secondRun !== undefined && { secondRun }),
+    undecided: own.undecided.filter(
+      ({ property }) => undecided?.some((open) => open.property === property) ?? true,
+    ),
     ...(warnings.length > 0 && { suspicions: [...(own.suspicions ?? []), ...warnings] }),
   };
   const [finding] = ran.findings;

@@ -26,16 +26,17 @@ export async function testbedJob(
       return () => ({ type: 'planned', plan: planOf(scenario, request), seedEpoch });
     case 'second-run':
       return () => {
-        if (!hasSecondRuns(scenario)) return { type: 'second-run', nearMisses: {} };
+        if (!hasSecondRuns(scenario) && scenario.system.harmlessRead === undefined)
+          return { type: 'second-run', nearMisses: {} };
         const options = {
           secondRuns: true,
           tellStory: false,
           onProgress,
           onSecondRun: announcing(worker.send),
         };
-        const { secondRun, suspicions = [] } = runSeed(scenario, request.seed, options);
+        const { secondRun, suspicions = [], undecided } = runSeed(scenario, request.seed, options);
         const warnings = suspicions.filter(({ finding }) => finding.rule === NEAR_MISS);
-        return { type: 'second-run', nearMisses: { secondRun, warnings } };
+        return { type: 'second-run', nearMisses: { secondRun, warnings, undecided } };
       };
     case 'run':
       return () => runJob(request, scenario, worker);

@@ -237,6 +237,8 @@ export type Part =
 /** The result of a seed's near misses: a violation in a second run, or warnings. */
 export interface NearMissOutcome {
   readonly secondRun?: SeedResult['secondRun'] | undefined;
+  /** The verdicts that stayed open even after the second runs. */
+  readonly undecided?: SeedResult['undecided'];
   readonly warnings?: readonly Suspicion[];
 }
 

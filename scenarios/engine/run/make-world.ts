@@ -52,6 +52,7 @@ export function worldSpecOf(
     runtime: leakDetector,
     scout: options.scout,
     selectors,
+    tap: system.tap?.((observation, envelope) => observe(observation, envelope, observation.kind)),
     decisions: [...(plan.decisions ?? []), ...(options.decisions ?? [])],
     heldBack: options.heldBack,
     resolutions: options.resolutions,

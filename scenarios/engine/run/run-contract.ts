@@ -29,7 +29,8 @@ export interface RunOptions {
   /** Stop at this virtual time in microseconds, and judge what happened until then. */
   readonly untilUs?: number;
   /**
-   * If a run of Raft passes but has a near miss, run the seed again with the faults that finish it. Default:
+   * If a run of Raft passes but has a near miss, run the seed again with the faults that finish it. If no
+   * client of the built-in replica asks anything after a healing, run it again with one that does. Default:
    * true, unless another option changes, records or listens to the run, as `plan` and `listener` do.
    */
   readonly secondRuns?: boolean;

@@ -7,6 +7,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { checkNumbers, checkSeed } from '../author/check-numbers.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
+import { withProgressDecided } from './ask-again.ts';
 import { Checkers } from './checkers.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
@@ -34,7 +35,9 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;
-  return secondRuns && hasSecondRuns(scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
+  if (!secondRuns) return runOnce(run);
+  const result = hasSecondRuns(scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
+  return withProgressDecided(run, result, runOnce);
 }
 
 /** Other options mean one particular run. Their caller could make no sense of the finding of another one. */

@@ -59,25 +59,30 @@ export function withSecondRuns(run: Run, runOnce: RunOnce): SeedResult {
   const misses = first.findings.length > 0 ? [] : watch.list().filter((miss) => concerns(miss, run, first));
   if (misses.length === 0) return first;
 
-  // Those who listen to the first run could not tell a second one from it.
-  const { tellStory, findIsolation, onProgress, eachSecond, onEntering, onSecondRun } = run.options;
-  const options = { tellStory, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
+  const options = optionsOfSecondRun(run.options);
   const proved = new Set(misses.filter(({ isCertain }) => isCertain));
   let result = counted(first, { 'near-misses': { seen: misses.length } });
   for (const { miss, plan: next } of triesFor(misses, plan, first, watch.firstElectionUs ?? 0)) {
-    onSecondRun?.(next);
+    run.options.onSecondRun?.(next);
     const again = new NearMisses();
     const second = unlessRefused(() => watched({ ...run, plan: next, options }, again, runOnce));
     result = counted(result, { 'near-misses': { 'second runs': 1 } });
     if (second === null) continue;
     result = { ...result, elapsedMs: result.elapsedMs + second.elapsedMs };
-    if (confirms(second.findings[0], miss, scenario)) return withViolation(result, miss, next, second);
+    if (confirms(second.findings[0], miss, scenario))
+      return withViolation(result, miss.message, next, second);
     // It has found what the user ignores, so no warning may say that it found nothing.
     const ignored = second.counters?.['ignored'] ?? {};
     if (Object.values(ignored).some((times) => times > 0)) return counted(result, { ignored });
     if (miss.kind.endsWith('without-entry') && again.hasLeaderWithoutEntry) proved.add(miss);
   }
   return withWarnings(result, [...proved].map(warningOf), plan.ignore ?? []);
+}
+
+/** Leaves out those who listen to the first run, because they could not tell a second one from it. */
+export function optionsOfSecondRun(options: RunOptions): RunOptions {
+  const { tellStory, findIsolation, onProgress, eachSecond, onEntering } = options;
+  return { tellStory, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
 }
 
 function watched(run: Run, { property }: NearMisses, runOnce: RunOnce): SeedResult {
@@ -156,9 +161,10 @@ function counted(result: SeedResult, more: Counters): SeedResult {
   return { ...result, counters: addCounters(result.counters, more) };
 }
 
-function withViolation(
+/** @param nearMiss a sentence about what the first run showed */
+export function withViolation(
   first: SeedResult,
-  miss: NearMiss,
+  nearMiss: string,
   plan: ScenarioPlan,
   second: SeedResult,
 ): SeedResult {
@@ -170,7 +176,7 @@ function withViolation(
     lastEvents,
     ...(story !== undefined && { story, calls }),
     runs: [{ plan, result: second }],
-    secondRun: { nearMiss: miss.message, plan, hash },
+    secondRun: { nearMiss, plan, hash },
   };
 }
 

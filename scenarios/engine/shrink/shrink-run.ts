@@ -281,7 +281,9 @@ class Shrinking {
       this.#eventsLeft = 0;
       return null;
     }
-    const secondRuns = mayFinish && run.decisions.length + run.resolutions.length === 0;
+    // The second run for `progress` adds a client, so it is never a smaller run.
+    const mayShrink = this.#sought.property !== 'progress';
+    const secondRuns = mayFinish && mayShrink && run.decisions.length + run.resolutions.length === 0;
     const tried = tryRun(
       this.#scenario,
       this.#sought,

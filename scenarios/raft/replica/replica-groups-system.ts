@@ -17,6 +17,7 @@ import { checkList, checkNumbers } from '../../engine/author/check-numbers.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { GroupSelectors } from './raft-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
+import { ReplicaTap } from './replica-tap.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { drawRange } from '../../engine/author/workload.ts';
 import { configure, optionsOf, timingsOf } from './replica-configuration.ts';
@@ -152,6 +153,7 @@ export function replicaGroups(
         (own) => new ReplicaClient(own, configuration, done, waits, (op) => ask(op, own.group), parts),
       ),
     codec: replicaCodec,
+    tap: (show) => new ReplicaTap(show),
     rotsAtOnce: 'snapshot-',
     selectors: (all) => new GroupSelectors(all, (voters) => new CoordinationSelectors(voters)),
     planted: (replaced) => replicaGroups(groups, draws, replaced),

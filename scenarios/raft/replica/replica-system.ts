@@ -36,6 +36,7 @@ import { replicaKnobs } from './knobs.ts';
 import { clientOptionsOf, configure, optionsOf, rhoOf, timingsOf } from './replica-configuration.ts';
 import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
 import { checkReplicaOptions, drawRules } from './replica-numbers.ts';
+import { ReplicaTap } from './replica-tap.ts';
 // Scenarios of the replica name these.
 import '../reaches/built-in.ts';
 
@@ -295,6 +296,9 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
         ? new FencedResource(ports, done)
         : new ReplicaClient(ports, configuration, done, waits, ask, parts),
     codec: pooledCodec,
+    tap: (show) => new ReplicaTap(show),
+    // Another machine may not know this operation.
+    ...(parts.options?.machine === undefined && { harmlessRead: { f: 'get', key: 'progress' } }),
     rotsAtOnce: 'snapshot-',
     selectors: () => new CoordinationSelectors(),
     planted: (replaced) => replica(draws, replaced),
