@@ -11,6 +11,7 @@ import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { harmlessFaults } from '../../engine/author/vary.ts';
 import { inTurn, mix } from '../../engine/author/workload.ts';
+import { withLastingLearner } from '../replica/lasting-learner.ts';
 import { memberChanges, rivalChanges } from '../replica/member-changes.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated, safety, safetyAndProgress } from './standards.ts';
@@ -39,7 +40,7 @@ export const members: readonly Scenario[] = [
     clients: [2, 4],
     durationMs: 15_000,
     process: replica({ founders: 3 }),
-    workload: memberChanges({ founders: 3, voters: 3 }, mix({ put: 4, get: 4, cas: 1 })),
+    workload: withLastingLearner(memberChanges({ founders: 3, voters: 3 }, mix({ put: 4, get: 4, cas: 1 }))),
     faults: [
       crashes({ everyMs: [1_500, 4_000], downMs: [100, 1_000], leader: 0.5, power: 0.5 }),
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
@@ -75,7 +76,9 @@ export const members: readonly Scenario[] = [
     clients: [2, 3],
     durationMs: 12_000,
     process: replica({ founders: 1, snapshotEvery: [4, 30], keptBehind: [0, 5] }),
-    workload: memberChanges({ founders: 1, voters: [1, 3], everyMs: [300, 1_000] }, mix({ put: 3, get: 4 })),
+    workload: withLastingLearner(
+      memberChanges({ founders: 1, voters: [1, 3], everyMs: [300, 1_000] }, mix({ put: 3, get: 4 })),
+    ),
     faults: [
       crashes({ everyMs: [200, 1_200], downMs: [50, 400], leader: 0.9, power: 0.3 }),
       lossyLinks({ everyMs: [1_000, 3_000], lastMs: [500, 2_000] }),
