@@ -1,6 +1,9 @@
 /** Mistakes in reads that do not go through the log. */
+import type { RaftMessage } from '../../../core/raft/messages.ts';
 import { majorityOf } from '../../../core/raft/quorum.ts';
-import { raftRule, type PlantedBug } from './bug.ts';
+import { raftRules, type RaftRules } from '../../../core/raft/rules.ts';
+import { Replica } from '../../../core/replica/replica.ts';
+import { raftRule, replace, type PlantedBug } from './bug.ts';
 
 /** A new leader's commit index may lie behind entries that its predecessor had committed and answered. */
 export const readBeforeOwnCommit: PlantedBug = {
@@ -61,4 +64,59 @@ export const readQuorumShort: PlantedBug = {
   breaks: ['linearizable-register'],
   scenarios: ['follower-reads', 'leader-isolated'],
   parts: raftRule({ confirmedRound: ({ incoming }, answered) => shortOfOne(incoming, answered) }),
+};
+
+/** The client's retry at another replica succeeds, so only a check of each member shows it. */
+export const silentLearner: PlantedBug = {
+  id: 'silent-learner',
+  mistake: 'A leader that is the only voter ignores the ReadIndex requests of its learners.',
+  source: 'etcd#10589',
+  breaks: ['progress'],
+  scenarios: ['smallest-groups'],
+  parts: {
+    make(ports, options) {
+      const replica = new Replica(ports, options);
+      replace(replica, 'receive', (receive) => (from, message) => {
+        const { incoming, outgoing } = replica.members;
+        const votesAlone = incoming.length === 1 && outgoing.length === 0;
+        if (!votesAlone || (message as RaftMessage).type !== 'readIndex') receive(from, message);
+      });
+      return replica;
+    },
+  },
+};
+
+/** If the wall clock of a leader that is cut off jumps back, its lease outlasts the next election. */
+export const leaseOnWallClock: PlantedBug = {
+  id: 'lease-on-wall-clock',
+  mistake: 'A leader measures its leader lease for reads with the wall clock.',
+  source: 'sofa-jraft',
+  breaks: ['linearizable-register'],
+  scenarios: ['lease-reads'],
+  parts: {
+    make(ports, options) {
+      const { clock } = ports;
+      /** The wall clock at the monotonic times at which a lease may have begun. */
+      const wallAt = new Map<number, number>();
+      const send: typeof ports.transport.send = (to, message) => {
+        if ((message as RaftMessage).type === 'heartbeat') wallAt.set(clock.monotonicUs(), clock.wallUs());
+        ports.transport.send(to, message);
+      };
+      let lengthUs = 0;
+      let beganAt = -Infinity;
+      const rules: RaftRules = {
+        ...raftRules,
+        leaseLength(electionMinUs, rhoPpm) {
+          lengthUs = raftRules.leaseLength(electionMinUs, rhoPpm);
+          return lengthUs;
+        },
+        leaseHolds(_now, until, hasTransferred) {
+          // The replica forgets old rounds by its monotonic clock, which must not end this lease.
+          beganAt = wallAt.get(until - lengthUs) ?? beganAt;
+          return raftRules.leaseHolds(clock.wallUs(), beganAt + lengthUs, hasTransferred);
+        },
+      };
+      return new Replica({ ...ports, transport: { send } }, { ...options, rules });
+    },
+  },
 };
