@@ -124,6 +124,8 @@ export type CheckResult<Op = unknown, Value = unknown> =
 const maxStatesDefault = 4_000_000;
 /** With `searchAnyway`, a search after a proof may use a quarter of the budget. */
 const auditShift = 2;
+/** And never more than this: with many unknown outcomes, such a search could take a minute. */
+const auditStatesMax = 100_000;
 /** A component that is not linearizable. `refuted` is set if a monitor has shown that. */
 interface Broken {
   readonly component: Component;
@@ -182,7 +184,7 @@ function check(
     const proven = monitored !== null || isWitnessed(model, component.operations);
     if (proven && !searchAnyway) continue;
     // This component is already proved, so its search may cost less.
-    const left = (proven ? maxStates >>> auditShift : maxStates) - states;
+    const left = (proven ? Math.min(maxStates >>> auditShift, auditStatesMax) : maxStates) - states;
     if (left < 1) {
       if (!proven) open ??= component;
       continue;
