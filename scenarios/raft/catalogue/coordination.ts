@@ -3,6 +3,7 @@
  */
 import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
 import { barrierWithSessionsOf } from '../../../properties/history/linearizability/models/barrier.ts';
+import { progressOfMembers } from '../../../properties/progress.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
@@ -69,7 +70,7 @@ export const coordination: readonly Scenario[] = [
   /**
    * Only the client knows that two requests are one operation. A session ends while requests are under way:
    * the client closes it, or sleeps for longer than it lives, with a request for a lock in the queue.
-   * Progress is not judged: who ends a session does not learn how its other requests ended.
+   * Only the progress of members is checked: who ends a session does not learn how its other requests ended.
    */
   replicated({
     name: 'sessions-lost-at-work',
@@ -91,7 +92,10 @@ export const coordination: readonly Scenario[] = [
       clientFaults({ everyMs: [2_000, 6_000], lastMs: [11_000, 16_000], pause: 1 }),
       crashes({ everyMs: [3_000, 9_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
-    properties: lockSafetyWithSessionsOf(10_000_000).filter(({ id }) => id !== 'progress'),
+    properties: [
+      ...lockSafetyWithSessionsOf(10_000_000).filter(({ id }) => id !== 'progress'),
+      progressOfMembers,
+    ],
     reach: ['session-closed', 'session-expired', 'session-lost-at-work', 'waiter-died', 're-elected'],
   }),
   /**
