@@ -61,7 +61,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
           const named = namingClients(withObservedSessions(judge, run.shortestSessionUs), namesOf(context));
           const result = checkLinearizable(named, [...run.history, ...ends], {
             maxStates: context.maxStates,
-            searchAnyway: context.searchAnyway,
+            searchAnyway: context.searchAnyway && isCheapToSearch(run.history),
             clientOf: (operation) => clientOf(operation, context),
             ...(context.onProgress === undefined ? {} : { onProgress: context.onProgress }),
           });
@@ -77,6 +77,11 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
       };
     },
   };
+}
+
+/** A search may try each operation with an unknown outcome at every step. */
+function isCheapToSearch(history: readonly RecordedOperation[]): boolean {
+  return history.filter(({ outcome }) => outcome === 'info').length <= 100;
 }
 
 /** No client sends the end of a session, and `prepare()` of a model may leave the host out. */
