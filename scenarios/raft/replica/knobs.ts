@@ -60,7 +60,8 @@ const table: { readonly [N in Name]: Knob<Required<ReplicaConfiguration>[N]> } =
     extreme: [1],
     option: 'snapshotWindowChunks',
   },
-  sliceBytes: { usual: defaultSliceBytes, mild: [200], extreme: [16], option: 'snapshotSliceBytes' },
+  // Writes wait while the log is compacted. In slices of 200 bytes, that can take 100 ms for each snapshot.
+  sliceBytes: { usual: defaultSliceBytes, mild: [4_000], extreme: [16, 200], option: 'snapshotSliceBytes' },
   watchHistory: { usual: limits.watchHistory, mild: [1, 2, 4, 16] },
   quotaBytes: { usual: quotaBytesMax, extreme: [1_000, 5_000] },
   announcesMembers: { usual: false, mild: [true], fixedBy: 'clientsFollow' },
