@@ -271,6 +271,11 @@ export class Client {
     return this.#calls.withdrawals > 0;
   }
 
+  /** For subclasses that plant mistakes. @internal */
+  protected get tamperable(): { readonly session: Session | null; readonly calls: readonly PendingCall[] } {
+    return { session: this.#session, calls: this.#calls.all };
+  }
+
   /** The state as plain data, for debugging. */
   describe(): unknown {
     return {

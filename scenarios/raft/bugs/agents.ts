@@ -1,5 +1,7 @@
 /** Mistakes in watches, listings, ephemeral keys and elections among clients. */
 import { Client } from '../../../core/client/client.ts';
+import type { ClientMessage } from '../../../core/client-messages.ts';
+import type { ChangeBatch } from '../../../core/machine/change.ts';
 import type { RegisterRules } from '../../../core/machine/registers/rules.ts';
 import { machineRules } from '../../../core/machine/rules.ts';
 import type { ReplicaParts } from '../replica/replica-system.ts';
@@ -67,4 +69,27 @@ export const keyKeepsOldSession: PlantedBug = {
   breaks: ['ephemeral-keys'],
   scenarios: ['watches-over-failovers'],
   parts: registerRule({ writeDetachesKey: () => false }),
+};
+
+class OneChangePerEntry extends Client {
+  override receive(nowUs: number, from: number, message: ClientMessage): void {
+    if (message.type !== 'reply') return super.receive(nowUs, from, message);
+    const batch = message.value as Partial<ChangeBatch> | null;
+    const changes = batch?.changes?.filter(({ index }, at, all) => index !== all[at - 1]?.index);
+    super.receive(
+      nowUs,
+      from,
+      changes === undefined ? message : { ...message, value: { ...batch, changes } },
+    );
+  }
+}
+
+/** One entry removes all ephemeral keys of a session, or frees a lock and grants it to the next waiter. */
+export const watchDropsRestOfEntry: PlantedBug = {
+  id: 'watch-drops-rest-of-entry',
+  mistake: 'A watch takes changes with the same log index for duplicates, and reports only the first.',
+  source: 'etcd#6338',
+  breaks: ['watch-gapless', 'leader-known'],
+  scenarios: ['watches-over-failovers', 'agents-elect'],
+  parts: { client: (config, random) => new OneChangePerEntry(config, random) },
 };

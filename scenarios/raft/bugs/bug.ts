@@ -1,13 +1,14 @@
 /**
  * A planted bug is a real mistake of a real implementation. It replaces a rule of the replica, or wraps its
- * ports or machine, so production code needs no hook for it. It is caught when a property that it breaks
- * reports a violation in a scenario of the catalogue.
+ * ports, machine or state, so production code has no branch for it. It is caught when a property that
+ * it breaks reports a violation in a scenario of the catalogue.
  */
 import { createMachine } from '../../../core/machine/machine.ts';
 import { machineRules, type MachineRules } from '../../../core/machine/rules.ts';
 import type { BarrierRules } from '../../../core/machine/barriers/rules.ts';
 import type { LockRules } from '../../../core/machine/locks/rules.ts';
 import type { SiblingRules } from '../../../core/machine/siblings/rules.ts';
+import type { TamperingRules } from '../../../core/raft/node.ts';
 import { raftRules, type RaftRules } from '../../../core/raft/rules.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { ReplicaParts, ReplicaSystem } from '../replica/replica-system.ts';
@@ -29,6 +30,12 @@ export interface PlantedBug {
 
 export function raftRule(rules: Partial<RaftRules>): ReplicaParts {
   return { options: { rules: { ...raftRules, ...rules } } };
+}
+
+/** Changes Raft at the start of each boot, for mistakes that neither a rule nor a port can make. */
+export function tamperedRaft(tamper: NonNullable<TamperingRules['tamper']>): ReplicaParts {
+  const rules: TamperingRules = { ...raftRules, tamper };
+  return { options: { rules } };
 }
 
 export function machineRule(rules: Partial<MachineRules>): ReplicaParts {

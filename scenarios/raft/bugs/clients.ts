@@ -1,8 +1,9 @@
-/** Mistakes of clients that follow the members of their group. */
+/** Mistakes of clients when the members or the leader of their group change. */
 import { Client } from '../../../core/client/client.ts';
 import { rosterRules } from '../../../core/client/roster-rules.ts';
 import type { RosterRules } from '../../../core/client/roster-rules.ts';
 import { never } from '../../../core/never.ts';
+import type { ClientMessage } from '../../../core/client-messages.ts';
 import { replace } from './bug.ts';
 import type { PlantedBug } from './bug.ts';
 import type { ReplicaParts } from '../replica/replica-system.ts';
@@ -44,4 +45,25 @@ export const clientsLoseGroup: PlantedBug = {
   breaks: ['progress'],
   scenarios: ['removed-go-away'],
   parts: rosterRule({ waitBeforeQuestion: () => never }),
+};
+
+class DiscouragedClient extends Client {
+  override receive(nowUs: number, from: number, message: ClientMessage): void {
+    if (message.type !== 'refusal' || message.leader >= 0) return super.receive(nowUs, from, message);
+    const keepAlive = this.tamperable.calls.find(
+      ({ kind, state }) => kind === 'keepAlive' && state === 'sent',
+    );
+    super.receive(nowUs, from, message);
+    if (keepAlive?.state === 'backoff') keepAlive.dueUs = never;
+  }
+}
+
+/** A short election costs an idle client its session. */
+export const keepAliveStopsAtNoLeader: PlantedBug = {
+  id: 'keep-alive-stops-at-no-leader',
+  mistake: 'A client stops sending keep-alives after one was refused because there was no leader.',
+  source: 'consul#912',
+  breaks: ['session-kept'],
+  scenarios: ['watches-over-failovers', 'agents-elect'],
+  parts: { client: (config, random) => new DiscouragedClient(config, random) },
 };

@@ -1,17 +1,7 @@
 /** Mistakes with disks: what is not durable yet, and what has rotted. */
-import type { FileHandle } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
-import { segmentsAmong } from '../../../core/wal/file-names.ts';
-import {
-  bodyIsGood,
-  headerBytes,
-  RecordHeader,
-  RecordHeaders,
-  recordBytes,
-  wordsOf,
-} from '../../../core/wal/record.ts';
-import type { WalIdentity } from '../../../core/wal/record.ts';
 import { raftRule, replace, type PlantedBug } from './bug.ts';
+import { goodPart, misreadSegments, reviveTruncatedTail } from './misread-log.ts';
 
 /** The acknowledgement counts towards a majority, although a power cut can still lose the entry. */
 export const followerAcksBeforeFsync: PlantedBug = {
@@ -68,18 +58,6 @@ export const fsyncErrorIgnored: PlantedBug = {
   },
 };
 
-/** A segment up to its first bad record: the rest is taken for a tail that a crash has torn. */
-function goodPart(bytes: Uint8Array, identity: WalIdentity, file: number): Uint8Array {
-  const words = wordsOf(bytes);
-  const headers = new RecordHeaders(identity);
-  const record = new RecordHeader();
-  let at = headerBytes;
-  while (headers.read(words, at, file, record) && bodyIsGood(bytes, words, at, record)) {
-    at += recordBytes(record.length);
-  }
-  return bytes.subarray(0, Math.min(at, bytes.length));
-}
-
 /**
  * The replica loses entries that it had acknowledged, and its term and vote with them. It goes on as a
  * follower that is merely behind.
@@ -94,20 +72,7 @@ export const corruptCutAsTorn: PlantedBug = {
   scenarios: ['corrupt-minority'],
   parts: {
     make(ports, options) {
-      const { group, node, disk } = ports;
-      const segments = new Map<FileHandle, number | undefined>();
-      replace(disk, 'open', (open) => (path) => {
-        const file = open(path);
-        segments.set(file, segmentsAmong([path.slice(path.lastIndexOf('/') + 1)])[0]);
-        return file;
-      });
-      replace(disk, 'read', (read) => (file, offset, length) => {
-        const bytes = read(file, offset, length);
-        const segment = segments.get(file);
-        return offset > 0 || segment === undefined
-          ? bytes
-          : goodPart(bytes, { group, replica: node }, segment);
-      });
+      misreadSegments(ports, goodPart);
       return new Replica(ports, options);
     },
   },
@@ -157,7 +122,7 @@ export const rejoinsAtOnce: PlantedBug = {
 export const snapshotFolderNotSynced: PlantedBug = {
   id: 'snapshot-folder-not-synced',
   mistake: 'A snapshot counts as durable after its rename, without an fsync of its folder.',
-  source: 'ClickHouse Keeper',
+  source: 'ClickHouse#111339',
   breaks: ['committed-durable', 'process-alive'],
   scenarios: ['one-node', 'disk-full'],
   parts: {
@@ -170,6 +135,22 @@ export const snapshotFolderNotSynced: PlantedBug = {
       });
       // An fsync of the parent takes as long, and does not cover the name.
       replace(disk, 'fsyncFolder', (sync) => (folder, token) => sync(isSnapshot ? '' : folder, token));
+      return new Replica(ports, options);
+    },
+  },
+};
+
+/** The log then ends in an old term, so the replica votes for a candidate that lacks committed entries. */
+export const replayRevivesTruncatedTail: PlantedBug = {
+  id: 'replay-revives-truncated-tail',
+  mistake:
+    'Recovery skips a truncation of the log that starts within the snapshot, so removed entries after the snapshot come back.',
+  source: 'etcd#22442',
+  breaks: ['log-matching', 'leader-completeness', 'committed-durable'],
+  scenarios: ['crash-during-fsync', 'snapshot-slices'],
+  parts: {
+    make(ports, options) {
+      reviveTruncatedTail(ports);
       return new Replica(ports, options);
     },
   },

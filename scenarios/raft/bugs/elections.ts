@@ -1,5 +1,5 @@
 /** Mistakes in elections: votes, terms, pre-vote, and how leadership ends. */
-import { raftRule, type PlantedBug } from './bug.ts';
+import { raftRule, tamperedRaft, type PlantedBug } from './bug.ts';
 
 /**
  * A voter that crashes after its reply and before its disk has written forgets the vote and its term. Then it
@@ -181,4 +181,17 @@ export const transferToStraggler: PlantedBug = {
   breaks: ['caught-up-first'],
   scenarios: ['copies-on-bad-disks'],
   parts: raftRule({ targetIsUpToDate: () => true }),
+};
+
+/** A second leader is elected while the first one still answers reads from its lease. */
+export const restartedVoterBreaksLease: PlantedBug = {
+  id: 'restarted-voter-breaks-lease',
+  mistake:
+    'A replica votes right after a restart, although it may just have confirmed the lease of a leader.',
+  source: 'tikv#15035',
+  breaks: ['linearizable-register'],
+  scenarios: ['lease-reads'],
+  parts: tamperedRaft((s) => {
+    s.quietUntil -= s.timings.electionMinUs;
+  }),
 };

@@ -3,6 +3,7 @@ import type { DeadlineId, DeadlineKind, DueDeadline, Machine } from '../../../co
 import { Deadlines } from '../../../core/machine/deadlines.ts';
 import { createMachine } from '../../../core/machine/machine.ts';
 import { machineRules } from '../../../core/machine/rules.ts';
+import { never } from '../../../core/never.ts';
 import { lockRule, machineRule, replace, type PlantedBug } from './bug.ts';
 
 /** A holder that slept past the end of its lease overwrites the data of the next holder. */
@@ -282,4 +283,35 @@ export const longestWaitRefused: PlantedBug = {
   breaks: ['limits-exact'],
   scenarios: ['any-lock-request'],
   parts: lockRule({ waitIsAllowed: (waitUs) => waitUs >= 0 && waitUs < 600_000_000 }),
+};
+
+class Oversleeping extends Deadlines {
+  #wakeUs = never;
+
+  override arm(...deadline: Parameters<Deadlines['arm']>): void {
+    super.arm(...deadline);
+    if (this.#wakeUs === never) this.#wakeUs = super.nextAtUs();
+  }
+
+  override nextAtUs(): number {
+    return this.size === 0 ? never : this.#wakeUs;
+  }
+
+  override due(nowUs: number, term: number, max: number): readonly DueDeadline[] {
+    if (nowUs < this.nextAtUs()) return [];
+    const due = super.due(nowUs, term, max);
+    this.#wakeUs = super.nextAtUs();
+    return due;
+  }
+}
+
+/** A dead holder keeps its lock until an older, longer deadline comes, such as that of a session. */
+export const reaperSleepsPastShorterLease: PlantedBug = {
+  id: 'reaper-sleeps-past-shorter-lease',
+  mistake:
+    'A replica sleeps until the earliest deadline that it knows, and a newer, shorter lease does not wake it.',
+  source: 'atlasdb#743',
+  breaks: ['lease-not-late', 'deadline-not-late'],
+  scenarios: ['lock-storm', 'lease-failover'],
+  parts: { options: { deadlines: (rhoPpm) => new Oversleeping(rhoPpm) } },
 };

@@ -8,7 +8,7 @@ import type { Configuration } from '../../../core/raft/quorum.ts';
 import { raftRules } from '../../../core/raft/rules.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import { folderOfGroup } from '../../../core/wal/file-names.ts';
-import { raftRule, replace, type PlantedBug } from './bug.ts';
+import { raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
 
 const scenarios = ['members-replaced', 'group-grows-and-shrinks'];
 
@@ -275,4 +275,14 @@ export const learnerPromotedEarly: PlantedBug = {
   parts: raftRule({
     learnerIsClose: (match, since, lastIndex, window) => match >= since || lastIndex - match <= window,
   }),
+};
+
+/** The replica counts majorities by a configuration that is in no log. */
+export const truncatedMembersStay: PlantedBug = {
+  id: 'truncated-members-stay',
+  mistake: 'A configuration stays in force after its entry was removed from the log.',
+  source: 'camunda#57393',
+  breaks: ['configuration-order'],
+  scenarios: ['changes-undone'],
+  parts: tamperedRaft(({ memberLog }) => replace(memberLog, 'truncateFrom', () => () => false)),
 };

@@ -3,7 +3,7 @@ import type { RaftMessage } from '../../../core/raft/messages.ts';
 import { majorityOf } from '../../../core/raft/quorum.ts';
 import { raftRules, type RaftRules } from '../../../core/raft/rules.ts';
 import { Replica } from '../../../core/replica/replica.ts';
-import { raftRule, replace, type PlantedBug } from './bug.ts';
+import { raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
 
 /** A new leader's commit index may lie behind entries that its predecessor had committed and answered. */
 export const readBeforeOwnCommit: PlantedBug = {
@@ -90,7 +90,7 @@ export const silentLearner: PlantedBug = {
 export const leaseOnWallClock: PlantedBug = {
   id: 'lease-on-wall-clock',
   mistake: 'A leader measures its leader lease for reads with the wall clock.',
-  source: 'sofa-jraft',
+  source: 'sofa-jraft#24, sofa-jraft#26',
   breaks: ['linearizable-register'],
   scenarios: ['lease-reads'],
   parts: {
@@ -119,4 +119,14 @@ export const leaseOnWallClock: PlantedBug = {
       return new Replica({ ...ports, transport: { send } }, { ...options, rules });
     },
   },
+};
+
+/** Rounds count from 0 in each term, so an old answer confirms a read of a leader that is cut off. */
+export const answeredRoundsSurviveTerm: PlantedBug = {
+  id: 'answered-rounds-survive-term',
+  mistake: 'A leader that is elected again confirms reads with the heartbeat responses of its earlier term.',
+  source: 'rabbitmq/ra#340',
+  breaks: ['linearizable-register'],
+  scenarios: ['follower-reads', 'leader-isolated'],
+  parts: tamperedRaft(({ reads: { answered } }) => replace(answered, 'fill', () => () => answered)),
 };

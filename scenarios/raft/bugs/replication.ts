@@ -4,7 +4,11 @@ import type { Ports, Process } from '../../../core/ports.ts';
 import type { Append } from '../../../core/raft/messages.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { Replica } from '../../../core/replica/replica.ts';
-import { raftRule, replace, type PlantedBug } from './bug.ts';
+import { sendWhenTermDurable } from '../../../core/raft/sending.ts';
+import { heedMessage } from '../../../core/raft/sleep.ts';
+import type { RaftState, Role } from '../../../core/raft/state.ts';
+import { answerToAppend, hearLeader } from '../../../core/raft/to-leader.ts';
+import { raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
 
 /**
  * Figure 8 of the paper: a leader that lacks an entry of an earlier term can still replace it, although a
@@ -262,4 +266,56 @@ export const lostLeadershipIsFailure: PlantedBug = {
   breaks: ['exactly-once', 'linearizable-register'],
   scenarios: ['leader-isolated', 'long-pause', 'flapping-links', 'lossy-and-slow'],
   parts: { make: refusing },
+};
+
+/** Removes the entries after `last`: in memory now, on disk with the next write. */
+function rollBackTo(s: RaftState, last: number): void {
+  const from = last + 1;
+  s.observe?.({ kind: 'logTruncated', from, last: s.log.lastIndex });
+  s.log.truncateFrom(from);
+  if (s.memberLog.truncateFrom(from)) s.adoptMembers();
+  if (from <= s.issuedIndex) s.truncatePending = from;
+  s.issuedIndex = Math.min(s.issuedIndex, last);
+  s.durableIndex = Math.min(s.durableIndex, last);
+}
+
+/** An earlier leader may have committed those entries with the help of this replica. */
+export const stepDownDropsUncommittedTail: PlantedBug = {
+  id: 'step-down-drops-uncommitted-tail',
+  mistake: 'A leader that steps down removes the entries after its commit index from its log.',
+  source: 'CCF#5674',
+  breaks: ['committed-durable', 'leader-completeness'],
+  scenarios: ['leader-isolated', 'leader-churn'],
+  parts: tamperedRaft((s) => {
+    let { role } = s;
+    Object.defineProperty(s, 'role', {
+      get: () => role,
+      set(next: Role) {
+        const stepsDown = role === 'leader' && next === 'follower';
+        role = next;
+        if (stepsDown && s.log.lastIndex > s.commitIndex) rollBackTo(s, s.commitIndex);
+      },
+    });
+  }),
+};
+
+/** A leader that has missed the acknowledgements repeats that append, and the follower stays behind. */
+export const appendBelowSnapshotRefused: PlantedBug = {
+  id: 'append-below-snapshot-refused',
+  mistake: 'A follower rejects AppendEntries that start in the part of its log that it has compacted.',
+  // eslint-disable-next-line stormglass/server-names -- a citation
+  source: 'RedisLabs/raft#58',
+  breaks: ['progress'],
+  scenarios: ['one-way-partition', 'follower-behind-snapshot'],
+  parts: tamperedRaft((s, node) => {
+    replace(node, 'receive', (receive) => (now, from, m) => {
+      const isBelow = m.type === 'append' && m.term >= s.term && m.prevIndex < s.log.base;
+      if (!isBelow || s.installing !== null) return receive(now, from, m);
+      if (heedMessage(s, now, from, m)) return true;
+      hearLeader(s, now, from, m.term);
+      const hintIndex = Math.max(0, m.prevIndex - 1);
+      sendWhenTermDurable(s, from, answerToAppend(s, false, m.epoch, m.prevIndex, hintIndex, 0));
+      return true;
+    });
+  }),
 };

@@ -5,6 +5,8 @@ import { openNumbers } from '../../../core/machine/acknowledged.ts';
 import { machineRules } from '../../../core/machine/rules.ts';
 import { windowPlaces } from '../../../core/machine/session-rules.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
+import type { DueDeadline } from '../../../core/machine/contract.ts';
+import { Deadlines } from '../../../core/machine/deadlines.ts';
 import { machineRule, type PlantedBug } from './bug.ts';
 
 /** Submits an operation again if its session has ended, as if it had never been sent. */
@@ -68,4 +70,45 @@ export const windowOneTooSmall: PlantedBug = {
       windowIsFull: (floor, ranges, number, op) => openNumbers(floor, ranges, number) >= windowPlaces(op),
     },
   }),
+};
+
+/** An expiry is proposed once in each term, and these deadlines know only one term. */
+class ProposedOnce extends Deadlines {
+  override due(nowUs: number, _term: number, max: number): readonly DueDeadline[] {
+    return super.due(nowUs, 1, max);
+  }
+}
+
+/** If that entry is lost and the replica leads again, the session or lease outlives its deadline. */
+export const expiryProposedOnlyOnce: PlantedBug = {
+  id: 'expiry-proposed-only-once',
+  mistake: 'A replica proposes the expiry of a session or lease only once, even if it is never committed.',
+  source: 'consul#2435',
+  breaks: ['deadline-not-late', 'lease-not-late'],
+  scenarios: ['lease-failover', 'deadlines-after-restarts'],
+  parts: { options: { deadlines: (rhoPpm) => new ProposedOnce(rhoPpm) } },
+};
+
+class RenewingByReads extends Client {
+  override receive(nowUs: number, from: number, message: ClientMessage): void {
+    if (message.type === 'reply') {
+      const { session, calls } = this.tamperable;
+      const call = calls.find(({ open }) =>
+        open.some(({ peer, attempt }) => peer.node === from && attempt === message.attempt),
+      );
+      if (call?.kind === 'read') session?.renewed(call.firstSentUs);
+    }
+    super.receive(nowUs, from, message);
+  }
+}
+
+/** Reads do not go through the log, so the session of a client that only reads expires. */
+export const readsSilenceKeepAlive: PlantedBug = {
+  id: 'reads-silence-keep-alive',
+  mistake:
+    'A client sends no keep-alive while its reads are answered, although reads do not renew its session.',
+  source: 'ClickHouse#121361',
+  breaks: ['session-kept'],
+  scenarios: ['follower-reads', 'watches-over-failovers'],
+  parts: { client: (config, random) => new RenewingByReads(config, random) },
 };

@@ -4,7 +4,7 @@ import { createMachine, type SlicingMachine } from '../../../core/machine/machin
 import { machineRules } from '../../../core/machine/rules.ts';
 import type { Disk, FileHandle } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
-import { machineRule, raftRule, replace, type PlantedBug } from './bug.ts';
+import { machineRule, raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
 
 /** If that change never comes to pass, the replica that restores the snapshot goes by it all the same. */
 export const snapshotUncommittedConfig: PlantedBug = {
@@ -203,4 +203,20 @@ export const lastSliceNotSynced: PlantedBug = {
       return new Replica(ports, options);
     },
   },
+};
+
+/** A follower that restarts during the transfer stays behind until the term ends. */
+export const snapshotNeverRewinds: PlantedBug = {
+  id: 'snapshot-never-rewinds',
+  mistake: 'A leader that sends a snapshot ignores a follower that reports fewer bytes of it than before.',
+  source: 'logcabin#174',
+  breaks: ['progress'],
+  scenarios: ['snapshot-chunks', 'follower-behind-snapshot'],
+  parts: tamperedRaft((s, node) => {
+    replace(node, 'receive', (receive) => (now, from, m) => {
+      const holdsLess = m.type === 'snapshotChunkReply' && m.held < (s.progress[from]?.sending?.most ?? 0);
+      // The answer to an unknown attempt only shows that the follower is alive.
+      return receive(now, from, holdsLess ? { ...m, attempt: -1 } : m);
+    });
+  }),
 };
