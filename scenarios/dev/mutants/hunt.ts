@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { variedBySeed } from '../../raft/bugs/catch.ts';
 import { catalogue } from '../../raft/catalogue/index.ts';
 import { cpuSeconds, type HuntMessage, type Run, type Task } from './job.ts';
 import { nextTurn, type Surveyed, type Turn } from './turns.ts';
@@ -26,7 +26,7 @@ function takeHits(): Record<string, number> {
 function run(scenario: string, seed: number): SeedResult {
   post({ kind: 'started', scenario, seed });
   const onProgress = (): void => post({ kind: 'alive' });
-  return runSeed(catalogued(scenario), seed, { tellStory: false, onProgress });
+  return runSeed(variedBySeed(scenario), seed, { tellStory: false, onProgress });
 }
 
 function survey(runs: readonly Run[]): void {
@@ -37,7 +37,7 @@ function survey(runs: readonly Run[]): void {
     const { hash, findings } = run(scenario, seed);
     if (findings[0] !== undefined) return post({ kind: 'violated', property: findings[0].property });
     const hits = { ...whileLoading, ...takeHits() };
-    const families = catalogued(scenario).properties.flatMap(({ family }) => family ?? []);
+    const families = variedBySeed(scenario).properties.flatMap(({ family }) => family ?? []);
     surveyed.push({ scenario, families, hash, hits, cpuSeconds: cpuSeconds() - before });
   }
   post({ kind: 'surveyed', surveyed });

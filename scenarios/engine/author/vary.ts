@@ -108,5 +108,6 @@ export function withVariation(
 /** The same scenario, with no seed varied. */
 export function asWritten(scenario: Scenario): Scenario {
   const plan = plainPlans.get(scenario.plan);
-  return plan === undefined ? scenario : { ...scenario, plan };
+  if (plan === undefined || scenario.spec === undefined) return scenario;
+  return { ...scenario, plan, spec: { ...scenario.spec, vary: false } };
 }

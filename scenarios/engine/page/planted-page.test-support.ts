@@ -20,9 +20,9 @@ export interface PlantedPage {
 
 /** Runs a planted bug, from seed `known` on, until the property alone sees it; the page of that run. */
 export function plantedPage(property: string, bugId: string, name: string, known: number): PlantedPage {
-  const scenario = catalogued(name);
-  const alone = scenario.properties.filter((one) => one.id === property);
   const bug = bugs.find((one) => one.id === bugId);
+  const scenario = catalogued(name, bug);
+  const alone = scenario.properties.filter((one) => one.id === property);
   if (bug === undefined) throw new Error(`no bug ${bugId}`);
   const planted = plant({ ...scenario, properties: alone }, bug);
   for (let seed = known; seed < known + 60; seed += 1) {

@@ -91,5 +91,6 @@ export const watchDropsRestOfEntry: PlantedBug = {
   source: 'etcd#6338',
   breaks: ['watch-gapless', 'leader-known'],
   scenarios: ['watches-over-failovers', 'agents-elect'],
+  needsVariation: true,
   parts: { client: (config, random) => new OneChangePerEntry(config, random) },
 };

@@ -4,6 +4,7 @@
  */
 import { catalogue } from '../catalogue/index.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
+import { asWritten } from '../../engine/author/vary.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { plant, type PlantedBug } from './bug.ts';
 
@@ -31,16 +32,21 @@ export interface Catch {
 }
 
 /** @throws Error if the catalogue has no scenario of that name */
-export function catalogued(name: string): Scenario {
+export function variedBySeed(name: string): Scenario {
   const entry = catalogue.find((one) => one.name === name);
   if (entry === undefined) throw new Error(`the catalogue has no scenario "${name}"`);
   return entry.scenario;
 }
 
+/** A scenario of the catalogue as it is written, unless this bug needs its variation. */
+export function catalogued(name: string, bug?: PlantedBug): Scenario {
+  return bug?.needsVariation === true ? variedBySeed(name) : asWritten(variedBySeed(name));
+}
+
 /** Tries seeds until one catches the bug; null if none does. */
 export function catchBug(bug: PlantedBug, { first, seedsMax }: Hunt): Catch | null {
   const startedAt = performance.now();
-  const planted = bug.scenarios.map((name) => plant(catalogued(name), bug));
+  const planted = bug.scenarios.map((name) => plant(catalogued(name, bug), bug));
   let otherFindings = 0;
   for (let seed = first; seed < first + seedsMax; seed += 1) {
     for (const scenario of planted) {
@@ -71,7 +77,7 @@ export function withoutBug(bug: PlantedBug, { first, seedsMax }: Hunt): readonly
   const reported: string[] = [];
   for (let seed = first; seed < first + seedsMax; seed += 1) {
     for (const name of bug.scenarios) {
-      for (const { property } of runSeed(catalogued(name), seed).findings) {
+      for (const { property } of runSeed(catalogued(name, bug), seed).findings) {
         reported.push(`${name} seed ${seed}: ${property}`);
       }
     }

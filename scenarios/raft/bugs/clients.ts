@@ -65,5 +65,6 @@ export const keepAliveStopsAtNoLeader: PlantedBug = {
   source: 'consul#912',
   breaks: ['session-kept'],
   scenarios: ['watches-over-failovers', 'agents-elect'],
+  needsVariation: true,
   parts: { client: (config, random) => new DiscouragedClient(config, random) },
 };

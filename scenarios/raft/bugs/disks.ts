@@ -125,6 +125,7 @@ export const snapshotFolderNotSynced: PlantedBug = {
   source: 'ClickHouse#111339',
   breaks: ['committed-durable', 'process-alive'],
   scenarios: ['one-node', 'disk-full'],
+  needsVariation: true,
   parts: {
     make(ports, options) {
       const { disk } = ports;
@@ -148,6 +149,7 @@ export const replayRevivesTruncatedTail: PlantedBug = {
   source: 'etcd#22442',
   breaks: ['log-matching', 'leader-completeness', 'committed-durable'],
   scenarios: ['crash-during-fsync', 'snapshot-slices'],
+  needsVariation: true,
   parts: {
     make(ports, options) {
       reviveTruncatedTail(ports);

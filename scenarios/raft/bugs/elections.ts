@@ -191,6 +191,7 @@ export const restartedVoterBreaksLease: PlantedBug = {
   source: 'tikv#15035',
   breaks: ['linearizable-register'],
   scenarios: ['lease-reads'],
+  needsVariation: true,
   parts: tamperedRaft((s) => {
     s.quietUntil -= s.timings.electionMinUs;
   }),

@@ -313,5 +313,6 @@ export const reaperSleepsPastShorterLease: PlantedBug = {
   source: 'atlasdb#743',
   breaks: ['lease-not-late', 'deadline-not-late'],
   scenarios: ['lock-storm', 'lease-failover'],
+  needsVariation: true,
   parts: { options: { deadlines: (rhoPpm) => new Oversleeping(rhoPpm) } },
 };

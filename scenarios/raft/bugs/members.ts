@@ -284,5 +284,6 @@ export const truncatedMembersStay: PlantedBug = {
   source: 'camunda#57393',
   breaks: ['configuration-order'],
   scenarios: ['changes-undone'],
+  needsVariation: true,
   parts: tamperedRaft(({ memberLog }) => replace(memberLog, 'truncateFrom', () => () => false)),
 };

@@ -28,7 +28,7 @@ export const plantedNames = (): readonly string[] => bugs.map(({ id }) => plante
 
 /** The scenario of the catalogue that is known to show the bug, with the bug, and with its own name. */
 export function plantWhereKnown(bug: PlantedBug): Scenario {
-  return plant(catalogued(knownSeedOf(bug.id).scenario), bug);
+  return plant(catalogued(knownSeedOf(bug.id).scenario, bug), bug);
 }
 
 /**

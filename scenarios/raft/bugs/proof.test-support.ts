@@ -45,10 +45,11 @@ export function testPlantedRuns(runs: readonly KnownRun[]): void {
       expectDecidingEvent(planted, decidingEvents.get(name));
       if (answering.has(name)) expectOneOperation(planted);
       if (!proving.has(name)) return;
-      expect(bugs.find((one) => one.id === bugId)!.breaks).toContain(property);
+      const bug = bugs.find((one) => one.id === bugId)!;
+      expect(bug.breaks).toContain(property);
       // A run ends with its first violation, so only this property watched the bug. All properties watch the
       // same seed without it.
-      expect(runSeed(catalogued(scenario), planted.record.seed).findings).toEqual([]);
+      expect(runSeed(catalogued(scenario, bug), planted.record.seed).findings).toEqual([]);
     },
   );
 }

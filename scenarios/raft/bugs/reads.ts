@@ -73,6 +73,7 @@ export const silentLearner: PlantedBug = {
   source: 'etcd#10589',
   breaks: ['progress'],
   scenarios: ['smallest-groups'],
+  needsVariation: true,
   parts: {
     make(ports, options) {
       const replica = new Replica(ports, options);
@@ -93,6 +94,7 @@ export const leaseOnWallClock: PlantedBug = {
   source: 'sofa-jraft#24, sofa-jraft#26',
   breaks: ['linearizable-register'],
   scenarios: ['lease-reads'],
+  needsVariation: true,
   parts: {
     make(ports, options) {
       const { clock } = ports;
@@ -128,5 +130,6 @@ export const answeredRoundsSurviveTerm: PlantedBug = {
   source: 'rabbitmq/ra#340',
   breaks: ['linearizable-register'],
   scenarios: ['follower-reads', 'leader-isolated'],
+  needsVariation: true,
   parts: tamperedRaft(({ reads: { answered } }) => replace(answered, 'fill', () => () => answered)),
 };

@@ -286,6 +286,7 @@ export const stepDownDropsUncommittedTail: PlantedBug = {
   source: 'CCF#5674',
   breaks: ['committed-durable', 'leader-completeness'],
   scenarios: ['leader-isolated', 'leader-churn'],
+  needsVariation: true,
   parts: tamperedRaft((s) => {
     let { role } = s;
     Object.defineProperty(s, 'role', {
@@ -307,6 +308,7 @@ export const appendBelowSnapshotRefused: PlantedBug = {
   source: 'RedisLabs/raft#58',
   breaks: ['progress'],
   scenarios: ['one-way-partition', 'follower-behind-snapshot'],
+  needsVariation: true,
   parts: tamperedRaft((s, node) => {
     replace(node, 'receive', (receive) => (now, from, m) => {
       const isBelow = m.type === 'append' && m.term >= s.term && m.prevIndex < s.log.base;

@@ -86,6 +86,7 @@ export const expiryProposedOnlyOnce: PlantedBug = {
   source: 'consul#2435',
   breaks: ['deadline-not-late', 'lease-not-late'],
   scenarios: ['lease-failover', 'deadlines-after-restarts'],
+  needsVariation: true,
   parts: { options: { deadlines: (rhoPpm) => new ProposedOnce(rhoPpm) } },
 };
 
@@ -110,5 +111,6 @@ export const readsSilenceKeepAlive: PlantedBug = {
   source: 'ClickHouse#121361',
   breaks: ['session-kept'],
   scenarios: ['follower-reads', 'watches-over-failovers'],
+  needsVariation: true,
   parts: { client: (config, random) => new RenewingByReads(config, random) },
 };

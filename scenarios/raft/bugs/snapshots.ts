@@ -212,6 +212,7 @@ export const snapshotNeverRewinds: PlantedBug = {
   source: 'logcabin#174',
   breaks: ['progress'],
   scenarios: ['snapshot-chunks', 'follower-behind-snapshot'],
+  needsVariation: true,
   parts: tamperedRaft((s, node) => {
     replace(node, 'receive', (receive) => (now, from, m) => {
       const holdsLess = m.type === 'snapshotChunkReply' && m.held < (s.progress[from]?.sending?.most ?? 0);

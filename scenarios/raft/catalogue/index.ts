@@ -57,7 +57,7 @@ const subjects = [
 ];
 
 /** A scenario whose promises depend on its faults names its own `extraFaults`. */
-function variedBySeed({ name, spec }: Scenario): Scenario {
+function withVary({ name, spec }: Scenario): Scenario {
   assert(spec !== undefined, () => `${name} was not made by scenario()`);
   return scenario({ vary: true, extraFaults, ...spec });
 }
@@ -67,5 +67,5 @@ export const catalogue: readonly CatalogueEntry[] = inRunOrder(subjects).map((wr
   name: written.name,
   file: new URL(`../../catalogue/${written.name}.${extension}`, import.meta.url).href,
   exportName: 'default',
-  scenario: variedBySeed(written),
+  scenario: withVary(written),
 }));
