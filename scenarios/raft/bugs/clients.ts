@@ -63,8 +63,8 @@ export const keepAliveStopsAtNoLeader: PlantedBug = {
   id: 'keep-alive-stops-at-no-leader',
   mistake: 'A client stops sending keep-alives after one was refused because there was no leader.',
   source: 'consul#912',
-  breaks: ['session-kept'],
-  scenarios: ['watches-over-failovers', 'agents-elect'],
+  breaks: ['session-kept', 'progress'],
+  scenarios: ['lease-failover', 'deadlines-after-restarts'],
   needsVariation: true,
   parts: { client: (config, random) => new DiscouragedClient(config, random) },
 };

@@ -285,7 +285,7 @@ export const stepDownDropsUncommittedTail: PlantedBug = {
   mistake: 'A leader that steps down removes the entries after its commit index from its log.',
   source: 'CCF#5674',
   breaks: ['committed-durable', 'leader-completeness'],
-  scenarios: ['leader-isolated', 'leader-churn'],
+  scenarios: ['follower-behind-snapshot', 'leader-isolated'],
   needsVariation: true,
   parts: tamperedRaft((s) => {
     let { role } = s;
