@@ -47,14 +47,26 @@ export const clientsLoseGroup: PlantedBug = {
   parts: rosterRule({ waitBeforeQuestion: () => never }),
 };
 
+/** Its random wait after such a refusal never ends. */
 class DiscouragedClient extends Client {
+  readonly #wait: { forcedUs: number | null };
+
+  constructor(...[config, random]: ConstructorParameters<typeof Client>) {
+    const wait: { forcedUs: number | null } = { forcedUs: null };
+    super(config, {
+      below: (bound) => random.below(bound),
+      between: (min, max) => wait.forcedUs ?? random.between(min, max),
+    });
+    this.#wait = wait;
+  }
+
   override receive(nowUs: number, from: number, message: ClientMessage): void {
-    if (message.type !== 'refusal' || message.leader >= 0) return super.receive(nowUs, from, message);
-    const keepAlive = this.tamperable.calls.find(
-      ({ kind, state }) => kind === 'keepAlive' && state === 'sent',
-    );
+    if (message.type === 'refusal' && message.leader < 0) {
+      const call = this.tamperable.calls.find(({ kind }) => kind === 'keepAlive');
+      if (call?.peer?.node === from && call.attempt === message.attempt) this.#wait.forcedUs = never - nowUs;
+    }
     super.receive(nowUs, from, message);
-    if (keepAlive?.state === 'backoff') keepAlive.dueUs = never;
+    this.#wait.forcedUs = null;
   }
 }
 
