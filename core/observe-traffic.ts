@@ -38,5 +38,10 @@ export type TrafficObservation =
       code: string;
       leader: number | null;
     }
+  /**
+   * A client sent a command that can renew this session. Null: it sent a `hello`, which may have to come
+   * first. Unlike the other kinds, this is observed from the start of the run.
+   */
+  | { kind: 'renewalTried'; session: number | null }
   /** A replica that has finished its start got a heartbeat. */
   | { kind: 'heartbeatArrived'; leader: number; term: number };

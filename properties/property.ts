@@ -76,6 +76,8 @@ export interface ReplicaTimings {
   readonly preVoteUs: number;
   readonly checkQuorumUs: number;
   readonly snapshotRetryUs: number;
+  /** The longest time between two attempts of a client's request. */
+  readonly clientRetryUs?: number;
 }
 
 /** The facts about the watched run. */

@@ -796,6 +796,11 @@ export class World {
       const { seq, now: at } = this;
       this.spec.onSend({ from: from.id, to, number, copies, delayUs, seq, at, message });
     }
+    if (from.id >= this.plan.servers) {
+      this.observing = true;
+      this.spec.tap?.clientSent?.(message, this.envelopeOf(from, 0));
+      this.observing = false;
+    }
     if (this.tap !== null) {
       this.observing = true;
       this.tap.sent(to, message, this.envelopeOf(from, 0));

@@ -61,6 +61,7 @@ const raft = {
     `stepped down in term ${o.term} (${o.reason}), ${o.uncommitted === 0 ? 'nothing' : exact(o.uncommitted)} uncommitted`,
   attemptArrived: (o) => `received attempt ${o.attempt} of a client`,
   attemptAnswered: (o) => `responded to attempt ${o.attempt} of a client`,
+  renewalTried: () => 'tried to renew its session',
   heartbeatArrived: (o) => `received a heartbeat of term ${o.term}`,
   readServed: (o) =>
     `answered a read from what it had applied, up to ${o.index}${o.leading ? ', as leader' : ''}${o.byLease === true ? ' with a lease' : ''}`,

@@ -3,14 +3,17 @@ import { progressOfMembers } from '../../../properties/progress.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { agentProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
+import type { Nemesis } from '../../../sim/faults.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
-import { partitions } from '../../../sim/nemesis/partitions.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
+import { isolated, partitions } from '../../../sim/nemesis/partitions.ts';
+import type { Scenario, Workload } from '../../engine/author/scenario.ts';
 import { agents } from '../replica/agent-system.ts';
 import { campaigns, presence } from '../replica/agent-workloads.ts';
 import { longestTexts, oldestWatches, smallLimits, withEdges } from '../replica/edge-requests.ts';
+import { withQuietClients } from '../replica/session-workload.ts';
+import { extraFaults } from './extra-faults.ts';
 import { replicated } from './standards.ts';
 
 /**
@@ -21,6 +24,32 @@ const properties = [...raftSafety, ...agentProperties, deadlineNotLate, limitsEx
 
 const edges = [smallLimits({ keys: [1, 10] }), oldestWatches, longestTexts];
 
+const reads = [
+  { f: 'get', key: 'a' },
+  { f: 'list', prefix: 'a/' },
+  { f: 'watch', subject: { prefix: 'a' }, waitUs: 1_000_000 },
+];
+
+const atTimesQuiet = (workload: Workload): Workload => withQuietClients(workload, [15_000, 30_000], reads);
+
+/** Cuts each server off for about as long as a session lives. A restart would begin their times anew. */
+const longOutage: Nemesis = {
+  faults: [isolated],
+  drawEpisodes({ servers, weatherUs, random }) {
+    const when = { atUs: random.between(0, Math.floor(weatherUs / 2)) };
+    const durationUs = random.between(9_000_000, 13_000_000);
+    return Array.from({ length: servers }, (_, host) => ({
+      fault: isolated.id,
+      when,
+      durationUs,
+      target: { hosts: [host] },
+      args: {},
+    }));
+  },
+};
+
+const withLongOutages = [...extraFaults, { nemesis: longOutage, percent: 20 }];
+
 export const agentScenarios: readonly Scenario[] = [
   replicated({
     name: 'watches-over-failovers',
@@ -29,7 +58,8 @@ export const agentScenarios: readonly Scenario[] = [
     clients: [3, 5],
     durationMs: 25_000,
     process: agents({ sessionTtlMs: 10_000 }, 10_000),
-    workload: withEdges(presence([80, 400]), ...edges),
+    workload: atTimesQuiet(withEdges(presence([80, 400]), ...edges)),
+    extraFaults: withLongOutages,
     faults: [
       crashes({ everyMs: [1_500, 5_000], downMs: [100, 1_500], leader: 0.7, power: 0.3 }),
       partitions({ everyMs: [3_000, 9_000], lastMs: [500, 3_000] }),
@@ -48,7 +78,7 @@ export const agentScenarios: readonly Scenario[] = [
     clients: [3, 5],
     durationMs: 25_000,
     process: agents({ sessionTtlMs: 10_000, snapshotEvery: [5, 40], keptBehind: 0 }, 24),
-    workload: withEdges(presence([80, 300]), ...edges),
+    workload: atTimesQuiet(withEdges(presence([80, 300]), ...edges)),
     faults: [
       majorityRestarts({ everyMs: [4_000, 12_000], downMs: [50, 500] }),
       crashes({ everyMs: [2_000, 6_000], downMs: [500, 2_500], leader: 0.5 }),
@@ -64,7 +94,8 @@ export const agentScenarios: readonly Scenario[] = [
     clients: [3, 5],
     durationMs: 25_000,
     process: agents({ sessionTtlMs: 10_000 }, 40),
-    workload: campaigns([200, 800]),
+    workload: atTimesQuiet(campaigns([200, 800])),
+    extraFaults: withLongOutages,
     faults: [
       crashes({ everyMs: [2_000, 6_000], downMs: [100, 1_500], leader: 0.7 }),
       partitions({ everyMs: [3_000, 9_000], lastMs: [500, 3_000] }),

@@ -17,7 +17,7 @@ import { rounds } from '../replica/barrier-workload.ts';
 import { crowds, manyKeys, manyLocks, manyMembers, manyWriters } from '../replica/limit-workloads.ts';
 import { lockTurns } from '../replica/lock-workload.ts';
 import { replica } from '../replica/replica-system.ts';
-import { endingSessions } from '../replica/session-workload.ts';
+import { endingSessions, withQuietClients } from '../replica/session-workload.ts';
 import { lockSafetyWithSessionsOf, replicated } from './standards.ts';
 
 export const coordination: readonly Scenario[] = [
@@ -33,15 +33,18 @@ export const coordination: readonly Scenario[] = [
     clients: [4, 7],
     durationMs: 60_000,
     process: replica({ sessionTtlMs: 10_000, snapshotEvery: [3, 20], keptBehind: 0 }),
-    workload: inTurn(
-      lockTurns({
-        locks: 1,
-        ttlsMs: [4_000, 8_000],
-        waitsMs: [2_000, 12_000],
-        thinkMs: [100, 500],
-        forgetChance: 30,
-      }),
-      rounds({ kinds: ['timed'], timeoutMs: [2_000, 6_000], thinkMs: [200, 800], lateChance: 30 }),
+    workload: withQuietClients(
+      inTurn(
+        lockTurns({
+          locks: 1,
+          ttlsMs: [4_000, 8_000],
+          waitsMs: [2_000, 12_000],
+          thinkMs: [100, 500],
+          forgetChance: 30,
+        }),
+        rounds({ kinds: ['timed'], timeoutMs: [2_000, 6_000], thinkMs: [200, 800], lateChance: 30 }),
+      ),
+      [15_000, 45_000],
     ),
     faults: [
       majorityRestarts({ everyMs: [4_000, 15_000], downMs: [50, 500] }),

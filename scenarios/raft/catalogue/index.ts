@@ -22,6 +22,7 @@ import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
 import { slices } from './slices.ts';
 import standardChaos from './standard-chaos.ts';
+import { withSessionsKept } from './standards.ts';
 import { stragglers } from './stragglers.ts';
 
 /** A scenario, and what repros call it: functions cannot be stored. */
@@ -59,7 +60,7 @@ const subjects = [
 /** A scenario whose promises depend on its faults names its own `extraFaults`. */
 function withVary({ name, spec }: Scenario): Scenario {
   assert(spec !== undefined, () => `${name} was not made by scenario()`);
-  return scenario({ vary: true, extraFaults, ...spec });
+  return scenario({ vary: true, extraFaults, ...withSessionsKept(spec) });
 }
 
 /** All scenarios of the package, in the order in which they run. */

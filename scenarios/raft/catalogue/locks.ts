@@ -13,6 +13,7 @@ import { inTurn } from '../../engine/author/workload.ts';
 import { smallLimits, withEdges } from '../replica/edge-requests.ts';
 import { guardedChanges, lockTurns } from '../replica/lock-workload.ts';
 import { replica } from '../replica/replica-system.ts';
+import { withQuietClients } from '../replica/session-workload.ts';
 import { turns } from '../replica/turn-workload.ts';
 import { guardedDataSafety, lockSafety, lockSafetyWithSessionsOf, replicated, safety } from './standards.ts';
 import growingLatency from './growing-latency.ts';
@@ -108,12 +109,15 @@ export const locks: readonly Scenario[] = [
       'Lock holders die while other clients wait, and leaders crash. Leases must expire neither early nor late.',
     clients: [3, 6],
     durationMs: 60_000,
-    workload: lockTurns({
-      locks: [1, 2],
-      ttlsMs: [0, 2_000, 4_000],
-      waitsMs: [3_000, 15_000],
-      thinkMs: [50, 300],
-    }),
+    workload: withQuietClients(
+      lockTurns({
+        locks: [1, 2],
+        ttlsMs: [0, 2_000, 4_000],
+        waitsMs: [3_000, 15_000],
+        thinkMs: [50, 300],
+      }),
+      [35_000, 55_000],
+    ),
     faults: [
       clientFaults({ everyMs: [2_000, 5_000], lastMs: [500, 6_000], holderCrash: 1 }),
       crashes({ everyMs: [2_000, 6_000], downMs: [200, 2_000], leader: 0.8, power: 0.3 }),
@@ -204,14 +208,17 @@ export const locks: readonly Scenario[] = [
     clients: [5, 10],
     durationMs: 90_000,
     process: replica({ sessionTtlMs: 10_000 }),
-    workload: lockTurns({
-      locks: 1,
-      ttlsMs: [4_000, 8_000],
-      waitsMs: [2_000, 30_000],
-      thinkMs: [100, 600],
-      closeChance: 10,
-      forgetChance: 20,
-    }),
+    workload: withQuietClients(
+      lockTurns({
+        locks: 1,
+        ttlsMs: [4_000, 8_000],
+        waitsMs: [2_000, 30_000],
+        thinkMs: [100, 600],
+        closeChance: 10,
+        forgetChance: 20,
+      }),
+      [15_000, 70_000],
+    ),
     faults: [
       clientFaults({ everyMs: [1_000, 4_000], lastMs: [2_000, 30_000], waiterCrash: 3, holderCrash: 1 }),
       crashes({ everyMs: [8_000, 20_000], downMs: [200, 1_500], leader: 0.7 }),

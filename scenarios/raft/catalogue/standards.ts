@@ -11,6 +11,7 @@ import { causality } from '../../../properties/raft/coordination/causality.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { mergeLaws } from '../../../properties/raft/coordination/merge-laws.ts';
+import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
@@ -92,6 +93,12 @@ export const siblingSafety: readonly Property[] = [
   limitsExact,
   progress,
 ];
+
+/** A scenario that checks that sessions end in time also checks that they do not end without a cause. */
+export function withSessionsKept(spec: ScenarioSpec): ScenarioSpec {
+  const { properties = [] } = spec;
+  return properties.includes(deadlineNotLate) ? { ...spec, properties: [...properties, sessionKept] } : spec;
+}
 
 /** Each phase is long enough to judge an operation that a client would give up on after 5 s. */
 export const healing = {

@@ -12,6 +12,7 @@ import {
   type Sent,
 } from '../../../core/client/client.ts';
 import type { HeldLock } from '../../../core/client/held-lock.ts';
+import { withDefaults } from '../../../core/client/options.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import { replicaCodec, writeFrame } from '../../../core/codec.ts';
 import { CoreError, limits } from '../../../core/errors.ts';
@@ -283,7 +284,13 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     name: 'replica',
     serversMax: limits.clusterSize,
     configure: (random) => configure(draws, random),
-    timings: (configuration) => timingsOf(configuration, parts.options),
+    timings(configuration) {
+      const client = withDefaults({ servers: [], node: 0, boot: 1, ...clientOptionsOf(configuration) });
+      return {
+        ...timingsOf(configuration, parts.options),
+        clientRetryUs: client.attemptTimeoutUs + client.retryMaxUs,
+      };
+    },
     knobs: replicaKnobs(draws, parts.options),
     process(ports, configuration) {
       const options = optionsOf(configuration, parts.options ?? {}, ports.servers);

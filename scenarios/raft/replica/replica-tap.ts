@@ -74,6 +74,14 @@ export class ReplicaTap implements MessageTap {
     }
   }
 
+  clientSent(message: unknown, e: Envelope): void {
+    const m = message as Message;
+    if (m.type === 'hello') this.#show({ kind: 'renewalTried', session: null }, e);
+    if (m.type !== 'request') return;
+    const { session } = (m.command ?? {}) as { readonly session?: number };
+    if (session !== undefined) this.#show({ kind: 'renewalTried', session }, e);
+  }
+
   delivered(from: number, message: unknown, e: Envelope): void {
     const m = message as Message;
     switch (m.type) {

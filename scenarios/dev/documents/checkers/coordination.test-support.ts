@@ -338,6 +338,23 @@ export const limits: Section = {
       ],
       observes: ['sessionOpened', 'sessionEnded', 'lockQueued', 'barrierArrived', 'entryAppended', 'applied'],
     },
+    {
+      id: 'session-kept',
+      promise:
+        'A session lasts for its whole time to live after each renewal. The session of a running client may expire only if faults kept its renewals from the leader. So it is a violation if the client stopped trying, if the faults had long ended, or if the group counted a long time without a leader against the session. Likewise, `withLock` and `campaign` must not lose a lock because they did not ask to renew its lease.',
+      history: [
+        [
+          'c0 opens a session that expires after 10 seconds of silence, and uses it.',
+          lead,
+          open(2, c0),
+          see(c0, 'renewalTried', { session: c0 }),
+        ],
+        ['For eleven seconds c0 only reads, which renews nothing, and it sends no renewal.', wait(11)],
+        ['The session expires.', apply(3, 'sessionEnded', { session: c0, reason: 'expired' })],
+      ],
+      observes: ['sessionOpened', 'sessionRenewed', 'sessionEnded', 'applied', 'invoked', 'completed'],
+      needs: 'It also reads the messages that the built-in client sends.',
+    },
   ],
 };
 

@@ -1,0 +1,79 @@
+/**
+ * The part of `session-kept` for the leases that `withLock` and `campaign` renew. A holder gives its lock up
+ * before the lease expires in the log, so this rule reads the history of the client.
+ */
+import { side } from '../../finding.ts';
+import type { Handlers, WatchContext } from '../../property.ts';
+import { namesOf, seconds } from '../../words.ts';
+
+/** A holder that has not asked for a renewal after this share of its lease has left no time for retries. */
+const LATEST_SHARE = 2 / 3;
+
+/** One call of `withLock`. */
+interface Turn {
+  readonly node: number;
+  readonly lock: string;
+  readonly holder: string | undefined;
+  /** The operation whose response will tell the next lease. */
+  awaited: number | null;
+  lease: { readonly at: number; readonly ttlUs: number; readonly operation: number } | null;
+  /** Since when it need not renew, because it has asked for a release, or its host was paused. */
+  excusedAt: number;
+}
+
+export function leasesRenewed(context: WatchContext): Handlers {
+  const turns = new Map<number, Turn>();
+
+  const checkLoss = (id: number, { node, lock, lease, excusedAt }: Turn, at: number): void => {
+    if (lease === null) return;
+    const idleUs = Math.min(at, excusedAt) - lease.at;
+    if (idleUs <= lease.ttlUs * LATEST_SHARE) return;
+    const client = namesOf(context)(node);
+    const length = seconds(lease.ttlUs);
+    context.fail({
+      rule: 'lease-not-renewed',
+      message: `${client} lost lock ${lock} during its work. It had a lease of ${length}, and ran for ${seconds(idleUs)} without asking for a renewal.`,
+      about: { lock, operation: id },
+      expected: side('lease renewed', `${client} was running, and still needed lock ${lock}.`),
+      observed: side('lock lost', `${client} did not ask for a renewal.`),
+      evidence: [
+        { at: lease.at, node, text: `got a lease of ${length} on lock ${lock}`, operation: lease.operation },
+        { at, node, text: `lost lock ${lock}`, operation: id },
+      ],
+    });
+  };
+
+  return {
+    invoked({ id, op }, { node, at }) {
+      const { f, lock, holder } = (op ?? {}) as { f?: string; lock?: string; holder?: string };
+      if (lock === undefined) return;
+      if (f === 'withLock')
+        turns.set(id, { node, lock, holder, awaited: null, lease: null, excusedAt: Infinity });
+      for (const turn of turns.values()) {
+        if (turn.node !== node || turn.lock !== lock || turn.holder !== holder) continue;
+        if (f === 'acquire') turn.awaited ??= id;
+        else if (f === 'release') turn.excusedAt = Math.min(turn.excusedAt, at);
+        else if (f === 'renew') {
+          turn.awaited = id;
+          turn.lease = null;
+        }
+      }
+    },
+    completed({ id, value }, { at }) {
+      if (turns.size === 0) return;
+      const { end, ttlUs } = (value ?? {}) as { end?: string; ttlUs?: number };
+      const ended = turns.get(id);
+      turns.delete(id);
+      if (ended !== undefined && end === 'lost') checkLoss(id, ended, at);
+      if (ttlUs === undefined) return;
+      for (const turn of turns.values()) if (turn.awaited === id) turn.lease = { at, ttlUs, operation: id };
+    },
+    paused(_o, { node, at }) {
+      for (const turn of turns.values())
+        if (turn.node === node) turn.excusedAt = Math.min(turn.excusedAt, at);
+    },
+    crashed(_o, { node }) {
+      for (const [id, turn] of turns) if (turn.node === node) turns.delete(id);
+    },
+  };
+}
