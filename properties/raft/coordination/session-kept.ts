@@ -88,7 +88,7 @@ export const sessionKept: Property = {
         message: `Entry ${index} let ${name} expire. ${reason}`,
         about: { session, entry: index },
         expected: side('session open', `Entry ${since.o.index} had ${did} it.`, since.o.index),
-        observed: side('session expired', `Entry ${index} ended it.`, index),
+        observed: side('session expired', reason, index),
         evidence: [
           evidence(
             since.o,
