@@ -14,12 +14,13 @@ import { checkNumbers } from './check-numbers.ts';
 import { checkDisk } from './disk-plan.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
+import { harmlessFaults } from './harmless-faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
 import { traitsOf } from './runtime-of.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan } from './settle-plan.ts';
-import { harmlessFaults, withVariation } from './vary.ts';
+import { withVariation } from './vary.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */

@@ -4,11 +4,6 @@
  * different subset of the rest, as in swarm testing (Groce et al., ISSTA 2012): more faults, the worst clocks
  * and disks that are allowed, and unusual options of the system.
  */
-import type { Nemesis } from '../../../sim/faults.ts';
-import { wallJump } from '../../../sim/nemesis/clocks.ts';
-import { duplicatingLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
-import { startsAt, storm } from '../../../sim/nemesis/storm.ts';
-import { oneOf } from '../../../sim/distributions.ts';
 import type { ClockPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random.ts';
@@ -24,28 +19,6 @@ const PLAIN_SEED = 1;
 
 /** Shares of the seeds, in percent. */
 const percentWith = { extremeOptions: 25, worstClocks: 30, worstDisk: 50 };
-
-/** Half of all hosts jump at once, so that it also hits whoever leads or holds a lock just then. */
-const restlessWallClocks: Nemesis = storm({
-  everyMs: [100, 900],
-  lastMs: [100, 1_500],
-  kinds: [
-    startsAt(wallJump, 1, ({ servers, clients, random }) => {
-      const mostMs = oneOf([2_000, 60_000, 3_600_000], random);
-      return {
-        target: { hosts: [...Array(servers + clients).keys()].filter(() => random.below(2) === 0) },
-        args: { deltaUs: random.between(-mostMs, mostMs) * 1_000 },
-      };
-    }),
-  ],
-});
-
-/** These take no host and no message away. */
-export const harmlessFaults: readonly ExtraFault[] = [
-  { nemesis: restlessWallClocks, percent: 40 },
-  { nemesis: duplicatingLinks(), percent: 20 },
-  { nemesis: reorderingLinks(), percent: 20 },
-];
 
 /** What the author of a scenario has left to the variation. */
 interface Freedom {

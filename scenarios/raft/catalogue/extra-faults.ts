@@ -14,7 +14,7 @@ import { pauses } from '../../../sim/nemesis/pauses.ts';
 import { startsAt, storm } from '../../../sim/nemesis/storm.ts';
 import { selected } from '../../../sim/targets.ts';
 import type { ExtraFault } from '../../engine/author/scenario.ts';
-import { harmlessFaults } from '../../engine/author/vary.ts';
+import { harmlessFaults } from '../../engine/author/harmless-faults.ts';
 import { crashesAtRenames } from './crashes-at-renames.ts';
 import { faultsAtSteps } from './faults-at-steps.ts';
 

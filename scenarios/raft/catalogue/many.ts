@@ -12,7 +12,7 @@ import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
-import { harmlessFaults } from '../../engine/author/vary.ts';
+import { harmlessFaults } from '../../engine/author/harmless-faults.ts';
 import { acrossGroups, mix } from '../../engine/author/workload.ts';
 import { busyGroups } from '../replica/busy-groups.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';

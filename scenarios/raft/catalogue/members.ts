@@ -9,7 +9,7 @@ import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
-import { harmlessFaults } from '../../engine/author/vary.ts';
+import { harmlessFaults } from '../../engine/author/harmless-faults.ts';
 import { inTurn, mix } from '../../engine/author/workload.ts';
 import { withLastingLearner } from '../replica/lasting-learner.ts';
 import { memberChanges, rivalChanges } from '../replica/member-changes.ts';
