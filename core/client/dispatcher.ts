@@ -25,6 +25,8 @@ export class Dispatcher {
   #peers: readonly Peer[];
   /** The replica to ask next. */
   #target: Peer;
+  /** The option of that name. It ends when a replica says that it is no member. */
+  redrawsReaders: boolean;
   #nonce: number;
   /** Nonces of this boot are greater than this one. */
   readonly #firstNonce: number;
@@ -35,6 +37,7 @@ export class Dispatcher {
     this.#random = random;
     this.#calls = calls;
     this.#outputs = outputs;
+    this.redrawsReaders = config.redrawsReaders;
     // The first boot avoids the product: V8 would store 0 as a floating-point number, and all nonces after
     // it.
     const nonce = boot === 1 ? 0 : (boot - 1) * attemptsPerBoot;
@@ -90,7 +93,7 @@ export class Dispatcher {
    */
   #reader(call: PendingCall): Peer {
     if (call.unable !== null) return this.#nextAble(call) ?? this.#target;
-    if (call.peer === null) return this.#anyPeer();
+    if (call.peer === null || this.redrawsReaders) return this.#anyPeer();
     return this.#peers[(this.#peers.indexOf(call.peer) + 1) % this.#peers.length]!;
   }
 

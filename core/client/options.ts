@@ -45,6 +45,8 @@ export interface ClientConfig {
    * `ClientOutputs.connect` names, and calls `connected` for each. Default: it keeps to `servers`.
    */
   readonly following?: Following | null;
+  /** For repros of releases up to 0.8.0: each attempt of a read draws its replica. @internal */
+  readonly redrawsReaders?: boolean;
 }
 
 /** How long a client tries in all. */
@@ -60,6 +62,7 @@ export function withDefaults({
   retryMinUs = 20_000,
   retryMaxUs = 50_000,
   following = null,
+  redrawsReaders = false,
   ...who
 }: ClientConfig): Required<ClientConfig> {
   requireNumbers({ attemptTimeoutUs, giveUpUs, sessionTtlUs, resubscribeUs, retryMinUs, retryMaxUs });
@@ -88,6 +91,7 @@ export function withDefaults({
     retryMinUs,
     retryMaxUs,
     following,
+    redrawsReaders,
     // After a leading spread, V8 would give each such object a shape of its own, and read all of them slowly.
     ...who,
   };

@@ -77,6 +77,8 @@ export interface ReplicaOptions {
   readonly quotaBytes?: number;
   /** The quota without `quotaBytes`. It changes as other replicas of the process grow. @internal */
   readonly defaultQuota?: () => number;
+  /** For repros of releases up to 0.8.0: recovery does not sync the names that it finds. @internal */
+  readonly trustsFoundNames?: boolean;
   /** Replaced to plant mistakes. @internal */
   readonly watchRules?: WatchRules;
   /** Whether each change of a key is an observation, `keyChanged`, for properties that need it. */

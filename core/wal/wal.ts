@@ -114,6 +114,7 @@ export class Wal {
    * @param mayRepair continue with what is left of a damaged log, marked *repairing*: for a replica with
    *   peers
    * @param slices large files are written in these; by default, at once
+   * @param trustsFoundNames safe only on a disk that keeps changes to names in order
    * @throws CoreError `IDENTITY_LOST` (term and vote are gone); without `mayRepair` also `LOG_CORRUPT`
    *   (something acknowledged is damaged) and `SNAPSHOT_CORRUPT` (no good snapshot for the log's start)
    */
@@ -123,6 +124,7 @@ export class Wal {
     decode: DecodeBody,
     mayRepair = false,
     slices = new Slices(Infinity),
+    trustsFoundNames = false,
   ): { wal: Wal; recovered: RecoveredLog } {
     const wal = new Wal(disk, identity, slices);
     const names = wal.#folder.names();
@@ -136,6 +138,7 @@ export class Wal {
             mayRepair,
             names.includes(lostWritesName),
           );
+    if (!trustsFoundNames) wal.#syncNamesInDoubt(restart);
     wal.#restart(restart, segments[segments.length - 1] ?? 0);
     return { wal, recovered: restart.recovered };
   }
@@ -318,14 +321,17 @@ export class Wal {
     return { snapshot: null, damaged };
   }
 
-  #restart({ recovered, lastSequence, continued }: Restart, newest: number): void {
-    this.#snapshotIndex = recovered.snapshot?.index ?? 0;
-    this.#repairing = recovered.repairing;
-    this.#records.lastSequence = lastSequence;
+  #syncNamesInDoubt({ recovered, continued }: Restart): void {
     // The new segment rests on a snapshot or on older segments. After a crash of the process, their names may
     // be only in the page cache, and a power cut could keep the new name without them.
     const restsOnUnsyncedName = continued === null ? recovered.base > 0 : !continued.hasDurableName;
     if (restsOnUnsyncedName) this.#folder.syncFoundNames();
+  }
+
+  #restart({ recovered, lastSequence, continued }: Restart, newest: number): void {
+    this.#snapshotIndex = recovered.snapshot?.index ?? 0;
+    this.#repairing = recovered.repairing;
+    this.#records.lastSequence = lastSequence;
     if (continued === null) this.#startWholeSegment(newest + 1, recovered, null);
     else this.#startTailSegment(newest + 1, continued);
   }

@@ -18,6 +18,7 @@ test.each([
   ['repros/mistake.json', 'card-exclusion', '449989cdc1cf'],
   ['repros/limit.json', 'card-limits', 'cc9461884cea'],
   ['repros/explored.json', 'usual-order', '403f1fa9793a'],
+  ['repros/planted.json', 'committed-durable', 'de610ad16a7a'],
 ])('%s replays the same run, and violates %s', async (repro, property, hash) => {
   const { code, out } = await stormglass(`replay ${repro} ${onlyReplay}`);
   expect(out).toContain(`hash ${hash} as recorded.`);

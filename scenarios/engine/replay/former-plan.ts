@@ -1,12 +1,14 @@
-/** Marks the parts of an earlier release's plan that may name a wrong line, so that a run finds them. */
+/** Marks what a run must treat differently in the plan of an earlier release. */
 import { namesTypeScript } from '../../../properties/data/former-lines.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
+import { plantedPrefix } from '../project/scenario-ref.ts';
 import { likenessOf } from '../run/same-violation.ts';
 
 export function hasFormerLines({ version }: Repro): boolean {
   return /^0\.[0-6]\./.test(version);
 }
 
+/** Marks the parts that may name a wrong line, so that a run finds them. */
 export function markedPlanOf(repro: Repro): Repro['plan'] {
   if (!hasFormerLines(repro)) return repro.plan;
   const plan = structuredClone(repro.plan);
@@ -18,4 +20,19 @@ export function markedPlanOf(repro: Repro): Repro['plan'] {
   for (const work of plan.clients.flatMap(({ afterwards }) => afterwards?.baseline?.background ?? []))
     if (work.kind === 'timer' && namesTypeScript(work.place)) work['hasFormerLine'] = true;
   return plan;
+}
+
+/**
+ * Up to 0.8.0, the built-in core retried reads at random replicas, and made one fsync less in some
+ * recoveries. Both shift all later events, so a repro needs them to show its violation. But those retries
+ * can themselves violate `progress`, and a repro of that must show that they are mended.
+ */
+export function markedConfigurationOf({ version, configuration, scenario, violation }: Repro): unknown {
+  const isOfCore =
+    typeof configuration === 'object' &&
+    configuration !== null &&
+    'entriesKeptBehindSnapshot' in configuration;
+  if (!isOfCore || !/^0\.[0-8]\./.test(version)) return configuration;
+  const mayBeMended = violation.property === 'progress' && !scenario.name.startsWith(plantedPrefix);
+  return mayBeMended ? configuration : { ...configuration, formerCore: true };
 }

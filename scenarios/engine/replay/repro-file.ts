@@ -12,7 +12,7 @@ import { writeWhole } from '../input/whole-file.ts';
 import { maskForStoring, restored } from '../secrets/stored.ts';
 import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { markedPlanOf } from './former-plan.ts';
+import { markedConfigurationOf, markedPlanOf } from './former-plan.ts';
 
 /** Digests by scenario file, each computed only once. */
 const known = new Map<string | null, Pick<Repro, 'digest' | 'parts'>>();
@@ -83,7 +83,8 @@ export function refOf(repro: Repro, override: string | null): ScenarioRef {
 
 /** The parts of a repro that a replay uses. */
 export function pinnedOf(repro: Repro): Pinned {
-  const stored = restored({ plan: markedPlanOf(repro), configuration: repro.configuration }, repro.masks);
+  const marked = { plan: markedPlanOf(repro), configuration: markedConfigurationOf(repro) };
+  const stored = restored(marked, repro.masks);
   const plan = { ...stored.plan, configuration: stored.configuration };
   // The schema has checked it. Extra fields of a scenario's own faults are kept.
   return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;

@@ -72,6 +72,8 @@ export interface ReplicaConfiguration {
   readonly retryMinUs?: number;
   readonly retryMaxUs?: number;
   readonly announcesMembers?: boolean;
+  /** Reads are retried, and logs recovered, as up to release 0.8.0. Replaying such a repro sets it. */
+  readonly formerCore?: boolean;
 }
 
 /** Values or ranges that replace the drawn defaults. */
@@ -236,7 +238,8 @@ export function optionsOf(
   return {
     ...present(configuration, ['watchHistory', 'quotaBytes', 'announcesMembers']),
     ...more,
-    timings: ownTimings,
+    ...(Object.keys(ownTimings).length > 0 && { timings: ownTimings }),
+    ...(configuration.formerCore === true && { trustsFoundNames: true }),
     ...(leaseReads !== undefined && { leaseReads }),
     ...(rhoPpm !== undefined && { rhoPpm }),
     ...(sliceBytes !== undefined && { snapshotSliceBytes: sliceBytes }),
@@ -274,9 +277,9 @@ export function rhoOf(configuration: ReplicaConfiguration, options: ReplicaOptio
 }
 
 export function clientOptionsOf(configuration: ReplicaConfiguration): Partial<ClientConfig> {
-  const { readsAt = 'leader', sessionTtlUs = sessionTtl.defaultUs } = configuration;
+  const { readsAt = 'leader', sessionTtlUs = sessionTtl.defaultUs, formerCore = false } = configuration;
   const times = ['attemptTimeoutUs', 'giveUpUs', 'resubscribeUs', 'retryMinUs', 'retryMaxUs'] as const;
-  return { readsAt, sessionTtlUs, ...present(configuration, times) };
+  return { readsAt, sessionTtlUs, redrawsReaders: formerCore, ...present(configuration, times) };
 }
 
 /** A field that is undefined would overwrite a default. */
