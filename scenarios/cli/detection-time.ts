@@ -62,5 +62,6 @@ async function firstViolation(
   };
   const found: FoundViolation[] = [];
   await runCampaign(options, acquireWorker, { onFinding: (_, violation) => found.push(violation) }, signal);
-  return found[0] ?? null;
+  // A finding comes again with its seed once its timeline is known.
+  return found.find(({ seed }) => seed !== undefined) ?? found[0] ?? null;
 }
