@@ -37,7 +37,7 @@ describe('replay and diff', () => {
   const seed = (n: string): readonly string[] => ['replay', 'leader-crash', '--seed', n];
 
   test('replay stops after an event and shows the last events of one host, and its state', async () => {
-    const { code, out } = await stormglass(...seed('7'), '--until', '3905', '--focus', 'n2', '--dump', 'n2');
+    const { code, out } = await stormglass(...seed('1'), '--until', '3905', '--focus', 'n2', '--dump', 'n2');
     expect(out).toMatch(/^ +3,\d{3} .* n2 /m);
     expect(out).not.toMatch(/ n[013] {2}(deliver|fsynced) /);
     expect(out).toMatch(/^n2 {2}up, boot \d+$/m);

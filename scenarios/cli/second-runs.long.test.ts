@@ -19,16 +19,16 @@ test('a second run that never ends fails its seed, with the plan of that run', a
     const endless = { id: 'endless', sentence: 'It hangs.', assumes: [], needs: 'nothing', watch: () => ({ on }) };
     export default scenario({ ...spec, name: 'endless', process: system, properties: [...spec.properties, endless] });`,
   );
-  const options = '--scenario endless.mjs --seed 1 --event-limit 1s';
+  const options = '--scenario endless.mjs --seed 5 --event-limit 1s';
   expect(await command(`run ${options} --out hung`)).toMatchObject({
     code: 1,
     out: expect.stringContaining('process-alive'),
   });
-  expect(readFileSync(join(folder, 'hung/endless-1.json'), 'utf8')).toContain('"partition"');
+  expect(readFileSync(join(folder, 'hung/endless-5.json'), 'utf8')).toContain('"partition"');
   expect((await command(`replay endless ${options}`)).code).toBe(1);
 });
 
 test('the report of a campaign links the page of the second run', async () => {
-  await command('run planted/commit-prior-term-by-count --seed 1 --no-shrink --reporter html --out paged');
+  await command('run planted/commit-prior-term-by-count --seed 5 --no-shrink --reporter html --out paged');
   expect(readdirSync(join(folder, 'paged/runs'))).toEqual([expect.stringContaining('leader-completeness')]);
 });

@@ -28,7 +28,8 @@ export function testCommittedRuns(seeds: readonly number[]): void {
         expect(findings).toEqual([]);
         if (scenario.plan(seed).clients.length > 0)
           expect(counts.operationsOk).toBeGreaterThan(idleScenarios.includes(name) ? 0 : 50);
-        expect(Object.keys(faults)).toEqual(scenario.faults.map((fault) => fault.id));
+        const added = (scenario.extraFaults ?? []).filter(({ id }) => (faults[id] ?? 0) > 0);
+        expect(Object.keys(faults)).toEqual([...scenario.faults, ...added].map((fault) => fault.id));
         expect(hash, `seed ${seed}`).toBe(hashes[seed]);
       }
     },

@@ -9,9 +9,9 @@ const planted = [
   ['no-stale-write', 'no-fence', 'zombie-holder', 1],
   ['election-safety', 'stale-vote-counted', 'lossy-and-slow', 46],
   ['barrier-not-early', 'barrier-generation-ignored', 'barrier-resets', 1],
-  ['linearizable-register', 'read-by-role', 'follower-reads', 5],
+  ['linearizable-register', 'read-by-role', 'follower-reads', 2],
   ['vote-once', 'vote-not-persisted', 'crash-during-fsync', 2],
-  ['leader-completeness', 'log-recency-by-index', 'leader-isolated', 9],
+  ['leader-completeness', 'log-recency-by-index', 'leader-isolated', 86],
   ['lease-not-late', 'lease-restarts-on-election', 'lease-failover', 1],
 ] as const;
 
@@ -205,9 +205,9 @@ test('the logs of a page are those that the servers reported, at every event', (
 test('the new leader lacks the entry that was committed: its own of an earlier term conflicts', () => {
   const { page } = pageOf('leader-completeness');
   const state = stateAt(page, violation(page));
-  const elected = state.nodes.find((node) => node.role.now === 'leader' && node.term.now === 7)!;
-  const place = state.columns.findIndex(({ index }) => index === 747);
-  expect(elected.log[place]).toMatchObject({ term: 5, conflicts: true, state: 'uncommitted' });
+  const elected = state.nodes.find((node) => node.role.now === 'leader' && node.term.now === 8)!;
+  const place = state.columns.findIndex(({ index }) => index === 396);
+  expect(elected.log[place]).toMatchObject({ term: 6, conflicts: true, state: 'uncommitted' });
   expect(state.nodes.filter((node) => node.log[place]?.state === 'committed').length).toBeGreaterThan(0);
 });
 
@@ -274,14 +274,14 @@ test('a stale write: what was due and what was done, who asked whom, in numbers'
 test('a stale read: the value that was due, and when it had been written', () => {
   const { page } = pageOf('linearizable-register');
   expect(page.verdict.sentence).toBe(
-    'c0’s “get k0” returned 4000101, though it began 3.31 ms after c4’s “put k0 = 4000102” had returned ok',
+    'c0’s “get k0” returned 4000072, though it began 14.3 ms after c3’s “put k0 = 3000053” had returned ok',
   );
-  expect(page.verdict.atUs).toBe(11_539_041);
+  expect(page.verdict.atUs).toBe(8_154_613);
   expect(page.pair).toMatchObject({
     subject: 'get k0',
-    who: 'c0 → n2',
-    expected: { answer: '4000102 (version 157)', step: 9, entry: 157 },
-    observed: { answer: '4000101 (version 155)', step: 12 },
+    who: 'c0 → n3',
+    expected: { answer: '3000053 (version 398)', step: 9, entry: 398 },
+    observed: { answer: '4000072 (version 396)', step: 12 },
   });
 });
 

@@ -8,36 +8,38 @@ import { ignoring } from './ignoring.ts';
 import { runSeed } from './run-seed.ts';
 
 const figure8 = plantedScenario('commit-prior-term-by-count');
+/** Its first run has a near miss. */
+const seed = 5;
 const quiet = { tellStory: false };
 
 describe('a seed of figure 8 that passes', () => {
-  const first = runSeed(figure8, 1, { ...quiet, secondRuns: false });
-  const result = runSeed(figure8, 1);
+  const first = runSeed(figure8, seed, { ...quiet, secondRuns: false });
+  const result = runSeed(figure8, seed);
   const { plan, hash, nearMiss } = result.secondRun!;
 
   test('keeps its hash, and gets the violation of a second run with its timeline', () => {
     expect(first.findings).toEqual([]);
     expect(result).toMatchObject({ hash: first.hash, findings: [{ property: 'leader-completeness' }] });
-    expect(nearMiss).toMatch(/^n0 committed entry 64, but n3 does not have that entry/);
+    expect(nearMiss).toMatch(/^n0 committed entry 331, but n2 does not have that entry/);
     expect(result.story?.at(-1)?.text).toContain('was elected leader');
   });
 
   test('has an ordinary plan for that run, although its scenario has no such partition', () => {
     expect(figure8.faults.map(({ id }) => id)).not.toContain('partition');
     expect(misfit(figure8, { plan, decisions: [], resolutions: [] })).toBeNull();
-    const again = runSeed(figure8, 1, { ...quiet, plan: JSON.parse(JSON.stringify(plan)) });
+    const again = runSeed(figure8, seed, { ...quiet, plan: JSON.parse(JSON.stringify(plan)) });
     expect(again).toMatchObject({ hash, findings: result.findings });
   });
 
   test('gets no warning if the user ignores what that run finds', () => {
-    const { findings, suspicions, counters } = runSeed(ignoring(figure8, [':']), 1, quiet);
+    const { findings, suspicions, counters } = runSeed(ignoring(figure8, [':']), seed, quiet);
     expect([findings, suspicions]).toEqual([[], undefined]);
     expect(counters?.['ignored']?.[':']).toBeGreaterThan(0);
   });
 
   test('gets no second run if the caller names the plan, or listens to the run', () => {
-    expect(runSeed(figure8, 1, { plan: figure8.plan(1) }).findings).toEqual([]);
-    expect(runSeed(figure8, 1, { listener: {} }).findings).toEqual([]);
+    expect(runSeed(figure8, seed, { plan: figure8.plan(seed) }).findings).toEqual([]);
+    expect(runSeed(figure8, seed, { listener: {} }).findings).toEqual([]);
   });
 });
 
@@ -54,7 +56,7 @@ describe('a near miss that no second run confirms', () => {
   const stopped: Scenario = { ...figure8, properties: [...figure8.properties, noPartition] };
 
   test('is a warning with its evidence, and another property does not fail the seed', () => {
-    const { findings, suspicions, counters } = runSeed(stopped, 1, quiet);
+    const { findings, suspicions, counters } = runSeed(stopped, seed, quiet);
     expect(findings).toEqual([]);
     expect(suspicions).toMatchObject([
       { finding: { property: 'leader-completeness', rule: 'near-miss', evidence: [{ node: 0 }] } },
@@ -63,7 +65,7 @@ describe('a near miss that no second run confirms', () => {
   });
 
   test('can be ignored', () => {
-    const { suspicions, counters } = runSeed(ignoring(stopped, ['near-miss']), 1, quiet);
+    const { suspicions, counters } = runSeed(ignoring(stopped, ['near-miss']), seed, quiet);
     expect([suspicions, counters?.['ignored']]).toEqual([undefined, { 'near-miss': 1 }]);
   });
 });

@@ -15,15 +15,15 @@ export const decidingEvents = new Map([
   ],
   [
     'exactly-once reply-memo-not-in-snapshot follower-behind-snapshot 1',
-    /^n0 restored the snapshot at 42 from its disk/,
+    /^n0 restored the snapshot at 71 from the leader/,
   ],
   [
     'state-machine-safety applied-index-apart follower-behind-snapshot 1',
-    /^n3 restored a snapshot of the state at entry 28: state 0a122720$/,
+    /^n3 restored a snapshot of the state at entry 28: state 2d1a9459$/,
   ],
   [
     'linearizable-register read-by-role follower-reads 2',
-    /^n2 sent messages to n0, n1, n3, but all were lost/,
+    /^n3 sent messages to n0, n1, n2, but all were lost/,
   ],
   [
     'no-stale-write no-fence zombie-holder 1',
