@@ -166,8 +166,11 @@ describe('the cost of checkers', () => {
       'history/history-handlers.ts',
       'history/history.ts',
       'history/id-table.ts',
+      // These are the parts of `progress`, which has no group.
+      ...files.filter((file) => file.startsWith('liveness/')).sort(),
       'raft/coordination/late-deadlines.ts',
       'raft/coordination/log-order.ts',
+      'raft/coordination/possible-outages.ts',
       'raft/coordination/proposers.ts',
       'raft/coordination/seen.ts',
       'raft/coordination/session-clients.ts',

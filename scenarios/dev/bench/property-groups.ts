@@ -39,7 +39,7 @@ export function groupOf(name: string, url: string): string | null {
   if (url === '') return name === '(garbage collector)' ? garbageGroup.id : null;
   const file = /\/properties\/(.+)\.[jt]s$/.exec(url)?.[1];
   if (file === undefined) return null;
-  if (/\/limits-[a-z]+$/.test(file)) return limitsGroup.id;
+  if (/\/limits-[a-z-]+$/.test(file)) return limitsGroup.id;
   const family = familyOf(file);
   return (propertyGroups.find((group) => group.family === family && family !== undefined) ?? sharedGroup).id;
 }

@@ -120,7 +120,7 @@ export const others = [
   ['vote-once', 'vote-forgotten-on-step-down', 'duplicated-and-reordered', 3],
   ['vote-once', 'zero-id-is-no-vote', 'leader-isolated', 1],
   ['leader-completeness', 'commit-prior-term-by-count', 'leader-isolated', 25],
-  ['exactly-once', 'lost-leadership-is-failure', 'long-pause', 106],
+  ['exactly-once', 'lost-leadership-is-failure', 'long-pause', 916],
   ['exactly-once', 'work-moved-to-next-session', 'sessions-lost-at-work', 1],
   ['limits-exact', 'held-locks-miscounted', 'full-house', 1],
   ['limits-exact', 'window-one-too-small', 'full-house', 1],
