@@ -1,6 +1,6 @@
 /**
- * What the messages of a replica show, from the first healing on. No process emits these observations: they
- * are read off the simulated network, and go only to the checkers. So they change no hash.
+ * What the messages of a replica show. No process emits these observations: they are read off the simulated
+ * network, and go only to the checkers. So they change no hash.
  */
 
 export type AttemptType = 'hello' | 'write' | 'read' | 'transfer' | 'members' | 'change';
@@ -12,6 +12,7 @@ export interface WatchedNames {
   readonly lock?: string;
 }
 
+/** How replicas treat clients, from the first healing on. */
 export type TrafficObservation =
   /**
    * A replica got an attempt of a client's request. Copies, and attempts for an earlier boot, are left out,
@@ -45,3 +46,45 @@ export type TrafficObservation =
   | { kind: 'renewalTried'; session: number | null }
   /** A replica that has finished its start got a heartbeat. */
   | { kind: 'heartbeatArrived'; leader: number; term: number };
+
+/** Replication, votes and reads, from the start of the run. */
+export type ProtocolObservation =
+  /** A leader sent a round of heartbeats, which it numbers within its term. */
+  | { kind: 'roundSent'; term: number; round: number; asksForSleep: boolean }
+  /** A follower got a heartbeat of its leader, and confirmed it at once. */
+  | { kind: 'leaderConfirmed'; leader: number; term: number }
+  /** The response to a heartbeat arrived. */
+  | { kind: 'roundAnswered'; follower: number; term: number; round: number }
+  /** A leader sent the entries after `prev`. `epoch` rises when it starts again with this follower. */
+  | { kind: 'appendSent'; follower: number; term: number; prev: number; epoch: number }
+  /**
+   * The response to an append arrived. It acknowledges the log up to `index`, or rejects the append with this
+   * `prev` and `epoch`. `boot` and `repairing` are the follower's.
+   */
+  | {
+      kind: 'appendAnswered';
+      follower: number;
+      term: number;
+      success: boolean;
+      index: number;
+      epoch: number;
+      boot: number;
+      repairing: boolean;
+    }
+  /** A leader sent a part of its snapshot up to entry `index`. `attempt` rises when it starts again. */
+  | {
+      kind: 'chunkSent';
+      follower: number;
+      term: number;
+      index: number;
+      attempt: number;
+      offset: number;
+      size: number;
+    }
+  /** The response to a chunk arrived: the follower has the first `held` bytes. */
+  | { kind: 'chunkAnswered'; follower: number; term: number; attempt: number; held: number }
+  | { kind: 'preVoteGranted'; candidate: number; term: number }
+  /** A client's read arrived, or a follower's request for a read index. Copies and late ones are left out. */
+  | { kind: 'readArrived'; reader: number; mayUseLease: boolean }
+  /** The latest read of this client or follower got its result. */
+  | { kind: 'readAnswered'; reader: number };

@@ -195,6 +195,8 @@ export interface Property {
   readonly followsCalls?: boolean;
   /** Whether it needs the messages of Raft that programs send each other. @internal */
   readonly hearsMessages?: boolean;
+  /** Whether it needs the messages of the built-in replica from the start of the run. @internal */
+  readonly hearsProtocol?: boolean;
   /**
    * How long its watch may wait for the system to settle, in milliseconds of virtual time. That counts from
    * when all faults are healed and the clients' calls are over. `end` is only called in a run that gave it

@@ -1,8 +1,8 @@
 import type { Envelope } from '../core/ports.ts';
 
 /**
- * Reads the messages of a world from its first healing on, and changes nothing. The envelope names the host
- * that sends or gets the message, and is reused.
+ * Reads the messages of a world, and changes nothing. The envelope names the host that sends or gets the
+ * message, and is reused.
  */
 export interface MessageTap {
   /** Also called for a message that will be lost. */

@@ -161,8 +161,10 @@ export interface WorldSpec {
   readonly onEvent?: ((event: RecordedEvent, delivered: DeliveredMessage | null) => void) | undefined;
   /** Receives every message when it is sent, before `onEvent` reports the event that sent it. */
   readonly onSend?: ((sent: SentMessage) => void) | undefined;
-  /** @internal */
+  /** Reads the messages from the first healing on. @internal */
   readonly tap?: MessageTap | undefined;
+  /** Reads the messages of the whole run. @internal */
+  readonly tapFromStart?: MessageTap | undefined;
   /** Receives notes of processes, which change nothing. The envelope is reused. */
   readonly onNote?: ((observation: Observation, envelope: Envelope) => void) | undefined;
   /** Whether people will read this run. Default: no. */
@@ -247,6 +249,7 @@ export class World {
   private observing = false;
   /** Null until the first healing. */
   private tap: MessageTap | null = null;
+  private readonly tapFromStart: MessageTap | null;
   private undelivered = 0;
   private crashCount = 0;
   private crashInFsyncCount = 0;
@@ -255,6 +258,7 @@ export class World {
   constructor(spec: WorldSpec) {
     const { plan, codec } = spec;
     this.spec = spec;
+    this.tapFromStart = spec.tapFromStart ?? null;
     this.plan = plan;
     this.codec = codec;
     this.runtime = spec.runtime;
@@ -651,6 +655,7 @@ export class World {
       }
     }
     this.begin(host.id, DELIVER, mixed(from, this.codec.digest(message)));
+    this.tapFromStart?.delivered(from, message, this.envelopeOf(host, 0));
     this.tap?.delivered(from, message, this.envelopeOf(host, 0));
     this.react(host, DELIVER, from, message);
   }
@@ -801,9 +806,10 @@ export class World {
       this.spec.tap?.clientSent?.(message, this.envelopeOf(from, 0));
       this.observing = false;
     }
-    if (this.tap !== null) {
+    if (this.tapFromStart !== null || this.tap !== null) {
       this.observing = true;
-      this.tap.sent(to, message, this.envelopeOf(from, 0));
+      this.tapFromStart?.sent(to, message, this.envelopeOf(from, 0));
+      this.tap?.sent(to, message, this.envelopeOf(from, 0));
       this.observing = false;
     }
     if (copies === 0) return;

@@ -111,6 +111,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   timings?(configuration: C): ReplicaTimings;
   /** Makes observations of its messages, which only the checkers get. @internal */
   tap?(show: (observation: Observation, envelope: Envelope) => void): MessageTap;
+  /** The same from the start of the run, if a property has `hearsProtocol`. @internal */
+  protocolTap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
   /** An operation that changes nothing, and that succeeds whenever a quorum works. @internal */
   readonly harmlessRead?: unknown;
   /**

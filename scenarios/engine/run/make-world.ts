@@ -40,6 +40,9 @@ export function worldSpecOf(
   const selectors = isAimed ? system.selectors?.(groups) : undefined;
   const listener = recorder ?? options.scout;
   const hasListeners = [selectors, listener, options.onObservation, revival].some(Boolean);
+  const hearsProtocol = scenario.properties.some((property) => property.hearsProtocol === true);
+  const show = (observation: Observation, envelope: Envelope): void =>
+    observe(observation, envelope, observation.kind);
   return {
     plan: plan.world,
     factory(ports) {
@@ -52,7 +55,8 @@ export function worldSpecOf(
     runtime: leakDetector,
     scout: options.scout,
     selectors,
-    tap: system.tap?.((observation, envelope) => observe(observation, envelope, observation.kind)),
+    tap: system.tap?.(show),
+    tapFromStart: hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined,
     decisions: [...(plan.decisions ?? []), ...(options.decisions ?? [])],
     heldBack: options.heldBack,
     resolutions: options.resolutions,

@@ -4,8 +4,11 @@ import { agentProperties, changeAnswers, configurationOrder } from '../../../pro
 import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
+import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
 import { removedRetires } from '../../../properties/raft/removed-retires.ts';
 import { repairAbstains } from '../../../properties/raft/repair-abstains.ts';
+import { replicationAdvances } from '../../../properties/raft/replication-advances.ts';
+import { votersWait } from '../../../properties/raft/voters-wait.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
 import { bugs } from './all.ts';
 import { catalogued, catchBug, withoutBug } from './catch.ts';
@@ -25,6 +28,9 @@ const judged = [
   removedRetires,
   repairAbstains,
   caughtUpFirst,
+  replicationAdvances,
+  votersWait,
+  readsConfirmed,
 ];
 const ids = [...new Set(judged.map((property) => property.id))];
 

@@ -1,5 +1,8 @@
 /** The scenarios that come with the package, in the order in which they are listed and run. */
 import { assert } from '../../../core/errors.ts';
+import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
+import { replicationAdvances } from '../../../properties/raft/replication-advances.ts';
+import { votersWait } from '../../../properties/raft/voters-wait.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { agentScenarios } from './agents.ts';
@@ -60,7 +63,8 @@ const subjects = [
 /** A scenario whose promises depend on its faults names its own `extraFaults`. */
 function withVary({ name, spec }: Scenario): Scenario {
   assert(spec !== undefined, () => `${name} was not made by scenario()`);
-  return scenario({ vary: true, extraFaults, ...withSessionsKept(spec) });
+  const properties = [...withSessionsKept(spec).properties, replicationAdvances, votersWait, readsConfirmed];
+  return scenario({ vary: true, extraFaults, ...spec, properties });
 }
 
 /** All scenarios of the package, in the order in which they run. */

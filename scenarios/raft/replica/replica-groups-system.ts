@@ -17,6 +17,7 @@ import { checkList, checkNumbers } from '../../engine/author/check-numbers.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { GroupSelectors } from './raft-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
+import { ProtocolTap } from './protocol-tap.ts';
 import { ReplicaTap } from './replica-tap.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { drawRange } from '../../engine/author/workload.ts';
@@ -154,6 +155,8 @@ export function replicaGroups(
       ),
     codec: replicaCodec,
     tap: (show) => new ReplicaTap(show),
+    protocolTap: (show, configuration) =>
+      new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
     rotsAtOnce: 'snapshot-',
     selectors: (all) => new GroupSelectors(all, (voters) => new CoordinationSelectors(voters)),
     planted: (replaced) => replicaGroups(groups, draws, replaced),

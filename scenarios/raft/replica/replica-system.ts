@@ -37,6 +37,7 @@ import { replicaKnobs } from './knobs.ts';
 import { clientOptionsOf, configure, optionsOf, rhoOf, timingsOf } from './replica-configuration.ts';
 import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
 import { checkReplicaOptions, drawRules } from './replica-numbers.ts';
+import { ProtocolTap } from './protocol-tap.ts';
 import { ReplicaTap } from './replica-tap.ts';
 // Scenarios of the replica name these.
 import '../reaches/built-in.ts';
@@ -304,6 +305,8 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
         : new ReplicaClient(ports, configuration, done, waits, ask, parts),
     codec: pooledCodec,
     tap: (show) => new ReplicaTap(show),
+    protocolTap: (show, configuration) =>
+      new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
     // Another machine may not know this operation.
     ...(parts.options?.machine === undefined && { harmlessRead: { f: 'get', key: 'progress' } }),
     rotsAtOnce: 'snapshot-',

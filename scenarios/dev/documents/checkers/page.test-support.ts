@@ -3,7 +3,14 @@ import { checkers, raftScenarios, serveCheckers, sources } from './built-in.test
 import { barriers, concurrentWrites, limits, locks, watches } from './coordination.test-support.ts';
 import type { Entry, Section } from './entry.test-support.ts';
 import { cards, health, notes, races, serve, warnings } from './programs.test-support.ts';
-import { linearizability, liveness, membership, raft, repairAndRest } from './raft.test-support.ts';
+import {
+  linearizability,
+  liveness,
+  membership,
+  protocolRules,
+  raft,
+  repairAndRest,
+} from './raft.test-support.ts';
 
 export const sections: readonly Section[] = [
   liveness,
@@ -16,6 +23,7 @@ export const sections: readonly Section[] = [
   watches,
   membership,
   repairAndRest,
+  protocolRules,
   cards,
   notes,
   races,

@@ -484,3 +484,65 @@ export const repairAndRest: Section = {
     },
   ],
 };
+
+const toN1 = { follower: n1, term: 1, epoch: 1 };
+const probe = see(n0, 'appendSent', { ...toN1, prev: 5 });
+const rejection = see(n0, 'appendAnswered', { ...toN1, success: false, index: 5, boot: 1, repairing: false });
+
+export const protocolRules: Section = {
+  title: 'Replication, votes and reads in the core',
+  introduction:
+    'These checkers read the messages of the core in every built-in scenario, also during the faults. They notice a broken rule even if no client comes to harm by it. They report at the end of the run, unless another checker has ended it.',
+  entries: [
+    {
+      id: 'replication-advances',
+      promise:
+        'While a leader and a follower that is behind hear each other, replication between them advances. The leader does not keep sending only heartbeats, or the same useless entries or snapshot chunks. Only responses that arrive count, so lost messages and slow disks are no violation.',
+      history: [
+        [
+          'The leader n0 sends n1 the entries after entry 5, and n1 rejects them.',
+          elected(n0, 1),
+          probe,
+          rejection,
+        ],
+        [
+          'n0 sends the same entries twice more, and gets the same response.',
+          probe,
+          rejection,
+          probe,
+          rejection,
+        ],
+        ['n0 sends them again.', probe],
+      ],
+    },
+    {
+      id: 'voters-wait',
+      promise:
+        "A server that has responded to its leader's heartbeat grants no vote or pre-vote within the shortest election timeout, even if it restarts. A leader's lease depends on this. Votes in a leadership transfer are exempt.",
+      history: [
+        ['n1 responds to a heartbeat of n0.', see(n1, 'leaderConfirmed', { leader: n0, term: 1 })],
+        [
+          'n1 restarts, and at once votes for n2.',
+          see(n1, 'started'),
+          see(n1, 'voted', { term: 2, candidate: n2 }),
+        ],
+      ],
+    },
+    {
+      id: 'reads-confirmed',
+      promise:
+        "A leader answers a read, or a follower's request for a read index, only after a quorum has responded to a heartbeat that was sent since the request arrived. With lease reads, the heartbeat may be older by the shortest election timeout, unless a leadership transfer has begun in this term.",
+      history: [
+        [
+          'The leader n0 gets a read, and has no lease.',
+          elected(n0, 1),
+          see(n0, 'readArrived', { reader: c0, mayUseLease: false }),
+        ],
+        [
+          'n0 answers before any follower has responded to a heartbeat.',
+          see(n0, 'readAnswered', { reader: c0 }),
+        ],
+      ],
+    },
+  ],
+};

@@ -1,0 +1,97 @@
+/**
+ * The next election wipes out what a leader knows of its followers. So replication that is stuck during the
+ * faults has mostly recovered when `progress` looks. This property sees it in the messages while it lasts.
+ */
+import type { Envelope } from '../../core/observe.ts';
+import { side } from '../finding.ts';
+import { judgedCount } from '../judged.ts';
+import type { Property } from '../property.ts';
+import { namesOf } from '../words.ts';
+import { Leaderships } from './leaderships.ts';
+import { ReplicationLink, type StallRule } from './replication-link.ts';
+import { reportedAtEnd } from './reported-at-end.ts';
+import { timingsOf } from './timings.ts';
+
+const symptoms: Readonly<Record<StallRule, string>> = {
+  'sends-nothing': 'the follower is behind and responds to heartbeats, but is sent no entries',
+  'append-loop': 'the leader keeps sending entries that the follower has rejected or already has',
+  'snapshot-loop': 'the follower responds to the chunks of a snapshot, but the transfer gets no further',
+};
+
+/** Checks that a follower gets further while it and its leader hear each other. */
+export const replicationAdvances: Property = {
+  id: 'replication-advances',
+  sentence:
+    'While a leader and a follower that is behind hear each other, replication between them advances.',
+  family: 'raft',
+  assumes: ['damage<=f', 'drift<=rho'],
+  needs: 'virtual-time',
+  hearsProtocol: true,
+  watch: (context) =>
+    reportedAtEnd(context, (fail) => {
+      const judged = judgedCount(context, 'followers of a leader');
+      const nameOf = namesOf(context);
+      const leaderships = Leaderships.of(context);
+      const timings = timingsOf(context);
+      const atSlowest = (us: number): number => Math.ceil(us / (1 - context.rhoPpm / 1_000_000));
+      /** By leader and follower. */
+      const links: ReplicationLink[][] = [];
+      const lastIndexes: number[] = [];
+      const boots: number[] = [];
+
+      const newLink = (node: number, follower: number, term: number): ReplicationLink => {
+        judged.count += 1;
+        return new ReplicationLink({
+          followerName: nameOf(follower),
+          heartbeatUs: atSlowest(timings.heartbeatUs),
+          snapshotRetryUs: atSlowest(timings.snapshotRetryUs),
+          stalled: (rule, trips) =>
+            fail({
+              rule,
+              message: `Replication from ${nameOf(node)} to ${nameOf(follower)} was stuck in term ${term}: ${symptoms[rule]}.`,
+              about: { term },
+              expected: side('it advances', 'Messages arrived in both directions.'),
+              observed: side(
+                'it is stuck',
+                `${trips.length} round trips brought ${nameOf(follower)} no further.`,
+              ),
+              evidence: trips.map((trip) => ({ ...trip, node })),
+            }),
+        });
+      };
+      const linkOf = (node: number, follower: number, term: number): ReplicationLink | undefined => {
+        const ofLeader = links[node];
+        if (ofLeader === undefined || leaderships.at(node)?.term !== term) return undefined;
+        ofLeader[follower] ??= newLink(node, follower, term);
+        return ofLeader[follower];
+      };
+      const excuseLeader = ({ node, at }: Envelope): void => links[node]?.forEach((link) => link.excuse(at));
+
+      return {
+        leaderElected({ lastIndex }, { node }) {
+          links[node] = [];
+          lastIndexes[node] = lastIndex;
+        },
+        entryAppended({ index }, { node }) {
+          lastIndexes[node] = index;
+        },
+        recovered(_o, { node, boot, at }) {
+          boots[node] = boot;
+          links.forEach((ofLeader) => ofLeader[node]?.excuse(at));
+        },
+        membersChanged: (_o, e) => excuseLeader(e),
+        roundSent({ asksForSleep }, e) {
+          if (asksForSleep) excuseLeader(e);
+        },
+        appendSent: (o, { node, at }) => linkOf(node, o.follower, o.term)?.appendSent(o, at),
+        appendAnswered: (o, { node, at }) =>
+          linkOf(node, o.follower, o.term)?.appendAnswered(o, boots[o.follower] ?? 1, at),
+        chunkSent: (o, { node, at }) => linkOf(node, o.follower, o.term)?.chunkSent(o, at),
+        chunkAnswered: (o, { node, at }) => linkOf(node, o.follower, o.term)?.chunkAnswered(o, at),
+        roundAnswered({ follower, term, round }, { node, at }) {
+          const sentAt = leaderships.at(node)?.sentAt[round] ?? -Infinity;
+          linkOf(node, follower, term)?.roundAnswered(sentAt, lastIndexes[node] ?? 0, at);
+        },
+      };
+    }),
+};

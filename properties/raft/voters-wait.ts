@@ -1,0 +1,76 @@
+/**
+ * A leader's lease rests on a promise of its followers (Ongaro's thesis, 4.2.3 and 6.4.1). A broken promise
+ * leads to a stale read only with much luck, so this property checks the promise itself.
+ */
+import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import { side } from '../finding.ts';
+import { judgedCount } from '../judged.ts';
+import type { Property } from '../property.ts';
+import { namesOf, seconds } from '../words.ts';
+import { reportedAtEnd } from './reported-at-end.ts';
+import { timingsOf } from './timings.ts';
+
+/** Clocks round to microseconds whenever their rate changes. */
+const ROUNDING_US = 100;
+
+/** Checks that a server supports no candidate right after it has confirmed its leader. */
+export const votersWait: Property = {
+  id: 'voters-wait',
+  sentence:
+    'A server that has confirmed its leader grants no vote or pre-vote within the shortest election timeout, except in a leadership transfer.',
+  family: 'raft',
+  assumes: ['drift<=rho'],
+  needs: 'virtual-time',
+  hearsProtocol: true,
+  watch: (context) =>
+    reportedAtEnd(context, (fail) => {
+      const judged = judgedCount(context, 'votes after a heartbeat');
+      const nameOf = namesOf(context);
+      const waitUs = timingsOf(context).electionMinUs / (1 + context.rhoPpm / 1_000_000);
+      /** By server. A restart does not end the promise. */
+      const confirmed: { readonly leader: number; readonly term: number; readonly at: number }[] = [];
+      const termsOfTransfers = new Set<number>();
+
+      const granted = (
+        what: string,
+        o: ObservationOf<'voted' | 'preVoteGranted'>,
+        { node, at }: Envelope,
+      ): void => {
+        const last = confirmed[node];
+        // While a vote waits for the disk, the winner of that election may already send heartbeats.
+        if (last === undefined || last.term >= o.term) return;
+        judged.count += 1;
+        if (at - last.at >= waitUs - ROUNDING_US) return;
+        const grant = `granted ${nameOf(o.candidate)} a ${what} for term ${o.term}`;
+        const promise = `confirmed ${nameOf(last.leader)} as the leader of term ${last.term}`;
+        const waited = seconds(at - last.at);
+        fail({
+          rule: 'granted-early',
+          message: `${nameOf(node)} ${grant}, only ${waited} after it had ${promise}.`,
+          about: { term: o.term },
+          expected: side(
+            `≥ ${seconds(waitUs)}`,
+            'For so long, a leader may assume that no other is elected.',
+          ),
+          observed: side(waited, `${nameOf(node)} waited no longer.`),
+          evidence: [
+            { at: last.at, node, text: promise },
+            { at, node, text: grant },
+          ],
+        });
+      };
+
+      return {
+        leaderConfirmed({ leader, term }, { node, at }) {
+          confirmed[node] = { leader, term, at };
+        },
+        campaigned({ term, byTransfer }) {
+          if (byTransfer) termsOfTransfers.add(term);
+        },
+        preVoteGranted: (o, e) => granted('pre-vote', o, e),
+        voted(o, e) {
+          if (!termsOfTransfers.has(o.term)) granted('vote', o, e);
+        },
+      };
+    }),
+};
