@@ -6,16 +6,16 @@ const vote = { kind: 'voted', term: 2, candidate: 2 } as const;
 const confirmed = (term = 1): ObservedRun =>
   new ObservedRun([votersWait]).see(1, { kind: 'leaderConfirmed', leader: 0, term });
 
-test.each([vote, { ...vote, kind: 'preVoteGranted' } as const])(
-  '$kind must wait, also after a restart',
-  (grant) => {
-    const early = confirmed()
-      .see(1, { kind: 'crashed', power: false })
-      .see(1, { kind: 'started' })
-      .see(1, grant);
-    expect(early.end().only()).toMatchObject({ rule: 'granted-early', about: { term: 2 } });
-  },
-);
+test.each([vote, { ...vote, kind: 'preVoteGranted' } as const])('$kind must wait', (grant) => {
+  expect(confirmed().see(1, grant).end().only()).toMatchObject({ rule: 'granted-early', about: { term: 2 } });
+});
+
+test('the wait begins again with a restart', () => {
+  const restarted = (): ObservedRun =>
+    confirmed().wait(1_000_000).restart(1, { term: 1, votedFor: null, terms: [] });
+  expect(restarted().see(1, vote).end().violated).toEqual(['voters-wait']);
+  expect(restarted().wait(150_000).see(1, vote).end().violated).toEqual([]);
+});
 
 test('a fast clock shortens the wait, within the bound of the drift', () => {
   expect(confirmed().wait(148_000).see(1, vote).end().violated).toEqual([]);

@@ -13,11 +13,19 @@ import { timingsOf } from './timings.ts';
 /** Clocks round to microseconds whenever their rate changes. */
 const ROUNDING_US = 100;
 
+/** A server must wait from `at` on. */
+interface Wait {
+  readonly at: number;
+  /** The leader that it confirmed then; null if it restarted. */
+  readonly leader: number | null;
+  readonly term: number;
+}
+
 /** Checks that a server supports no candidate right after it has confirmed its leader. */
 export const votersWait: Property = {
   id: 'voters-wait',
   sentence:
-    'A server that has confirmed its leader grants no vote or pre-vote within the shortest election timeout, except in a leadership transfer.',
+    'A server that has confirmed its leader, or has restarted, grants no vote or pre-vote within the shortest election timeout, except in a leadership transfer.',
   family: 'raft',
   assumes: ['drift<=rho'],
   needs: 'virtual-time',
@@ -27,8 +35,8 @@ export const votersWait: Property = {
       const judged = judgedCount(context, 'votes after a heartbeat');
       const nameOf = namesOf(context);
       const waitUs = timingsOf(context).electionMinUs / (1 + context.rhoPpm / 1_000_000);
-      /** By server. A restart does not end the promise. */
-      const confirmed: { readonly leader: number; readonly term: number; readonly at: number }[] = [];
+      /** By server. */
+      const waits: Wait[] = [];
       const termsOfTransfers = new Set<number>();
 
       const granted = (
@@ -36,17 +44,20 @@ export const votersWait: Property = {
         o: ObservationOf<'voted' | 'preVoteGranted'>,
         { node, at }: Envelope,
       ): void => {
-        const last = confirmed[node];
+        const last = waits[node];
         // While a vote waits for the disk, the winner of that election may already send heartbeats.
         if (last === undefined || last.term >= o.term) return;
         judged.count += 1;
         if (at - last.at >= waitUs - ROUNDING_US) return;
         const grant = `granted ${nameOf(o.candidate)} a ${what} for term ${o.term}`;
-        const promise = `confirmed ${nameOf(last.leader)} as the leader of term ${last.term}`;
+        const cause =
+          last.leader === null
+            ? 'restarted and forgotten when it last heard its leader'
+            : `confirmed ${nameOf(last.leader)} as the leader of term ${last.term}`;
         const waited = seconds(at - last.at);
         fail({
           rule: 'granted-early',
-          message: `${nameOf(node)} ${grant}, only ${waited} after it had ${promise}.`,
+          message: `${nameOf(node)} ${grant}, only ${waited} after it had ${cause}.`,
           about: { term: o.term },
           expected: side(
             `≥ ${seconds(waitUs)}`,
@@ -54,7 +65,7 @@ export const votersWait: Property = {
           ),
           observed: side(waited, `${nameOf(node)} waited no longer.`),
           evidence: [
-            { at: last.at, node, text: promise },
+            { at: last.at, node, text: last.leader === null ? 'restarted' : cause },
             { at, node, text: grant },
           ],
         });
@@ -62,7 +73,11 @@ export const votersWait: Property = {
 
       return {
         leaderConfirmed({ leader, term }, { node, at }) {
-          confirmed[node] = { leader, term, at };
+          waits[node] = { leader, term, at };
+        },
+        recovered(_o, { node, at }) {
+          // Its disk tells neither when it last confirmed a leader, nor how long it was down.
+          if (waits[node] !== undefined) waits[node] = { ...waits[node], leader: null, at };
         },
         campaigned({ term, byTransfer }) {
           if (byTransfer) termsOfTransfers.add(term);

@@ -518,12 +518,12 @@ export const protocolRules: Section = {
     {
       id: 'voters-wait',
       promise:
-        "A server that has responded to its leader's heartbeat grants no vote or pre-vote within the shortest election timeout, even if it restarts. A leader's lease depends on this. Votes in a leadership transfer are exempt.",
+        "A server that has responded to its leader's heartbeat grants no vote or pre-vote within the shortest election timeout. A leader's lease depends on this. After a restart it waits as long, because it has forgotten when it last responded. Votes in a leadership transfer are exempt.",
       history: [
         ['n1 responds to a heartbeat of n0.', see(n1, 'leaderConfirmed', { leader: n0, term: 1 })],
         [
           'n1 restarts, and at once votes for n2.',
-          see(n1, 'started'),
+          (run) => run.restart(n1, { term: 1, votedFor: null, terms: [] }),
           see(n1, 'voted', { term: 2, candidate: n2 }),
         ],
       ],
