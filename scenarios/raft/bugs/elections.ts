@@ -189,8 +189,8 @@ export const restartedVoterBreaksLease: PlantedBug = {
   mistake:
     'A replica votes right after a restart, although it may just have confirmed the lease of a leader.',
   source: 'tikv#15035',
-  breaks: ['linearizable-register'],
-  scenarios: ['lease-reads'],
+  breaks: ['linearizable-register', 'voters-wait'],
+  scenarios: ['leader-crash', 'lease-reads'],
   needsVariation: true,
   parts: tamperedRaft((s) => {
     s.quietUntil -= s.timings.electionMinUs;

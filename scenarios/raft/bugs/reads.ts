@@ -36,7 +36,7 @@ export const leaseSurvivesTransfer: PlantedBug = {
   id: 'lease-survives-transfer',
   mistake: 'A leader keeps its leader lease for reads when it transfers its leadership.',
   source: 'etcd-io/raft#99',
-  breaks: ['linearizable-register'],
+  breaks: ['linearizable-register', 'reads-confirmed'],
   scenarios: ['lease-reads'],
   parts: raftRule({ leaseHolds: (now, until) => now < until }),
 };
@@ -46,7 +46,7 @@ export const leaseIgnoresDrift: PlantedBug = {
   id: 'lease-ignores-drift',
   mistake: 'The leader lease for reads lasts a whole election timeout, with no margin for clock drift.',
   source: 'thesis 6.4.1',
-  breaks: ['linearizable-register'],
+  breaks: ['linearizable-register', 'reads-confirmed'],
   scenarios: ['lease-reads'],
   parts: raftRule({ leaseLength: (electionMinUs) => electionMinUs }),
 };
@@ -61,7 +61,7 @@ export const readQuorumShort: PlantedBug = {
   id: 'read-quorum-short',
   mistake: 'A leader confirms its leadership for a read with one response fewer than a majority.',
   source: 'openraft d60f1e85',
-  breaks: ['linearizable-register'],
+  breaks: ['linearizable-register', 'reads-confirmed'],
   scenarios: ['follower-reads', 'leader-isolated'],
   parts: raftRule({ confirmedRound: ({ incoming }, answered) => shortOfOne(incoming, answered) }),
 };
@@ -128,7 +128,7 @@ export const answeredRoundsSurviveTerm: PlantedBug = {
   id: 'answered-rounds-survive-term',
   mistake: 'A leader that is elected again confirms reads with the heartbeat responses of its earlier term.',
   source: 'rabbitmq/ra#340',
-  breaks: ['linearizable-register'],
+  breaks: ['linearizable-register', 'reads-confirmed'],
   scenarios: ['follower-reads', 'leader-isolated'],
   needsVariation: true,
   parts: tamperedRaft(({ reads: { answered } }) => replace(answered, 'fill', () => () => answered)),

@@ -139,7 +139,7 @@ export const inflightBytesLeak: PlantedBug = {
   mistake:
     'A leader does not reset its count of unacknowledged bytes when it restarts the replication to a follower.',
   source: 'etcd-io/raft e419ba5',
-  breaks: ['progress'],
+  breaks: ['progress', 'replication-advances'],
   alsoOff: 'one append may always be sent (mayPipeline)',
   scenarios: ['slow-follower', 'lossy-and-slow'],
   parts: raftRule({
@@ -306,8 +306,8 @@ export const appendBelowSnapshotRefused: PlantedBug = {
   mistake: 'A follower rejects AppendEntries that start in the part of its log that it has compacted.',
   // eslint-disable-next-line stormglass/server-names -- a citation
   source: 'RedisLabs/raft#58',
-  breaks: ['progress'],
-  scenarios: ['one-way-partition', 'follower-behind-snapshot'],
+  breaks: ['progress', 'replication-advances'],
+  scenarios: ['leader-crash', 'one-way-partition', 'follower-behind-snapshot'],
   needsVariation: true,
   parts: tamperedRaft((s, node) => {
     replace(node, 'receive', (receive) => (now, from, m) => {

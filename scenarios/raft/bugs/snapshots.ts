@@ -210,7 +210,7 @@ export const snapshotNeverRewinds: PlantedBug = {
   id: 'snapshot-never-rewinds',
   mistake: 'A leader that sends a snapshot ignores a follower that reports fewer bytes of it than before.',
   source: 'logcabin#174',
-  breaks: ['progress'],
+  breaks: ['progress', 'replication-advances'],
   scenarios: ['snapshot-chunks', 'follower-behind-snapshot'],
   needsVariation: true,
   parts: tamperedRaft((s, node) => {
