@@ -307,7 +307,7 @@ export const appendBelowSnapshotRefused: PlantedBug = {
   // eslint-disable-next-line stormglass/server-names -- a citation
   source: 'RedisLabs/raft#58',
   breaks: ['progress', 'replication-advances'],
-  scenarios: ['leader-crash', 'one-way-partition', 'follower-behind-snapshot'],
+  scenarios: ['transfer-storm', 'group-grows-and-shrinks', 'three-groups'],
   needsVariation: true,
   parts: tamperedRaft((s, node) => {
     replace(node, 'receive', (receive) => (now, from, m) => {
