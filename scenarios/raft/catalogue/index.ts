@@ -1,8 +1,5 @@
 /** The scenarios that come with the package, in the order in which they are listed and run. */
 import { assert } from '../../../core/errors.ts';
-import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
-import { replicationAdvances } from '../../../properties/raft/replication-advances.ts';
-import { votersWait } from '../../../properties/raft/voters-wait.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { agentScenarios } from './agents.ts';
@@ -25,7 +22,7 @@ import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
 import { slices } from './slices.ts';
 import standardChaos from './standard-chaos.ts';
-import { withSessionsKept } from './standards.ts';
+import { withMessageCheckers } from './standards.ts';
 import { stragglers } from './stragglers.ts';
 
 /** A scenario, and what repros call it: functions cannot be stored. */
@@ -63,8 +60,7 @@ const subjects = [
 /** A scenario whose promises depend on its faults names its own `extraFaults`. */
 function withVary({ name, spec }: Scenario): Scenario {
   assert(spec !== undefined, () => `${name} was not made by scenario()`);
-  const properties = [...withSessionsKept(spec).properties, replicationAdvances, votersWait, readsConfirmed];
-  return scenario({ vary: true, extraFaults, ...spec, properties });
+  return scenario({ vary: true, extraFaults, ...spec, properties: withMessageCheckers(spec.properties) });
 }
 
 /** All scenarios of the package, in the order in which they run. */

@@ -13,6 +13,9 @@ import { limitsExact } from '../../../properties/raft/coordination/limits-exact.
 import { mergeLaws } from '../../../properties/raft/coordination/merge-laws.ts';
 import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
+import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
+import { replicationAdvances } from '../../../properties/raft/replication-advances.ts';
+import { votersWait } from '../../../properties/raft/voters-wait.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';
@@ -94,10 +97,13 @@ export const siblingSafety: readonly Property[] = [
   progress,
 ];
 
-/** A scenario that checks that sessions end in time also checks that they do not end without a cause. */
-export function withSessionsKept(spec: ScenarioSpec): ScenarioSpec {
-  const { properties = [] } = spec;
-  return properties.includes(deadlineNotLate) ? { ...spec, properties: [...properties, sessionKept] } : spec;
+/**
+ * Adds the checkers that read the messages of the core. A scenario that checks that sessions end in time also
+ * checks that they do not end without a cause.
+ */
+export function withMessageCheckers(properties: readonly Property[]): readonly Property[] {
+  const ofSessions = properties.includes(deadlineNotLate) ? [sessionKept] : [];
+  return [...properties, ...ofSessions, replicationAdvances, votersWait, readsConfirmed];
 }
 
 /** Each phase is long enough to judge an operation that a client would give up on after 5 s. */
