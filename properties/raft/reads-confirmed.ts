@@ -60,7 +60,7 @@ export const readsConfirmed: Property = {
         observed: side(String(by.length), `It was confirmed by ${by.map(nameOf).join(', ') || 'no voter'}.`),
         evidence: [
           { at: read.at, node, text: `received a read of ${nameOf(reader)}` },
-          { at, node, text: 'answered that read' },
+          { at, node, text: 'answered the read before a quorum had confirmed it' },
         ],
       };
     };
