@@ -144,8 +144,8 @@ export class Episodes {
     return touched;
   }
 
-  sent(host: number, nowUs: number): void {
-    this.count(this.onSends, host, nowUs);
+  sent(host: number, nowUs: number, message?: unknown): void {
+    this.count(this.onSends, host, nowUs, (message as { readonly type?: unknown } | null | undefined)?.type);
   }
 
   fsyncStarted(host: number, nowUs: number): void {
@@ -347,12 +347,13 @@ export class Episodes {
     return list;
   }
 
-  private count(triggers: Trigger[], host: number, nowUs: number): void {
+  private count(triggers: Trigger[], host: number, nowUs: number, messageType?: unknown): void {
     for (let i = 0; i < triggers.length;) {
       const trigger = triggers[i] as Trigger;
       if (trigger.afterUs > nowUs) return;
       const fits = trigger.match.host === undefined ? host < this.plan.servers : host === trigger.match.host;
-      if (!fits) {
+      const { type = messageType } = trigger.match;
+      if (!fits || type !== messageType) {
         i += 1;
         continue;
       }

@@ -92,6 +92,8 @@ export interface Pattern {
   readonly on: 'fsync' | 'rename' | 'send' | 'observation' | 'request' | 'statement';
   /** For observations: the kind. For requests: `reads`, `writes` or `commits`; absent: any. */
   readonly kind?: string;
+  /** For sends: the field `type` of the message; absent: any. @internal */
+  readonly type?: string;
   /** For requests: their sender or their server, which may also be a client. */
   readonly host?: number;
   /** For requests: `shop → db: UPDATE jobs SET state = ?`, where `*` stands for any word. */

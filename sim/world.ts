@@ -795,7 +795,7 @@ export class World {
     const { network, scheduler, episodes } = this;
     const copies = network.offer(from.id, to);
     if (this.holder !== null) this.holdBack(this.holder, `${from.id}>${to}`, message, copies);
-    if (this.now >= episodes.sendsCountFromUs) episodes.sent(from.id, this.now);
+    if (this.now >= episodes.sendsCountFromUs) episodes.sent(from.id, this.now, message);
     const { number, firstDelayUs: delayUs } = network;
     if (this.spec.onSend !== undefined) {
       const { seq, now: at } = this;

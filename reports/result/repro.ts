@@ -31,6 +31,7 @@ const when = z.union([
     match: z.looseObject({
       on: z.enum(['fsync', 'rename', 'send', 'observation', 'request', 'statement']),
       kind: z.string().optional(),
+      type: z.string().optional(),
       host: count.optional(),
       step: z.string().optional(),
       text: z.string().optional(),

@@ -3,15 +3,17 @@
  * as installing a snapshot, is hit far more often than by faults at random times.
  */
 import type { MachineObservation, ReplicaObservation } from '../../../core/observe.ts';
+import type { RaftMessage } from '../../../core/raft/messages.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import type { DrawContext, EpisodeDraft, Nemesis } from '../../../sim/faults.ts';
 import { crash, powerCut } from '../../../sim/nemesis/crashes.ts';
 import { isolated } from '../../../sim/nemesis/partitions.ts';
 import { pause } from '../../../sim/nemesis/pauses.ts';
+import type { Pattern } from '../../../sim/plan.ts';
 import { matched } from '../../../sim/targets.ts';
 
 /** All that a replica can report. The type makes sure that no kind is missing. */
-const steps = Object.keys({
+const reports = Object.keys({
   recovered: true,
   damageFound: true,
   rejoined: true,
@@ -68,17 +70,43 @@ const steps = Object.keys({
   limitsSet: true,
 } satisfies Record<(ReplicaObservation | MachineObservation)['kind'], true>);
 
+/** Some steps show only in the message that they send, such as receiving one chunk of a snapshot. */
+const messages = Object.keys({
+  preVote: true,
+  preVoteReply: true,
+  vote: true,
+  voteReply: true,
+  removed: true,
+  append: true,
+  appendReply: true,
+  heartbeat: true,
+  heartbeatReply: true,
+  sleep: true,
+  timeoutNow: true,
+  readIndex: true,
+  readIndexReply: true,
+  snapshotChunk: true,
+  snapshotChunkReply: true,
+  repair: true,
+  repaired: true,
+} satisfies Record<RaftMessage['type'], true>);
+
+const steps: readonly Pattern[] = [
+  ...reports.map((kind): Pattern => ({ on: 'observation', kind })),
+  ...messages.map((type): Pattern => ({ on: 'send', type })),
+];
+
 const blows = [crash, powerCut, powerCut, pause, isolated];
 
 function blowAt(
-  kind: string,
+  match: Pattern,
   nth: number,
   { random, weatherUs }: DrawContext,
 ): EpisodeDraft & { readonly fault: string } {
   return {
     fault: oneOf(blows, random).id,
     when: {
-      match: { on: 'observation', kind },
+      match,
       nth,
       // A rare step may never come again, so half of the triggers wait from near the start.
       afterUs: random.between(0, Math.floor(weatherUs / oneOf([1, 4], random))),
@@ -104,6 +132,6 @@ export const faultsAtSteps: Nemesis = {
     );
     return steps
       .filter(() => random.below(oneIn) === 0)
-      .flatMap((kind) => Array.from({ length: times }, (_, i) => blowAt(kind, i + 1, context)));
+      .flatMap((step) => Array.from({ length: times }, (_, i) => blowAt(step, i + 1, context)));
   },
 };
