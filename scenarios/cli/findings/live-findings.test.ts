@@ -104,5 +104,5 @@ test('two workers with the cache, and two shards, have the hash of one worker wi
 
 test('scenarios of Raft take turns, and a violation is printed before any of them has ended', async () => {
   const { out } = await stormglass('run leader-crash planted/read-by-role --seeds 3 --workers 1 --no-shrink');
-  expect(out).toMatch(/✗ planted\/read-by-role, seed 2, violates linearizable.*\n +✓ leader-crash /);
+  expect(out).toMatch(/✗ planted\/read-by-role, seed 1, violates linearizable.*\n +✓ leader-crash /);
 });

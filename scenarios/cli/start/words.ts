@@ -51,13 +51,11 @@ export function formatJudged({ scenarios }: CampaignTally): string[] {
 }
 
 export function formatCaught({ finding }: ExplainedViolation): string[] {
-  // The last marked operations: the value that was read, a later write, and the read.
-  const proof = (finding.details ?? []).filter((line) => /^[•✗] /.test(line)).slice(-3);
   return [
     '',
     ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     '',
-    ...proof.map((line) => `    ${line}`),
+    ...(finding.details ?? []).map((line) => `    ${line}`),
   ];
 }
 
