@@ -101,3 +101,13 @@ test('members of a snapshot that ends before their entry are a violation', () =>
   append(observed, 1, 4, 'command');
   expect(observed.only()).toMatchObject({ rule: 'not-in-log', about: { entry: 4 } });
 });
+
+test.each([
+  ['configuration', []],
+  ['noop', ['entry-replaced']],
+])('members that a server keeps from an entry at which the group has applied a %s', (entry, rules) => {
+  const observed = run();
+  configure(observed, 0, 4, [0], [0, 1, 2]).apply(1, 4, 2, { entry });
+  commit(observed, 0, 9);
+  expect(observed.findings.map(({ rule }) => rule)).toEqual(rules);
+});

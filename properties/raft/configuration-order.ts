@@ -5,7 +5,7 @@
  * there might be three at once.
  */
 import { evidence, side } from '../finding.ts';
-import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import type { EntryKind, Envelope, ObservationOf } from '../../core/observe.ts';
 import { judgedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
 import type { Property } from '../property.ts';
@@ -32,6 +32,8 @@ export const configurationOrder: Property = {
     /** By server: the entry of the members that it goes by, and the end of its log; −1: unknown. */
     const inForce: number[] = Array.from({ length: context.hosts }, () => 0);
     const ends: number[] = Array.from({ length: context.hosts }, () => -1);
+    /** By index: the kind of each entry that any server has applied. */
+    const appliedKinds: EntryKind[] = [];
 
     const format = ({ voters, outgoing, learners }: Configuration): string => {
       const all = (hosts: readonly number[]): string => hosts.map(nameOf).join(', ');
@@ -54,8 +56,24 @@ export const configurationOrder: Property = {
       });
     };
 
+    /** A snapshot may replace the entry of a configuration without making the log any shorter. */
+    const judgeEntry = ({ since }: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
+      const kind = appliedKinds[since] ?? 'configuration';
+      if (kind === 'configuration') return;
+      const who = nameOf(e.node);
+      context.fail({
+        rule: 'entry-replaced',
+        message: `${who} goes by the members of entry ${since}, although the group has committed a ${kind} there.`,
+        about: { entry: since },
+        expected: side('earlier members', 'A configuration ends when its entry is replaced.'),
+        observed: side(`entry ${since}`, `${who} goes by these members.`, since),
+        evidence: [evidence(o, e, `committed up to ${o.index}, with the members of entry ${since}`)],
+      });
+    };
+
     const judge = (one: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
       judged.count += 1;
+      judgeEntry(one, o, e);
       const at = committed.findIndex(({ since }) => since >= one.since);
       const known = committed[at];
       const isKnown = known?.since === one.since;
@@ -90,6 +108,9 @@ export const configurationOrder: Property = {
           // A leader's snapshot replaces the whole log.
           if (from === 'leader') pending[node] = 0;
           ends[node] = from === 'leader' ? index : Math.max(index, ends[node]!);
+        },
+        applied({ index, entry }) {
+          appliedKinds[index] = entry;
         },
         logTruncated({ from }, { node }) {
           if (pending[node]! >= from) pending[node] = 0;
