@@ -148,7 +148,7 @@ export const replayRevivesTruncatedTail: PlantedBug = {
     'Recovery skips a truncation of the log that starts within the snapshot, so removed entries after the snapshot come back.',
   source: 'etcd#22442',
   breaks: ['log-matching', 'leader-completeness', 'committed-durable'],
-  scenarios: ['crash-during-fsync', 'snapshot-slices'],
+  scenarios: ['changes-undone', 'leader-churn'],
   needsVariation: true,
   parts: {
     make(ports, options) {

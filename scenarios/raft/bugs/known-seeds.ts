@@ -48,6 +48,10 @@ export const proofs = [
   ['linearizable-lock', 'unlock-by-name', 'zombie-holder', 1],
   ['linearizable-barrier', 'barrier-generation-ignored', 'barrier-resets', 1],
   ['progress', 'stale-nack-rewinds', 'duplicated-and-reordered', 3],
+  ['reads-confirmed', 'answered-rounds-survive-term', 'follower-reads', 1],
+  ['replication-advances', 'append-below-snapshot-refused', 'three-groups', 19],
+  ['session-kept', 'reads-silence-keep-alive', 'deadlines-after-restarts', 1],
+  ['voters-wait', 'restarted-voter-breaks-lease', 'leader-crash', 1],
 ] as const;
 
 /** Bugs that clients can see. A linearizability property reports them. */
@@ -161,21 +165,17 @@ export const others = [
   ['limits-exact', 'barrier-ratio-unchecked', 'any-barrier-request', 1],
   ['limits-exact', 'longest-wait-refused', 'any-lock-request', 1],
   ['caught-up-first', 'learner-promoted-early', 'group-grows-and-shrinks', 4],
-  ['linearizable-register', 'restarted-voter-breaks-lease', 'lease-reads', 1],
   ['committed-durable', 'step-down-drops-uncommitted-tail', 'leader-isolated', 1],
-  ['progress', 'append-below-snapshot-refused', 'one-way-partition', 1],
-  ['log-matching', 'replay-revives-truncated-tail', 'crash-during-fsync', 1],
-  ['progress', 'snapshot-never-rewinds', 'snapshot-chunks', 1],
-  ['configuration-order', 'truncated-members-stay', 'changes-undone', 1],
-  ['linearizable-register', 'answered-rounds-survive-term', 'follower-reads', 1],
-  ['deadline-not-late', 'expiry-proposed-only-once', 'lease-failover', 1],
-  ['session-kept', 'reads-silence-keep-alive', 'follower-reads', 1],
-  ['lease-not-late', 'reaper-sleeps-past-shorter-lease', 'lock-storm', 1],
+  ['log-matching', 'replay-revives-truncated-tail', 'changes-undone', 26],
+  ['progress', 'snapshot-never-rewinds', 'snapshot-chunks', 2],
+  ['configuration-order', 'truncated-members-stay', 'changes-undone', 5],
+  ['lease-not-late', 'expiry-proposed-only-once', 'waiters-die', 15],
+  ['deadline-not-late', 'reaper-sleeps-past-shorter-lease', 'lock-storm', 1],
   ['watch-gapless', 'watch-drops-rest-of-entry', 'watches-over-failovers', 1],
-  ['session-kept', 'keep-alive-stops-at-no-leader', 'watches-over-failovers', 1],
-  ['linearizable-register', 'lease-on-wall-clock', 'lease-reads', 1],
-  ['committed-durable', 'snapshot-folder-not-synced', 'one-node', 1],
-  ['progress', 'silent-learner', 'smallest-groups', 1],
+  ['session-kept', 'keep-alive-stops-at-no-leader', 'lease-failover', 10],
+  ['linearizable-register', 'lease-on-wall-clock', 'follower-reads', 4],
+  ['committed-durable', 'snapshot-folder-not-synced', 'disk-full', 29],
+  ['progress', 'silent-learner', 'smallest-groups', 6],
 ] as const;
 
 /** The first row of a bug. @throws Error if it has none */

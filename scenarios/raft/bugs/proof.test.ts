@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { agentProperties, changeAnswers, configurationOrder } from '../../../properties/index.ts';
 import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
+import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
@@ -28,6 +29,7 @@ const judged = [
   removedRetires,
   repairAbstains,
   caughtUpFirst,
+  sessionKept,
   replicationAdvances,
   votersWait,
   readsConfirmed,

@@ -92,8 +92,8 @@ export const leaseOnWallClock: PlantedBug = {
   id: 'lease-on-wall-clock',
   mistake: 'A leader measures its leader lease for reads with the wall clock.',
   source: 'sofa-jraft#24, sofa-jraft#26',
-  breaks: ['linearizable-register'],
-  scenarios: ['lease-reads'],
+  breaks: ['linearizable-register', 'reads-confirmed'],
+  scenarios: ['follower-reads', 'lease-reads'],
   needsVariation: true,
   parts: {
     make(ports, options) {

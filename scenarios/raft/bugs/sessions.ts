@@ -85,7 +85,7 @@ export const expiryProposedOnlyOnce: PlantedBug = {
   mistake: 'A replica proposes the expiry of a session or lease only once, even if it is never committed.',
   source: 'consul#2435',
   breaks: ['deadline-not-late', 'lease-not-late'],
-  scenarios: ['lease-failover', 'deadlines-after-restarts'],
+  scenarios: ['lease-failover', 'waiters-die'],
   needsVariation: true,
   parts: { options: { deadlines: (rhoPpm) => new ProposedOnce(rhoPpm) } },
 };
@@ -110,7 +110,7 @@ export const readsSilenceKeepAlive: PlantedBug = {
     'A client sends no keep-alive while its reads are answered, although reads do not renew its session.',
   source: 'ClickHouse#121361',
   breaks: ['session-kept'],
-  scenarios: ['follower-reads', 'watches-over-failovers'],
+  scenarios: ['waiters-die', 'deadlines-after-restarts'],
   needsVariation: true,
   parts: { client: (config, random) => new RenewingByReads(config, random) },
 };
