@@ -16,7 +16,7 @@ const browser = testBrowser();
 describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
   test('of the linearizability report has the text of its page', async () => {
     // The README's command writes this repro, but shrinks for a quarter of a minute.
-    const repro = 'stale-read-1.shrunk.json';
+    const repro = 'stale-read-2.shrunk.json';
     project.write(
       `stormglass-out/${repro}`,
       readFileSync(join(import.meta.dirname, 'pictures', repro), 'utf8'),

@@ -70,7 +70,7 @@ test('the scenario with the planted bug fails, replays and gets a page', async (
   expect(await follow('replay', withoutScenarios)).toEqual([1, 0]);
   const out = join(withoutScenarios.folder, 'stormglass-out');
   // pictures.test.ts makes the same picture from a copy, because it has no time to shrink.
-  const repro = 'stale-read-1.shrunk.json';
+  const repro = 'stale-read-2.shrunk.json';
   if (isRenewing) cpSync(join(out, repro), join(import.meta.dirname, 'pictures', repro));
   if (chromiumPath() !== null)
     await expectPicture(browser, 'linearizability', join(out, 'finding-1.html'), 1_040);
