@@ -1,4 +1,5 @@
 /** The groups in which the cost of checkers is reported: families of properties, and what they share. */
+import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
 import { coordinationSafety } from '../../raft/catalogue/standards.ts';
 
 interface PropertyGroup {
@@ -27,7 +28,7 @@ export const propertyGroups: readonly PropertyGroup[] = [
   garbageGroup,
 ];
 
-const familyOfProperty = new Map(coordinationSafety.map(({ id, family }) => [id, family]));
+const familyOfProperty = new Map([...coordinationSafety, sessionKept].map(({ id, family }) => [id, family]));
 
 /**
  * Returns the group of a function.
