@@ -128,6 +128,21 @@ describe('a leader with a quota', () => {
     expect(ask(5, op)).toBeNull();
   });
 
+  test.each(['lww:k', 'union:k'])('accepts a concurrent write to %s, unless the key grows', (key) => {
+    const { ask } = start();
+    const op = { f: 'putSiblings', key, actor: 'a', value };
+    expect([ask(1, put('k')), ask(2, op), ask(3, op)]).toEqual([null, null, null]);
+    expect(ask(4, { ...op, value: value + value })).toBe('QUOTA_EXCEEDED');
+  });
+
+  test('lets an update that has lost a race try again, unless the key would grow', () => {
+    const { alone, ask } = start();
+    const op = { f: 'casSiblings', key: 'k', actor: 'a', value, context: { key: 'k', clock: [] } };
+    expect([ask(1, put('k')), ask(2, op), ask(3, op)]).toEqual([null, null, null]);
+    expect(alone.sent.at(-1)).toMatchObject({ value: { done: false } });
+    expect(ask(4, { ...op, value: value + value })).toBe('QUOTA_EXCEEDED');
+  });
+
   test('starts above a lower quota with the same data, and still deletes', () => {
     const { alone, ask, options } = start();
     for (const n of [1, 2, 3]) ask(n, put(`k${n % 2}`));

@@ -10,7 +10,6 @@ import { limits } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
-import { storedBytes } from '../registers/registers.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Steps } from '../../slices.ts';
 import { readSavedMap, SortedMap } from '../sorted-map.ts';
@@ -55,13 +54,28 @@ export class Siblings {
     return op.f === 'getSiblings' ? this.read(key) : this.#write(index, op, effects);
   }
 
-  /** How much a write would add to `bytes`, if all concurrent values were kept. */
-  growthBy({ key, actor, value, context }: Op<'putSiblings' | 'casSiblings'>): number {
+  /** How much a write would add to `bytes`. */
+  growthBy({ f, key, actor, value, context }: Op<'putSiblings' | 'casSiblings'>): number {
     const before = this.#keys.get(key) ?? empty;
-    const seen = (context === undefined ? null : clockOf(context))?.clock ?? empty.clock;
-    const kept = before.siblings.filter((one) => !this.#rules.replaces(seen, one));
-    const clock = withDot(before.clock, actor, counterOf(before.clock, actor) + 1);
-    return keyStateOf(key, kept, clock, null).bytes + storedBytes(actor, value) - before.bytes;
+    const carried = (context === undefined ? null : clockOf(context))?.clock ?? empty.clock;
+    // A comparison replaces all values or writes nothing.
+    const seen = f === 'casSiblings' ? before.clock : carried;
+    const counter = counterOf(before.clock, actor) + 1;
+    const newest = siblingOf(actor, counter, value, Number.MAX_SAFE_INTEGER, 0);
+    const strategy = strategyOf(key, this.#conflicts);
+    const resolved = resolve(
+      this.#rules,
+      this.#conflicts.merges,
+      strategy,
+      key,
+      before.siblings,
+      seen,
+      newest,
+    );
+    // A write that would fail now needs room, too: entries that are not applied yet may let it succeed.
+    const fails = resolved === 'rejected' || 'error' in resolved;
+    const siblings = fails ? [...before.siblings, newest] : resolved.siblings;
+    return keyStateOf(key, siblings, withDot(before.clock, actor, counter), null).bytes - before.bytes;
   }
 
   #write(index: number, op: Write, effects: Effects): unknown {
