@@ -9,8 +9,8 @@
  *
  * Recovery and compaction write entries again, to other files. Entries that were durable stay so, because the
  * old files are removed only after that. Entries that recovery found only in the page cache become durable
- * with the first file that the new boot syncs, and that file's name: the first sync of a folder after the
- * sync of a file in it.
+ * with the first file that the new boot syncs, and that file's name: the first sync of a folder that begins
+ * after the sync of a file in it.
  *
  * A replica may lose what the world damaged on its host, if it says that it repairs itself. This excuse ends
  * when the file is whole again: when the recovery that met the damage is durable, or when the replica has
@@ -75,6 +75,10 @@ class DurableLog {
   recovering = -1;
   /** Folder of the first file that was synced since the recovery began; null before. */
   recoveryFolder: string | null = null;
+  /** The paths whose sync began before that file was synced. Such a sync of a folder cannot name the file. */
+  readonly earlySyncs = new Set<string>();
+  /** From a start until that file is synced. */
+  isStarting = false;
   /**
    * Files that the world damaged since the last recovery read them, and that are not whole again. Their loss
    * is not the replica's fault.
@@ -312,11 +316,24 @@ function watchDurability(context: WatchContext): Watch {
         for (const batch of disks[e.node]!.pending)
           if (batch.file === file && batch.end === end) batch.copy = { file: journal, end: journalEnd };
       },
+      started(_o, e) {
+        const disk = disks[e.node];
+        if (disk === undefined) return;
+        disk.earlySyncs.clear();
+        disk.isStarting = true;
+      },
+      fsyncStarted({ file }, e) {
+        const disk = disks[e.node];
+        if (disk?.isStarting === true) disk.earlySyncs.add(file);
+      },
       fsynced({ file, length }, e) {
         const disk = disks[e.node];
         if (disk === undefined) return;
         const isOwn = !file.startsWith(journalPrefix);
-        if (isOwn && disk.recovering >= 0) disk.recoveryFolder ??= folderOf(file);
+        if (isOwn && disk.recovering >= 0) {
+          disk.recoveryFolder ??= folderOf(file);
+          disk.isStarting = false;
+        }
         // A batch continues the log that recovery found, so it counts only when that log is durable.
         if (disk.pending.length > 0 && disk.recovering < 0) disk.synced(file, length, e.at);
         if (isOwn && file !== disk.logFile) disk.unnamed.add(file);
@@ -325,7 +342,8 @@ function watchDurability(context: WatchContext): Watch {
         const disk = disks[e.node];
         if (disk === undefined) return;
         disk.nameFiles(folder);
-        if (disk.recovering < 0 || disk.recoveryFolder !== folder) return;
+        const wasEarly = disk.earlySyncs.delete(folder);
+        if (wasEarly || disk.recovering < 0 || disk.recoveryFolder !== folder) return;
         disk.raiseLog(disk.recovering, e.at, 'folderSynced');
         disk.recovering = -1;
         // The next recovery meets what was damaged since this one began.

@@ -17,7 +17,10 @@ interface Turn {
   /** The operation whose response will tell the next lease. */
   awaited: number | null;
   lease: { readonly at: number; readonly ttlUs: number; readonly operation: number } | null;
-  /** Since when it need not renew, because it has asked for a release, or its host was paused. */
+  /**
+   * Since when it need not renew, because it has asked for a release, or its host was paused. A nested
+   * acquire counts, too: if the work ends meanwhile, the release waits for its response.
+   */
   excusedAt: number;
 }
 
@@ -51,8 +54,8 @@ export function leasesRenewed(context: WatchContext): Handlers {
         turns.set(id, { node, lock, holder, awaited: null, lease: null, excusedAt: Infinity });
       for (const turn of turns.values()) {
         if (turn.node !== node || turn.lock !== lock || turn.holder !== holder) continue;
-        if (f === 'acquire') turn.awaited ??= id;
-        else if (f === 'release') turn.excusedAt = Math.min(turn.excusedAt, at);
+        if (f === 'acquire' && turn.awaited === null) turn.awaited = id;
+        else if (f === 'acquire' || f === 'release') turn.excusedAt = Math.min(turn.excusedAt, at);
         else if (f === 'renew') {
           turn.awaited = id;
           turn.lease = null;
