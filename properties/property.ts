@@ -78,6 +78,8 @@ export interface ReplicaTimings {
   readonly snapshotRetryUs: number;
   /** The longest time between two attempts of a client's request. */
   readonly clientRetryUs?: number;
+  /** The drift that the replicas allow for, in ppm. It may be more than the clocks of the run have. */
+  readonly rhoPpm?: number;
 }
 
 /** The facts about the watched run. */

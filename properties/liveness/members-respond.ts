@@ -33,9 +33,7 @@ export function membersRespond({ context, group, judged, fail }: RuleContext, re
   ): number => {
     if (resultAt !== null) return Math.max(resultAt, healthySince) + SEND_WITHIN_US;
     if (isParked) return Infinity;
-    return (
-      Math.max(arrivedAt, healthySince) + context.progressBoundUs + onSlowClocks(patienceUs, context.rhoPpm)
-    );
+    return Math.max(arrivedAt, healthySince) + context.progressBoundUs + onSlowClocks(patienceUs, context);
   };
 
   const report = (

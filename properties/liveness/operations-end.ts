@@ -13,6 +13,7 @@
  */
 import { BrokenConnections } from '../broken-connections.ts';
 import { side } from '../finding.ts';
+import type { WatchContext } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { onSlowClocks, type Rule, type RuleContext } from './rule.ts';
 
@@ -51,12 +52,15 @@ interface OperationFields {
 const mayBeGivenUp: ReadonlySet<unknown> = new Set(['renew', 'arrive', 'close']);
 
 /** How long an operation asks to wait. */
-function patienceOf({ f, withinUs, waitUs = withinUs, steps }: OperationFields, rhoPpm: number): number {
+function patienceOf(
+  { f, withinUs, waitUs = withinUs, steps }: OperationFields,
+  context: WatchContext,
+): number {
   // The other participants may never arrive at the barrier.
   if (f === 'arrive' && waitUs === undefined) return Infinity;
   // A whole turn under a lock takes as long as its work. Its operations are judged one by one.
   if (typeof steps === 'number') return Infinity;
-  return typeof waitUs === 'number' ? onSlowClocks(waitUs, rhoPpm) : 0;
+  return typeof waitUs === 'number' ? onSlowClocks(waitUs, context) : 0;
 }
 
 interface OperationsRule extends Rule {
@@ -175,7 +179,7 @@ export function operationsEnd({ context, group, judged, fail }: RuleContext): Op
         const excused = to >= 0 && (!group.isHealed(to) || group.isGone(to));
         if (group.isHealed(node) && !excused) askedSince += 1;
         askers.add(node);
-        const operation = { node, invokedAt, f: op.f, excused, patienceUs: patienceOf(op, context.rhoPpm) };
+        const operation = { node, invokedAt, f: op.f, excused, patienceUs: patienceOf(op, context) };
         waiting.set(o.id, operation);
         if (group.isHealed(node)) dueAt = Math.min(dueAt, dueOf(operation));
       },

@@ -1,6 +1,7 @@
 /** The parts of `progress` have this form. */
 import type { Violation } from '../finding.ts';
 import type { Handlers, JudgedCount, OwnHandler, WatchContext } from '../property.ts';
+import { deadlineStretchOf } from '../raft/timings.ts';
 import type { HealedGroup } from './healed-group.ts';
 
 export interface RuleContext {
@@ -36,6 +37,6 @@ function both(first: OwnHandler, second: OwnHandler): OwnHandler {
 }
 
 /** How long a wait takes on the slowest clocks that its host and the leader may have. */
-export function onSlowClocks(waitUs: number, rhoPpm: number): number {
-  return Math.ceil(waitUs * (1 + (3 * rhoPpm) / 1_000_000));
+export function onSlowClocks(waitUs: number, context: WatchContext): number {
+  return Math.ceil(waitUs * Math.max(1 + (3 * context.rhoPpm) / 1_000_000, deadlineStretchOf(context)));
 }

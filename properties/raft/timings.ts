@@ -15,3 +15,8 @@ export const defaultTimings: ReplicaTimings = {
 export function timingsOf({ timings }: WatchContext): ReplicaTimings {
   return timings ?? defaultTimings;
 }
+
+/** The most by which a deadline is multiplied: a replica adds the drift that it expects, on a slow clock. */
+export function deadlineStretchOf({ timings, rhoPpm }: WatchContext): number {
+  return (1 + Math.max(rhoPpm, timings?.rhoPpm ?? 0) / 1_000_000) / (1 - rhoPpm / 1_000_000);
+}

@@ -69,6 +69,14 @@ describe('a campaign', () => {
     expect(formatCampaign(campaign([outcome(1), open]), plain).at(-1)).toContain('--seed 2 --trace');
   });
 
+  test('says in how many runs a property was skipped', () => {
+    const skipped = { ...outcome(2), switchedOff: ['committed-durable'] };
+    const text = formatCampaign(campaign([outcome(1), skipped], 2), plain)
+      .join(' ')
+      .replaceAll(/ +/g, ' ');
+    expect(text).toContain('committed-durable (1 of 2 runs)');
+  });
+
   test('that is not deterministic says where to look', () => {
     const trouble = {
       scenario: 'crash-during-fsync',

@@ -366,6 +366,13 @@ function failingSeeds(campaign: CampaignTally): number {
   return sum(campaign, (s) => new Set(s.violations.map((v) => v.seed)).size);
 }
 
+/** `progress (3 of 10 runs)`, of the scenarios that have the property. */
+function skippedShare(campaign: CampaignTally, property: string): string {
+  const skipped = sum(campaign, (s) => s.switchedOff.find((off) => off.property === property)?.seeds ?? 0);
+  const runs = sum(campaign, (s) => (s.about.properties.includes(property) ? s.seeds : 0));
+  return `${property} (${exact(skipped)} of ${counted(runs, 'run')})`;
+}
+
 function propertiesSentence(campaign: CampaignTally): string {
   const watched = new Set(campaign.scenarios.flatMap((s) => s.about.properties));
   const switchedOff = new Set(campaign.scenarios.flatMap((s) => s.switchedOff.map((off) => off.property)));
@@ -383,7 +390,7 @@ function propertiesSentence(campaign: CampaignTally): string {
       ? ''
       : campaign.scenarios.every(hasTrials)
         ? '; seeds that run the tests of atomicCalls() check no other property'
-        : `; skipped in seeds that break their assumptions: ${[...switchedOff].join(', ')}`;
+        : `; skipped in seeds that break their assumptions: ${[...switchedOff].map((one) => skippedShare(campaign, one)).join(', ')}`;
   return `${exact(watched.size)} monitored over ${short(sum(campaign, (s) => s.counts.observations))} observations (facts that the runs recorded); ${operations}${off}`;
 }
 

@@ -220,6 +220,7 @@ function printSeed(
       ? `${outlet.style.good('Passed:')} ${summary}`
       : `${outlet.style.warn('Not all was checked:')} nothing was violated in ${summary}${notCalled}`,
     ...(idle === null ? [] : [`This run does not test the responses of the system: ${idle}.`]),
+    ...(result.switchedOff.includes('progress') ? ['This seed does not check progress.'] : []),
     ...unjudged.lines,
   ]);
   return exitCodes.held;

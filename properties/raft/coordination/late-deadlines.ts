@@ -15,7 +15,7 @@ import type { Envelope, ObservationOf, OfBarrier } from '../../../core/observe.t
 import type { Evidence } from '../../finding.ts';
 import type { Handlers, JudgedCount, Watch, WatchContext } from '../../property.ts';
 import { PossibleOutages } from './possible-outages.ts';
-import { timingsOf } from '../timings.ts';
+import { deadlineStretchOf, timingsOf } from '../timings.ts';
 import { Proposers } from './proposers.ts';
 import { LogOrder } from './log-order.ts';
 import type { Seen } from './seen.ts';
@@ -126,7 +126,7 @@ export class LateDeadlines implements Watch {
 
   private constructor(context: WatchContext) {
     const drift = context.rhoPpm / 1_000_000;
-    this.#stretch = (1 + drift) / (1 - drift);
+    this.#stretch = deadlineStretchOf(context);
     this.#lookUs = timingsOf(context).heartbeatUs / (1 - drift);
     this.on = {
       ...this.#proposers.on,

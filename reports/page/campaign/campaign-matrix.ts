@@ -153,7 +153,7 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
 }
 
 function offTip(where: string, assumes: readonly string[]): string {
-  const why = assumes.length === 0 ? 'an assumption' : oneLine(assumes.join(', '), nameMax);
+  const why = assumes.length === 0 ? 'an assumption' : oneLine(assumes.join(' or '), nameMax);
   return `skipped in ${where}, which break ${why}`;
 }
 

@@ -14,7 +14,7 @@ import { checkNumbers } from './check-numbers.ts';
 import { checkDisk } from './disk-plan.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
-import { harmlessFaults } from './harmless-faults.ts';
+import { harmlessFaultsOn } from './harmless-faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
 import { traitsOf } from './runtime-of.ts';
@@ -182,7 +182,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
       "Write name: 'kv/split'.",
     );
   }
-  const { extraFaults = harmlessFaults, ...written } = spec;
+  const { extraFaults, ...written } = spec;
   checkNames(`scenario "${name}"`, written, fields);
   if (spec.vary !== undefined && typeof spec.vary !== 'boolean')
     bad(name, `vary takes true or false; got ${shown(spec.vary)}.`, 'Write vary: true.');
@@ -298,5 +298,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
       return settlingPlan(drawn, properties);
     },
   };
-  return spec.vary === true ? withVariation(plain, source, extraFaults) : plain;
+  return spec.vary === true
+    ? withVariation(plain, source, extraFaults ?? harmlessFaultsOn(source.network))
+    : plain;
 }

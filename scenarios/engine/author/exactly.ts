@@ -96,6 +96,8 @@ export interface ExactFault {
     readonly text?: string;
     readonly kind?: string;
     readonly row?: number;
+    /** With `send`: only messages of this type. */
+    readonly type?: string;
     /** Default: any server. */
     readonly host?: string;
     /** Default: 1. */

@@ -5,6 +5,7 @@ import { wallJump } from '../../../sim/nemesis/clocks.ts';
 import { duplicatingLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
 import { startsAt, storm, type StormKind } from '../../../sim/nemesis/storm.ts';
 import { oneOf } from '../../../sim/distributions.ts';
+import type { NetworkPlan } from '../../../sim/plan.ts';
 import { drawTrigger, matched, type Moment } from '../../../sim/targets.ts';
 import type { ExtraFault } from './scenario.ts';
 
@@ -40,9 +41,22 @@ const jumpsAfterFaults: StormKind = {
 const jumps = (kind: StormKind): Nemesis =>
   storm({ everyMs: [200, 1_200], lastMs: [300, 2_000], kinds: [kind] });
 
+const copies: ExtraFault = { nemesis: duplicatingLinks(), percent: 20 };
+const reorderings: ExtraFault = { nemesis: reorderingLinks(), percent: 20 };
+
 export const harmlessFaults: readonly ExtraFault[] = [
   { nemesis: jumps(jumpsAtAnyTime), percent: 25 },
   { nemesis: jumps(jumpsAfterFaults), percent: 45 },
-  { nemesis: duplicatingLinks(), percent: 20 },
-  { nemesis: reorderingLinks(), percent: 20 },
+  copies,
+  reorderings,
 ];
+
+/** A system may rely on it if its scenario has turned copies or reordering off. */
+export function harmlessFaultsOn({
+  duplicationPpm,
+  reorderPpm,
+}: Partial<NetworkPlan>): readonly ExtraFault[] {
+  return harmlessFaults.filter(
+    (one) => !(one === copies && duplicationPpm === 0) && !(one === reorderings && reorderPpm === 0),
+  );
+}

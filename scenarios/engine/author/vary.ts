@@ -67,7 +67,11 @@ export function withVariation(
   extraFaults: readonly ExtraFault[],
 ): Scenario {
   const { name, properties, faults } = plain;
-  const maySkipHealing = source.atEnd.length === 0 && properties.every((one) => one.settleMs === undefined);
+  const heals = source.quorumUs + source.allUs > 0;
+  // A property without a family is the user's own, and may expect a healed system at the end of the run.
+  const maySkipHealing =
+    source.atEnd.length === 0 &&
+    properties.every(({ settleMs, family }) => settleMs === undefined && (!heals || family !== undefined));
   const plan = (seed: number): ScenarioPlan => {
     if (seed === PLAIN_SEED) return plain.plan(seed);
     const drawn = inUtc(() => drawVariedPlan(source, seed, { extraFaults, maySkipHealing }));

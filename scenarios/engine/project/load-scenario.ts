@@ -12,6 +12,9 @@ import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
 
+/** Reports name this as a reason why `progress` was skipped. */
+const NO_EXTREME_OPTIONS = 'no-extreme-options';
+
 const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
 
 export interface LoadedScenario {
@@ -23,14 +26,18 @@ export interface LoadedScenario {
 export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 'ref'> {
   const { name, summary, minSeeds, properties, faults, reach, progressBoundUs } = scenario;
   const { optional = [] } = scenario.mixed ?? {};
+  const drawsOptions = scenario.spec?.vary === true && scenario.system.knobs !== undefined;
   return {
     name,
     summary,
     minSeeds,
     properties: properties.map(({ id }) => id),
-    assumptions: properties.flatMap(({ id, assumes }) =>
-      assumes.length === 0 ? [] : [{ property: id, assumes: [...assumes] }],
-    ),
+    assumptions: properties
+      .map(({ id, assumes }) => ({
+        property: id,
+        assumes: id === 'progress' && drawsOptions ? [...assumes, NO_EXTREME_OPTIONS] : [...assumes],
+      }))
+      .filter(({ assumes }) => assumes.length > 0),
     families: properties.flatMap(({ id, family }) =>
       family === undefined ? [] : [{ property: id, family }],
     ),

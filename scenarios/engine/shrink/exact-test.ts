@@ -299,8 +299,9 @@ function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault
   };
 }
 
-function eventOf({ on, kind, step, text, row }: Pattern): NonNullable<ExactFault['on']> {
-  if (on !== 'request' && on !== 'statement') return { event: kind ?? on };
+function eventOf({ on, kind, type, step, text, row }: Pattern): NonNullable<ExactFault['on']> {
+  if (on !== 'request' && on !== 'statement')
+    return { event: kind ?? on, ...(type !== undefined && { type }) };
   return {
     event: on,
     ...(step !== undefined && { step }),

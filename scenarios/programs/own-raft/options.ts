@@ -47,6 +47,8 @@ export interface RaftOptions extends Pick<
   readonly crashes: boolean;
   /** As in `scenario()`. With `'reordering'`, a power cut may lose any of the unsynced changes to names. */
   readonly disk?: 'ordered' | 'reordering';
+  /** As in `scenario()`: seeds also try worse clocks and disks, and reordered messages. */
+  readonly vary?: boolean;
   /** Translates messages whose names or encoding Stormglass does not know. */
   readonly message?: ReadMessage;
   /** Faults in place of the usual ones. */
@@ -78,6 +80,7 @@ export function checkOptions(options: RaftOptions): void {
     durationMs: true,
     crashes: true,
     disk: true,
+    vary: true,
     message: true,
     faults: true,
     from: true,

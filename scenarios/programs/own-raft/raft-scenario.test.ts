@@ -86,6 +86,7 @@ test.each([
   ],
   [{ client: './common.cjs', write: undefined }, 'cannot be told from its text'],
   [{ election: 150 }, 'has no "election"'],
+  [{ vary: 'yes' }, 'vary takes true or false'],
 ])('raftScenario() refuses %j', (changes, message) => {
   const options = {
     from,

@@ -45,6 +45,7 @@ export function raftScenario(options: RaftOptions): Scenario {
     // A client's request over UDP would be applied twice, which Raft alone does not prevent.
     network: { duplicationPpm: 0 },
     ...(options.disk !== undefined && { disk: options.disk }),
+    ...(options.vary !== undefined && { vary: options.vary }),
     faults,
     properties: [
       electionSafety,

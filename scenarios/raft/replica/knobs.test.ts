@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { Deadlines } from '../../../core/machine/deadlines.ts';
 import { Replica } from '../../../core/replica/replica.ts';
+import { property } from '../../../properties/fold.ts';
 import { progress } from '../../../properties/progress.ts';
+import { leaseNotLate } from '../../../properties/raft/coordination/lease-not-late.ts';
 import { workUnderLease } from '../../../properties/raft/coordination/work-under-lease.ts';
 import { shrunkSentence } from '../../../reports/words/shrunk-words.ts';
 import { driftingClocks } from '../../../sim/nemesis/clocks.ts';
@@ -9,6 +12,7 @@ import { scenario } from '../../engine/author/define.ts';
 import type { ScenarioSpec } from '../../engine/author/scenario.ts';
 import { asWritten } from '../../engine/author/vary.ts';
 import { mix } from '../../engine/author/workload.ts';
+import { describeScenario } from '../../engine/project/load-scenario.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { shrinkRepro } from '../../engine/shrink/shrink-repro.ts';
 import { replicaKnobs } from './knobs.ts';
@@ -70,6 +74,25 @@ describe('a scenario with vary', () => {
   test('says that progress is not checked in a seed with extreme options', () => {
     const extreme = plansOf().find(({ configuration }) => configuration.pendingProposals === 1)!;
     expect(runSeed(varied(), extreme.world.seed)).toMatchObject({ findings: [], switchedOff: ['progress'] });
+    expect(describeScenario(varied()).assumptions).toEqual([
+      { property: 'progress', assumes: ['damage<=f', 'no-extreme-options'] },
+    ]);
+  });
+
+  test('always heals if a property of the user may need that', () => {
+    const own = property('converges', { scope: 'world', start: () => 0, on: { healed: () => 1 } });
+    const plans = plansOf(varied({ properties: [progress, own] }));
+    expect(plans.every(({ world }) => world.phases.allUs > 0)).toBe(true);
+  });
+
+  test.each([
+    [{ duplicationPpm: 0 }, 'reordering'],
+    [{ reorderPpm: 0 }, 'duplicating'],
+  ])('adds no fault that the network %j has turned off', (network, left) => {
+    const faults = plansOf(varied({ network })).flatMap(({ world }) =>
+      world.episodes.map(({ fault }) => fault),
+    );
+    expect(new Set(faults)).toEqual(new Set([left, 'rest-cut-off', 'wall-jump']));
   });
 
   test('refuses a value that is neither true nor false', () => {
@@ -137,4 +160,25 @@ test('clients allow for the drift that their replicas were given', () => {
     properties: [workUnderLease],
   });
   expect(runSeed(drifting, 33).findings).toEqual([]);
+  // Here a turn begins while the release of the one before is still on its way.
+  expect(runSeed(drifting, 34).findings).toEqual([]);
+});
+
+test('a lease may last longer by the drift that the replicas were given, and by no more', () => {
+  const acquire = { waitUs: 0, op: { f: 'acquire', lock: 'l', holder: 'h', waitUs: 0, ttlUs: 1_000_000 } };
+  const writes = Array.from({ length: 100 }, (_, value) => ({
+    waitUs: 20_000,
+    op: { f: 'put', key: 'k', value },
+  }));
+  const findingsWith = (addedPpm: number) => {
+    const leased = scenario({
+      ...spec,
+      process: replica({ rhoPpm: 300_000 }, { options: { deadlines: () => new Deadlines(addedPpm) } }),
+      workload: { draw: () => ({ mode: 'closed', operations: [acquire, ...writes] }) },
+      properties: [leaseNotLate],
+    });
+    return runSeed(leased, 1).findings;
+  };
+  expect(findingsWith(300_000)).toEqual([]);
+  expect(findingsWith(600_000)).toMatchObject([{ property: 'lease-not-late' }]);
 });

@@ -37,6 +37,8 @@ export function isTurn(op: unknown): op is TurnOperation {
   return typeof op === 'object' && op !== null && (op as { f?: unknown }).f === 'withLock';
 }
 
+const holdingOf = ({ lock, holder }: TurnOperation): string => `${lock}\0${holder}`;
+
 interface Turn {
   readonly id: number;
   readonly op: TurnOperation;
@@ -56,6 +58,8 @@ export class LockTasks implements LockClient {
   readonly #ask: Ask;
   readonly #change: ((holder: HeldLock) => void) | undefined;
   readonly #turns: Turn[] = [];
+  /** By lock and name: the holders that the group may still know, because no release has succeeded. */
+  readonly #unreleased = new Set<string>();
 
   /** @param change plants a bug in each holder */
   constructor(
@@ -84,7 +88,13 @@ export class LockTasks implements LockClient {
     return this.#client.sessionUntilUs(session, this.#rhoPpm);
   }
 
-  start(nowUs: number, id: number, op: TurnOperation): void {
+  start(nowUs: number, id: number, planned: TurnOperation): void {
+    // The library gives each holder its own name. With the name of an earlier one, a turn would re-enter
+    // that holding, and take the rest of its lease for a whole one.
+    const op = this.#unreleased.has(holdingOf(planned))
+      ? { ...planned, holder: `${id}-${planned.holder}` }
+      : planned;
+    this.#unreleased.add(holdingOf(op));
     const { lock, holder, waitUs, ttlUs, abortAfterUs = never } = op;
     const options = { lock, holder, waitUs, rhoPpm: this.#rhoPpm };
     const held = new HeldLock(this, ttlUs === undefined ? options : { ...options, ttlUs }, {
@@ -101,6 +111,7 @@ export class LockTasks implements LockClient {
   }
 
   #ended(turn: Turn, end: LockEnd): void {
+    if (end === 'released') this.#unreleased.delete(holdingOf(turn.op));
     turn.nextStepUs = never;
     turn.abortAtUs = never;
     this.#done(turn.id, 'ok', { end, started: turn.started });

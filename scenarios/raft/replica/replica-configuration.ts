@@ -8,9 +8,9 @@
 import type { ClientConfig, ReadsAt } from '../../../core/client/client.ts';
 import { limits, sessionTtl, timings } from '../../../core/errors.ts';
 import type { Random } from '../../../core/ports.ts';
-import type { RaftTimings } from '../../../core/raft/options.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { defaultRhoPpm } from '../../../core/replica/replica.ts';
+import type { ReplicaTimings } from '../../../properties/property.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import type { Range } from '../../engine/author/scenario.ts';
 import { drawRange } from '../../engine/author/workload.ts';
@@ -267,8 +267,12 @@ export function optionsOf(
   };
 }
 
-export function timingsOf(configuration: ReplicaConfiguration, options: ReplicaOptions = {}): RaftTimings {
-  return { ...timings, ...optionsOf(configuration, options, []).timings };
+export function timingsOf(configuration: ReplicaConfiguration, options: ReplicaOptions = {}): ReplicaTimings {
+  return {
+    ...timings,
+    ...optionsOf(configuration, options, []).timings,
+    rhoPpm: rhoOf(configuration, options),
+  };
 }
 
 /** The drift that replicas and clients allow for. The clocks of a plan may drift more. */

@@ -46,7 +46,10 @@ import '../reaches/built-in.ts';
 export interface ReplicaParts {
   /** Options for each replica in addition to the drawn ones (rules, machine). */
   readonly options?: ReplicaOptions;
-  /** Makes the process, instead of `new Replica(ports, options)`. */
+  /**
+   * Makes the process, instead of `new Replica(ports, options)`. Give `timings` and `rhoPpm` in `options`
+   * above, because checkers and clients do not see what this function changes.
+   */
   readonly make?: (ports: Ports, options: ReplicaOptions) => Process;
   /** Changes the ports of a host with several groups. @internal */
   readonly hostPorts?: (ports: Ports) => Ports;
