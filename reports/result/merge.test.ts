@@ -292,3 +292,25 @@ test('keeps which operation got a wrong answer', () => {
   const read = fromRunDocument(written(shardOf([outcome(1, [wrong])], 1, 1)));
   expect(read.scenarios[0]!.kinds[0]!.told.finding).toEqual(wrong);
 });
+
+describe('the results of a varied scenario', () => {
+  test('merge although only one shard has met an added fault', () => {
+    const added = { ...outcome(2), faults: { ...outcome(2).faults, 'wall-jump': 3 } };
+    const parts = shards([outcome(1), added], 2);
+    expect(() => mergeShards(parts)).toThrow(ShardError);
+    for (const { document } of parts)
+      for (const one of document.scenarios) Object.assign(one, { optionalFaults: ['wall-jump'] });
+    expect(mergeShards(parts).scenarios[0]?.faults['wall-jump']).toBe(3);
+  });
+
+  test('keep the options that a shrunk run needs', () => {
+    const tally = campaign([outcome(1, [lostEntry])]);
+    const before = { faults: 1, operations: 1, servers: 3 };
+    const after = { ...before, options: [{ name: 'leaseReads', value: true, usual: false }] };
+    for (const kind of tally.scenarios.flatMap(({ kinds }) => kinds))
+      kind.smallest = { ...kind.told, shrunkFrom: { seed: 1, repro: null, isSmallest: true, before, after } };
+    expect(fromRunDocument(written(tally)).scenarios[0]?.kinds[0]?.smallest?.shrunkFrom?.after).toEqual(
+      after,
+    );
+  });
+});

@@ -94,8 +94,19 @@ const finding = z.looseObject({
   wrongAnswer: z.looseObject({ operation: whole, expected: z.string(), observed: z.string() }).optional(),
 });
 
+const optionValue = z.union([z.number(), z.string(), z.boolean()]);
+
 /** Counts of what had begun when the violation was found. */
-const runSize = z.strictObject({ faults: count, operations: count, servers: count });
+const runSize = z.strictObject({
+  faults: count,
+  operations: count,
+  servers: count,
+  /** The drawn options that do not have their defaults. */
+  options: z
+    .array(z.strictObject({ name: z.string(), value: optionValue, usual: optionValue }))
+    .readonly()
+    .optional(),
+});
 
 /** A violation with what led to it. */
 const violationRun = z.strictObject({

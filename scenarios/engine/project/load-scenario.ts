@@ -25,7 +25,9 @@ export interface LoadedScenario {
 /** Describes a scenario without running it. */
 export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 'ref'> {
   const { name, summary, minSeeds, properties, faults, reach, progressBoundUs } = scenario;
-  const { optional = [] } = scenario.mixed ?? {};
+  const { mixed, extraFaults = [] } = scenario;
+  const added = extraFaults.filter((fault) => !faults.includes(fault)).map(({ id }) => id);
+  const optional = [...(mixed?.optional ?? []), ...added];
   const drawsOptions = scenario.spec?.vary === true && scenario.system.knobs !== undefined;
   return {
     name,
@@ -42,7 +44,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
       family === undefined ? [] : [{ property: id, family }],
     ),
     faults: [...new Set(faults.map(({ id }) => id))],
-    ...(optional.length > 0 && { optionalFaults: [...optional] }),
+    ...(optional.length > 0 && { optionalFaults: optional }),
     ...(scenario.card !== undefined && { card: scenario.card }),
     reach: reach.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
