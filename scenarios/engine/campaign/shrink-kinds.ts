@@ -52,6 +52,8 @@ export interface Explaining {
 const SHARES_MAX = 3;
 
 interface Task {
+  /** As in `FoundIn`. */
+  readonly nth: number;
   readonly scenario: ScenarioTally;
   readonly kind: ViolationKind;
 }
@@ -66,7 +68,15 @@ function canShrink({ told }: ViolationKind): boolean {
 
 /** One for each finding that can be shrunk, the worst first. */
 export function tasksOf(tally: CampaignTally): readonly Task[] {
-  return newFindingsOf(tally).filter(({ kind }) => canShrink(kind));
+  const counts = new Map<string, number>();
+  return newFindingsOf(tally)
+    .filter(({ kind }) => canShrink(kind))
+    .map(({ scenario, kind }) => {
+      const run = kind.told.repro ?? `${scenario.about.name} ${kind.told.seed}`;
+      const nth = (counts.get(run) ?? 0) + 1;
+      counts.set(run, nth);
+      return { scenario, kind, nth };
+    });
 }
 
 /**
@@ -174,9 +184,13 @@ async function shrinkKind(
   return { search, shrunk: outcome };
 }
 
-function addSmallest({ scenario, kind }: Task, shrunk: ShrunkRun, { refs, keep }: ShrinkKindsOptions): void {
+function addSmallest(
+  { scenario, kind, nth }: Task,
+  shrunk: ShrunkRun,
+  { refs, keep }: ShrinkKindsOptions,
+): void {
   const { told } = kind;
-  const found = { seed: told.seed, repro: told.repro };
+  const found = { seed: told.seed, repro: told.repro, nth };
   const path = keptAt(() => keep(shrunkRepro(refs.get(scenario.about.name)!, shrunk, found), found));
   kind.smallest = shrunkViolation(told, shrunk, found, path);
 }

@@ -25,7 +25,10 @@ export interface ShrunkRun {
 }
 
 /** Where the violation was found: its seed and its repro file. */
-export type FoundIn = Pick<ShrunkFrom, 'seed' | 'repro'>;
+export type FoundIn = Pick<ShrunkFrom, 'seed' | 'repro'> & {
+  /** Counts the findings that share this repro, from 1, so that each shrunk run gets its own file. */
+  readonly nth?: number;
+};
 
 export function shrunkFrom({ smallest, isSmallest }: ShrunkRun, { seed, repro }: FoundIn): ShrunkFrom {
   const { before, after, run } = smallest;
@@ -49,7 +52,8 @@ export function shrunkRepro(ref: ScenarioRef, shrunk: ShrunkRun, found: FoundIn)
  */
 export function writeShrunkRepro(folder: string, repro: Repro, found: FoundIn): string {
   const whole = found.repro === null ? reproName(repro.scenario.name, found.seed) : basename(found.repro);
-  const name = whole.replace(/\.json$/, '.shrunk.json');
+  const { nth = 1 } = found;
+  const name = whole.replace(/\.json$/, nth === 1 ? '.shrunk.json' : `.${nth}.shrunk.json`);
   return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
 }
 

@@ -50,7 +50,11 @@ describe('a scenario with vary', () => {
     const worlds = plansOf().map(({ world }) => world);
     const faults = new Set(worlds.flatMap(({ episodes }) => episodes.map(({ fault }) => fault)));
     expect([...faults].sort()).toEqual(['duplicating', 'reordering', 'rest-cut-off', 'wall-jump']);
-    expect(describeScenario(varied()).optionalFaults).toEqual(['wall-jump', 'duplicating', 'reordering']);
+    expect(describeScenario(varied())).toHaveProperty('optionalFaults', [
+      'wall-jump',
+      'duplicating',
+      'reordering',
+    ]);
     expect(new Set(worlds.map(({ disk }) => disk.reordersNames))).toEqual(new Set([undefined, true]));
     expect(worlds.some(({ clocks }) => clocks[0]!.driftPpm === -10_000)).toBe(true);
     const drifting = plansOf(varied({ faults: [driftingClocks()] }));
