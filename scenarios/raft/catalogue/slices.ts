@@ -31,7 +31,11 @@ export const slices: readonly Scenario[] = [
     durationMs: 8_000,
     process,
     workload: mix({ put: 6, get: 2, delete: 1, cas: 1 }, { keys: [20, 80], thinkMs: [20, 80] }),
-    faults: [...faults, rottingSnapshots(), fullDisks({ everyMs: [3_000, 8_000], lastMs: [50, 400] })],
+    faults: [
+      ...faults,
+      rottingSnapshots({ everyMs: [50, 300] }),
+      fullDisks({ everyMs: [3_000, 8_000], lastMs: [50, 400] }),
+    ],
     reach: [...reach, 'snapshot-rewritten'],
   }),
   replicated({
