@@ -94,8 +94,8 @@ export interface Machine {
   level?(): number;
   /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
   storedBytes?(): number;
-  /** How much a command from `decode` would add to `storedBytes` now; 0 or less if it needs no room. */
-  growthBy?(command: unknown): number;
+  /** What a command from `decode` would add to `storedBytes` now. */
+  growthBy?(command: unknown): Growth;
   /** Short text for people: `put k7 = 41`. */
   describe(command: unknown): string;
 }
@@ -105,4 +105,12 @@ export interface DueDeadline {
   readonly kind: DeadlineKind;
   readonly id: DeadlineId;
   readonly version: number;
+}
+
+/** The room that a command needs within the quota. */
+export interface Growth {
+  /** 0 or less if it needs none. */
+  readonly bytes: number;
+  /** The key, if it keeps concurrent values. After another write of that key, the command may need more. */
+  readonly keepsConcurrent?: string;
 }

@@ -42,6 +42,7 @@ import type {
   DeadlineSink,
   DueDeadline,
   Effects,
+  Growth,
   Machine,
 } from './contract.ts';
 import type { Guard } from './locks/operations.ts';
@@ -370,16 +371,17 @@ class GroupMachine implements SlicingMachine, Effects {
     return this.#state.registers.bytes + this.#state.siblings.bytes;
   }
 
-  growthBy(decoded: unknown): number {
+  growthBy(decoded: unknown): Growth {
     const command = decoded as DecodedCommand;
-    if (command.kind !== 'request' || !('value' in command.op)) return 0;
+    if (command.kind !== 'request' || !('value' in command.op)) return { bytes: 0 };
     const { sessions, registers, siblings } = this.#state;
     const { number, op } = command;
     const session = sessions.find(command.session);
     // Such a request is not executed. It may have been earlier, so it must get the machine's answer.
-    if (session === undefined || sessions.remembered(session, number) !== undefined) return 0;
-    const hasSiblings = op.f === 'putSiblings' || op.f === 'casSiblings';
-    return hasSiblings ? siblings.growthBy(op) : registers.growthBy(op.key, op.value);
+    if (session === undefined || sessions.remembered(session, number) !== undefined) return { bytes: 0 };
+    if (op.f === 'putSiblings' || op.f === 'casSiblings')
+      return { bytes: siblings.growthBy(op), keepsConcurrent: op.key };
+    return { bytes: registers.growthBy(op.key, op.value) };
   }
 
   level(): number {

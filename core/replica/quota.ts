@@ -2,7 +2,8 @@
  * The quota on the bytes of all keys and values. The leader refuses a write before it logs it, and the
  * machine knows no quota. So replicas with other quotas, or of older releases, apply the log alike.
  */
-import type { CoreErrorCode } from '../errors.ts';
+import { limits, type CoreErrorCode } from '../errors.ts';
+import type { Growth } from '../machine/contract.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Parts } from './parts.ts';
@@ -13,6 +14,12 @@ const beyondBodyMax = 384;
 export class Quota {
   readonly #parts: Parts;
   readonly #bytes: (() => number) | undefined;
+  /**
+   * By index, what the entries add that were accepted near the quota in `#term`. Any other entry that is not
+   * applied yet counts with its whole size.
+   */
+  readonly #accepted = new Map<number, Growth>();
+  #term = 0;
 
   constructor(parts: Parts, { quotaBytes, defaultQuota }: ReplicaOptions) {
     this.#parts = parts;
@@ -20,20 +27,45 @@ export class Quota {
   }
 
   /**
-   * Clients give up after QUOTA_EXCEEDED. If the verdict depends on entries that are not applied yet, they
-   * get UNCOMMITTED_FULL, and ask again.
+   * Makes room for a command that is about to be appended. Clients give up after QUOTA_EXCEEDED. If the
+   * verdict depends on entries that are not applied yet, they get UNCOMMITTED_FULL, and ask again.
+   * @returns why the command must be refused; null if it must be appended now
    */
-  refusalOf(proposal: ProposedCommand): CoreErrorCode | null {
+  reserve(proposal: ProposedCommand): CoreErrorCode | null {
     if (this.#bytes === undefined) return null;
     const { raft, applier } = this.#parts;
     const { machine } = applier;
     const room = this.#bytes() - (machine.storedBytes?.() ?? 0);
-    const certainRoom = room - this.#pendingBytes();
-    if (proposal.body.length + beyondBodyMax <= certainRoom) return null;
-    const growth = machine.growthBy?.(proposal.command) ?? 0;
-    if (growth <= Math.max(0, certainRoom)) return null;
+    const entries = raft.lastIndex - applier.applied + 1;
+    if (entries * (limits.entryBytes + beyondBodyMax) <= room) return null;
+
+    this.#forgetApplied();
+    const alone = machine.growthBy?.(proposal.command) ?? { bytes: 0 };
+    const bytes = this.#isRaced(alone) ? proposal.body.length + beyondBodyMax : Math.max(0, alone.bytes);
+    if (bytes === 0 || bytes <= room - this.#pendingBytes()) {
+      this.#accepted.set(raft.lastIndex + 1, { ...alone, bytes });
+      return null;
+    }
     const isUpToDate = raft.termAt(applier.applied) === raft.term;
-    return growth > room && isUpToDate && !this.#isPending(proposal) ? 'QUOTA_EXCEEDED' : 'UNCOMMITTED_FULL';
+    const isCertain = alone.bytes > Math.max(0, room) && isUpToDate && !this.#isPending(proposal);
+    return isCertain ? 'QUOTA_EXCEEDED' : 'UNCOMMITTED_FULL';
+  }
+
+  #forgetApplied(): void {
+    const { raft, applier } = this.#parts;
+    // Another leader may have replaced the entries of an earlier term.
+    if (this.#term !== raft.term) this.#accepted.clear();
+    this.#term = raft.term;
+    for (const index of this.#accepted.keys()) {
+      if (index > applier.applied) break;
+      this.#accepted.delete(index);
+    }
+  }
+
+  /** Two writes that each seem to replace the same value end up side by side. */
+  #isRaced({ keepsConcurrent }: Growth): boolean {
+    if (keepsConcurrent === undefined) return false;
+    return [...this.#accepted.values()].some((one) => one.keepsConcurrent === keepsConcurrent);
   }
 
   /** The most that the entries can add that are not applied yet. */
@@ -41,7 +73,7 @@ export class Quota {
     const { raft, applier } = this.#parts;
     let bytes = 0;
     for (let index = raft.lastIndex; index > applier.applied; index -= 1)
-      bytes += raft.bodyBytesAt(index) + beyondBodyMax;
+      bytes += this.#accepted.get(index)?.bytes ?? raft.bodyBytesAt(index) + beyondBodyMax;
     return bytes;
   }
 

@@ -119,6 +119,23 @@ describe('a leader with a quota', () => {
     expect([ask(5, { f: 'delete', key: 'k1' }), ask(6, put('k3'))]).toEqual([null, null]);
   });
 
+  test('keeps no room for writes in flight that do not make their key larger', () => {
+    const { ask } = start();
+    for (const n of [1, 2]) ask(n, put(`k${n}`));
+    expect([3, 4, 5].map((n) => ask(n, put('k1'), false))).toEqual([null, null, null]);
+    expect(ask(6, { f: 'put', key: 'small', value: 1 }, false)).toBeNull();
+  });
+
+  test('lets only one of several writes in flight replace the same concurrent value', () => {
+    const { alone, ask } = start();
+    const op = { f: 'putSiblings', key: 'k', actor: 'a', value, context: { key: 'k', clock: [['a', 1]] } };
+    ask(1, put('other'));
+    ask(2, { ...op, context: undefined });
+    expect([3, 4].map((n) => ask(n, op, false))).toEqual([null, 'UNCOMMITTED_FULL']);
+    alone.settle();
+    expect(ask(4, op)).toBe('QUOTA_EXCEEDED');
+  });
+
   test('counts siblings, answers a retry from memory, and lets a client merge them', () => {
     const { alone, ask } = start();
     const op = { f: 'putSiblings', key: 'k', actor: 'a', value };
