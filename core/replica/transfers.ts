@@ -47,8 +47,8 @@ export class Transfers {
       if (raft.leader < 0) return;
       replies.send(asked, { leader: raft.leader }, 0);
     } else if (raft.transferTarget >= 0) return;
-    else if (raft.role === 'leader') replies.send(asked, { error: 'TRANSFER_GIVEN_UP' }, 0);
-    else replies.refuse(asked, 'NOT_LEADER', raft.leader);
+    // Also a leader that has lost its quorum must not refuse: its TimeoutNow may have arrived.
+    else replies.send(asked, { error: 'TRANSFER_GIVEN_UP' }, 0);
     this.#pending = null;
   }
 }
