@@ -25,7 +25,7 @@ export class Dispatcher {
   #peers: readonly Peer[];
   /** The replica to ask next. */
   #target: Peer;
-  /** The option of that name. It ends when a replica says that it is no member. */
+  /** Only for repros up to 0.8.0: each attempt of a read draws its replica, until one says NOT_MEMBER. */
   redrawsReaders: boolean;
   #nonce: number;
   /** Nonces of this boot are greater than this one. */

@@ -73,8 +73,25 @@ interface Register {
   readonly hash: number;
 }
 
-function registerOf(key: string, value: RegisterValue, version: number): Register {
-  return { value, version, hash: mixInteger(mixPlain(mixText(0x72656773, key), value), version) };
+function hashOf(key: string, value: RegisterValue, version: number): number {
+  return mixInteger(mixPlain(mixText(0x72656773, key), value), version);
+}
+
+/** A register is decoded for each read. Only writes need its hash, which takes long for a large value. */
+class DecodedRegister implements Register {
+  readonly #key: string;
+  readonly value: RegisterValue;
+  readonly version: number;
+
+  constructor(key: string, value: RegisterValue, version: number) {
+    this.#key = key;
+    this.value = value;
+    this.version = version;
+  }
+
+  get hash(): number {
+    return hashOf(this.#key, this.value, this.version);
+  }
 }
 
 function growth(key: string, before: Register | undefined, value: RegisterValue): number {
@@ -91,7 +108,7 @@ const registerCodec: ValueCodec<Register> = {
   read(reader, key) {
     const value = readPlain(reader);
     if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
-    return registerOf(key, value, reader.u53());
+    return new DecodedRegister(key, value, reader.u53());
   },
   isSmall: ({ value }) => unitsOfValue(value) <= smallUnitsMax,
 };
@@ -134,7 +151,7 @@ export class Registers {
       return { done: false, value: register === undefined ? null : register.value, version: current };
     }
     const version = this.#rules.versionOfWrite(index);
-    this.#set(key, register, registerOf(key, value, version));
+    this.#set(key, register, { value, version, hash: hashOf(key, value, version) });
     if (session > 0) this.ephemeral.attach(key, session);
     else if (this.#rules.writeDetachesKey()) this.ephemeral.detach(key);
     effects.changed?.({ type: 'put', index, key, value }, session);
