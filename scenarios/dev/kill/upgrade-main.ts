@@ -2,6 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { mixedQuotaRun } from './mixed-quota-run.ts';
 import { upgradeRun } from './upgrade-run.ts';
 
 const [, , release, ...more] = process.argv;
@@ -15,7 +16,10 @@ const folder = mkdtempSync(join(tmpdir(), 'stormglass-upgrade-'));
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 let problems: readonly string[];
 try {
-  problems = await upgradeRun(resolve(release), folder, say);
+  problems = [
+    ...(await upgradeRun(resolve(release), folder, say)),
+    ...(await mixedQuotaRun(resolve(release), folder, say)),
+  ];
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
