@@ -111,8 +111,8 @@ export function formatBody(
   return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
 }
 
-export function nearMissLines({ nearMiss, finding }: ExplainedViolation): readonly string[] {
-  return nearMiss === undefined ? [] : hanging('  ', nearMissSentence(nearMiss, finding.property));
+export function nearMissLines({ nearMiss }: ExplainedViolation): readonly string[] {
+  return nearMiss === undefined ? [] : hanging('  ', nearMissSentence(nearMiss));
 }
 
 /** A trial has these lines in its details. */

@@ -1,6 +1,9 @@
-/** Tells why a failing run has faults or a client that its seed did not draw. */
-export function nearMissSentence(nearMiss: string, property: string): string {
-  if (property === 'progress')
-    return `This is a second run of the seed, with one more client, because the first run could not check progress: ${nearMiss}`;
+/**
+ * Tells why a failing run has faults or a client that its seed did not draw.
+ * @param nearMiss empty if the first run had none, but left progress undecided
+ */
+export function nearMissSentence(nearMiss: string): string {
+  if (nearMiss === '')
+    return 'This is a second run of the seed, with one more client. In the first run, no client sent a request after a healing, so progress could not be checked.';
   return `This is a second run of the seed. The first run came close to a violation, so Stormglass added faults aimed at that near miss: ${nearMiss}`;
 }

@@ -45,9 +45,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
       paragraph('  ', line, 3),
     ),
     ...causeLines(run),
-    ...(run.nearMiss === undefined
-      ? []
-      : paragraph('  ', nearMissSentence(run.nearMiss, finding.property), 4)),
+    ...(run.nearMiss === undefined ? [] : paragraph('  ', nearMissSentence(run.nearMiss), 4)),
   ];
   const frame = formatCode(run, sources, frameLinesMax, style);
   const before = [...top, ...apart(frame), ''];

@@ -113,8 +113,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   tap?(show: (observation: Observation, envelope: Envelope) => void): MessageTap;
   /** The same from the start of the run, if a property has `hearsProtocol`. @internal */
   protocolTap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
-  /** An operation that changes nothing, and that succeeds whenever a quorum works. @internal */
-  readonly harmlessRead?: unknown;
+  /** A write and a read that disturb no workload, and that succeed whenever a quorum works. @internal */
+  readonly probes?: readonly unknown[];
   /**
    * Draws the groups of a run, for a system that runs several on the same hosts. They never change during the
    * run. Observations must carry the number of the group, and its files must be in a folder with that name

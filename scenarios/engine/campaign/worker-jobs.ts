@@ -26,7 +26,7 @@ export async function testbedJob(
       return () => ({ type: 'planned', plan: planOf(scenario, request), seedEpoch });
     case 'second-run':
       return () => {
-        if (!hasSecondRuns(scenario) && scenario.system.harmlessRead === undefined)
+        if (!hasSecondRuns(scenario) && scenario.system.probes === undefined)
           return { type: 'second-run', nearMisses: {} };
         const options = {
           secondRuns: true,

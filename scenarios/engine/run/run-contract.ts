@@ -105,7 +105,8 @@ export interface SeedResult extends SeedOutcome {
   readonly data?: readonly FoundData[];
   /**
    * Set if the finding comes from a second run. The hash and the counts above are those of the first run,
-   * which has passed. To repeat the second run, pass its `plan` to `runSeed`.
+   * which has passed. To repeat the second run, pass its `plan` to `runSeed`. `nearMiss` is empty if the
+   * reason for it was that no client of the first run sent a request after a healing.
    */
   readonly secondRun?: { readonly nearMiss: string; readonly plan: ScenarioPlan; readonly hash: string };
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */

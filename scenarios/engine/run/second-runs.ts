@@ -161,7 +161,7 @@ function counted(result: SeedResult, more: Counters): SeedResult {
   return { ...result, counters: addCounters(result.counters, more) };
 }
 
-/** @param nearMiss a sentence about what the first run showed */
+/** @param nearMiss a sentence about the near miss of the first run; empty if it had none */
 export function withViolation(
   first: SeedResult,
   nearMiss: string,

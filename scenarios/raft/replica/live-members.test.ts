@@ -6,6 +6,7 @@ import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { acrossGroups, mix } from '../../engine/author/workload.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
+import { replace } from '../bugs/bug.ts';
 import { healing, safetyAndProgress } from '../catalogue/standards.ts';
 import { replicaGroups } from './replica-groups-system.ts';
 import { replica, type ReplicaParts } from './replica-system.ts';
@@ -36,6 +37,19 @@ function sending(change: (message: ClientMessage, leads: boolean) => ClientMessa
         if (changed !== null) ports.transport.send(to, changed);
       };
       const made: Replica = new Replica({ ...ports, transport: { send } }, options);
+      return made;
+    },
+  };
+}
+
+/** @param takes gets each message for a replica, and returns false to drop it */
+function receiving(takes: (message: ClientMessage) => boolean): ReplicaParts {
+  return {
+    make(ports, options) {
+      const made = new Replica(ports, options);
+      replace(made, 'receive', (receive) => (from, message) => {
+        if (takes(message as ClientMessage)) receive(from, message);
+      });
       return made;
     },
   };
@@ -76,6 +90,17 @@ test('a second run decides if no client asks anything after the healing', () => 
     findings: [{ property: 'progress' }],
     secondRun: { plan: { world: { clients: 3 } } },
   });
+
+  const ignoresWrites = receiving(({ type }) => type !== 'request');
+  expect(rulesBroken(quiet({ process: replica({}, ignoresWrites), workload }))).toEqual(['no-success']);
+
+  const diesOfReads = receiving(({ type }) => {
+    if (type === 'read') throw new Error('cannot read');
+    return true;
+  });
+  expect(runSeed(quiet({ process: replica({}, diesOfReads), workload }), 1).findings).toMatchObject([
+    { property: 'process-alive' },
+  ]);
 });
 
 test('a leader that loses its quorum during a transfer responds to the request', () => {

@@ -34,7 +34,14 @@ import { isTurn, LockTasks } from './lock-tasks.ts';
 import type { Ask, ClientProcess, Done, System, Waits } from '../../engine/author/scenario.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
-import { clientOptionsOf, configure, optionsOf, rhoOf, timingsOf } from './replica-configuration.ts';
+import {
+  clientOptionsOf,
+  configure,
+  optionsAt,
+  optionsOf,
+  rhoOf,
+  timingsOf,
+} from './replica-configuration.ts';
 import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
 import { checkReplicaOptions, drawRules } from './replica-numbers.ts';
 import { ProtocolTap } from './protocol-tap.ts';
@@ -262,6 +269,9 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   }
 }
 
+/** A delete goes through the log like any write, but no limit or quota refuses it. */
+const probes = ['delete', 'get'].map((f) => ({ f, key: 'progress-probe' }));
+
 const frames = new BytePool();
 /** Frames share blocks, as on a real host, because an ArrayBuffer for each costs more than encoding it. */
 const pooledCodec: Codec = { ...replicaCodec, encode: (message) => frames.copyOf(writeFrame(message)) };
@@ -297,7 +307,7 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     },
     knobs: replicaKnobs(draws, parts.options),
     process(ports, configuration) {
-      const options = optionsOf(configuration, parts.options ?? {}, ports.servers);
+      const options = optionsAt(ports, configuration, parts.options);
       return configuration.removedEnd === true
         ? endWhenRemoved(ports, (own) => make(own, options))
         : make(ports, options);
@@ -310,8 +320,8 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     tap: (show) => new ReplicaTap(show),
     protocolTap: (show, configuration) =>
       new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
-    // Another machine may not know this operation.
-    ...(parts.options?.machine === undefined && { harmlessRead: { f: 'get', key: 'progress' } }),
+    // Another machine may not know these operations.
+    ...(parts.options?.machine === undefined && { probes }),
     rotsAtOnce: 'snapshot-',
     selectors: () => new CoordinationSelectors(),
     planted: (replaced) => replica(draws, replaced),
