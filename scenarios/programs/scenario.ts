@@ -5,6 +5,7 @@
 import { addCounters } from '../../reports/result/counters.ts';
 import { scenario as plainScenario } from '../engine/author/define.ts';
 import type { Scenario, ScenarioSpec, System, WrittenSpec } from '../engine/author/scenario.ts';
+import { plainPlans } from '../engine/author/vary.ts';
 import './extensions.ts';
 import { withRuntime } from './runtime/runtime.ts';
 import { Experiments, experimentsBehind } from './schedule/experiments.ts';
@@ -47,6 +48,7 @@ export function scenario(written: WrittenSpec): Scenario {
   const planners = [...faults, ...plain.properties];
   const experiments: Experiments = new Experiments(planners, { scenario: defined, drawn: plain.plan });
   experimentsBehind.set(defined.plan, experiments);
+  plainPlans.set(defined.plan, plainPlans.get(plain.plan) ?? defined.plan);
   return defined;
 }
 

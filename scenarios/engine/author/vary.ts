@@ -58,7 +58,7 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
 }
 
 /** For the function `plan` of a varied scenario, the one without variation. Copies of a scenario share it. */
-const plainPlans = new WeakMap<Scenario['plan'], Scenario['plan']>();
+export const plainPlans = new WeakMap<Scenario['plan'], Scenario['plan']>();
 
 /** @throws ScenarioError if a fault class of the scenario has the id of an extra one */
 export function withVariation(

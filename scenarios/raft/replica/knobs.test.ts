@@ -15,6 +15,7 @@ import { mix } from '../../engine/author/workload.ts';
 import { describeScenario } from '../../engine/project/load-scenario.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { shrinkRepro } from '../../engine/shrink/shrink-repro.ts';
+import { scenario as exportedScenario } from '../../programs/scenario.ts';
 import { replicaKnobs } from './knobs.ts';
 import type { ReplicaConfiguration } from './replica-configuration.ts';
 import { replica } from './replica-system.ts';
@@ -39,7 +40,8 @@ describe('a scenario with vary', () => {
   test('runs seed 1 as it is written, and can give back its plain plans', () => {
     expect(varied().plan(1)).toEqual(scenario(spec).plan(1));
     expect(varied().plan(2)).not.toEqual(scenario(spec).plan(2));
-    expect(asWritten(varied()).plan(2)).toEqual(scenario(spec).plan(2));
+    for (const make of [scenario, exportedScenario])
+      expect(asWritten(make({ ...spec, vary: true })).plan(2)).toEqual(scenario(spec).plan(2));
   });
 
   test('draws other options than a scenario with another name', () => {
