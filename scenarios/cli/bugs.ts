@@ -50,7 +50,9 @@ export async function bugs(args: ArgumentsOf<'bugs'>, outlet: Outlet): Promise<n
   const hunts = args['only-catalogue'] ? [] : huntInOwnScenarios(wanted, outlet);
   const detections = await huntInCatalogue(wanted, first, outlet);
   if (args.json) outlet.document({ hunts, detections });
-  const isFine = hunts.every(({ caught, withoutIt }) => caught !== null && withoutIt.length === 0);
+  const isFine =
+    hunts.every(({ caught, withoutIt }) => caught !== null && withoutIt.length === 0) &&
+    detections.every(({ failsWithoutIt }) => !failsWithoutIt);
   return isFine ? exitCodes.held : exitCodes.violated;
 }
 
@@ -68,9 +70,12 @@ async function huntInCatalogue(
     const detection = await timeDetection(id, first);
     detections.push(detection);
     const { property = 'not caught in time', scenario = '', seed = '' } = detection.caught ?? {};
-    outlet.say([row(id, property, scenario, `${seed}`, detection.cpuSeconds.toFixed(1))]);
+    const warning = detection.failsWithoutIt ? ['  this seed also fails without the bug'] : [];
+    outlet.say([row(id, property, scenario, `${seed}`, detection.cpuSeconds.toFixed(1), ...warning)]);
   }
-  const times = detections.map(({ caught, cpuSeconds }) => (caught === null ? Infinity : cpuSeconds));
+  const times = detections.map(({ caught, failsWithoutIt, cpuSeconds }) =>
+    caught === null || failsWithoutIt ? Infinity : cpuSeconds,
+  );
   const within = (seconds: number): number => times.filter((time) => time < seconds).length;
   const middle = median(times) ?? Infinity;
   outlet.say([

@@ -189,7 +189,9 @@ describe('bugs', () => {
     const { hunts } = JSON.parse(out) as { hunts: { bug: string; caught: { property: string } | null }[] };
     expect(hunts).toHaveLength(3);
     expect(hunts[0]).toMatchObject({ bug: 'truncate-on-match', withoutIt: [] });
-    expect(JSON.parse(out).detections).toMatchObject([{ bug: 'truncate-on-match', caught: { seed: 1 } }]);
+    expect(JSON.parse(out).detections).toMatchObject([
+      { bug: 'truncate-on-match', caught: { seed: 1 }, failsWithoutIt: false },
+    ]);
     expect(err).toContain('In the whole catalogue, as with run --fail-fast --workers 1 --first 1:');
     expect(code).toBe(0);
   });

@@ -7,6 +7,8 @@ import type { FoundViolation } from '../engine/campaign/campaign-options.ts';
 import { describeSources } from '../engine/campaign/describe-sources.ts';
 import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { acquireWorker, stopReleasedWorkers } from '../engine/campaign/worker-thread.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
+import { variedBySeed } from '../raft/bugs/catch.ts';
 
 export const DETECTION_SECONDS_MAX = 60;
 
@@ -19,6 +21,8 @@ export interface Detection {
     readonly scenario: string;
     readonly seed: number | undefined;
   } | null;
+  /** The run that has caught it fails anyway, so it proves nothing about this bug. */
+  readonly failsWithoutIt: boolean;
 }
 
 export async function timeDetection(bug: string, first: number): Promise<Detection> {
@@ -34,7 +38,9 @@ export async function timeDetection(bug: string, first: number): Promise<Detecti
   try {
     const found = await firstViolation(bug, first, limit.signal);
     const caught = found && { property: found.finding.property, scenario: found.scenario, seed: found.seed };
-    return { bug, cpuSeconds: cpuSeconds(), caught };
+    const measured = { bug, cpuSeconds: cpuSeconds(), caught };
+    const control = caught?.seed === undefined ? null : runSeed(variedBySeed(caught.scenario), caught.seed);
+    return { ...measured, failsWithoutIt: control !== null && control.findings.length > 0 };
   } finally {
     clearInterval(timer);
     // The next bug gets a new worker, because a user also waits while V8 optimizes the code.
