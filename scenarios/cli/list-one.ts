@@ -33,7 +33,7 @@ function howToChange(): string {
 }
 
 export function formatOne({ ref, name, summary, reach, ofPrograms, details }: ScenarioDescription): string[] {
-  const { nodes, clients, durationMs, properties, faults } = details!;
+  const { nodes, clients, durationMs, properties, faults, addedFaults = [] } = details!;
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
   const bug = file === null && splitName(name).base === name ? plantedId(name) : undefined;
   const seeds = bug === undefined ? '--seeds 20' : `--seed ${knownSeedOf(bug).seed}`;
@@ -47,6 +47,9 @@ export function formatOne({ ref, name, summary, reach, ofPrograms, details }: Sc
       ? []
       : [`${label('duration')}${duration(durationMs * 1_000)} of virtual time in which faults may start`]),
     ...table('Faults', faults),
+    ...(addedFaults.length === 0
+      ? []
+      : ['', ...hanging('  ', `Some seeds also add these faults: ${addedFaults.join(', ')}.`)]),
     ...table('Properties', properties),
     ...table('Coverage goals', reach, goalsIntroduction),
     '',

@@ -54,8 +54,16 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
   };
 }
 
-function detailsOf({ nodes, clients, spec, properties, faults }: Scenario): ScenarioDetails {
+function detailsOf({
+  nodes,
+  clients,
+  spec,
+  properties,
+  faults,
+  extraFaults = [],
+}: Scenario): ScenarioDetails {
   return {
+    ...(spec?.vary === true && { addedFaults: extraFaults.map(({ id }) => id) }),
     nodes,
     clients,
     durationMs: spec?.durationMs,

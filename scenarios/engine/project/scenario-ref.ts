@@ -70,4 +70,6 @@ export interface ScenarioDetails {
   readonly durationMs: number | undefined;
   readonly properties: readonly { readonly name: string; readonly sentence: string }[];
   readonly faults: readonly { readonly name: string; readonly sentence: string }[];
+  /** The ids of the faults that some seeds add. */
+  readonly addedFaults?: readonly string[];
 }

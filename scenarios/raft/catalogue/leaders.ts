@@ -10,13 +10,14 @@ import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { leaderChurn } from '../../../sim/nemesis/leader-churn.ts';
 import { slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { harmlessFaults } from '../../engine/author/harmless-faults.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { mix } from '../../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 
 export const leaders: readonly Scenario[] = [
-  /** A violation here needs no fault. */
+  /** A violation here needs no host to fail. */
   replicated({
     name: 'steady-state',
     summary: 'The baseline: only a little message loss, with random cluster sizes, workloads and limits.',
@@ -24,6 +25,7 @@ export const leaders: readonly Scenario[] = [
     clients: [1, 6],
     durationMs: 10_000,
     workload: mix({ put: 4, get: 5, delete: 1, cas: 2 }),
+    extraFaults: harmlessFaults,
     reach: ['leader-elected', 'snapshot-taken', 'proposal-refused', 'redirected', 'healed'],
   }),
   /**
