@@ -111,3 +111,22 @@ test.each([
   commit(observed, 0, 9);
   expect(observed.findings.map(({ rule }) => rule)).toEqual(rules);
 });
+
+test('members that a snapshot has replaced are no violation once the server goes by later ones', () => {
+  const observed = run();
+  configure(observed, 0, 4, [0], [0, 1, 2]).apply(1, 4, 2, { entry: 'noop' });
+  observed.see(0, { kind: 'snapshotRestored', index: 8, term: 2, digest: 0, from: 'leader', file: '' });
+  observed.see(0, { kind: 'membersChanged', since: 5, voters: [0], outgoing: [0, 1, 2], learners: [] });
+  commit(observed, 0, 9);
+  expect(observed.findings).toEqual([]);
+});
+
+test.each([
+  [3, []],
+  [4, ['outdated-members']],
+])('a server without the members of entry 4 knows that entry %i is committed', (index, rules) => {
+  const observed = run();
+  commit(configure(observed, 0, 4, [0], [0, 1, 2]), 0, 4);
+  commit(observed, 1, index).end();
+  expect(observed.findings.map(({ rule }) => rule)).toEqual(rules);
+});

@@ -4,7 +4,7 @@
  * is the joint configuration of both. A leader appends the next one when the one before is committed: else
  * there might be three at once.
  */
-import { evidence, side } from '../finding.ts';
+import { evidence, side, type Violation } from '../finding.ts';
 import type { EntryKind, Envelope, ObservationOf } from '../../core/observe.ts';
 import { judgedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
@@ -32,8 +32,13 @@ export const configurationOrder: Property = {
     /** By server: the entry of the members that it goes by, and the end of its log; −1: unknown. */
     const inForce: number[] = Array.from({ length: context.hosts }, () => 0);
     const ends: number[] = Array.from({ length: context.hosts }, () => -1);
+    /** The servers whose log a snapshot has replaced since they last reported members or a commit. */
+    const replaced = new Set<number>();
     /** By index: the kind of each entry that any server has applied. */
     const appliedKinds: EntryKind[] = [];
+
+    /** It is reported at the end of the run, because a finding of the harm that it does says more. */
+    let outdated: Violation | undefined;
 
     const format = ({ voters, outgoing, learners }: Configuration): string => {
       const all = (hosts: readonly number[]): string => hosts.map(nameOf).join(', ');
@@ -71,6 +76,23 @@ export const configurationOrder: Property = {
       });
     };
 
+    /** A server that knows of a commit has all configurations up to there, in its log or from a snapshot. */
+    const outdatedAt = (o: ObservationOf<'committed'>, e: Envelope): Violation | undefined => {
+      const since = inForce[e.node] ?? 0;
+      const missed = committed.findLast((one) => one.since <= o.index);
+      if (missed === undefined || missed.since <= since) return undefined;
+      const who = nameOf(e.node);
+      const own = since === 0 ? 'the founding members' : `the members of entry ${since}`;
+      return {
+        rule: 'outdated-members',
+        message: `${who} knows that entry ${o.index} is committed, but still goes by ${own}. Entry ${missed.since} has changed them to ${format(missed)}.`,
+        about: { entry: missed.since },
+        expected: side(format(missed), `These members are committed at entry ${missed.since}.`, missed.since),
+        observed: side(own, `${who} goes by these.`, since),
+        evidence: [evidence(o, e, `committed up to ${o.index}, with ${own}`)],
+      };
+    };
+
     const judge = (one: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
       judged.count += 1;
       judgeEntry(one, o, e);
@@ -106,7 +128,10 @@ export const configurationOrder: Property = {
         },
         snapshotRestored({ index, from }, { node }) {
           // A leader's snapshot replaces the whole log.
-          if (from === 'leader') pending[node] = 0;
+          if (from === 'leader') {
+            pending[node] = 0;
+            replaced.add(node);
+          }
           ends[node] = from === 'leader' ? index : Math.max(index, ends[node]!);
         },
         applied({ index, entry }) {
@@ -140,6 +165,7 @@ export const configurationOrder: Property = {
         membersChanged({ since, voters, outgoing, learners }, { node }) {
           // An older one is back when a newer one was truncated.
           inForce[node] = since;
+          if (replaced.delete(node)) logs[node] = [];
           const log = logs[node]!;
           while (log.length > 0 && log.at(-1)!.since >= since) log.pop();
           // A host that stands by does not know the members yet.
@@ -147,10 +173,15 @@ export const configurationOrder: Property = {
         },
         committed(o, e) {
           judgeHeld(`committed up to ${o.index}`, o, e);
+          replaced.delete(e.node);
           if (pending[e.node]! <= o.index) pending[e.node] = 0;
           const log = logs[e.node]!;
           while (log.length > 0 && log[0]!.since <= o.index) judge(log.shift()!, o, e);
+          outdated ??= outdatedAt(o, e);
         },
+      },
+      end() {
+        if (outdated !== undefined) context.fail(outdated);
       },
     };
   },
