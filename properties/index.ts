@@ -65,7 +65,7 @@ export { waitNotEarly } from './raft/coordination/wait-not-early.ts';
 export { workUnderLease } from './raft/coordination/work-under-lease.ts';
 export { agentProperties, barrierProperties, lockProperties, raftSafety } from './raft/groups.ts';
 export * from './raft/coordination/merge-laws.ts';
-export * from './progress.ts';
+export { progress } from './progress.ts';
 export { lostUpdates, type LostUpdatesOptions } from './services/lost-updates.ts';
 export { allDone, type AllDoneOptions } from './notes/all-done.ts';
 export { atMostHolders, type AtMostHoldersOptions } from './notes/at-most-holders.ts';

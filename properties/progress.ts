@@ -32,9 +32,11 @@ export const progress: Property = {
   watch: watchProgress,
 };
 
-/** Only the rules for each member, for scenarios in which operations of clients may rightly fail. */
+/** Only the rules for each member, for built-in scenarios in which operations of clients may rightly fail. */
 export const progressOfMembers: Property = {
   ...progress,
+  sentence:
+    'Once the faults have ended, each member of the group answers or refuses every request, and applies the committed entries. In this scenario, the operations of clients need not succeed.',
   watch(context) {
     const group = new HealedGroup(context);
     const members = watchEachMember(context, group);

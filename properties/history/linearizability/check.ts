@@ -31,7 +31,7 @@ export interface CheckOptions {
   readonly maxStates?: number;
   /**
    * Search even if a witness was found, to test the checker itself. If that search uses up its share of the
-   * budget (a quarter), the witness still decides.
+   * budget (a quarter, and at most 100,000 states), the witness still decides.
    */
   readonly searchAnyway?: boolean;
   /**

@@ -1,5 +1,4 @@
 /** Watches, listings, ephemeral keys and elections among clients. */
-import { progressOfMembers } from '../../../properties/progress.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { agentProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
@@ -20,7 +19,7 @@ import { replicated } from './standards.ts';
  * Progress of single operations is not judged: who ends a session does not learn how its other requests
  * ended. The properties of watches and observers judge that these catch up after the healing.
  */
-const properties = [...raftSafety, ...agentProperties, deadlineNotLate, limitsExact, progressOfMembers];
+const properties = [...raftSafety, ...agentProperties, deadlineNotLate, limitsExact];
 
 const edges = [smallLimits({ keys: [1, 10] }), oldestWatches, longestTexts];
 

@@ -3,7 +3,6 @@
  */
 import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
 import { barrierWithSessionsOf } from '../../../properties/history/linearizability/models/barrier.ts';
-import { progressOfMembers } from '../../../properties/progress.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
@@ -18,7 +17,7 @@ import { crowds, manyKeys, manyLocks, manyMembers, manyWriters } from '../replic
 import { lockTurns } from '../replica/lock-workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { endingSessions, withQuietClients } from '../replica/session-workload.ts';
-import { lockSafetyWithSessionsOf, replicated } from './standards.ts';
+import { lockSafetyWithSessionsOf, replicated, shortHealing } from './standards.ts';
 
 export const coordination: readonly Scenario[] = [
   /**
@@ -95,15 +94,12 @@ export const coordination: readonly Scenario[] = [
       clientFaults({ everyMs: [2_000, 6_000], lastMs: [11_000, 16_000], pause: 1 }),
       crashes({ everyMs: [3_000, 9_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
-    properties: [
-      ...lockSafetyWithSessionsOf(10_000_000).filter(({ id }) => id !== 'progress'),
-      progressOfMembers,
-    ],
+    properties: lockSafetyWithSessionsOf(10_000_000).filter(({ id }) => id !== 'progress'),
     reach: ['session-closed', 'session-expired', 'session-lost-at-work', 'waiter-died', 're-elected'],
   }),
   /**
    * Off-by-one mistakes show only at a limit, and some only after a restart. The histories of locks and
-   * barriers are not searched, because hundreds of requests are open at once. Progress is not judged: a full
+   * barriers are not searched, because hundreds of requests are open at once. Operations need not succeed: a full
    * group refuses requests.
    */
   scenario({
@@ -113,6 +109,7 @@ export const coordination: readonly Scenario[] = [
     nodes: 3,
     clients: [5, 7],
     durationMs: 15_000,
+    ...shortHealing,
     process: replica({
       snapshotEvery: [30, 300],
       keptBehind: [0, 20],

@@ -60,7 +60,7 @@ const subjects = [
 /** A scenario whose promises depend on its faults names its own `extraFaults`. */
 function withVary({ name, spec }: Scenario): Scenario {
   assert(spec !== undefined, () => `${name} was not made by scenario()`);
-  return scenario({ vary: true, extraFaults, ...spec, properties: withMessageCheckers(spec.properties) });
+  return scenario({ vary: true, extraFaults, ...spec, properties: withMessageCheckers(spec) });
 }
 
 /** All scenarios of the package, in the order in which they run. */

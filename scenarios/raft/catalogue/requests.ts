@@ -18,13 +18,14 @@ import {
   secondThoughts,
 } from '../replica/request-workloads.ts';
 import { memberProperties } from './members.ts';
-import { barrierSafety, lockSafety, safety } from './standards.ts';
+import { barrierSafety, lockSafety, safety, shortHealing } from './standards.ts';
 
 /** Servers often restart from a snapshot, or get one, so that every odd state also passes through one. */
 const fromSnapshots = {
   nodes: 3,
   clients: [3, 4],
   durationMs: 30_000,
+  ...shortHealing,
   process: replica({ snapshotEvery: [5, 40], keptBehind: 0 }),
   faults: [
     crashes({ everyMs: [1_500, 5_000], downMs: [200, 1_500], leader: 0.3 }),
@@ -32,7 +33,7 @@ const fromSnapshots = {
   ],
 } as const;
 
-/** Progress is not checked in these scenarios, because a client may wait for something that nobody does. */
+/** Operations need not end in these scenarios, because a client may wait for something that nobody does. */
 const isSafety = ({ id }: { readonly id: string }): boolean => id !== 'progress';
 
 export const requests: readonly Scenario[] = [
@@ -79,6 +80,7 @@ export const requests: readonly Scenario[] = [
     nodes: 3,
     clients: [2, 5],
     durationMs: 20_000,
+    ...shortHealing,
     network: { delay: { minUs: 20_000, maxUs: 30_000, tailPpm: 0, tailMaxUs: 0 } },
     process: replica({ batchEntries: [8, 64], uncommittedBytes: 16_777_216, batchBytes: 262_144 }),
     workload: drawnRequests('open', 250, secondThoughts),

@@ -5,8 +5,9 @@ import { anyRegister } from '../../../properties/history/linearizability/models/
 import { barrierWithSessionsOf } from '../../../properties/history/linearizability/models/barrier.ts';
 import { lockWithSessionsOf } from '../../../properties/history/linearizability/models/lock.ts';
 import { siblings } from '../../../properties/history/linearizability/models/siblings.ts';
-import { progress } from '../../../properties/progress.ts';
+import { progress, progressOfMembers } from '../../../properties/progress.ts';
 import type { Property } from '../../../properties/property.ts';
+import { commitsAcknowledged } from '../../../properties/raft/commits-acknowledged.ts';
 import { causality } from '../../../properties/raft/coordination/causality.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
@@ -99,11 +100,20 @@ export const siblingSafety: readonly Property[] = [
 
 /**
  * Adds the checkers that read the messages of the core. A scenario that checks that sessions end in time also
- * checks that they do not end without a cause.
+ * checks that they do not end without a cause. One with a healing checks at least that each member responds.
  */
-export function withMessageCheckers(properties: readonly Property[]): readonly Property[] {
+export function withMessageCheckers({ properties, healMs }: ScenarioSpec): readonly Property[] {
+  const ofMembers = healMs === undefined || properties.includes(progress) ? [] : [progressOfMembers];
   const ofSessions = properties.includes(deadlineNotLate) ? [sessionKept] : [];
-  return [...properties, ...ofSessions, replicationAdvances, votersWait, readsConfirmed];
+  return [
+    ...properties,
+    ...ofMembers,
+    ...ofSessions,
+    replicationAdvances,
+    commitsAcknowledged,
+    votersWait,
+    readsConfirmed,
+  ];
 }
 
 /** Each phase is long enough to judge an operation that a client would give up on after 5 s. */
@@ -111,6 +121,9 @@ export const healing = {
   progressBoundMs: 5_000,
   healMs: { quorum: 6_000, all: 6_000 },
 } as const;
+
+/** For scenarios in which operations may rightly fail: long enough to see that a member stays silent. */
+export const shortHealing = { progressBoundMs: 2_000, healMs: { quorum: 0, all: 4_000 } } as const;
 
 /**
  * A scenario of the package's own replica. What it leaves out is the usual: three to five servers, two to

@@ -8,6 +8,7 @@ import type { WatchClient } from '../../../core/client/watch.ts';
 import type { WatchSubject } from '../../../core/machine/change.ts';
 import type { Ports } from '../../../core/ports.ts';
 import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
+import { replicaKnobs } from './knobs.ts';
 import { OldestPosition } from './oldest-position.ts';
 import { replica } from './replica-system.ts';
 import type { ReplicaDraws } from './replica-configuration.ts';
@@ -136,6 +137,7 @@ export function agents(draws: ReplicaDraws, watchHistory: number, parts: Replica
   });
   return {
     ...system,
+    knobs: replicaKnobs(draws, parts.options, { watchHistory }),
     process: (ports, configuration, groups) =>
       system.process(ports, { watchHistory, ...configuration }, groups),
     client: (ports, configuration, done, ...rest) =>

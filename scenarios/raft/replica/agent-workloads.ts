@@ -41,7 +41,9 @@ export function presence(thinkMs: Range): Workload {
     // The last key is written seldom, so its watches must move on without changes.
     const key = oneOf(random.below(10) === 0 ? keys : keys.slice(0, -1), random);
     const chance = random.below(100);
-    if (chance < 25) return { f: 'put', key, value };
+    if (chance < 20) return { f: 'put', key, value };
+    // Shared keys are soon overwritten. Only a key of one writer is still there when its session expires.
+    if (chance < 25) return { f: 'putEphemeral', key: `a/1/${value}`, value };
     if (chance < 50) return { f: 'putEphemeral', key, value };
     if (chance < 58) return { f: 'putEphemeral', key, value, version: 0 };
     if (chance < 70) return { f: 'delete', key };

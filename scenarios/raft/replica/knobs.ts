@@ -82,6 +82,8 @@ const table: { readonly [N in Name]: Knob<Required<ReplicaConfiguration>[N]> } =
     fixedBy: 'electionMs',
   },
   preVoteUs: { usual: timings.preVoteUs, mild: [200_000], extreme: [5_000, 1_000_000] },
+  // A server that leads again and again shows what it keeps from its earlier terms.
+  firstServerLeads: { usual: false, mild: [true], fixedBy: 'electionMs' },
   snapshotRetryUs: { usual: timings.snapshotRetryUs, mild: [100_000], extreme: [1_000, 5_000_000] },
 
   readsAt: { usual: client.readsAt, mild: ['any'], extreme: ['log'] },
@@ -120,15 +122,22 @@ function openKnobs(draws: ReplicaDraws, options: ReplicaOptions): readonly Name[
     ...draws,
     ...options,
     ...options.limits,
-    ...(options.timings && timings),
+    ...(options.timings && { ...timings, firstServerLeads: false }),
   };
   return (Object.keys(table) as Name[]).filter(
     (name) => given[table[name].fixedBy ?? name] === undefined && given[optionOf(name)] === undefined,
   );
 }
 
-export function replicaKnobs(draws: ReplicaDraws, options: ReplicaOptions = {}): Knobs<ReplicaConfiguration> {
+/** @param ownDefaults values that this system has in place of the core's defaults */
+export function replicaKnobs(
+  draws: ReplicaDraws,
+  options: ReplicaOptions = {},
+  ownDefaults: Partial<ReplicaConfiguration> = {},
+): Knobs<ReplicaConfiguration> {
   const open = openKnobs(draws, options);
+  const usualOf = (name: Name): Required<ReplicaConfiguration>[Name] =>
+    ownDefaults[name] ?? table[name].usual;
   const fits = (before: ReplicaConfiguration, after: ReplicaConfiguration): boolean =>
     needs.every((holds) => holds(after, options) || !holds(before, options));
   return {
@@ -146,13 +155,13 @@ export function replicaKnobs(draws: ReplicaDraws, options: ReplicaOptions = {}):
     },
     turned: (configuration) =>
       open.flatMap((name) => {
-        const { usual } = table[name];
+        const usual = usualOf(name);
         const value = configuration[name] ?? usual;
         return value === usual ? [] : { name: optionOf(name), value, usual };
       }),
     reset(configuration, names) {
       const chosen = open.filter((name) => names.includes(optionOf(name)));
-      const reset = { ...configuration, ...Object.fromEntries(chosen.map((one) => [one, table[one].usual])) };
+      const reset = { ...configuration, ...Object.fromEntries(chosen.map((one) => [one, usualOf(one)])) };
       return fits(configuration, reset) ? reset : null;
     },
   };

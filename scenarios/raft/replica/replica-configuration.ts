@@ -7,7 +7,7 @@
  */
 import type { ClientConfig, ReadsAt } from '../../../core/client/client.ts';
 import { limits, sessionTtl, timings } from '../../../core/errors.ts';
-import type { Random } from '../../../core/ports.ts';
+import type { Ports, Random } from '../../../core/ports.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { defaultRhoPpm } from '../../../core/replica/replica.ts';
 import type { ReplicaTimings } from '../../../properties/property.ts';
@@ -72,6 +72,8 @@ export interface ReplicaConfiguration {
   readonly retryMinUs?: number;
   readonly retryMaxUs?: number;
   readonly announcesMembers?: boolean;
+  /** The first server has the shortest election timeouts, so it wins most elections. */
+  readonly firstServerLeads?: boolean;
   /** Reads are retried, and logs recovered, as up to release 0.8.0. Replaying such a repro sets it. */
   readonly formerCore?: boolean;
 }
@@ -265,6 +267,19 @@ export function optionsOf(
       ...more.limits,
     },
   };
+}
+
+/** The options of the replica on these ports. */
+export function optionsAt(
+  { node, servers }: Pick<Ports, 'node' | 'servers'>,
+  configuration: ReplicaConfiguration,
+  more: ReplicaOptions = {},
+): ReplicaOptions {
+  const options = optionsOf(configuration, more, servers);
+  if (configuration.firstServerLeads !== true || node !== servers[0]) return options;
+  const { electionMinUs, electionMaxUs } = { ...timings, ...options.timings };
+  const soonUs = electionMinUs + Math.ceil((electionMaxUs - electionMinUs) / 16);
+  return { ...options, timings: { ...options.timings, electionMaxUs: soonUs } };
 }
 
 export function timingsOf(configuration: ReplicaConfiguration, options: ReplicaOptions = {}): ReplicaTimings {

@@ -21,7 +21,7 @@ import { ProtocolTap } from './protocol-tap.ts';
 import { ReplicaTap } from './replica-tap.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { drawRange } from '../../engine/author/workload.ts';
-import { configure, optionsOf, timingsOf } from './replica-configuration.ts';
+import { configure, optionsAt, optionsOf, timingsOf } from './replica-configuration.ts';
 import { checkDraws, checkLimits, checkRules, ReplicaClient } from './replica-system.ts';
 import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
 import type { ReplicaParts, ReplicaSystem } from './replica-system.ts';
@@ -128,7 +128,7 @@ export function replicaGroups(
       parts.hostPorts?.(ports) ?? ports,
       all.filter(({ voters }) => voters.includes(ports.node)),
       (own, _group, hosts) => {
-        const process = make(own, { ...optionsOf(configuration, parts.options ?? {}, own.servers), hosts });
+        const process = make(own, { ...optionsAt(own, configuration, parts.options), hosts });
         return showsTraffic ? withTrafficShown(own, process) : process;
       },
       { sleeps, journalBytes },

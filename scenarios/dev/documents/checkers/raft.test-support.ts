@@ -366,7 +366,7 @@ export const membership: Section = {
     {
       id: 'configuration-order',
       promise:
-        'All servers commit the same sequence of configurations. Any majority of one configuration overlaps any majority of the next, because the voters change only through a joint configuration. A leader appends a new configuration only after the previous one is committed.',
+        'All servers commit the same sequence of configurations. Any majority of one configuration overlaps any majority of the next, because the voters change only through a joint configuration. A leader appends a new configuration only after the previous one is committed. A server that knows of a commit does not go by older members than that.',
       history: [
         [
           'The committed voters are n0, n1 and n2.',
@@ -525,6 +525,18 @@ export const protocolRules: Section = {
           'n1 restarts, and at once votes for n2.',
           (run) => run.restart(n1, { term: 1, votedFor: null, terms: [] }),
           see(n1, 'voted', { term: 2, candidate: n2 }),
+        ],
+      ],
+    },
+    {
+      id: 'commits-acknowledged',
+      promise:
+        'A leader commits an entry only after a quorum has acknowledged it to that leader in its current term. What it had heard in an earlier term does not count.',
+      history: [
+        ['n0 becomes the leader.', elected(n0, 1)],
+        [
+          'n0 commits entry 1 before any follower has acknowledged it.',
+          see(n0, 'committed', { index: 1, term: 1, leading: true }),
         ],
       ],
     },
