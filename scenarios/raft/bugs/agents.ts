@@ -2,10 +2,12 @@
 import { Client } from '../../../core/client/client.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import type { ChangeBatch } from '../../../core/machine/change.ts';
+import type { Machine } from '../../../core/machine/contract.ts';
+import { createMachine } from '../../../core/machine/machine.ts';
 import type { RegisterRules } from '../../../core/machine/registers/rules.ts';
 import { machineRules } from '../../../core/machine/rules.ts';
 import type { ReplicaParts } from '../replica/replica-system.ts';
-import { machineRule, type PlantedBug } from './bug.ts';
+import { machineRule, replace, type PlantedBug } from './bug.ts';
 
 function registerRule(rules: Partial<RegisterRules>): ReplicaParts {
   return machineRule({ registers: { ...machineRules.registers, ...rules } });
@@ -93,4 +95,26 @@ export const watchDropsRestOfEntry: PlantedBug = {
   scenarios: ['watches-over-failovers', 'agents-elect'],
   needsVariation: true,
   parts: { client: (config, random) => new OneChangePerEntry(config, random) },
+};
+
+function hidingExpiries(group: number): Machine {
+  const machine = createMachine(machineRules, group);
+  replace(machine, 'apply', (apply) => (index, command, effects) => {
+    if ((command as { readonly kind?: string }).kind !== 'expire') return apply(index, command, effects);
+    return apply(index, command, {
+      ...effects,
+      changed: ({ key }) => effects.observe({ kind: 'keyChanged', index, key, value: null, session: 0 }),
+    });
+  });
+  return machine;
+}
+
+/** A client that watches its peers never learns that one of them has died. */
+export const expiryDeletesUnwatched: PlantedBug = {
+  id: 'expiry-deletes-unwatched',
+  mistake: 'Watches do not hear of the ephemeral keys that are deleted when a session expires.',
+  source: 'etcd#195',
+  breaks: ['watch-gapless'],
+  scenarios: ['watches-over-failovers', 'watches-fall-behind'],
+  parts: { options: { machine: hidingExpiries } },
 };

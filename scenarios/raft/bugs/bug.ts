@@ -26,8 +26,8 @@ export interface PlantedBug {
   /** Names of the catalogue's scenarios that show it, the likeliest first. */
   readonly scenarios: readonly string[];
   /**
-   * Whether it needs what seeds add to those scenarios, such as an unusual option. The other bugs run in their
-   * scenarios as written, so a new knob does not move their known seeds.
+   * Whether it needs what seeds add to those scenarios, such as an unusual option. The other bugs run in
+   * their scenarios as written, so a new knob does not move their known seeds.
    */
   readonly needsVariation?: true;
   readonly parts: ReplicaParts;

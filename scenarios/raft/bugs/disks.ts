@@ -1,7 +1,7 @@
 /** Mistakes with disks: what is not durable yet, and what has rotted. */
 import { Replica } from '../../../core/replica/replica.ts';
-import { raftRule, replace, type PlantedBug } from './bug.ts';
-import { goodPart, misreadSegments, reviveTruncatedTail } from './misread-log.ts';
+import { raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
+import { goodPart, logOnDisk, misreadSegments, reviveTruncatedTail } from './misread-log.ts';
 
 /** The acknowledgement counts towards a majority, although a power cut can still lose the entry. */
 export const followerAcksBeforeFsync: PlantedBug = {
@@ -154,6 +154,41 @@ export const replayRevivesTruncatedTail: PlantedBug = {
     make(ports, options) {
       reviveTruncatedTail(ports);
       return new Replica(ports, options);
+    },
+  },
+};
+
+/** A replica that restarts before its next write can vote again in the same term. */
+export const newSegmentLacksVote: PlantedBug = {
+  id: 'new-segment-lacks-vote',
+  mistake: 'The file that replaces the log at a compaction has the term, but not the vote.',
+  source: 'etcd#1826',
+  breaks: ['vote-once'],
+  scenarios: ['leader-crash', 'follower-behind-snapshot'],
+  // Raft hands each batch its vote. The replica asks for it only when it replaces the log.
+  parts: tamperedRaft((_s, node) => Object.defineProperty(node, 'votedFor', { value: -1 })),
+};
+
+/** A replica that crashed while it installed a snapshot believes in commits beyond the end of its log. */
+export const logBehindSnapshotKept: PlantedBug = {
+  id: 'log-behind-snapshot-kept',
+  mistake: 'Recovery keeps a log that ends before the newest snapshot.',
+  source: 'canonical/raft#199, ClickHouse#31150',
+  breaks: ['process-alive', 'committed-durable'],
+  scenarios: ['torn-tail'],
+  needsVariation: true,
+  parts: {
+    make(ports, options) {
+      const found = logOnDisk(ports);
+      const keepsLog = tamperedRaft((s) => {
+        const { base = Infinity, baseTerm = 0, entries = [] } = found() ?? {};
+        const lastIndex = base + entries.length;
+        if (lastIndex >= s.log.base) return;
+        s.log.reset(lastIndex, entries.at(-1)?.term ?? baseTerm);
+        s.issuedIndex = lastIndex;
+        s.durableIndex = lastIndex;
+      });
+      return new Replica(ports, { ...options, ...keepsLog.options });
     },
   },
 };

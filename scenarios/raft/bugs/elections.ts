@@ -1,5 +1,8 @@
 /** Mistakes in elections: votes, terms, pre-vote, and how leadership ends. */
-import { raftRule, tamperedRaft, type PlantedBug } from './bug.ts';
+import { never } from '../../../core/never.ts';
+import { isVoter } from '../../../core/raft/quorum.ts';
+import type { Transfer } from '../../../core/raft/transfer.ts';
+import { raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
 
 /**
  * A voter that crashes after its reply and before its disk has written forgets the vote and its term. Then it
@@ -194,5 +197,29 @@ export const restartedVoterBreaksLease: PlantedBug = {
   needsVariation: true,
   parts: tamperedRaft((s) => {
     s.quietUntil -= s.timings.electionMinUs;
+  }),
+};
+
+/** After one lost message, the leader refuses all writes, and its heartbeats prevent an election. */
+export const transferNeverEnds: PlantedBug = {
+  id: 'transfer-never-ends',
+  mistake: 'A transfer of the leadership sends its TimeoutNow once, and has no time limit.',
+  source: 'openraft#1747',
+  breaks: ['progress'],
+  scenarios: ['transfer-storm'],
+  parts: tamperedRaft((s) => {
+    let transfer: Transfer | null = null;
+    let hasSent = false;
+    Object.defineProperty(s, 'transfer', {
+      get: () => transfer,
+      set(next: Transfer | null) {
+        transfer = next !== null && isVoter(s.members, s.id) ? { ...next, deadline: never } : next;
+        hasSent = false;
+      },
+    });
+    replace(s.outbox, 'add', (add) => (to, message) => {
+      if (message.type !== 'timeoutNow' || !hasSent) add(to, message);
+      if (message.type === 'timeoutNow') hasSent = true;
+    });
   }),
 };

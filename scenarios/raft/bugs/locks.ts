@@ -316,3 +316,19 @@ export const reaperSleepsPastShorterLease: PlantedBug = {
   needsVariation: true,
   parts: { options: { deadlines: (rhoPpm) => new Oversleeping(rhoPpm) } },
 };
+
+/** If the response is late, the client still works when the group has given the lock to the next one. */
+export const leaseCountedFromAnswer: PlantedBug = {
+  id: 'lease-counted-from-answer',
+  mistake: 'A client counts its lease from the arrival of the response, not from the sending of its request.',
+  source: 'curator#980',
+  breaks: ['work-under-lease'],
+  scenarios: ['lease-drift', 'turns-under-lock'],
+  parts: {
+    holder(lock) {
+      replace(lock, 'completed', (completed) => (nowUs, id, outcome, value, session, sent) => {
+        completed(nowUs, id, outcome, value, session, { ...sent, firstUs: nowUs });
+      });
+    },
+  },
+};

@@ -287,3 +287,15 @@ export const truncatedMembersStay: PlantedBug = {
   needsVariation: true,
   parts: tamperedRaft(({ memberLog }) => replace(memberLog, 'truncateFrom', () => () => false)),
 };
+
+/** The replica counts the majorities of a group that no longer exists. */
+export const installKeepsOldMembers: PlantedBug = {
+  id: 'install-keeps-old-members',
+  mistake: 'A follower that installs a snapshot does not take over the members in it.',
+  source: 'ratis#253',
+  breaks: ['configuration-order', 'election-safety'],
+  scenarios: ['members-replaced', 'all-replaced-at-once'],
+  parts: tamperedRaft(({ memberLog }) =>
+    replace(memberLog, 'reset', () => (index) => memberLog.compactTo(index)),
+  ),
+};

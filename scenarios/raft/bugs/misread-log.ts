@@ -41,6 +41,20 @@ export function misreadSegments(
   });
 }
 
+/** @returns a function that gives the log that recovery has read, before any snapshot counts */
+export function logOnDisk(ports: LogPorts): () => ReadableLog | null {
+  const segments: SegmentBytes[] = [];
+  misreadSegments(ports, (segment) => {
+    segments.push(segment);
+    return segment.bytes;
+  });
+  return () => {
+    if (segments.length === 0) return null;
+    const log = readLog(segments, { group: ports.group, replica: ports.node }, () => null);
+    return log.verdict === 'corrupt' ? null : log;
+  };
+}
+
 /** The records before the first bad one. */
 function goodRecords({ file, bytes }: SegmentBytes, identity: WalIdentity): FoundRecord[] {
   const words = wordsOf(bytes);

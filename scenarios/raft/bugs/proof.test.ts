@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { agentProperties, changeAnswers, configurationOrder } from '../../../properties/index.ts';
 import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
+import { commitsAcknowledged } from '../../../properties/raft/commits-acknowledged.ts';
 import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
 import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../../properties/raft/leader-stays.ts';
@@ -31,6 +32,7 @@ const judged = [
   caughtUpFirst,
   sessionKept,
   replicationAdvances,
+  commitsAcknowledged,
   votersWait,
   readsConfirmed,
 ];

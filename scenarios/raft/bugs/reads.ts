@@ -133,3 +133,23 @@ export const answeredRoundsSurviveTerm: PlantedBug = {
   needsVariation: true,
   parts: tamperedRaft(({ reads: { answered } }) => replace(answered, 'fill', () => () => answered)),
 };
+
+/** Such a read gets the older commit index of that round, so a follower may serve it from a stale state. */
+export const readJoinsRoundInFlight: PlantedBug = {
+  id: 'read-joins-round-in-flight',
+  mistake: 'A read is confirmed by a round of heartbeats that was sent before the read arrived.',
+  source: 'tikv#7995',
+  breaks: ['reads-confirmed', 'linearizable-register'],
+  scenarios: ['follower-reads'],
+  parts: tamperedRaft(({ reads }, node) => {
+    replace(node, 'receive', (receive) => (now, from, m) => {
+      const last = reads.confirming.pop();
+      if (last !== undefined) {
+        const own = [...last.own, ...reads.own.splice(0)];
+        const questions = [...last.questions, ...reads.questions.splice(0)];
+        reads.confirming.push({ ...last, own, questions });
+      }
+      return receive(now, from, m);
+    });
+  }),
+};

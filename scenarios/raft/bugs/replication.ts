@@ -1,6 +1,7 @@
 /** Mistakes in how entries reach the followers, and how they are committed. */
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
+import type { Entry } from '../../../core/raft/entry.ts';
 import type { Append } from '../../../core/raft/messages.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { Replica } from '../../../core/replica/replica.ts';
@@ -318,6 +319,38 @@ export const appendBelowSnapshotRefused: PlantedBug = {
       const hintIndex = Math.max(0, m.prevIndex - 1);
       sendWhenTermDurable(s, from, answerToAppend(s, false, m.epoch, m.prevIndex, hintIndex, 0));
       return true;
+    });
+  }),
+};
+
+/** A follower that had acknowledged entries which were later replaced counts for their replacements. */
+export const matchSurvivesReelection: PlantedBug = {
+  id: 'match-survives-reelection',
+  mistake: 'A leader that is elected again keeps the matchIndex values of its earlier term.',
+  source: 'copycat#29',
+  breaks: ['commits-acknowledged', 'committed-durable'],
+  scenarios: ['leader-churn', 'leader-isolated'],
+  needsVariation: true,
+  parts: tamperedRaft(({ matchIndex }) => replace(matchIndex, 'fill', () => () => matchIndex)),
+};
+
+/** A follower writes the removed entries to its disk in place of the new ones. */
+export const entryCacheSurvivesTruncation: PlantedBug = {
+  id: 'entry-cache-survives-truncation',
+  mistake: 'The cache of the most recently used entries is not cleared when the log is truncated.',
+  source: 'cockroach#36383',
+  breaks: ['log-matching', 'committed-durable', 'state-machine-safety'],
+  scenarios: ['leader-churn', 'crash-during-fsync'],
+  parts: tamperedRaft(({ log }) => {
+    let cached: readonly Entry[] = [];
+    replace(log, 'endsWith', (endsWith) => (entries) => {
+      cached = entries;
+      endsWith(entries);
+    });
+    replace(log, 'slice', (slice) => (prevIndex, lastIndex) => {
+      const isCached = cached[0]?.index === prevIndex + 1 && cached.length === lastIndex - prevIndex;
+      if (!isCached) cached = slice(prevIndex, lastIndex);
+      return cached;
     });
   }),
 };

@@ -2,12 +2,13 @@
 import { Client } from '../../../core/client/client.ts';
 import type { ClientOperation, ClientOutputs } from '../../../core/client/client.ts';
 import { openNumbers } from '../../../core/machine/acknowledged.ts';
+import { createMachine } from '../../../core/machine/machine.ts';
 import { machineRules } from '../../../core/machine/rules.ts';
 import { windowPlaces } from '../../../core/machine/session-rules.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
-import type { DueDeadline } from '../../../core/machine/contract.ts';
+import type { DueDeadline, Machine } from '../../../core/machine/contract.ts';
 import { Deadlines } from '../../../core/machine/deadlines.ts';
-import { machineRule, type PlantedBug } from './bug.ts';
+import { machineRule, replace, type PlantedBug } from './bug.ts';
 
 /** Submits an operation again if its session has ended, as if it had never been sent. */
 class RepeatingClient extends Client {
@@ -113,4 +114,44 @@ export const readsSilenceKeepAlive: PlantedBug = {
   scenarios: ['waiters-die', 'deadlines-after-restarts'],
   needsVariation: true,
   parts: { client: (config, random) => new RenewingByReads(config, random) },
+};
+
+class NeverPostponed extends Deadlines {
+  override postponeSessions(): void {}
+}
+
+/** Clients that are alive lose their sessions and ephemeral keys as soon as the group is back. */
+export const sessionsExpireInOutage: PlantedBug = {
+  id: 'sessions-expire-in-outage',
+  mistake: 'The time of sessions goes on while the group has no quorum.',
+  source: 'atomix#35',
+  breaks: ['session-kept'],
+  scenarios: ['watches-over-failovers', 'agents-elect'],
+  needsVariation: true,
+  parts: { options: { deadlines: (rhoPpm) => new NeverPostponed(rhoPpm) } },
+};
+
+function forgettingBusy(group: number): Machine {
+  let remembers = true;
+  const sessions = { ...machineRules.sessions, answersFromMemory: () => remembers };
+  const machine = createMachine({ ...machineRules, sessions }, group);
+  replace(machine, 'apply', (apply) => (index, command, effects) => {
+    remembers = true;
+    const applied = apply(index, command, effects);
+    const value = applied.reply?.value as { readonly busy?: boolean } | null | undefined;
+    if (!applied.repeated || value?.busy !== true) return applied;
+    remembers = false;
+    return apply(index, command, effects);
+  });
+  return machine;
+}
+
+/** A client can be told that the lock is busy, and yet own it. */
+export const busyAnswerNotRemembered: PlantedBug = {
+  id: 'busy-answer-not-remembered',
+  mistake: 'The response that a lock is busy is not cached, so a retry of that request is executed again.',
+  source: 'hazelcast#15757',
+  breaks: ['exactly-once'],
+  scenarios: ['lock-storm', 'any-lock-request'],
+  parts: { options: { machine: forgettingBusy } },
 };

@@ -221,3 +221,19 @@ export const snapshotNeverRewinds: PlantedBug = {
     });
   }),
 };
+
+/** After one lost chunk, the follower stays behind until the term ends. */
+export const snapshotNeverRetried: PlantedBug = {
+  id: 'snapshot-never-retried',
+  mistake: 'A leader that sends a snapshot never notices that the transfer has failed.',
+  source: 'dgraph#2707',
+  breaks: ['progress', 'replication-advances'],
+  scenarios: ['snapshot-chunks', 'follower-behind-snapshot'],
+  parts: tamperedRaft((s, node) => {
+    replace(node, 'receive', (receive) => (now, from, m) => {
+      const progress = s.progress[from];
+      if (m.type === 'heartbeatReply' && progress?.mode === 'snapshot') progress.silentSince = 0;
+      return receive(now, from, m);
+    });
+  }),
+};
