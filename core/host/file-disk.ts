@@ -28,6 +28,8 @@ import { isFull } from './disk-advice.ts';
 import { systemCode } from './host-error.ts';
 
 const largeFileBytes = 4 * 1024 * 1024;
+/** Node refuses to read or write 2 GiB in one call, and a snapshot may be larger. */
+const bytesPerCall = 2 ** 30;
 
 /** Called when an fsync has ended. */
 export type SyncEnded = (token: number, error: DiskError | null) => void;
@@ -106,7 +108,7 @@ export class FileDisk implements Disk {
     const bytes = new Uint8Array(Math.max(0, Math.min(length, size - offset)));
     this.#try(path, () => {
       for (let done = 0; done < bytes.length;) {
-        const read = readSync(file, bytes, done, bytes.length - done, offset + done);
+        const read = readSync(file, bytes, done, Math.min(bytes.length - done, bytesPerCall), offset + done);
         if (read === 0) throw new DiskError('EIO', `${path} ended at ${offset + done}, not at ${size}`);
         done += read;
       }
@@ -118,7 +120,7 @@ export class FileDisk implements Disk {
     const known = this.#file(file);
     this.#try(known.path, () => {
       for (let done = 0; done < length;) {
-        const written = writeSync(file, bytes, done, length - done, known.size);
+        const written = writeSync(file, bytes, done, Math.min(length - done, bytesPerCall), known.size);
         done += written;
         known.size += written;
       }
