@@ -103,6 +103,7 @@ const backgroundWork = z.looseObject({
 const clientPlan = z.looseObject({
   mode: z.enum(['closed', 'open']),
   operations,
+  slowsDown: z.looseObject({ fromUs: count, waitUs: count }).optional(),
   afterwards: z
     .looseObject({
       withinUs: count,

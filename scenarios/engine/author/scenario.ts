@@ -185,6 +185,8 @@ export interface ClientPlan {
   readonly operations: readonly PlannedOperation[];
   /** The client's calls after the healing, in a plan that settles. */
   readonly afterwards?: Afterwards;
+  /** From this time on, the client waits at least `waitUs` before each operation. @internal */
+  readonly slowsDown?: { readonly fromUs: number; readonly waitUs: number } | undefined;
 }
 
 /** A client calls each function until it works. It needs only a few of these calls if all is well. */

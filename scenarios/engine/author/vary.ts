@@ -4,6 +4,7 @@
  * different subset of the rest, as in swarm testing (Groce et al., ISSTA 2012): more faults, the worst clocks
  * and disks that are allowed, and unusual options of the system.
  */
+import { oneOf } from '../../../sim/distributions.ts';
 import type { ClockPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random.ts';
@@ -18,7 +19,16 @@ import { settlingPlan } from './settle-plan.ts';
 const PLAIN_SEED = 1;
 
 /** Shares of the seeds, in percent. */
-const percentWith = { extremeOptions: 25, worstClocks: 30, worstDisk: 50 };
+const percentWith = { extremeOptions: 25, worstClocks: 30, worstDisk: 50, lightLoadAfterFaults: 75 };
+
+/**
+ * Each seed multiplies the chances of the extra faults by one of these. Without any, a scenario best reaches
+ * the state that it aims at.
+ */
+const faultFactors = [0, 1, 2];
+
+/** The healing is up to half of a run, and a few operations a second show whether the system recovers. */
+const LIGHT_LOAD_WAIT_US = 200_000;
 
 /** What the author of a scenario has left to the variation. */
 interface Freedom {
@@ -37,7 +47,8 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
   // Extreme options may make a correct system too slow for its load. So such a run promises only safety, and
   // ends with its faults.
   const isExtreme = has(percentWith.extremeOptions) && knobs !== undefined && freedom.maySkipHealing;
-  const added = freedom.extraFaults.filter(({ percent }) => has(percent)).map(({ nemesis }) => nemesis);
+  const factor = oneOf(faultFactors, random);
+  const added = freedom.extraFaults.filter(({ percent }) => has(factor * percent)).map(({ nemesis }) => nemesis);
   const nemeses = [...source.nemeses, ...added];
   const drawn = drawPlan({ ...source, nemeses, ...(isExtreme && { quorumUs: 0, allUs: 0 }) }, seed, streams);
 
@@ -54,7 +65,10 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
   });
   if (knobs === undefined) return plan;
   const facts = { isExtreme, driftsWithin: (ppm: number) => driftStaysWithin(plan.world, ppm) };
-  return { ...plan, configuration: knobs.turn(plan.configuration, random, facts) };
+  const configuration = knobs.turn(plan.configuration, random, facts);
+  if (!has(percentWith.lightLoadAfterFaults) || !freedom.maySkipHealing) return { ...plan, configuration };
+  const slowsDown = { fromUs: source.weatherUs, waitUs: LIGHT_LOAD_WAIT_US };
+  return { ...plan, configuration, clients: plan.clients.map((client) => ({ ...client, slowsDown })) };
 }
 
 /** For the function `plan` of a varied scenario, the one without variation. Copies of a scenario share it. */

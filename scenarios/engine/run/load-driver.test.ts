@@ -57,6 +57,18 @@ describe('a load', () => {
     ]);
   });
 
+  test('slows down from the time that its plan gives', () => {
+    const hand = new HandPorts();
+    const plan = { ...gets('open', 3), slowsDown: { fromUs: 20, waitUs: 500 } };
+    const { wake } = boot(new Load(plan, 1, 4), hand);
+    const times = [1, 2].map(() => {
+      hand.now = hand.timer;
+      wake();
+      return hand.timer;
+    });
+    expect(times).toEqual([20, 520]);
+  });
+
   test('in an open loop has a process for each operation in flight, and drops it after an unknown outcome', () => {
     const hand = new HandPorts();
     const { wake, done } = boot(new Load(gets('open', 5), 1, 4), hand);

@@ -166,7 +166,10 @@ export class Load {
     if (this.#plan.mode === 'closed' ? this.#planned > 0 : this.#planned >= IN_FLIGHT_MAX) return;
     const nowUs = ports.clock.monotonicUs();
     this.#startedUs ??= nowUs;
-    const { waitUs, notBeforeUs = 0 } = planned;
+    const { slowsDown } = this.#plan;
+    const isSlow = slowsDown !== undefined && nowUs - this.#startedUs >= slowsDown.fromUs;
+    const waitUs = Math.max(planned.waitUs, isSlow ? slowsDown.waitUs : 0);
+    const { notBeforeUs = 0 } = planned;
     this.#invokeNextAt(ports, Math.max(nowUs + waitUs, this.#startedUs + notBeforeUs));
   }
 

@@ -152,6 +152,7 @@ export const many: readonly Scenario[] = [
     process: replicaGroups({ count: 12, voters: 3, sleeps: true, showsTraffic: true }),
     network: { delay: { minUs: 10_000, maxUs: 45_000, tailPpm: 0, tailMaxUs: 0 } },
     faults: [],
+    extraFaults: harmlessFaults,
     properties: [...raftSafety, idleGroupsRest],
     reach: ['groups-led-apart', 'healed'],
   }),
