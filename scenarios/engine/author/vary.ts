@@ -48,7 +48,9 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
   // ends with its faults.
   const isExtreme = has(percentWith.extremeOptions) && knobs !== undefined && freedom.maySkipHealing;
   const factor = oneOf(faultFactors, random);
-  const added = freedom.extraFaults.filter(({ percent }) => has(factor * percent)).map(({ nemesis }) => nemesis);
+  const added = freedom.extraFaults
+    .filter(({ percent }) => has(factor * percent))
+    .map(({ nemesis }) => nemesis);
   const nemeses = [...source.nemeses, ...added];
   const drawn = drawPlan({ ...source, nemeses, ...(isExtreme && { quorumUs: 0, allUs: 0 }) }, seed, streams);
 

@@ -11,6 +11,7 @@ import copiesOnBadDisks from './copies.ts';
 import { disks } from './disks.ts';
 import { extraFaults } from './extra-faults.ts';
 import { followers } from './followers.ts';
+import { impliedCheckers } from './implied-checkers.ts';
 import { leaders } from './leaders.ts';
 import { leaseReads } from './lease-reads.ts';
 import { links } from './links.ts';
@@ -22,7 +23,6 @@ import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
 import { slices } from './slices.ts';
 import standardChaos from './standard-chaos.ts';
-import { withMessageCheckers } from './standards.ts';
 import { stragglers } from './stragglers.ts';
 
 /** A scenario, and what repros call it: functions cannot be stored. */
@@ -58,9 +58,11 @@ const subjects = [
 ];
 
 /** A scenario whose promises depend on its faults names its own `extraFaults`. */
-function withVary({ name, spec }: Scenario): Scenario {
+function withVary(written: Scenario): Scenario {
+  const { name, spec } = written;
   assert(spec !== undefined, () => `${name} was not made by scenario()`);
-  return scenario({ vary: true, extraFaults, ...spec, properties: withMessageCheckers(spec) });
+  const properties = [...spec.properties, ...impliedCheckers(written)];
+  return scenario({ vary: true, extraFaults, ...spec, properties });
 }
 
 /** All scenarios of the package, in the order in which they run. */

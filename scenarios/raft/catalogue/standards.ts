@@ -5,18 +5,13 @@ import { anyRegister } from '../../../properties/history/linearizability/models/
 import { barrierWithSessionsOf } from '../../../properties/history/linearizability/models/barrier.ts';
 import { lockWithSessionsOf } from '../../../properties/history/linearizability/models/lock.ts';
 import { siblings } from '../../../properties/history/linearizability/models/siblings.ts';
-import { progress, progressOfMembers } from '../../../properties/progress.ts';
+import { progress } from '../../../properties/progress.ts';
 import type { Property } from '../../../properties/property.ts';
-import { commitsAcknowledged } from '../../../properties/raft/commits-acknowledged.ts';
 import { causality } from '../../../properties/raft/coordination/causality.ts';
 import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
 import { limitsExact } from '../../../properties/raft/coordination/limits-exact.ts';
 import { mergeLaws } from '../../../properties/raft/coordination/merge-laws.ts';
-import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/raft/groups.ts';
-import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
-import { replicationAdvances } from '../../../properties/raft/replication-advances.ts';
-import { votersWait } from '../../../properties/raft/voters-wait.ts';
 import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';
@@ -97,24 +92,6 @@ export const siblingSafety: readonly Property[] = [
   limitsExact,
   progress,
 ];
-
-/**
- * Adds the checkers that read the messages of the core. A scenario that checks that sessions end in time also
- * checks that they do not end without a cause. One with a healing checks at least that each member responds.
- */
-export function withMessageCheckers({ properties, healMs }: ScenarioSpec): readonly Property[] {
-  const ofMembers = healMs === undefined || properties.includes(progress) ? [] : [progressOfMembers];
-  const ofSessions = properties.includes(deadlineNotLate) ? [sessionKept] : [];
-  return [
-    ...properties,
-    ...ofMembers,
-    ...ofSessions,
-    replicationAdvances,
-    commitsAcknowledged,
-    votersWait,
-    readsConfirmed,
-  ];
-}
 
 /** Each phase is long enough to judge an operation that a client would give up on after 5 s. */
 export const healing = {

@@ -1,0 +1,39 @@
+/** The checkers that a scenario of the catalogue gets because of what it does, whether it lists them or not. */
+import { progressOfMembers } from '../../../properties/progress.ts';
+import type { Property } from '../../../properties/property.ts';
+import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
+import { commitsAcknowledged } from '../../../properties/raft/commits-acknowledged.ts';
+import { deadlineNotLate } from '../../../properties/raft/coordination/deadline-not-late.ts';
+import { sessionKept } from '../../../properties/raft/coordination/session-kept.ts';
+import { readsConfirmed } from '../../../properties/raft/reads-confirmed.ts';
+import { repairAbstains } from '../../../properties/raft/repair-abstains.ts';
+import { replicationAdvances } from '../../../properties/raft/replication-advances.ts';
+import { reportedAtEnd } from '../../../properties/raft/reported-at-end.ts';
+import { votersWait } from '../../../properties/raft/voters-wait.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+
+/** A stored repro of the scenario must still reach the violation that it was made for. */
+function reportingAtEnd(property: Property): Property {
+  return {
+    ...property,
+    watch: (context) => reportedAtEnd(context, (fail) => property.watch({ ...context, fail }).on),
+  };
+}
+
+export function impliedCheckers({ properties, faults, reach, spec }: Scenario): readonly Property[] {
+  const heals = spec?.healMs !== undefined;
+  const transfers = reach.some(({ name }) => name === 'leadership-transferred');
+  const damages = faults.some((fault) => fault.damages === true);
+  const implied = [
+    ...(heals ? [progressOfMembers] : []),
+    // Where sessions must end in time, they must not end without a cause, either.
+    ...(properties.includes(deadlineNotLate) ? [sessionKept] : []),
+    ...(transfers ? [reportingAtEnd(caughtUpFirst)] : []),
+    ...(damages ? [reportingAtEnd(repairAbstains)] : []),
+    replicationAdvances,
+    commitsAcknowledged,
+    votersWait,
+    readsConfirmed,
+  ];
+  return implied.filter(({ id }) => !properties.some((listed) => listed.id === id));
+}
