@@ -71,6 +71,8 @@ export type ProtocolObservation =
       boot: number;
       repairing: boolean;
     }
+  /** A follower got the entries after `prev` from the leader of its term, and rejected them at once. */
+  | { kind: 'appendRejected'; leader: number; term: number; prev: number }
   /** A leader sent a part of its snapshot up to entry `index`. `attempt` rises when it starts again. */
   | {
       kind: 'chunkSent';

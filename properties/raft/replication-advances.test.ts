@@ -74,3 +74,13 @@ test('heartbeats alone are right if the follower has all, may be installing, or 
   expect(brokenRules(heartbeat, chunk(1, 0))).toEqual([]);
   expect(brokenRules(heartbeat, append(20), 0)).toEqual([]);
 });
+
+test.each([
+  [5, ['rejects-committed']],
+  [6, []],
+])('a follower with the commit index 5 rejects the entries after %i', (prev, rules) => {
+  const run = new ObservedRun([replicationAdvances]);
+  run.see(1, { kind: 'committed', index: 5, term: 1, leading: false });
+  run.see(1, { kind: 'appendRejected', leader: 0, term: 1, prev }).end();
+  expect(run.findings.map(({ rule }) => rule)).toEqual(rules);
+});

@@ -38,6 +38,7 @@ export const replicationAdvances: Property = {
       const links: ReplicationLink[][] = [];
       const lastIndexes: number[] = [];
       const boots: number[] = [];
+      const commits: number[] = [];
 
       const newLink = (node: number, follower: number, term: number): ReplicationLink => {
         judged.count += 1;
@@ -77,7 +78,29 @@ export const replicationAdvances: Property = {
         },
         recovered(_o, { node, boot, at }) {
           boots[node] = boot;
+          commits[node] = 0;
           links.forEach((ofLeader) => ofLeader[node]?.excuse(at));
+        },
+        committed({ index }, { node }) {
+          commits[node] = index;
+        },
+        snapshotRestored({ index, from }, { node }) {
+          // A snapshot on disk may have been committed in a term that the restart has made it forget.
+          if (from === 'leader') commits[node] = index;
+        },
+        // The leader's log has every committed entry, so it cannot differ from the follower's there.
+        appendRejected({ leader, term, prev }, { node, at }) {
+          const commit = commits[node] ?? 0;
+          if (prev > commit) return;
+          const rejected = `rejected the entries after ${prev} from its leader ${nameOf(leader)}`;
+          fail({
+            rule: 'rejects-committed',
+            message: `${nameOf(node)} ${rejected}, although it knew that all entries up to ${commit} were committed.`,
+            about: { term, entry: prev },
+            expected: side('it accepts them', 'Two logs cannot differ in a committed entry.', prev),
+            observed: side('it rejects them', `${nameOf(node)} had the commit index ${commit}.`, commit),
+            evidence: [{ at, node, text: rejected }],
+          });
         },
         membersChanged: (_o, e) => excuseLeader(e),
         roundSent({ asksForSleep }, e) {

@@ -50,7 +50,7 @@ export const proofs = [
   ['progress', 'stale-nack-rewinds', 'duplicated-and-reordered', 3],
   ['reads-confirmed', 'answered-rounds-survive-term', 'follower-reads', 1],
   ['commits-acknowledged', 'match-survives-reelection', 'leader-churn', 36],
-  ['replication-advances', 'append-below-snapshot-refused', 'three-groups', 106],
+  ['replication-advances', 'append-below-snapshot-refused', 'follower-behind-snapshot', 2],
   ['session-kept', 'reads-silence-keep-alive', 'deadlines-after-restarts', 1],
   ['voters-wait', 'restarted-voter-breaks-lease', 'leader-crash', 1],
 ] as const;

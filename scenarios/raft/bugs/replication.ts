@@ -308,7 +308,7 @@ export const appendBelowSnapshotRefused: PlantedBug = {
   // eslint-disable-next-line stormglass/server-names -- a citation
   source: 'RedisLabs/raft#58',
   breaks: ['progress', 'replication-advances'],
-  scenarios: ['transfer-storm', 'group-grows-and-shrinks', 'three-groups'],
+  scenarios: ['follower-behind-snapshot', 'transfer-storm'],
   needsVariation: true,
   parts: tamperedRaft((s, node) => {
     replace(node, 'receive', (receive) => (now, from, m) => {

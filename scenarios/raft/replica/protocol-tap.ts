@@ -4,7 +4,14 @@ import type { GroupMessage } from '../../../core/groups/host.ts';
 import type { GroupsMessage } from '../../../core/groups/post.ts';
 import type { ProtocolObservation } from '../../../core/observe-traffic.ts';
 import type { Envelope } from '../../../core/observe.ts';
-import type { Heartbeat, HeartbeatReply, RaftMessage, Sleep } from '../../../core/raft/messages.ts';
+import type {
+  Append,
+  AppendReply,
+  Heartbeat,
+  HeartbeatReply,
+  RaftMessage,
+  Sleep,
+} from '../../../core/raft/messages.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import type { MessageTap } from '../../../sim/message-tap.ts';
 
@@ -15,8 +22,8 @@ type Show = (observation: ProtocolObservation, envelope: Envelope) => void;
 interface Member {
   /** A round goes to all followers as one object. */
   sentRound: Heartbeat | Sleep | null;
-  /** The latest heartbeat that arrived, and the event in which it did. */
-  heard: Heartbeat | null;
+  /** The latest heartbeat or append that arrived, and the event in which it did. */
+  heard: Heartbeat | Append | null;
   heardSeq: number;
   /** The latest read of each client or follower. */
   readonly reads: ({ readonly boot: number; readonly id: number } | undefined)[];
@@ -46,6 +53,9 @@ export class ProtocolTap implements MessageTap {
         return this.#roundSent(m, e);
       case 'heartbeatReply':
         return this.#heartbeatAnswered(to, m, e);
+      case 'appendReply':
+        if (!m.success) this.#appendRejected(to, m, e);
+        return;
       case 'reply':
         return this.#answered(to, m.boot, m.attempt, e);
       case 'readIndexReply':
@@ -77,6 +87,7 @@ export class ProtocolTap implements MessageTap {
           e,
         );
       }
+      case 'append':
       case 'heartbeat': {
         const member = this.#member(e);
         member.heard = m;
@@ -113,8 +124,14 @@ export class ProtocolTap implements MessageTap {
   /** A response that has waited for the disk does not show when the leader was heard. */
   #heartbeatAnswered(leader: number, { term, round }: HeartbeatReply, e: Envelope): void {
     const { heard, heardSeq } = this.#member(e);
-    if (heardSeq === e.seq && heard?.term === term && heard.round === round)
+    if (heardSeq === e.seq && heard?.type === 'heartbeat' && heard.term === term && heard.round === round)
       this.#show({ kind: 'leaderConfirmed', leader, term }, e);
+  }
+
+  #appendRejected(leader: number, { term, index }: AppendReply, e: Envelope): void {
+    const { heard, heardSeq } = this.#member(e);
+    if (heardSeq === e.seq && heard?.type === 'append' && heard.term === term && heard.prevIndex === index)
+      this.#show({ kind: 'appendRejected', leader, term, prev: index }, e);
   }
 
   #readArrived(reader: number, boot: number, id: number, e: Envelope): void {
