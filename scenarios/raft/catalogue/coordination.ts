@@ -87,7 +87,13 @@ export const coordination: readonly Scenario[] = [
         mix({ put: 5, get: 2, cas: 2 }, { keys: [1, 4], thinkMs: [20, 200], mode: 'open', burst: [8, 40] }),
         [300, 3_000],
       ),
-      lockTurns({ locks: 1, ttlsMs: [2_000, 6_000], waitsMs: [15_000, 25_000], thinkMs: [50, 300] }),
+      lockTurns({
+        locks: 1,
+        ttlsMs: [6_000, 9_000],
+        waitsMs: [15_000, 25_000],
+        thinkMs: [50, 300],
+        forgetChance: 30,
+      }),
     ),
     faults: [
       lossyLinks({ everyMs: [1_000, 4_000], lastMs: [500, 2_500], lossPpm: [50_000, 300_000] }),
@@ -99,8 +105,8 @@ export const coordination: readonly Scenario[] = [
   }),
   /**
    * Off-by-one mistakes show only at a limit, and some only after a restart. The histories of locks and
-   * barriers are not searched, because hundreds of requests are open at once. Operations need not succeed: a full
-   * group refuses requests.
+   * barriers are not searched, because hundreds of requests are open at once. Operations need not succeed:
+   * a full group refuses requests.
    */
   scenario({
     name: 'full-house',
