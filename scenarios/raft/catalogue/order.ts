@@ -1,46 +1,72 @@
-/** The order in which the catalogue runs. It decides how soon `run --fail-fast` finds a bug. */
+/**
+ * The order in which the catalogue runs. It decides how soon `run --fail-fast` finds a bug, but not what is
+ * tried: every scenario runs once for each seed.
+ */
 import type { Scenario } from '../../engine/author/scenario.ts';
 
-/** A seed of these takes a fraction of the usual time, so they delay the others little. */
-const cheap: ReadonlySet<string> = new Set([
+/** A seed of these is cheap, or it sends requests that the first scenario of its subject does not. */
+const early: readonly string[] = [
+  'leader-isolated',
+  'smallest-groups',
+  'zombie-changes',
   'falling-asleep',
   'one-link-down-asleep',
-  'smallest-groups',
-  'power-cuts-in-changes',
+  'copies-on-bad-disks',
   'changes-asked-again',
+  'waiters-die',
+  'waits-cancelled',
+  'barrier-churn',
+  'duplicated-and-reordered',
   'removed-stay-up',
   'removed-go-away',
-  'any-operator-request',
-  'pipelined-requests',
+  'corrupt-minority',
   'empty-logs',
   'long-pause',
-  'corrupt-minority',
-  'copies-on-bad-disks',
   'lossy-and-slow',
-  'duplicated-and-reordered',
-  'bridge',
-]);
+];
 
-/** A seed of these costs as much as several of the others, or it has no faults of its own. */
-const last: ReadonlySet<string> = new Set([
+/** These mostly repeat an earlier scenario with other numbers, or a seed costs as much as several others. */
+const late: readonly string[] = [
+  'flapping-links',
+  'late-copies',
+  'drifting-clocks',
+  'minority-restarts',
+  'failing-disks',
+  'rotting-snapshots',
+  'all-replaced-at-once',
+  'coordination-in-slices',
+  'coordination-chaos',
+  'seven-nodes',
+  'lease-reads-drift-beyond',
+  'lease-drift-beyond',
+  'reentrant-holder-dies',
+  'zombie-outside',
   'steady-state',
   'standard-chaos',
+  'shared-journal',
+  'many-groups',
   'transfer-under-load',
   'three-groups',
-  'session-storm',
-  'keys-full',
+  'growing-latency',
   'fifty-one-nodes',
-  'many-groups',
-  'shared-journal',
-]);
+  'keys-full',
+  'session-storm',
+];
 
-/** The first scenario of each subject comes first, then the cheap ones, and then the subjects take turns. */
+/** The first scenario of each subject leads. Between the early and the late ones, the subjects take turns. */
 export function inRunOrder(subjects: readonly (readonly Scenario[])[]): readonly Scenario[] {
-  const turns = subjects.flatMap((subject) =>
-    subject
-      .filter(({ name }) => !last.has(name))
-      .map((scenario, turn) => ({ scenario, turn: cheap.has(scenario.name) ? Math.min(turn, 0.5) : turn })),
-  );
-  const early = turns.sort((a, b) => a.turn - b.turn).map(({ scenario }) => scenario);
-  return [...early, ...subjects.flat().filter(({ name }) => last.has(name))];
+  const listed = [...early, ...late];
+  const turns = subjects
+    .flatMap((subject) =>
+      subject.filter(({ name }) => !listed.includes(name)).map((scenario, turn) => ({ scenario, turn })),
+    )
+    .sort((a, b) => a.turn - b.turn);
+  const named = (names: readonly string[]): Scenario[] =>
+    names.flatMap((name) => subjects.flat().filter((scenario) => scenario.name === name));
+  return [
+    ...turns.filter(({ turn }) => turn === 0).map(({ scenario }) => scenario),
+    ...named(early),
+    ...turns.filter(({ turn }) => turn > 0).map(({ scenario }) => scenario),
+    ...named(late),
+  ];
 }
