@@ -68,7 +68,10 @@ export class Quota {
     return [...this.#accepted.values()].some((one) => one.keepsConcurrent === keepsConcurrent);
   }
 
-  /** The most that the entries can add that are not applied yet. */
+  /**
+   * What the entries add that are not applied yet. A write that refills a key whose delete was in flight adds
+   * more, so the data may exceed the quota by the writes that were in flight.
+   */
   #pendingBytes(): number {
     const { raft, applier } = this.#parts;
     let bytes = 0;

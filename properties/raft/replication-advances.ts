@@ -85,7 +85,7 @@ export const replicationAdvances: Property = {
           commits[node] = index;
         },
         snapshotRestored({ index, from }, { node }) {
-          // A snapshot on disk may have been committed in a term that the restart has made it forget.
+          // After a restart, a server's term may be older than the one that committed its snapshot.
           if (from === 'leader') commits[node] = index;
         },
         // The leader's log has every committed entry, so it cannot differ from the follower's there.

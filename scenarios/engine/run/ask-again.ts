@@ -4,6 +4,7 @@
  * The second run has the same plan, and one more client, which writes and reads right after each healing.
  */
 import { progress } from '../../../properties/progress.ts';
+import { raftSafety } from '../../../properties/raft/groups.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from './run-contract.ts';
 import { optionsOfSecondRun, withViolation } from './second-runs.ts';
@@ -20,16 +21,16 @@ export function withProgressDecided(
   first: SeedResult,
   runOnce: (run: Run) => SeedResult,
 ): SeedResult {
-  const { system, properties } = run.scenario;
+  const { system } = run.scenario;
   if (system.probes === undefined || first.findings.length > 0 || !first.undecided.some(isOfProgress))
     return first;
   const plan = withAddedClient(run.plan, system.probes);
   run.options.onSecondRun?.(plan);
   const second = runOnce({ ...run, plan, options: optionsOfSecondRun(run.options) });
   const [finding] = second.findings;
-  // A property without a family is the user's own, and may not expect the added client.
-  const isOfUser = properties.some(({ id, family }) => id === finding?.property && family === undefined);
-  if (isOfUser || second.undecided.some(isOfProgress)) return first;
+  // A user's own property or model may not expect the added client, so its finding proves nothing.
+  const counts = finding === undefined || [progress, ...raftSafety].some(({ id }) => id === finding.property);
+  if (!counts || second.undecided.some(isOfProgress)) return first;
   const decided = {
     ...first,
     elapsedMs: first.elapsedMs + second.elapsedMs,

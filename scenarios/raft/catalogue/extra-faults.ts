@@ -1,6 +1,7 @@
 /**
  * The faults that some seeds add to every scenario of the catalogue. The core must be safe under all of them,
- * and they end with the healing. So locks also meet stalled disks, and changes of members frozen leaders.
+ * and they end with the healing. So locks also meet stalled disks, and changes of members meet frozen
+ * leaders.
  */
 import type { Nemesis } from '../../../sim/faults.ts';
 import { clientFaults } from '../../../sim/nemesis/clients.ts';

@@ -269,7 +269,7 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   }
 }
 
-/** A delete goes through the log like any write, but no limit or quota refuses it. */
+/** A delete goes through the log like any write, but needs no room for a key. */
 const probes = ['delete', 'get'].map((f) => ({ f, key: 'progress-probe' }));
 
 const frames = new BytePool();

@@ -59,7 +59,7 @@ export const liveness: Section = {
       ],
       observes: ['invoked', 'completed'],
       needs:
-        'The clients must keep sending operations after the faults. Reads at followers and learners are checked only in seeds whose clients read at any replica. [Progress](docs/testbed/properties.md#check-liveness-with-progress) explains how to use this checker with a protocol of your own.',
+        'The clients must keep sending operations after the faults. Reads at followers and learners are checked only in seeds whose clients read at any replica. Built-in scenarios in which operations may rightly fail, such as `full-house`, check only the rules for members. [Progress](docs/testbed/properties.md#check-liveness-with-progress) explains how to use this checker with a protocol of your own.',
     },
     {
       id: 'raft-progress',
