@@ -149,7 +149,12 @@ export const many: readonly Scenario[] = [
     clients: 0,
     durationMs: 1_400,
     healMs: { quorum: 4_500, all: 4_500 },
-    process: replicaGroups({ count: 12, voters: 3, sleeps: true, showsTraffic: true }),
+    // With other timings, the healing would miss that moment.
+    process: replicaGroups(
+      { count: 12, voters: 3, sleeps: true, showsTraffic: true },
+      {},
+      { options: { timings } },
+    ),
     network: { delay: { minUs: 10_000, maxUs: 45_000, tailPpm: 0, tailMaxUs: 0 } },
     faults: [],
     extraFaults: harmlessFaults,
