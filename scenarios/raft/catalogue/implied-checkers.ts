@@ -1,4 +1,4 @@
-/** The checkers that a scenario of the catalogue gets because of what it does, whether it lists them or not. */
+/** The checkers that a scenario of the catalogue gets for what it does, even if it does not list them. */
 import { progressOfMembers } from '../../../properties/progress.ts';
 import type { Property } from '../../../properties/property.ts';
 import { caughtUpFirst } from '../../../properties/raft/caught-up-first.ts';
