@@ -26,8 +26,10 @@ export function testCommittedRuns(seeds: readonly number[]): void {
       for (const seed of seeds) {
         const { findings, counts, faults, hash } = runSeed(scenario, seed);
         expect(findings).toEqual([]);
-        if (scenario.plan(seed).clients.length > 0)
-          expect(counts.operationsOk).toBeGreaterThan(idleScenarios.includes(name) ? 0 : 50);
+        const { clients, world } = scenario.plan(seed);
+        // A varied seed without a healing may have extreme options, under which few operations succeed.
+        const mayBeSlow = idleScenarios.includes(name) || (seed > 1 && world.phases.allUs === 0);
+        if (clients.length > 0) expect(counts.operationsOk).toBeGreaterThan(mayBeSlow ? 0 : 50);
         const added = (scenario.extraFaults ?? []).filter(({ id }) => (faults[id] ?? 0) > 0);
         expect(Object.keys(faults)).toEqual([...scenario.faults, ...added].map((fault) => fault.id));
         expect(hash, `seed ${seed}`).toBe(hashes[seed]);
