@@ -106,6 +106,9 @@ export type DetailObservation =
       path: string;
       dest?: string;
       flags?: string;
+      /** The flags of `open` have `O_CREAT`, or `O_TRUNC`. */
+      mayCreate?: true;
+      truncates?: true;
       error: string;
     })
   /** A power cut has changed files. */

@@ -38,6 +38,8 @@ export interface RequestFacts {
 
   /** How it writes or waits, where that matters to a timeline. */
   readonly action?: 'sets' | 'removes' | 'appends' | 'publishes' | 'subscribes' | 'script';
+  /** The digest of the script that it runs, whether it has sent the text or that digest. @internal */
+  readonly scriptHash?: string;
   /** The request replaces or removes a whole value without looking at it. */
   readonly isBlind?: boolean;
   /** The tables or collections that it names. The keys of a command come in the notes `dataUsed`. */

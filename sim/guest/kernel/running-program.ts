@@ -229,6 +229,7 @@ export class RunningProgram implements ChildGuest {
     return this.#clock.loopMs();
   }
   wallMs(): number {
+    this.program.onWallClock?.(this);
     return this.#clock.wallMs();
   }
   spend(us: number): void {

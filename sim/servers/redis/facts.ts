@@ -1,4 +1,5 @@
 /** States what commands and replies mean to checkers and stories. */
+import { createHash } from 'node:crypto';
 import type { AnswerFacts, ChangeFacts, RequestFacts } from '../../../core/observe-requests.ts';
 import { shapeOfKey, shortShape } from '../../../core/text/shapes.ts';
 import type { Change, Json } from '../../store.ts';
@@ -71,6 +72,10 @@ function traitsByArguments(name: string, [, ...args]: readonly string[]): Traits
     args.slice(from).some((word) => word.toUpperCase() === option);
   // The options of SET follow its key and its value.
   if (name === 'SET') return { isBlind: !has('NX', 2) };
+  const [script = ''] = args;
+  if (name.startsWith('EVALSHA')) return { scriptHash: script.toLowerCase() };
+  if (name.startsWith('EVAL'))
+    return { scriptHash: createHash('sha1').update(script, 'latin1').digest('hex') };
   if (name.startsWith('XREAD')) return has('BLOCK', 0) ? { blocks: true, bindsConnection: true } : undefined;
   return bySubcommand.get(`${name} ${args[0]?.toUpperCase()}`);
 }

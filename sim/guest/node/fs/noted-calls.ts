@@ -1,7 +1,7 @@
-/** In a run that is recorded for people, notes the system calls of a program that has `notesFileCalls`. */
+/** In a traced run, notes the system calls of a program that has `notesFileCalls`. */
 import type { Guest } from '../../program/guest.ts';
 import { currentOrigin } from '../../trace/origins.ts';
-import { isTold, note } from '../../trace/tracing.ts';
+import { currentRequest, isTold, isTraced, note } from '../../trace/tracing.ts';
 import { constants } from './constants.ts';
 import { Problem } from './problems.ts';
 
@@ -41,14 +41,20 @@ function flagsInWords(flags: number): string {
 
 /** Call it while the line that asks is on the stack. @returns the function that makes the system call */
 export function noted(guest: Guest, { name, path, dest, flags, act }: SystemCall): () => unknown {
-  if (guest.program.notesFileCalls !== true || path === undefined || !isTold(guest)) return act;
+  if (guest.program.notesFileCalls !== true || path === undefined || !isTraced(guest)) return act;
+  const origin = isTold(guest)
+    ? currentOrigin(guest)
+    : { cause: currentRequest(guest), place: '', within: '' };
+  const has = (flag: number): boolean => ((flags ?? 0) & flag) !== 0;
   const called = {
     kind: 'fileCalled',
     call: name,
     path,
     ...(dest && { dest }),
     ...(flags !== undefined && { flags: flagsInWords(flags) }),
-    ...currentOrigin(guest),
+    ...(has(O_CREAT) && { mayCreate: true }),
+    ...(has(O_TRUNC) && { truncates: true }),
+    ...origin,
   };
   return () => {
     try {

@@ -149,7 +149,8 @@ function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unkn
     }
     resume(null, value);
   };
-  guest.work(random.between(min, max) + (guest.program.beforeFileCall?.() ?? 0), finish);
+  const path = step.kind === 'call' ? (step.path ?? '') : '';
+  guest.work(random.between(min, max) + (guest.program.beforeFileCall?.(step.name, path) ?? 0), finish);
 }
 
 function startSync(guest: Guest, name: string, { start, now }: Sync, resume: (error: unknown) => void): void {
