@@ -16,8 +16,28 @@ export type StepKind =
   | 'stepToKeep'
   | 'stepToRelease';
 
-/** A fault pauses or kills one of the workers that share a host. `slow` delays the files of all of them. */
-export type ProcessHit = { how: 'pause' | 'kill' | 'slow'; us: number };
+/**
+ * A fault pauses or kills one of the workers that share a host. `slow` delays the files of all of them.
+ * `freeze` is a pause whose end is not known yet, so the fault repeats `prolong` for as long as it lasts.
+ */
+export type ProcessHit = { how: 'pause' | 'kill' | 'slow' | 'freeze' | 'prolong'; us: number };
+
+/**
+ * What the victim of a script is doing. It `takes` a free lock or arrives at a barrier, `waits` for others,
+ * `takes-over` once they have left, `keeps` the lock during its work, or `releases` it.
+ */
+export type VictimPhase = 'takes' | 'waits' | 'takes-over' | 'keeps' | 'releases';
+
+/** A moment of the victim at which a script can begin its fault. */
+export type Moment =
+  /** Data has just left for this host. */
+  | { what: 'sends'; to: number; bytes: number }
+  /** An asynchronous system call is about to act. `path` is empty for a call on an open file. */
+  | { what: 'calls'; call: string; path: string }
+  /** Its work begins. */
+  | { what: 'works' }
+  /** Those that it waits for are about to leave the lock, or to complete the barrier. */
+  | { what: 'is-due' };
 
 export type CardObservation =
   /**
@@ -49,5 +69,19 @@ export type CardObservation =
   | { kind: 'cardAbandoned'; call: number }
   /** A worker ended by itself, after it had loaded the adapter. `place`: the innermost frame, or empty. */
   | { kind: 'cardCrashed'; worker: number; process: string; error: string; place: string }
+  | ({ kind: 'cardMoment'; phase: VictimPhase } & Moment)
+  /** The script asks for the death of this holder. */
+  | { kind: 'cardDoomed' }
+  /** The rivals are in place, so the fault of the script may end. */
+  | { kind: 'cardResumed' }
+  /** The script has waited in vain: for holders of all permits, or for any progress without some servers. */
+  | { kind: 'cardStuck'; goal: 'all-permits' | 'minority'; waitedUs: number }
+  | { kind: 'cardScriptBegan' }
+  | { kind: 'cardScriptEnded' }
+  // The next two are notes, which no hash covers, because the repros of 0.8.0 have their events, too.
+  /** A nested call has rejected after its work had begun. */
+  | { kind: 'cardNestRejected'; call: number; error: string }
+  /** A worker has read its wall clock, for the first time since that clock was last set. */
+  | { kind: 'cardReadClock'; worker: number }
   | ({ kind: 'processHit'; worker: number; process: string } & ProcessHit)
   | { [Kind in StepKind]: { kind: Kind; worker: number } }[StepKind];

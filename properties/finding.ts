@@ -6,7 +6,7 @@
  */
 import type { Breach } from '../core/observe-messages.ts';
 import type { Envelope, Observation } from '../core/observe.ts';
-import type { CardLimit } from './data/card.ts';
+import type { CardCause, CardLimit } from './data/card.ts';
 import type { Fixes } from './data/fixes.ts';
 import type { Former, Mistake } from './data/mistake.ts';
 import type { TrialReport } from './data/trial-report.ts';
@@ -187,6 +187,8 @@ export interface Violation {
    * @internal
    */
   readonly limit?: CardLimit;
+  /** Set for a mistake of a report card: what tells its cause from others. @internal */
+  readonly card?: CardCause;
   /** The table or the group of keys. One line of code that writes two tables gets two findings. @internal */
   readonly data?: string;
 }

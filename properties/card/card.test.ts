@@ -2,9 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../core/observe.ts';
 import type { CardColumn } from '../data/card.ts';
 import type { Finding } from '../finding.ts';
+import { textsIn } from '../former-messages.ts';
 import { Watchers } from '../watchers.ts';
-import type { CardRow } from './cells.ts';
+import { signatureOf } from './causes.ts';
 import { propertiesOfCard } from './properties.ts';
+import type { CardRow, CardRun } from './run-facts.ts';
 import type { FaultEffect, Terms } from './terms.ts';
 
 const SERVER = 0;
@@ -30,6 +32,8 @@ const plainLease: Terms = {
   signalsInTime: false,
   workerHosts: [1, 2, 3, 4],
   serverHosts: [SERVER],
+  majoritySuffices: false,
+  seesWrites: true,
   tracesWrites: true,
   mayEndWithConnection: false,
   isDurable: false,
@@ -93,7 +97,12 @@ function fault(effect: FaultEffect, host: number, from: number, to: number): Eve
   ];
 }
 
-function play(terms: Partial<Terms>, events: Event[][], needs: CardRow['needs'] = 'long-work') {
+function play(
+  terms: Partial<Terms>,
+  events: Event[][],
+  needs: CardRow['needs'] = 'long-work',
+  run: Partial<CardRun> = {},
+) {
   const findings: Finding[] = [];
   const programs = {
     services: [],
@@ -103,7 +112,7 @@ function play(terms: Partial<Terms>, events: Event[][], needs: CardRow['needs'] 
     rotations: [],
   };
   const watchers = new Watchers(
-    propertiesOfCard({ ...plainLease, ...terms }, columns, { id: 'row', needs }),
+    propertiesOfCard({ ...plainLease, ...terms }, columns, { row: { id: 'row', needs }, ...run }),
     {
       servers: [0, 1, 2, 3, 4],
       hosts: 5,
@@ -152,9 +161,14 @@ describe('a plain lease', () => {
     );
   });
 
+  /** It hits nobody who matters, but the run is no longer one without faults. */
+  const elsewhere = fault('delay', 4, 0, 0.01);
+
   test('the details of a limit say why a correct lock need not have held', () => {
     const detailOf = (...events: Event[][]) => play({}, events).findings[0]!.details![0];
-    expect(detailOf(holds(1, [0, 1.5]), holds(2, [2, 2.1]))).toMatch(/may have run out by 1\.960 s\.$/);
+    expect(detailOf(holds(1, [0, 1.5]), holds(2, [2, 2.1]), elsewhere)).toMatch(
+      /may have run out by 1\.960 s\.$/,
+    );
     const second = holds(2, [1, 1.1]);
     expect(detailOf(holds(1, [0, 0.1]), fault('kill', SERVER, 0.2, 0.3), second)).toMatch(
       /need not have stayed with this caller after 0\.200 s\.$/,
@@ -178,20 +192,27 @@ describe('a plain lease', () => {
   });
 
   test('it counts from the start of the call, however late the work begins', () => {
-    expect(verdicts({}, holds(1, [0, 1.5]), holds(2, [2, 2.1]))).toEqual(limit('late-start'));
+    expect(verdicts({}, holds(1, [0, 1.5]), holds(2, [2, 2.1]), elsewhere)).toEqual(limit('late-start'));
+  });
+
+  test('but without any fault, work that is shorter than the lease must be safe', () => {
+    expect(verdicts({}, holds(1, [0, 1.5]), holds(2, [2, 2.1]))).toEqual(OVERLAP);
+    const long = holds(1, [0, 1.5], { workMs: 3_000 });
+    expect(verdicts({}, long, holds(2, [2, 2.1]))).toEqual(OVERLAP);
+    expect(verdicts({}, long, holds(2, [2, 3.6]))).toEqual(limit('long-work'));
   });
 
   test('for a caller that has waited, it begins after the turn of the one before', () => {
     const before = [holds(1, [0, 0.1, 1.5]), holds(1, [1.5, 1.6, 3], { id: 9 })];
-    expect(verdicts({}, ...before, holds(2, [0, 3.1]), holds(3, [4, 4.1]))).toEqual(OVERLAP);
+    expect(verdicts({}, ...before, holds(2, [0, 3.1]), holds(3, [4, 4.1]), elsewhere)).toEqual(OVERLAP);
   });
 
   test('or with its first write to the server, but not with a later one', () => {
     const writes = (at: number): Event[] => [
-      [at, SERVER, { kind: 'requestTaken', request: `r${at}`, from: 1 }],
+      [at, SERVER, { kind: 'requestTaken', request: `r${at}`, cause: 'call 1', from: 1 }],
       [at, SERVER, { kind: 'dataUsed', request: `r${at}`, key: 'orders', before: null, after: 'x' }],
     ];
-    const overlap = [holds(1, [0, 3.1]), holds(2, [4, 4.1])];
+    const overlap = [holds(1, [0, 3.1]), holds(2, [4, 4.1]), elsewhere];
     expect(verdicts({}, writes(3), ...overlap)).toEqual(OVERLAP);
     expect(verdicts({}, writes(2), writes(3), ...overlap)).toEqual(limit('late-start'));
   });
@@ -280,10 +301,25 @@ describe('servers and clocks', () => {
   });
 
   test("a worker's clock is a limit, unless the lock is stated not to depend on it", () => {
-    expect(overlapAfter({}, fault('clock', 3, 0.5, 2))).toEqual(limit('worker-clock'));
-    expect(overlapAfter({ dependsOnClocks: false }, fault('clock', 3, 0.5, 2))).toEqual(OVERLAP);
+    const jumpIsRead: Event[] = [
+      ...fault('clock', 3, 0.5, 2),
+      [0.6, 3, { kind: 'cardReadClock', worker: 2 }],
+    ];
+    expect(overlapAfter({}, jumpIsRead)).toEqual(limit('worker-clock'));
+    expect(overlapAfter({ dependsOnClocks: false }, jumpIsRead)).toEqual(OVERLAP);
     expect(overlapAfter({ dependsOnClocks: false }, fault('clock', SERVER, 0.5, 2))).toEqual(
       limit('server-clock'),
+    );
+  });
+
+  test('a clock that the worker never reads excuses nothing', () => {
+    expect(overlapAfter({}, fault('clock', 3, 0.5, 2))).toEqual(OVERLAP);
+  });
+
+  test('a lock that has written nothing lives in its connection, which no setting keeps', () => {
+    const restart = fault('kill', SERVER, 0.2, 0.3);
+    expect(overlapAfter({ ...noLease, mayEndWithConnection: true }, restart)).toEqual(
+      limit('connection-lock'),
     );
   });
 
@@ -375,6 +411,19 @@ describe('progress', () => {
     ]);
   });
 
+  test('a lock that later calls get is not called an orphan', () => {
+    const leftBehind = [asks(0, 1), holds(1, [2, 2.1, 2.2], { id: 9 }), step(60, 1)];
+    const after = (cause: Event[]) => verdicts({ ...noLease, isDurable: true }, ...leftBehind, cause);
+    expect(after(fault('power-cut', SERVER, 1, 1.1))).toEqual(['progress: limit half-open']);
+    expect(after(fault('reset', 1, 1, 1.1))).toEqual(['progress: limit lost-call']);
+  });
+
+  test('only callers that have stopped trying get the hint about retryMaxMs', () => {
+    const detailsOf = (...events: Event[][]) => play({}, events).findings[0]!.details!.join();
+    expect(detailsOf(...afterDeath(40))).not.toContain('retryMaxMs');
+    expect(detailsOf(...afterDeath(1), step(40, 3))).toContain('No caller has tried since 1.000 s');
+  });
+
   test('a lock that is not given back is found before its lease frees it', () => {
     const events = [holds(1, [0, 0.01, 0.2]), holds(2, [0.6, 2.05, 2.2])];
     expect(verdicts({}, ...events)).toEqual(['progress: taken-by-nobody']);
@@ -419,6 +468,19 @@ describe('crashes and rejections', () => {
     expect(verdicts({}, holds(1, [0, 0.1]), settles(1.7, 1, 'Error: x'))).toEqual([
       'errors: limit late-start',
     ]);
+  });
+
+  test('a nested call may not reject after its work', () => {
+    const rejected: Event[] = [[0.4, 1, { kind: 'cardNestRejected', call: 1, error: 'Error: x' }]];
+    expect(verdicts({}, holds(1, [0, 0.1]), rejected)).toEqual(['errors: nested-call-rejects']);
+    expect(verdicts({}, holds(1, [0, 0.1]), reset, rejected)).toEqual(['errors: limit rejects-after-work']);
+  });
+
+  test('after an overlap, a rejection may be its consequence, so only a repro of that reports it', () => {
+    const events = [holds(1, [0, 0.1]), holds(2, [0.2, 0.3]), settles(0.4, 1, 'Error: x')];
+    expect(verdicts({}, ...events)).toEqual(OVERLAP);
+    expect(play({}, events, 'nothing').counts['row errors checked']).toBeUndefined();
+    expect(play({}, events, 'nothing', { sought: 'card-errors' }).findings).toHaveLength(2);
   });
 
   test('a re-entrant lock may not refuse its holder', () => {
@@ -478,4 +540,109 @@ test('a run counts for a cell only if its fault has hit a call', () => {
     undefined,
     1,
   ]);
+});
+
+describe('a script', () => {
+  const aimed = {
+    atUs: 200_000,
+    ends: ['releases GET', 'releases DEL'],
+    sentence: 'Caller 1 was paused between GET and DEL',
+    isPause: true,
+    line: 'lock.js:41',
+    calmMistakes: [] as string[],
+  };
+  const run = (terms: Partial<Terms>, events: Event[][], step = aimed, fills = true) =>
+    play(terms, events, 'fault', {
+      aim: { name: 'gap', fills, step },
+      lines: { 'releasing DEL orders': 'lock.js:44', 'inside PEXPIRE orders': 'lock.js:30' },
+    });
+  const paused = (at = 0.2) => [holds(1, [0, 0.1, 0.15]), fault('pause', 1, at, 2.3)];
+  const uses = (
+    at: number,
+    caller: number,
+    name: string,
+    before: string | null,
+    after: string | null,
+  ): Event[] => {
+    const request = `r${at}`;
+    const facts = { name, shape: `${name} orders` };
+    return [
+      [at, SERVER, { kind: 'requestTaken', request, cause: `call ${caller}`, from: caller, facts }],
+      [at, SERVER, { kind: 'dataUsed', request, key: 'orders', before, after }],
+    ];
+  };
+  const overlap = [holds(2, [2.2, 2.25]), uses(2.21, 2, 'SET', null, 'two'), holds(3, [2.4, 2.5])];
+
+  test('checks its columns only if its fault has met its step, and a rival has competed', () => {
+    const isChecked = (...events: Event[][]) => run({}, events).counts['row exclusion checked'] === 1;
+    expect(isChecked(...paused(), asks(0.3, 2))).toBe(true);
+    expect(isChecked(...paused(0.201), asks(0.3, 2))).toBe(false);
+    expect(isChecked(...paused(), holds(2, [3, 3.1, 3.2]))).toBe(false);
+  });
+
+  test('names its step, and the command that has destroyed the record of a holder', () => {
+    const [finding] = run({}, [...paused(), ...overlap, uses(2.3, 1, 'DEL', 'two', null)]).findings;
+    expect(finding!.message).toMatch(
+      /^Caller 1 was paused between GET and DEL. Then the DEL \(lock.js:44\) of caller 1 deleted the lock of the next holder, caller 2. At 2.500 s/,
+    );
+    expect(finding).toMatchObject({
+      place: 'lock.js:44',
+      card: { witness: 'pause', harm: 'releasing DEL orders' },
+    });
+    // Users of 0.8.0 ignore it by its former message.
+    expect(textsIn(finding!, ['overlap: At 2.500 s'])).toHaveLength(1);
+  });
+
+  test('takes a renewal that arrives after the work for that step', () => {
+    const [finding] = run({}, [...paused(), ...overlap, uses(2.3, 1, 'PEXPIRE', 'two', null)]).findings;
+    expect(finding).toMatchObject({ place: 'lock.js:30', card: { harm: 'inside PEXPIRE orders' } });
+  });
+
+  test('blames no command if the holder has removed its own record', () => {
+    const [finding] = run({}, [...paused(), ...overlap, uses(2.3, 2, 'DEL', 'two', null)]).findings;
+    expect(finding!.card).toEqual(expect.not.objectContaining({ harm: expect.anything() }));
+    expect(finding!.place).toBe('lock.js:41');
+  });
+
+  test('only suspects a release that has removed the record of a call before it entered', () => {
+    const [finding] = run({}, [
+      holds(1, [0, 0.1, 0.2]),
+      holds(2, [2.2, 2.35]),
+      uses(2.21, 2, 'SET', null, 'two'),
+      uses(2.3, 1, 'DEL', 'two', null),
+      holds(3, [2.4, 2.5]),
+    ]).findings;
+    expect(finding!.message).toMatch(/^At 2.500 s/);
+    expect(finding!.card).toMatchObject({ suspect: 'releasing DEL orders' });
+  });
+
+  test('does not blame its step for a mistake that its scene shows without a fault', () => {
+    const calmMistakes = [signatureOf('overlap', undefined)];
+    const [finding] = run({}, [...paused(), ...overlap], { ...aimed, calmMistakes }).findings;
+    expect(finding!.message).toMatch(/^At 2.500 s/);
+    expect(finding!.card!.witness).toBe('sample');
+  });
+
+  const stuck = (goal: string): Event[] => [[30, 4, { kind: 'cardStuck', goal, waitedUs: 27_000_000 }]];
+  const rulesOf = ({ findings }: ReturnType<typeof play>) => findings.map(({ rule }) => rule);
+
+  test('finds a permit that stays taken, if the semaphore gave out all without the fault', () => {
+    const events = [
+      holds(1, [0, 0.1]),
+      fault('kill', 1, 0.2, 0.3),
+      holds(2, [3, 3.1]),
+      asks(3.2, 3),
+      stuck('all-permits'),
+    ];
+    const semaphore = { permits: 2, renews: true };
+    expect(rulesOf(run(semaphore, events))).toEqual(['permit-lost']);
+    expect(rulesOf(run(semaphore, events, aimed, false))).toEqual([]);
+    expect(rulesOf(run({ ...semaphore, ...noLease }, events))).toEqual(['never-freed']);
+  });
+
+  test('finds a lock that needs all servers, which is a mistake only if a majority must suffice', () => {
+    const events = [holds(1, [0, 0.1, 0.15]), fault('cut', SERVER, 0.2, 31), asks(0.3, 2), stuck('minority')];
+    expect(rulesOf(run({}, events))).toEqual(['minority-away']);
+    expect(rulesOf(run({ majoritySuffices: true }, events))).toEqual(['needs-all-servers']);
+  });
 });

@@ -1,65 +1,105 @@
 /** Passes each verdict to the property of its column, and counts the runs of each cell. */
-import { CARD_SECTION, cellKey, limitWords, type CardColumn, type LimitCause } from '../data/card.ts';
+import {
+  CARD_SECTION,
+  cardProperties,
+  cellKey,
+  limitWords,
+  rowKey,
+  scriptKey,
+  SCRIPTS_SECTION,
+  type CardColumn,
+  type LimitCause,
+} from '../data/card.ts';
 import type { Violation } from '../finding.ts';
 import type { WatchContext } from '../property.ts';
+import type { Hold } from './calls.ts';
+import type { CardRun } from './run-facts.ts';
 
 /** Something that should not happen. It is a mistake unless it has an excuse, which makes it a limit. */
 export interface Verdict extends Violation {
   readonly column: CardColumn;
   readonly excuse: LimitCause | null;
+  /** The holders that overlap. */
+  readonly holds?: readonly Hold[];
 }
 
-/** The row of a run. */
-export interface CardRow {
-  readonly id: string;
-  /** Without faults, all runs of a row count. `long-work` needs such work. */
-  readonly needs: 'nothing' | 'long-work' | 'fault';
-}
+/** Adds the cause to a mistake. */
+type Explain = (violation: Violation, holds: readonly Hold[]) => Violation;
+
+/** After a mistake in one of these, the library's records are wrong, and any later failure may follow. */
+const SAFETY: readonly CardColumn[] = ['exclusion', 'early', 'generations'];
 
 export class Cells {
   /** The contexts of the card's properties. */
   readonly reporters = new Map<CardColumn | 'limits', WatchContext>();
-  readonly #row: CardRow;
+  readonly #run: CardRun;
   readonly #context: WatchContext;
+  readonly #explain: Explain;
   readonly #counted = new Set<string>();
+  /** The rules that the run has broken. Only the first breach of each is reported. */
+  readonly #broken = new Set<string>();
+  #isUnsafe = false;
+  /** The columns in which something went wrong that this run does not report. It has not passed them. */
+  readonly #inDoubt = new Set<CardColumn>();
 
-  constructor(row: CardRow, context: WatchContext) {
-    this.#row = row;
+  constructor(run: CardRun, context: WatchContext, explain: Explain) {
+    this.#run = run;
     this.#context = context;
+    this.#explain = explain;
+    this.#countOnce(CARD_SECTION, rowKey(run.row.id));
+    if (run.aim !== undefined) this.#countOnce(SCRIPTS_SECTION, scriptKey(run.row.id, run.aim.name, 'runs'));
   }
 
-  readonly report = (verdict: Verdict | null): void => {
-    if (verdict === null) return;
-    const { column, excuse: cause, ...violation } = verdict;
-    const row = this.#row.id;
-    const place = this.#context.programs?.services.at(-1)?.entry;
-    const placed = { ...(place !== undefined && { place }), ...violation };
-    if (cause === null) {
-      this.countOnce(cellKey(row, column, 'mistake'));
-      this.reporters.get(column)?.fail(placed);
+  mistake({ column, excuse: _, holds = [], ...violation }: Verdict): void {
+    const rule = `${column} ${violation.rule}`;
+    if (this.#broken.has(rule)) return;
+    if (this.#isUnsafe && this.#run.sought !== cardProperties[column]) {
+      this.#inDoubt.add(column);
       return;
     }
-    // All rows have long work, so that faults meet renewals. Its own limit would hide those of the faults.
-    const isOfWork = cause === 'long-work' || cause === 'late-start';
-    if ((isOfWork && this.#row.needs === 'fault') || this.#counted.has(cellKey(row, column, cause))) return;
-    this.countOnce(cellKey(row, column, 'limit'));
-    this.countOnce(cellKey(row, column, cause));
+    this.#broken.add(rule);
+    this.#isUnsafe ||= SAFETY.includes(column);
+    this.#count(column, 'mistake');
+    this.reporters.get(column)?.fail(this.#explain(violation, holds));
+  }
+
+  limit({ column, excuse: _, holds: __, ...violation }: Verdict, cause: LimitCause): void {
+    const { id: row, needs } = this.#run.row;
+    // All samples have long work, so that faults meet renewals. Its own limit would hide those of the faults.
+    if ((cause === 'long-work' || cause === 'late-start') && needs === 'fault') {
+      if (this.#run.aim !== undefined) this.#inDoubt.add(column);
+      return;
+    }
+    if (!this.#countOnce(CARD_SECTION, cellKey(row, column, cause))) return;
+    this.#count(column, 'limit');
+    const place = this.#context.programs?.services.at(-1)?.entry;
     this.reporters.get('limits')?.fail({
-      ...placed,
+      ...(place !== undefined && { place }),
+      ...violation,
       rule: cause,
       topic: column,
-      message: `${violation.message} This is a limit of this kind of lock, not a mistake. ${limitWords[cause].join(' ')}`,
+      message: `${violation.message} This is a limit of this kind of lock, not a mistake. ${limitWords[cause]}`,
       limit: { row, column, cause },
     });
-  };
+  }
 
   /** The run has tried this column with the fault of its row. */
   checked(column: CardColumn): void {
-    this.countOnce(cellKey(this.#row.id, column, 'checked'));
+    if (!this.#inDoubt.has(column)) this.#count(column, 'checked');
   }
 
-  countOnce(key: string): void {
-    if (!this.#counted.has(key)) this.#context.count(CARD_SECTION, key);
+  #count(column: CardColumn, outcome: 'checked' | 'mistake' | 'limit'): void {
+    const { row, aim } = this.#run;
+    this.#countOnce(CARD_SECTION, cellKey(row.id, column, outcome));
+    if (aim !== undefined)
+      this.#countOnce(SCRIPTS_SECTION, scriptKey(row.id, aim.name, `${column} ${outcome}`));
+  }
+
+  /** @returns whether this was the first time in the run */
+  #countOnce(section: string, key: string): boolean {
+    if (this.#counted.has(key)) return false;
     this.#counted.add(key);
+    this.#context.count(section, key);
+    return true;
   }
 }

@@ -58,13 +58,25 @@ export function earliestGrantUs(call: Call, name: string, nowUs: number, run: Ru
   const isFullAt = (us: number): boolean =>
     spans.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs).length >= run.terms.permits;
   const fullUs = Math.max(...spans.map(({ toUs }) => toUs).filter(isFullAt));
-  const wroteUs = Math.min(untilUs, run.writes.since(call.host, call.firstAskedUs));
+  const firstWriteUs = run.terms.tracesWrites ? run.writes.since(call.host, call.firstAskedUs) : -Infinity;
+  const wroteUs = Math.min(untilUs, firstWriteUs);
   return Math.max(call.askedUs, Math.max(fullUs, wroteUs) - tryUs(run.terms));
 }
 
 /** Infinity: nothing so far ends its cover. */
 export function coveredUntilUs(hold: Hold, name: string, run: Run): number {
   return firstOf(lapsesOf(hold, name, run));
+}
+
+/**
+ * Without any fault, nothing but the library can make a lease begin long before the work. So a holder has a
+ * right to the lock for all work that is shorter than the lease, whenever the grant was.
+ */
+export function isOwedLease({ call, enteredUs }: Hold, nowUs: number, { terms, troubles }: Run): boolean {
+  if (troubles.all.length > 0) return false;
+  const plannedUs = call.workMs * 1_000;
+  // Work of a lease or more may have begun a little after its grant.
+  return nowUs <= enteredUs + Math.max(terms.ttlUs - tryUs(terms), plannedUs < terms.ttlUs ? plannedUs : 0);
 }
 
 /** Whether its lease may have run out by then, even without a fault. */

@@ -47,6 +47,16 @@ export function rejectionOf(hold: Hold, error: string, nowUs: number, run: Run):
   };
 }
 
+/** As `rejectionOf`, for a call inside the work. */
+export function nestedRejectionOf(hold: Hold, error: string, nowUs: number, run: Run): Verdict {
+  return {
+    ...rejectionOf(hold, error, nowUs, run),
+    rule: 'nested-call-rejects',
+    message: `While ${callerName(hold.call)} held the lock, it asked for it again. That call ran its work, but then rejected with ${error}`,
+    evidence: [citingEntry(hold), citing(hold.call, 'cardNestRejected', nowUs, `got the rejection ${error}`)],
+  };
+}
+
 /** A nested call has ended without its work. Null: the holder may have lost the lock. */
 export function refusedNesting(hold: Hold, error: string | null, nowUs: number, run: Run): Verdict | null {
   if (mayHaveLost(hold, nowUs, run) !== null) return null;

@@ -5,7 +5,7 @@ import { listed } from '../listed.ts';
 import { seconds } from '../words.ts';
 import { callerName, citing, citingEntry, isInside, type Hold } from './calls.ts';
 import type { Verdict } from './cells.ts';
-import { competes, coveredUntilUs, mayHaveExpiredBy, whyUncovered, type Run } from './cover.ts';
+import { competes, coveredUntilUs, isOwedLease, mayHaveExpiredBy, whyUncovered, type Run } from './cover.ts';
 
 /** @param entering the last of the run's holds */
 export function overlapsOf(entering: Hold, run: Run): readonly Verdict[] {
@@ -14,9 +14,11 @@ export function overlapsOf(entering: Hold, run: Run): readonly Verdict[] {
   return call.names.flatMap((name) => {
     const inside = run.holds.filter((one) => isInside(one) && competes(call, one.call, name));
     if (inside.length < permits) return [];
-    const covered = inside.filter((one) => coveredUntilUs(one, name, run) > nowUs);
+    const isOwed = (one: Hold): boolean => isOwedLease(one, nowUs, run);
+    const covered = inside.filter((one) => isOwed(one) || coveredUntilUs(one, name, run) > nowUs);
     const holds = [...(covered.length >= permits ? covered : inside), entering];
-    return [described(holds, name, excuseFor(holds, name, nowUs, run), run)];
+    const doubtful = holds.filter((one) => !isOwed(one));
+    return [{ ...described(holds, name, excuseFor(doubtful, name, nowUs, run), run), holds }];
   });
 }
 
@@ -40,6 +42,8 @@ function described(holds: readonly Hold[], name: string, excuse: LimitCause | nu
       : [`entered the lock "${name}"`, `${others.length === 1 ? 'was' : 'were'} inside`];
   const allowed = permits === 1 ? '' : ` The lock has ${permits} permits.`;
   const isOneProcess = permits === 1 && others.every(({ call }) => call.worker === entering.call.worker);
+  // A fault would explain the overlap as well, whichever processes the callers are in.
+  const mayBeByDesign = isOneProcess && excuse === null && run.troubles.all.length === 0;
   const told = others.filter(({ toldUs }) => toldUs <= entering.enteredUs);
   return {
     column: 'exclusion',
@@ -51,7 +55,7 @@ function described(holds: readonly Hold[], name: string, excuse: LimitCause | nu
     observed: side(`${holds.length} at once`, 'The harness runs the work itself, so it sees who is inside.'),
     details: [
       ...holds.map((hold) => leaseOf(hold, name, entering.enteredUs, run)),
-      ...(isOneProcess && excuse === null
+      ...(mayBeByDesign
         ? ['These callers share a process. If the lock belongs to a whole process, state perProcess: true.']
         : []),
     ],
@@ -84,6 +88,8 @@ function coverOf(hold: Hold, name: string, overlapUs: number, run: Run): string 
       : `No fault has hit it that would let a correct lock ${ttlUs === Infinity ? 'end' : 'miss a renewal'}.`;
   const until = seconds(untilUs);
   if (untilUs > overlapUs) return `A correct lock would stay with this caller until at least ${until}.`;
+  if (isOwedLease(hold, overlapUs, run))
+    return 'There was no fault, and this caller had worked for less than a lease.';
   if (mayHaveExpiredBy(untilUs, hold, name, run)) return `That lease may have run out by ${until}.`;
   // The fault may be older than the call, so its time would confuse here.
   return untilUs < hold.enteredUs

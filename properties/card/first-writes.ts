@@ -29,6 +29,11 @@ export class FirstWrites {
     };
   }
 
+  /** Whether no worker has changed any data so far. */
+  get isEmpty(): boolean {
+    return this.#writesUs.size === 0;
+  }
+
   /** −Infinity: no change is known, so the grant may have come in another way. */
   since(host: number, us: number): number {
     const later = this.#writesUs.get(host)?.filter((at) => at >= us) ?? [];

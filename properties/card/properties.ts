@@ -3,7 +3,7 @@ import { CARD_LIMITS, cardProperties, type CardColumn } from '../data/card.ts';
 import { judgedCount } from '../judged.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { CardWatch } from './card-watch.ts';
-import type { CardRow } from './cells.ts';
+import type { CardRun } from './run-facts.ts';
 import type { Terms } from './terms.ts';
 
 const sentences: { readonly [Column in CardColumn]: string } = {
@@ -20,10 +20,10 @@ const sentences: { readonly [Column in CardColumn]: string } = {
 /** In leases, and in milliseconds besides. No deadline of `stalls.ts` is as long. */
 const SETTLE = { leases: 100, ms: 600_000 };
 
-/** The properties for the runs of one row. Those of all rows have the same ids. */
-export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], row: CardRow): Property[] {
+/** The properties for one run. Those of all runs have the same ids. */
+export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], run: CardRun): Property[] {
   const join = (column: CardColumn | 'limits', context: WatchContext): CardWatch => {
-    const card = context.shared('card', () => new CardWatch(terms, row, context));
+    const card = context.shared('card', () => new CardWatch(terms, run, context));
     card.cells.reporters.set(column, context);
     return card;
   };
@@ -45,7 +45,7 @@ export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], r
     id: CARD_LIMITS,
     sentence:
       'This checker never fails a run. It only lists the problems that no lock of the stated kind could prevent.',
-    hearsNotes: terms.tracesWrites,
+    hearsNotes: true,
     settleMs: Math.ceil((SETTLE.leases * terms.unitUs + 4 * (terms.retryMaxUs ?? 0)) / 1_000) + SETTLE.ms,
     watch(context) {
       const card = join('limits', context);

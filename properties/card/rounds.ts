@@ -54,7 +54,7 @@ function notReleased(round: Round, waiting: readonly Call[], nowUs: number, run:
     about: { barrier: first.names[0]!, generation: first.generation },
     expected: side('all are released', 'All had arrived, and no fault was active.'),
     observed: side(`${waiting.length} still waited`, `That was ${seconds(nowUs - arrivedUs)} later.`),
-    details: [retryAdvice(run)],
+    details: retryAdvice(waiting, arrivedUs, nowUs, run),
     evidence: [
       ...round.map((call) => citing(call, 'cardAsked', call.askedUs, 'arrived at the barrier')),
       ...waiting.map((call) => citingWait(call, nowUs)),

@@ -5,10 +5,10 @@ import { seconds } from '../words.ts';
 import { callerName, citing, citingEntry, citingExit, citingWait, isInside, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';
 import type { Run } from './cover.ts';
-import { hindranceOf } from './troubles.ts';
+import { hindranceOf, type Trouble } from './troubles.ts';
 
 /** Drivers of databases look for a server that is back every ten seconds or more often. */
-const RECONNECT_US = 15_000_000;
+export const RECONNECT_US = 15_000_000;
 /** A lock that was not given back stays taken for longer, and a first try never takes as long. */
 const PROMPT_LEASES = 0.6;
 /** If all callers have found the lock free, one gets in at once. A timeout may soon hide their deadlock. */
@@ -44,10 +44,29 @@ export function excuseForWaiting(calls: readonly Call[], run: Waits): LimitCause
   const isSilent = ({ worker }: Call): boolean => (stepsUs.get(worker) ?? 0) < troubles.calmUs;
   const hasGivenUp = (call: Call): boolean => call.refusal !== null && isSilent(call);
   if (hindrances.length > 0 && terms.serverHosts.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
-  if (hindrances.some(({ effect }) => effect === 'power-cut') && calls.some(isSilent)) return 'half-open';
+  // Another caller of the same worker may make it seem alive.
+  const isLeftBehind = calls.length > 0 && calls.every((call) => wasOvertaken(call, hindrances, run));
+  const hasLostPower = hindrances.some(({ effect }) => effect === 'power-cut');
+  if (hasLostPower && (isLeftBehind || calls.some(isSilent))) return 'half-open';
   const mayBeOrphaned = run.deaths > 0 || hindrances.some(({ effect }) => effect !== 'pause');
   const hasNoLease = terms.kind !== 'barrier' && terms.ttlUs === Infinity;
-  return hasNoLease && mayBeOrphaned ? 'never-freed' : troubles.anyLoss;
+  if (!hasNoLease || !mayBeOrphaned) return troubles.anyLoss;
+  return isLeftBehind ? 'lost-call' : 'never-freed';
+}
+
+/** Whether a fault has hit this call, and another has since taken the whole lock and given it back. */
+function wasOvertaken(
+  call: Call,
+  hindrances: readonly Trouble[],
+  { terms, holds, troubles }: Waits,
+): boolean {
+  const isHit = hindrances.some(
+    ({ workers, toUs }) => workers.includes(call.worker) && call.firstAskedUs <= toUs,
+  );
+  const last = holds.at(-1);
+  if (!isHit || last === undefined || terms.permits > 1 || terms.hasSeveralNames) return false;
+  const isAfterFaults = troubles.all.every(({ toUs }) => toUs <= last.enteredUs);
+  return isAfterFaults && last.call.mode === 'write' && last.call.hasSettled;
 }
 
 export function stallOf(nowUs: number, run: Waits): Verdict | null {
@@ -109,7 +128,7 @@ function described(
     message: `${nobody} from ${seconds(fromUs)} to ${seconds(nowUs)}, although ${who} waited.`,
     expected: side('a caller gets in', 'Nobody was inside, and no fault was active.'),
     observed: side(`none for ${seconds(nowUs - fromUs)}`, `Meanwhile, ${who} waited.`),
-    details: [...calls.map(whatItWaitsFor), retryAdvice(run)],
+    details: [...calls.map(whatItWaitsFor), ...retryAdvice(calls, fromUs, nowUs, run)],
     evidence: [
       ...(last === undefined ? [] : [citingEntry(last), ...(last.call.hasSettled ? citingExit(last) : [])]),
       ...calls
@@ -120,10 +139,23 @@ function described(
   };
 }
 
-export function retryAdvice({ terms: { retryMaxUs } }: Run): string {
-  return retryMaxUs === null
-    ? 'If the library sleeps for this long between two attempts on purpose, state that time as retryMaxMs.'
-    : `The scenario states that the library tries again within ${seconds(retryMaxUs)}.`;
+/** Empty if the callers have kept trying, or hang in a call that has not returned after its work. */
+export function retryAdvice(
+  calls: readonly Call[],
+  fromUs: number,
+  nowUs: number,
+  run: Waits,
+): readonly string[] {
+  const { retryMaxUs } = run.terms;
+  if (retryMaxUs !== null)
+    return [`The scenario states that the library tries again within ${seconds(retryMaxUs)}.`];
+  const lastUs = Math.max(fromUs, ...calls.map(({ worker }) => run.stepsUs.get(worker) ?? 0));
+  const isAsleep = nowUs - lastUs >= (nowUs - fromUs) / 2 && calls.some(({ hold }) => hold === null);
+  return isAsleep
+    ? [
+        `No caller has tried since ${seconds(lastUs)}. If the library sleeps for this long between two attempts on purpose, state that time as retryMaxMs.`,
+      ]
+    : [];
 }
 
 function namesOf({ names }: Call): string {

@@ -31,10 +31,14 @@ export interface Terms {
   readonly dependsOnClocks: boolean;
   /** A holder that is awake is told of a loss before another can get the lock. */
   readonly signalsInTime: boolean;
+  /** The lock must work while a minority of its servers is away. */
+  readonly majoritySuffices: boolean;
   /** The host of each worker. */
   readonly workerHosts: readonly number[];
   readonly serverHosts: readonly number[];
-  /** Whether the run hears which requests change data, to know the time of a grant better. */
+  /** Whether all servers are built-in databases, which tell every change of their data. */
+  readonly seesWrites: boolean;
+  /** Whether a worker's first change of data counts as the earliest time of its grant. */
   readonly tracesWrites: boolean;
   /** Whether a server could free a lock when the connection of its holder ends, as some do. */
   readonly mayEndWithConnection: boolean;

@@ -11,6 +11,7 @@ export interface Trouble {
   readonly isOfServer: boolean;
   /** A fault of a server or of a clock concerns all workers. */
   readonly workers: readonly number[];
+  readonly hosts: readonly number[];
   readonly fromUs: number;
   /** Infinity while it lasts. */
   toUs: number;
@@ -47,6 +48,8 @@ export class Troubles {
   /** In the order of their starts. */
   readonly all: Trouble[] = [];
   readonly #terms: Terms;
+  /** The jumps of clocks during which a worker on that host has read its clock. */
+  readonly #read = new Set<Trouble>();
 
   constructor(terms: Terms, episodes: ProgramsPlan['episodes'], onTrouble: (trouble: Trouble) => void) {
     this.#terms = terms;
@@ -60,17 +63,18 @@ export class Troubles {
       return added;
     };
     /** A fault of one process says only in its next observation which one it has hit. */
-    let ofProcess: FaultEffect | null = null;
+    let ofProcess: { readonly effect: FaultEffect; readonly episode: number } | null = null;
     this.on = {
       faultStarted: ({ episode, fault, targets }, { at }) => {
         const effect = effects.get(fault) ?? 'cut';
-        ofProcess = serverHosts.length === 0 && effect !== 'clock' ? effect : null;
+        ofProcess = serverHosts.length === 0 && effect !== 'clock' ? { effect, episode } : null;
         if (ofProcess !== null) return;
         const isOfServer = targets.every((host) => serverHosts.includes(host));
         const isForAll = isOfServer || effect === 'clock';
         const workers = everyone.filter((worker) => isForAll || targets.includes(workerHosts[worker]!));
         const jumpUs = Math.abs(Number(episodes.find(({ id }) => id === episode)?.args['deltaUs'] ?? 0));
-        byEpisode.set(episode, add({ effect, isOfServer, workers, fromUs: at, toUs: Infinity, jumpUs }));
+        const times = { fromUs: at, toUs: Infinity, jumpUs };
+        byEpisode.set(episode, add({ effect, isOfServer, workers, hosts: targets, ...times }));
       },
       faultEnded: ({ episode }, { at }) => {
         const trouble = byEpisode.get(episode);
@@ -79,7 +83,13 @@ export class Troubles {
       processHit: ({ worker, how, us }, { at }) => {
         if (ofProcess === null) return;
         const workers = how === 'slow' ? everyone : [worker];
-        add({ effect: ofProcess, isOfServer: false, workers, fromUs: at, toUs: at + us, jumpUs: 0 });
+        const times = { fromUs: at, toUs: how === 'freeze' ? Infinity : at + us, jumpUs: 0 };
+        const trouble = add({ effect: ofProcess.effect, isOfServer: false, workers, hosts: [], ...times });
+        if (how === 'freeze') byEpisode.set(ofProcess.episode, trouble);
+      },
+      cardReadClock: (_, { node }) => {
+        for (const one of this.all)
+          if (one.effect === 'clock' && one.hosts.includes(node)) this.#read.add(one);
       },
     };
   }
@@ -96,10 +106,13 @@ export class Troubles {
   }
 
   /** Null: the fault takes nothing from a lock that is safely stored with a server. */
-  lossOf({ effect, isOfServer }: Trouble): LimitCause | null {
-    const { isDurable, failsOver, dependsOnClocks } = this.#terms;
+  lossOf(trouble: Trouble): LimitCause | null {
+    const { effect, isOfServer } = trouble;
+    const { isDurable, failsOver, dependsOnClocks, serverHosts } = this.#terms;
     if (effect === 'delay') return null;
-    if (!isOfServer) return effect === 'clock' && dependsOnClocks ? 'worker-clock' : null;
+    // A lock in files also sees the clock in the times of its files.
+    const isSeen = this.#read.has(trouble) || serverHosts.length === 0;
+    if (!isOfServer) return effect === 'clock' && dependsOnClocks && isSeen ? 'worker-clock' : null;
     if (effect === 'clock') return 'server-clock';
     return failsOver || ((effect === 'kill' || effect === 'power-cut') && !isDurable)
       ? 'server-forgot'

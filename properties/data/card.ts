@@ -16,7 +16,7 @@ export const cardProperties: { readonly [Column in CardColumn]: string } = {
 /** The property that reports limits. Only the repro of a limit stops at one. */
 export const CARD_LIMITS = 'card-limits';
 
-/** With fewer runs in which its fault hit, a cell is not checked. */
+/** With fewer runs in which its fault hit, a cell of samples is not checked. */
 export const CARD_RUNS_MIN = 5;
 
 export function isOfCard({ property }: { readonly property: string }): boolean {
@@ -28,80 +28,45 @@ export interface CardLayout {
   readonly kind: 'lock' | 'election' | 'barrier';
   /** The promise that the user has stated, such as `a lock with a lease of 2 s that it renews`. */
   readonly promise: string;
-  readonly rows: readonly { readonly id: string; readonly title: string }[];
+  /** Set for a semaphore. */
+  readonly permits?: number | undefined;
+  /** A row with `scripts` has a scripted run for each of those. The runs of the others are random samples. */
+  readonly rows: readonly {
+    readonly id: string;
+    readonly title: string;
+    readonly scripts?: 'steps' | 'outages' | undefined;
+  }[];
   /** `unchecked`: why no run can check this column. */
   readonly columns: readonly { readonly id: CardColumn; readonly unchecked?: string | undefined }[];
   /** The card lists these kinds of mistakes as not checked, because no run can show them. */
   readonly blind: readonly { readonly title: string; readonly why: string }[];
 }
 
-/** Seed 1 belongs to the first row, seed 2 to the second, and so on in a circle. */
-export function rowIndexOf(seed: number, { rows }: CardLayout): number {
-  return (seed - 1) % rows.length;
-}
-
-/** For each cause of a limit: what happened, and what protects the user. */
+/** What happened in a limit. If several of these explain a run, the first one is named. */
 export const limitWords = {
-  'long-work': [
-    'The work took longer than the lease, which is not renewed.',
-    'Choose a lease that is longer than any work, or a lock that renews it.',
-  ],
-  'server-forgot': [
-    'A server restarted or was replaced, and may have lost the data that it had acknowledged.',
-    'Use servers that sync and replicate each write before they answer, or let the resource refuse a second writer.',
-  ],
-  pause: [
-    'A holder was paused until its lease could run out, and worked on afterwards.',
-    'Only a fencing token, which the resource checks, stops such a holder.',
-  ],
-  'cut-off': [
-    'A holder could not reach a server in time, and worked on.',
-    'Only a fencing token, which the resource checks, stops such a holder for certain.',
-  ],
-  'broken-connection': [
-    'The connection of a holder broke, and the holder worked on.',
-    'Stop the work when the lock signals its loss, and let the resource check a fencing token.',
-  ],
-  'late-start': [
-    'The work ran into the end of its lease, which may have begun well before the work.',
-    'Choose a lease that is much longer than the work.',
-  ],
-  'server-clock': [
-    "A server's wall clock jumped, and the server measures time with it.",
-    'Let NTP slew the clocks of servers, and never step them.',
-  ],
-  'worker-clock': [
-    "This happened only after a worker's wall clock had jumped, so the library may depend on that clock.",
-    'Keep the clocks of all workers in step, or use a library that goes by the clock of the server.',
-  ],
-  signal: [
-    'A fault hit a holder, the lock signalled its loss, and the holder worked on.',
-    'Stop the work when the signal aborts.',
-  ],
-  'late-signal': [
+  'long-work': 'The work took longer than the lease, which is not renewed.',
+  'server-forgot': 'A server restarted or was replaced, and may have lost the data that it had acknowledged.',
+  'connection-lock':
+    'A server restarted, which ended a lock that had written no data and lived in a connection.',
+  pause: 'A holder was paused until its lease could run out, and worked on afterwards.',
+  'cut-off': 'A holder could not reach a server in time, and worked on.',
+  'broken-connection': 'The connection of a holder broke, and the holder worked on.',
+  'late-start': 'The work ran into the end of its lease, which may have begun well before the work.',
+  'server-clock': "A server's wall clock jumped, which may have moved the time at which its records expire.",
+  'worker-clock': "A worker's wall clock jumped, and the worker then went by that clock.",
+  signal: 'A fault hit a holder, the lock signalled its loss, and the holder worked on.',
+  'late-signal':
     'A holder could not reach a server, and its signal had not aborted when another got the lock.',
-    'Do not rely on this signal alone, but let the resource check a fencing token.',
-  ],
-  'never-freed': [
-    'A holder died or lost its connection, and a lock without a lease stayed taken.',
-    'Give the lock a lease, or be ready to free it by hand.',
-  ],
-  'half-open': [
+  'never-freed': 'A caller died or lost its connection, and a lock without a lease stayed taken.',
+  'half-open':
     'A server lost power, and a client went on waiting on a connection that the server had forgotten.',
-    'Switch on TCP keep-alive in the client, or give its requests a timeout.',
-  ],
-  'no-reconnect': [
-    'A connection broke, and the client rejected all later calls without connecting again.',
-    'Use a client that reconnects, or end the process so that it is restarted.',
-  ],
-  'ends-process': [
-    'A holder that may have lost the lock ended its process.',
-    'That stops the work, so run the worker under a supervisor that restarts it.',
-  ],
-  'rejects-after-work': [
+  'lost-call':
+    'A fault hit a call, which went on waiting although later calls got the lock and gave it back.',
+  'no-reconnect': 'A connection broke, and the client rejected all later calls without connecting again.',
+  'minority-away': 'The library did not work while a minority of its servers was away.',
+  'ends-process': 'A holder that may have lost the lock ended its process.',
+  'rejects-after-work':
     'The call rejected although its work had begun, after a fault that may have cost it the lock.',
-    'Do not take a rejection to mean that the work has not run.',
-  ],
 } as const;
 
 export type LimitCause = keyof typeof limitWords;
@@ -120,6 +85,39 @@ export interface SeenLimit extends CardLimit {
   readonly repro: string | null;
 }
 
+/**
+ * The kinds of runs that show a mistake, from the one that explains it best. A `calm-scene` has no fault. A
+ * `sample` cannot tell which of its faults mattered, and neither can a script whose scene fails without one.
+ */
+export const witnesses = ['calm-scene', 'pause', 'other-fault', 'calm-sample', 'sample'] as const;
+export type Witness = (typeof witnesses)[number];
+
+/** The facts by which the mistakes of a card are sorted into causes. */
+export interface CardCause {
+  readonly row: string;
+  readonly witness: Witness;
+  /** The key of the step that has destroyed the record of a holder. */
+  readonly harm?: string;
+  /**
+   * The key of a step that may have done so. A sample belongs to the finding that names it, if there is one.
+   */
+  readonly suspect?: string;
+  /** The two steps between which the fault of a script began. */
+  readonly steps?: readonly string[];
+  /**
+   * The holders overlap only half a lease or more after the last had entered, so it is no race between them.
+   */
+  readonly isLate: boolean;
+  readonly isScripted: boolean;
+  /** Up to 0.8.0, this file was the place of every mistake, and so a part of its fingerprints. */
+  readonly adapter: string;
+}
+
+/** Whether the run has shown more of the cause than that something is wrong. */
+export function namesItsCause({ witness, harm }: CardCause): boolean {
+  return harm !== undefined || (witness !== 'sample' && witness !== 'calm-sample');
+}
+
 /** The section of a result's counters that counts runs by cell. */
 export const CARD_SECTION = 'card';
 /** In that section: the writes with an old token that the resource of the harness has refused. */
@@ -135,4 +133,23 @@ export function cellKey(
 
 export function rowKey(row: string): string {
   return `${row} runs`;
+}
+
+/** The section that lists every script of a card, and counts its runs. */
+export const SCRIPTS_SECTION = 'card-scripts';
+
+/** `runs` is listed for each script, also if it has not run. */
+export type ScriptOutcome = 'runs' | `${CardColumn} ${'checked' | 'mistake' | 'limit'}`;
+export type ScriptCount = readonly [row: string, script: string, outcome: ScriptOutcome];
+
+export function scriptKey(...parts: ScriptCount): string {
+  return JSON.stringify(parts);
+}
+
+/** The section that counts the runs of a row by their longest pause or work, in tenths of a second. */
+export const LONGEST_SECTION = 'card-longest';
+export const TENTH_US = 100_000;
+
+export function longestKey(row: string, us: number): string {
+  return JSON.stringify([row, Math.round(us / TENTH_US)]);
 }

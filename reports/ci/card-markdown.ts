@@ -1,44 +1,68 @@
-/** A report card in Markdown, for the summary of a job. */
+/** Report cards in Markdown, for the summary of a job. */
+import { comparisonsOf, linesOf, type ComparedCell } from '../result/card/comparison.ts';
+import { shownCard, type CardNote, type RowGroup, type ShownCell } from '../result/card/shown-card.ts';
 import type { ScenarioTally } from '../result/tally.ts';
-import { shownCard, type CardNote, type ShownCell } from '../result/shown-card.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { codeName, fenced } from './markdown-text.ts';
 
-const signs = {
-  passed: '✓ passed',
-  mistake: '**✗ mistake**',
-  limit: '△ limit',
-  'not checked': '– not checked',
-};
+const signs = { passed: '✓', mistake: '✗', limit: '△', 'not checked': '–' };
 
 /** Blocks of Markdown. Empty unless the scenario has a card. */
 export function cardMarkdown(tally: ScenarioTally): string[] {
-  const card = shownCard(tally);
+  const card = shownCard(tally, inParentheses);
   if (card === null) return [];
-  const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  const table = [
-    row(['faults', ...card.columns]),
-    row(['---', ...card.columns.map(() => '---')]),
-    ...card.rows.map(({ title, cells }) => row([title, ...cells.map(cellText)])),
-  ];
   return [
     `### Report card of ${codeName(tally.about.name)}`,
-    `The scenario states ${tally.about.card!.promise}. ${card.legend}`,
-    table.join('\n'),
+    `The scenario states ${tally.about.card?.promise}. ${card.opening}`,
+    table(card.columns, card.groups, cellText),
+    card.legend,
     ...card.notes.map(noteText),
   ];
 }
 
-function cellText({ answer, runs, marks }: ShownCell): string {
-  return `${signs[answer]}${runs === '' ? '' : `, ${runs}`}${marks.length === 0 ? '' : ` (${marks.join(', ')})`}`;
+/** Blocks of Markdown. Empty unless the campaign has several cards. */
+export function comparisonMarkdown(scenarios: readonly ScenarioTally[]): string[] {
+  const text = (cell: ComparedCell): string =>
+    `${cell.answer === 'none' ? '' : `${signs[cell.answer]} `}${linesOf(cell).join('; ')}`;
+  return comparisonsOf(scenarios).flatMap(({ title, columns, groups, legend }) => [
+    `### ${title}`,
+    table(columns.map(codeName), groups, text),
+    legend,
+  ]);
 }
 
-/** The message of a mistake may quote an error of the user's library, so it is shown as code. */
-function noteText({ mark, answer, text, command }: CardNote): string {
+function inParentheses(marks: readonly string[]): string {
+  return `(${marks.join(', ')})`;
+}
+
+function table<Cell>(
+  columns: readonly string[],
+  groups: readonly RowGroup<Cell>[],
+  textOf: (cell: Cell) => string,
+): string {
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  return [
+    line(['faults', ...columns]),
+    line(['---', ...columns.map(() => '---')]),
+    ...groups.flatMap(({ heading, rows }) => [
+      ...(heading === '' ? [] : [line([`**${heading}**`, ...columns.map(() => '')])]),
+      ...rows.map(({ title, cells }) => line([title, ...cells.map(textOf)])),
+    ]),
+  ].join('\n');
+}
+
+function cellText({ answer, word, runs, marks }: ShownCell): string {
+  const said = answer === 'mistake' ? `**${signs[answer]} ${word}**` : `${signs[answer]} ${word}`;
+  return `${said}${runs === '' ? '' : `, ${runs}`}${marks.length === 0 ? '' : ` ${inParentheses(marks)}`}`;
+}
+
+/** The message of a mistake and the name of a script quote the user's library, so they are shown as code. */
+function noteText({ mark, answer, text, replays }: CardNote): string {
+  const isQuoted = answer !== 'limit';
   const quoted = [
-    ...(answer === 'mistake' ? [oneLine(text, 600)] : []),
-    ...(command === undefined ? [] : [command]),
+    ...(isQuoted ? [oneLine(text, 1_200)] : []),
+    ...replays.map(({ row, command }) => `${command}  # ${row}`),
   ];
-  const head = `**(${mark})** ${answer === 'mistake' ? 'A mistake:' : text}`;
+  const head = `**(${mark})** ${{ mistake: 'A mistake:', limit: text, 'not checked': 'Not checked:' }[answer]}`;
   return quoted.length === 0 ? head : `${head}\n\n${fenced('text', quoted)}`;
 }

@@ -4,7 +4,7 @@
  * characters.
  */
 import { boundedKind, withoutMiddle } from './bounded-violation.ts';
-import { cardMarkdown } from './card-markdown.ts';
+import { cardMarkdown, comparisonMarkdown } from './card-markdown.ts';
 import { counted, exact } from '../words/figures.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { codeName, fenced } from './markdown-text.ts';
@@ -63,6 +63,7 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
     `## ${titleOf(campaign)}`,
     verdictSentence(campaign),
     `${codeSpan(formatHeader(campaign))} · commit ${codeName(commit)} · hash ${codeName(campaignHash(campaign))}`,
+    ...comparisonMarkdown(scenarios),
     ...scenarios.flatMap(cardMarkdown),
     ...(scenarios.every(({ about }) => about.card !== undefined) ? [] : matrix(scenarios)),
     block(formatFigures(campaign)),

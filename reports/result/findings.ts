@@ -68,6 +68,10 @@ export function newFindingsOf(campaign: Pick<CampaignTally, 'scenarios'>): reado
   return findingsOf(campaign).filter((one): one is ListedFailure => one.status === 'new');
 }
 
+export function knownFindingsOf(campaign: Pick<CampaignTally, 'scenarios'>): readonly ListedFailure[] {
+  return findingsOf(campaign).filter((one): one is ListedFailure => one.status === 'known');
+}
+
 /** The cause in a sentence. Null: no experiment has measured it. */
 export function causeOf(listed: ListedFinding): string | null {
   if (listed.status === 'warning') return listed.finding.cause ?? null;

@@ -1,7 +1,7 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
 import type { CardLayout } from '../../properties/data/card.ts';
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
-import { cellsOfCard } from './card.ts';
+import { cellsOfCard } from './card/cells.ts';
 import { zeroCounts, addCounters, ignoredIn } from './counters.ts';
 import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';

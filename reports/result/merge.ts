@@ -4,6 +4,7 @@
  * would be a verdict on nothing.
  */
 import { exact } from '../words/figures.ts';
+import { mergeCauses } from './card/causes.ts';
 import { ignoredIn } from './counters.ts';
 import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';
@@ -85,11 +86,17 @@ function open({ name, document }: NamedResult): Part {
   const { shard, first, seeds } = document;
   if (shard.index > shard.of) throw bad(`it is shard ${shard.index} of ${shard.of}`);
   const planned = Math.ceil((seeds - (shard.index - 1)) / shard.of);
+  // A report card needs as many seeds as it has scripts, and the other scenarios then keep their number.
+  const hasOwnCounts = campaign.scenarios.some(({ about }) => about.card !== undefined);
   for (const tally of campaign.scenarios) {
     // A test says for itself which seeds it runs.
     if (tally.about.test !== undefined) continue;
     const dealt = tally.planned + skippedSeedsOf(tally);
-    if (dealt !== planned || tally.firstSeed !== first + shard.index - 1 || tally.seeds > planned) {
+    if (
+      (hasOwnCounts ? dealt > planned : dealt !== planned) ||
+      tally.firstSeed !== first + shard.index - 1 ||
+      tally.seeds > planned
+    ) {
       throw bad(`the seeds of ${tally.about.name} are not those of its shard`);
     }
   }
@@ -199,7 +206,14 @@ function add(campaigns: readonly CampaignTally[]): CampaignTally {
     shard: { index: 1, of: 1 },
     scenarios: first.scenarios.map(({ about }, i) =>
       addScenario(
-        emptyTally(about, first.first, first.seeds),
+        emptyTally(
+          about,
+          first.first,
+          Math.min(
+            first.seeds,
+            sum(({ scenarios }) => dealtIn(scenarios[i]!)),
+          ),
+        ),
         campaigns.map((campaign) => campaign.scenarios[i]!),
       ),
     ),
@@ -216,6 +230,11 @@ function add(campaigns: readonly CampaignTally[]): CampaignTally {
   };
 }
 
+function dealtIn(tally: ScenarioTally): number {
+  // A test says for itself which seeds it runs.
+  return tally.about.test === undefined ? tally.planned + skippedSeedsOf(tally) : Infinity;
+}
+
 function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): ScenarioTally {
   const changed = tallies[0]?.changed;
   if (changed !== undefined) into.changed = { ...changed, skippedSeeds: 0 };
@@ -224,6 +243,7 @@ function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): Sc
     addSkippedSeeds(into, skippedSeedsOf(tally));
   }
   dropRepeatedWarnings(into);
+  mergeCauses(into);
   for (const seen of [into.violations, into.undecided]) seen.sort((a, b) => a.seed - b.seed);
   for (const { seeds } of into.kinds) seeds.sort((a, b) => a - b);
   return into;

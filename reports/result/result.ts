@@ -36,6 +36,8 @@ const violation = z.strictObject({
   subject: z.string().optional(),
   /** The same for findings in programs. */
   id: z.string().optional(),
+  /** Its row in a report card; not in results of 0.8.0. */
+  row: z.string().optional(),
   message: z.string(),
   repro: z.string().nullable(),
 });
@@ -214,7 +216,12 @@ const cause = z.enum(limitCauses);
 const card = z.strictObject({
   kind: z.enum(['lock', 'election', 'barrier']),
   promise: z.string(),
-  rows: z.array(z.strictObject({ id: z.string(), title: z.string() })).min(1),
+  permits: count.optional(),
+  rows: z
+    .array(
+      z.strictObject({ id: z.string(), title: z.string(), scripts: z.enum(['steps', 'outages']).optional() }),
+    )
+    .min(1),
   columns: z.array(z.strictObject({ id: column, unchecked: z.string().optional() })),
   blind: z.array(z.strictObject({ title: z.string(), why: z.string() })),
   limits: z.array(z.strictObject({ row: z.string(), column, cause, seed, repro: z.string().nullable() })),
@@ -227,6 +234,9 @@ const card = z.strictObject({
       of: count,
       causes: z.array(cause),
       why: z.string().optional(),
+      /** In a row of scripts: those that have not run, and those that ran without checking the column. */
+      notTried: z.array(z.string()).optional(),
+      missed: z.array(z.string()).optional(),
     }),
   ),
 });

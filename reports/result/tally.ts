@@ -11,7 +11,8 @@ import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
-import { addLimits } from './card.ts';
+import { joinedIdentity } from './card/causes.ts';
+import { addLimits } from './card/cells.ts';
 import { whyCallsFailed } from './call-errors.ts';
 import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
@@ -244,6 +245,8 @@ export interface ListedViolation {
   readonly rule?: string | undefined;
   readonly subject?: string | undefined;
   readonly id?: string | undefined;
+  /** Its row in a report card. @internal */
+  readonly row?: string | undefined;
   readonly message: string;
   /** Path of its file; null past the files that a run keeps. */
   readonly repro: string | null;
@@ -437,13 +440,14 @@ export function addSeed(
       told: reported(finding),
     })),
     violations: findings.map((finding) => {
-      const { property, rule, subject, id, message } = finding;
+      const { property, rule, subject, id, card, message } = finding;
       return {
         seed,
         property,
         rule,
         ...(subject !== undefined && { subject }),
         ...(id !== undefined && { id }),
+        ...(card !== undefined && { row: card.row }),
         message,
         repro: reproOf(finding),
       };
@@ -527,9 +531,13 @@ function addKind(kinds: ViolationKind[], kind: ViolationKind): void {
     return;
   }
   known.seeds.push(...kind.seeds);
-  if (kind.told.seed >= known.told.seed) return;
+  const isLower = kind.told.seed < known.told.seed;
+  // In each shard, the finding of a card may have taken in other neighbouring steps.
+  if (kind.told.finding.card !== undefined && kind.identity !== undefined)
+    known.identity = joinedIdentity(isLower ? kind : known, [known, kind]);
+  else if (isLower && kind.identity !== undefined) known.identity = kind.identity;
+  if (!isLower) return;
   known.told = kind.told;
-  if (kind.identity !== undefined) known.identity = kind.identity;
   delete known.smallest;
   if (kind.smallest !== undefined) known.smallest = kind.smallest;
 }

@@ -1,55 +1,140 @@
-/** A report card for the terminal. */
+/** Report cards for the terminal: each by itself, and several side by side. */
+import { comparisonsOf, linesOf, type ComparedCell, type Comparison } from '../result/card/comparison.ts';
+import {
+  inBrackets,
+  shownCard,
+  type CardNote,
+  type RowGroup,
+  type ShownCell,
+} from '../result/card/shown-card.ts';
 import type { ScenarioTally } from '../result/tally.ts';
-import { shownCard, type CardNote, type ShownCell } from '../result/shown-card.ts';
 import type { Style } from '../words/style.ts';
 import { oneLine } from '../words/visible-text.ts';
-import { paragraph } from './short/width.ts';
+import { paragraph, width } from './short/width.ts';
 
-const NOTE_LINES_MAX = 6;
+const NOTE_LINES_MAX = 12;
+const NAME_MAX = 30;
+
+/** A cell may take several lines. */
+interface Printed {
+  readonly answer: ComparedCell['answer'];
+  readonly lines: readonly string[];
+}
 
 /** Empty unless the scenario has a card and a run. It ends with an empty line. */
 export function formatCard(tally: ScenarioTally, style: Style): string[] {
   const card = shownCard(tally);
   if (card === null || tally.seeds === 0) return [];
-  const { title, columns, rows, notes, legend } = card;
-  const titleWidth = Math.max(...rows.map((row) => row.title.length));
-  const widths = columns.map((column, i) =>
-    Math.max(column.length, ...rows.map(({ cells }) => textOf(cells[i]!).length)),
-  );
-  const line = (first: string, cells: readonly string[]): string =>
-    `  ${[first.padEnd(titleWidth), ...cells].join('  ')}`.trimEnd();
-  const padded = (text: string, i: number): string =>
-    i + 1 < widths.length ? text.padEnd(widths[i]!) : text;
+  const { title, opening, columns, groups, notes, legend } = card;
+  const printed = mapCells(groups, (cell) => ({ answer: cell.answer, lines: [textOf(cell)] }));
   return [
     ...paragraph('', title, 2).map(style.strong),
     '',
-    line('', columns.map(padded)),
-    ...rows.map((row) =>
-      line(
-        row.title,
-        row.cells.map((cell, i) => brushOf(cell.answer, style)(padded(textOf(cell), i))),
-      ),
-    ),
+    ...paragraph('  ', opening, 8),
+    '',
+    ...formatTable(columns, printed, style),
     '',
     ...notes.flatMap(formatNote),
-    ...paragraph('  ', legend, 6).map(style.faint),
+    ...paragraph('  ', legend, 7).map(style.faint),
     '',
   ];
 }
 
-function textOf({ answer, shortRuns, marks }: ShownCell): string {
-  const word = answer === 'mistake' ? 'MISTAKE' : answer;
-  const notes = marks.length === 0 ? '' : `[${marks.join(',')}]`;
-  return [word, shortRuns, notes].filter((part) => part !== '').join(' ');
+/** Empty unless the campaign has several cards. Columns that do not fit go into a further table. */
+export function formatComparisons(scenarios: readonly ScenarioTally[], style: Style): string[] {
+  return comparisonsOf(scenarios).flatMap((comparison) => [
+    style.strong(comparison.title),
+    '',
+    ...partsOf(comparison).flatMap(({ columns, groups }) => [...formatTable(columns, groups, style), '']),
+    ...paragraph('  ', comparison.legend, 3 + 2 * comparison.columns.length).map(style.faint),
+    '',
+  ]);
 }
 
-function brushOf(answer: ShownCell['answer'], style: Style): (text: string) => string {
-  return { passed: style.good, mistake: style.bad, limit: style.warn, 'not checked': style.faint }[answer];
+interface Table {
+  readonly columns: readonly string[];
+  readonly groups: readonly RowGroup<Printed>[];
 }
 
-function formatNote({ mark, text, command }: CardNote): string[] {
+function partsOf({ columns, groups }: Comparison): readonly Table[] {
+  const printed = mapCells(groups, (cell) => ({ answer: cell.answer, lines: linesOf(cell, 'MISTAKE') }));
+  const partOf = (from: number, to: number): Table => ({
+    columns: columns.slice(from, to).map((name) => oneLine(name, NAME_MAX)),
+    groups: printed.map(({ heading, rows }) => ({
+      heading,
+      rows: rows.map(({ title, cells }) => ({ title, cells: cells.slice(from, to) })),
+    })),
+  });
+  const fits = (table: Table): boolean =>
+    widthsOf(table.columns, table.groups).reduce((sum, one) => sum + one + 2, 0) <= width;
+  const parts: Table[] = [];
+  for (let from = 0, to = 1; to <= columns.length; to += 1) {
+    if (to < columns.length && fits(partOf(from, to + 1))) continue;
+    parts.push(partOf(from, to));
+    from = to;
+  }
+  return parts;
+}
+
+function mapCells<Cell>(
+  groups: readonly RowGroup<Cell>[],
+  print: (cell: Cell) => Printed,
+): readonly RowGroup<Printed>[] {
+  return groups.map(({ heading, rows }) => ({
+    heading,
+    rows: rows.map(({ title, cells }) => ({ title, cells: cells.map(print) })),
+  }));
+}
+
+/** The first is that of the rows' titles. */
+function widthsOf(columns: readonly string[], groups: readonly RowGroup<Printed>[]): readonly number[] {
+  const rows = groups.flatMap((group) => group.rows);
+  const widest = (texts: readonly string[]): number => Math.max(...texts.map(({ length }) => length));
   return [
-    ...paragraph(`  [${mark}] `, oneLine(text, 600), NOTE_LINES_MAX),
-    ...(command === undefined ? [] : [`      ${oneLine(command, 300)}`]),
+    widest(rows.map(({ title }) => title)),
+    ...columns.map((column, i) => widest([column, ...rows.flatMap(({ cells }) => cells[i]?.lines ?? [])])),
+  ];
+}
+
+function formatTable(
+  columns: readonly string[],
+  groups: readonly RowGroup<Printed>[],
+  style: Style,
+): string[] {
+  const widths = widthsOf(columns, groups);
+  const padded = (text: string, i: number): string =>
+    i < columns.length ? text.padEnd(widths[i] ?? 0) : text;
+  const line = (texts: readonly string[]): string => `  ${texts.join('  ')}`.trimEnd();
+  const rowLines = ({ title, cells }: RowGroup<Printed>['rows'][number]): string[] =>
+    Array.from({ length: Math.max(...cells.map(({ lines }) => lines.length)) }, (_, at) =>
+      line([
+        padded(at === 0 ? title : '', 0),
+        ...cells.map(({ answer, lines }, i) => brushOf(answer, style)(padded(lines[at] ?? '', i + 1))),
+      ]),
+    );
+  return [
+    line(['', ...columns].map(padded)),
+    ...groups.flatMap(({ heading, rows }) => [
+      ...(heading === '' ? [] : [style.faint(`${heading}:`)]),
+      ...rows.flatMap(rowLines),
+    ]),
+  ];
+}
+
+function textOf({ answer, word, shortRuns, marks }: ShownCell): string {
+  const notes = marks.length === 0 ? '' : inBrackets(marks);
+  return [answer === 'mistake' ? 'MISTAKE' : word, shortRuns, notes].filter((part) => part !== '').join(' ');
+}
+
+function brushOf(answer: Printed['answer'], style: Style): (text: string) => string {
+  const brushes = { passed: style.good, mistake: style.bad, limit: style.warn, 'not checked': style.faint };
+  return answer === 'none' ? (text) => text : brushes[answer];
+}
+
+function formatNote({ mark, text, replays }: CardNote): string[] {
+  const rowWidth = Math.max(...replays.map(({ row }) => row.length)) + 1;
+  return [
+    ...paragraph(`  [${mark}] `, text, NOTE_LINES_MAX),
+    ...replays.map(({ row, command }) => `      ${`${row}:`.padEnd(rowWidth)} ${oneLine(command, 300)}`),
   ];
 }

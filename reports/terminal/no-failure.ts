@@ -1,7 +1,7 @@
 /** The verdict of a campaign without a new failure. It says "Passed" only of what was tried. */
 import { sum } from 'd3-array';
 import { shownCall } from '../../core/text/call-names.ts';
-import { cellsLeft } from '../result/card.ts';
+import { cellsLeft } from '../result/card/cells.ts';
 import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
 import { isPartial, isSkipped } from '../result/selection.ts';

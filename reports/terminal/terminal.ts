@@ -47,7 +47,11 @@ const maxOpenNamed = 3;
 export function formatHeader(campaign: CampaignTally, untilCovered = false, isChanged = false): string {
   const { version, node, workers, scenarios, first, seeds, shard } = campaign;
   const fixed = seeds === 1 ? `seed ${exact(first)}` : `seeds ${exact(first)}–${exact(first + seeds - 1)}`;
-  const range = untilCovered ? `as many seeds as ${isChanged ? 'the changes' : 'all tests'} need` : fixed;
+  const all = scenarios.every(({ about }) => about.card !== undefined)
+    ? 'all scripts and samples'
+    : 'all tests';
+  const from = first === 1 ? '' : `, from seed ${exact(first)}`;
+  const range = untilCovered ? `as many seeds as ${isChanged ? 'the changes' : all} need${from}` : fixed;
   const part = shard.of === 1 ? '' : `, shard ${shard.index}/${shard.of}`;
   return `stormglass ${version} · node ${node} · ${counted(workers, 'worker')} · ${counted(scenarios.length, 'scenario')} × ${range}${part}`;
 }

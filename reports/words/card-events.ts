@@ -18,7 +18,16 @@ export const cardEvents: CardWords = {
   cardSettled: (o) => `saw the adapter ${ending(o.error)}`,
   cardAbandoned: () => 'gave up waiting at the barrier',
   cardCrashed: (o) => `saw ${o.process} end with ${o.error}`,
+  cardMoment: () => 'came to a moment at which a script can begin its fault',
+  cardDoomed: () => 'was chosen as the holder that the script kills',
+  cardResumed: () => 'was in place, so the fault of the script could end',
+  cardStuck: () => 'gave up waiting for the callers of its script',
+  cardScriptBegan: () => 'began its script',
+  cardScriptEnded: () => 'ended its script',
+  cardNestRejected: (o) => `saw the nested call ${ending(o.error)}`,
+  cardReadClock: () => 'read its wall clock',
   processHit({ how, process, us }) {
+    if (how === 'freeze' || how === 'prolong') return `had ${process} paused`;
     if (how === 'slow') return `had slower files for ${preciseDuration(us)}`;
     return how === 'kill' ? `had ${process} killed` : `had ${process} paused for ${preciseDuration(us)}`;
   },

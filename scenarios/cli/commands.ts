@@ -1,6 +1,5 @@
 /** The commands and their options, as `--help` prints them. `main.ts` says what each command does. */
 import type { InferredOptionType, Options } from 'yargs';
-import { CARD_RUNS_MIN } from '../../properties/data/card.ts';
 import { firstLookSeeds, standardSeeds } from './arguments.ts';
 import { groupCommands } from './group/commands.ts';
 import { flag, folder, needed, repeated, several, text, under, usual } from './option-kinds.ts';
@@ -41,7 +40,7 @@ export const commands = {
       names: several('scenarios to run (default: all of yours, or all built-in ones if you have none)'),
       ...under('What to try:', {
         seeds: text(
-          `number of seeds for each scenario (default: ${standardSeeds}; for a report card, ${CARD_RUNS_MIN} for each row). "stormglass" without a command runs ${firstLookSeeds}`,
+          `number of seeds for each scenario (default: ${standardSeeds}; for a report card, as many as its scripts and samples need). "stormglass" without a command runs ${firstLookSeeds}`,
         ),
         scenario: text('run the scenarios of this .js, .mjs or .ts file'),
         'time-limit': text('start no new seed after this much real time, such as 60s or 5m'),

@@ -43,9 +43,9 @@ import { expectHolds } from 'stormglass';
 import { test } from 'vitest';
 import myLock from './lock.scenario.js';
 
-// The card has eleven rows, and the seeds take turns. So each row gets five runs.
+// Each seed tries one script or sample of the card. If these seeds are too few for all, the test says so.
 test('my lock has no mistake', async () => {
-  await expectHolds(myLock, { seeds: 55 });
+  await expectHolds(myLock, { seeds: 80 });
 }, 180_000);
 `;
 

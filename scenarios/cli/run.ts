@@ -80,7 +80,7 @@ export async function run(
     : null;
   const outlet = wordsOutlet(plan);
   const printer = new Printer(outlet, args, given.scenarios, entries.length === 0);
-  const header = formatHeader(emptyCampaign(given), args['until-covered'], changed !== undefined);
+  const header = formatHeader(emptyCampaign(given), given.untilCovered !== undefined, changed !== undefined);
   outlet.say([...introduce(given), header, '']);
   const stop = stopOnSignal();
   const known = await coversOfKnown(entries, given, outlet, stop);
@@ -266,15 +266,16 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
   const files = asksForFiles(reporters, args.out);
   const plan = { reporters, out, files, json, color, resultName };
-  // Without --seeds, a report card gets as many as its cells need.
+  // Without --seeds, a report card gets as many as its scripts and samples need.
   const isUsual = args.seeds === undefined && args.seed === undefined;
-  const count =
-    isUsual && areCards(scenarios) ? Math.max(...scenarios.map(({ minSeeds }) => minSeeds)) : seeds;
+  const countsCards = isUsual && scenarios.some(({ card }) => card !== undefined);
   // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
   const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
   const range = args['until-covered']
     ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
-    : { seeds: count };
+    : countsCards
+      ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds, onlyCards: true } as const }
+      : { seeds };
   const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
   // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
   // programs, however, has to keep all their programs and databases in memory.

@@ -3,6 +3,7 @@
  * breakpoints work; an event that never ends is therefore not stopped here (the command line does that).
  */
 import { badOption } from '../../core/text/bad-option.ts';
+import { cellsLeft } from '../../reports/result/card/cells.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
@@ -101,11 +102,21 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
     ...formatSuspicions(tally, style(false)),
     ...warningLines(tally),
     ...formatUnjudged(tally, `${scenario.name}: `),
+    ...(await cardWarning(scenario, tally)),
   ];
   if (warnings.length > 0) process.stderr.write(`${warnings.join('\n')}\n`);
   const failure = coverageMissed(tally) ? formatCoverage(tally) : null;
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);
+}
+
+/** A test prints no card, so it must say if its seeds have left scripts or samples out. */
+async function cardWarning(scenario: Scenario, tally: ScenarioTally): Promise<readonly string[]> {
+  if (tally.seeds < 2 || cellsLeft(tally) === 0) return [];
+  const needed = await inMacrotask(() => scenario.lastSeed?.() ?? 0);
+  if (tally.seeds >= needed) return [];
+  const text = `${scenario.name}: ${tally.seeds} seeds do not fill the report card. To try all its scripts and samples, write seeds: ${needed}.`;
+  return hanging(label('warning'), text);
 }
 
 /** Programs may loop for ever, and a test's own thread has nobody else who stops them. */

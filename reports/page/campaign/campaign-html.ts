@@ -6,7 +6,7 @@ import type { CampaignTally } from '../../result/tally.ts';
 import { cut } from '../../words/visible-text.ts';
 import { campaignFiguresHtml, distributionsHtml, faultsHtml } from './campaign-figures-html.ts';
 import { kindsHtml } from './campaign-kinds-html.ts';
-import { cardHtml } from './card-html.ts';
+import { cardHtml, comparisonHtml } from './card-html.ts';
 import { matrixHtml } from './campaign-matrix-html.ts';
 import { campaignPageOf, type CampaignPageOptions } from './campaign-page-of.ts';
 import type { CampaignPage, CampaignVerdict, ShownTrouble } from './campaign-page.ts';
@@ -44,37 +44,41 @@ export function campaignHtml(
 }
 
 function bodyHtml(page: CampaignPage): Html {
-  const { violations, undecided, matrix } = page;
-  const kinds = violations.length + undecided.length > 0;
-  const beside = faultsBeside(page, kinds);
+  const kinds = page.violations.length + page.undecided.length > 0;
+  const besideCards = kinds ? html`<div class="card-findings">${kindsHtml(page)}</div>` : null;
   return html`${campaignBarHtml(page)}
     <main id="campaign">
       <section class="campaign-top" aria-label="Verdict">
         ${verdictHtml(page)}${commandHtml(page.command, 'command')}${countsHtml(page)}
       </section>
       ${troublesHtml(page)} ${page.advice.map((text) => html`<pre class="advice">${cut(text, 2_000)}</pre>`)}
-      ${page.cards.map(cardHtml)}
-      ${
-        matrix.rows.length === 0
-          ? null
-          : html`<div
-              class="overview${columnsClass(matrix.violating.length)}${kinds || beside ? '' : ' alone'}"
-            >
-              ${matrixHtml(matrix)}
-              ${kinds || beside ? html`<div class="aside">${kinds ? kindsHtml(page) : null}${beside ? faultsHtml(page.faults) : null}</div>` : null}
-            </div>`
-      }
-      ${judgedHtml(page)}
-      ${page.distributions.every(({ count }) => count === 0) ? null : distributionsHtml(page.distributions)}
-      ${campaignFiguresHtml(page, !beside)}
-      <p class="campaign-foot note">
-        Times are virtual unless they say "real time". p50, p95 and p99 come from fixed bins, from 100 µs to
-        10,000 s within 3.2 %; counts and max are exact. Lines of the plots: p50 solid, p95 dashed, p99
-        dotted.
-      </p>
+      ${page.comparisons.map(comparisonHtml)} ${page.cards.map(cardHtml)}
+      ${page.hasOnlyCards ? besideCards : tablesHtml(page, kinds)}
     </main>
     <div id="tip" class="tip" role="tooltip" hidden></div>
     <span id="said" class="unseen" role="status"></span>`;
+}
+
+function tablesHtml(page: CampaignPage, kinds: boolean): Html {
+  const { matrix } = page;
+  const beside = faultsBeside(page, kinds);
+  return html` ${
+      matrix.rows.length === 0
+        ? null
+        : html`<div
+            class="overview${columnsClass(matrix.violating.length)}${kinds || beside ? '' : ' alone'}"
+          >
+            ${matrixHtml(matrix)}
+            ${kinds || beside ? html`<div class="aside">${kinds ? kindsHtml(page) : null}${beside ? faultsHtml(page.faults) : null}</div>` : null}
+          </div>`
+    }
+    ${judgedHtml(page)}
+    ${page.distributions.every(({ count }) => count === 0) ? null : distributionsHtml(page.distributions)}
+    ${campaignFiguresHtml(page, !beside)}
+    <p class="campaign-foot note">
+      Times are virtual unless they say "real time". p50, p95 and p99 come from fixed bins, from 100 µs to
+      10,000 s within 3.2 %; counts and max are exact. Lines of the plots: p50 solid, p95 dashed, p99 dotted.
+    </p>`;
 }
 
 function judgedHtml({ judged }: CampaignPage): Html | null {

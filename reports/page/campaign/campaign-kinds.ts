@@ -61,8 +61,17 @@ function grouped(all: readonly Seen[]): Seen[][] {
   const groups = group(all, (one) =>
     JSON.stringify([one.property, one.rule, one.subject ?? one.id]),
   ).values();
-  const lowest = [...groups].map((seen) => seen.sort((a, b) => a.seed - b.seed));
+  const lowest = [...groups].map((seen) =>
+    seen.sort((a, b) => Number(leadsCard(b)) - Number(leadsCard(a)) || a.seed - b.seed),
+  );
   return lowest.sort((a, b) => a[0]!.seed - b[0]!.seed);
+}
+
+/** The finding of a report card is shown by the run that explains it best. */
+function leadsCard({ tally, seed, id }: Seen): boolean {
+  return tally.kinds.some(
+    ({ told }) => told.finding.card !== undefined && told.seed === seed && told.finding.id === id,
+  );
 }
 
 function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => string): ShownKind {

@@ -1,7 +1,8 @@
 /** Makes the page of a campaign from its tally. */
 import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unjudged-lines.ts';
-import { shownCard } from '../../result/shown-card.ts';
+import { comparisonsOf } from '../../result/card/comparison.ts';
+import { shownCard } from '../../result/card/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { campaignHash, coverageJudged, missedNotes, slowestOf } from '../../result/tally.ts';
@@ -20,7 +21,7 @@ import type {
   ShownTrouble,
   SlowRun,
 } from './campaign-page.ts';
-import { campaignVerdict } from './campaign-verdict.ts';
+import { areCards, campaignVerdict } from './campaign-verdict.ts';
 
 const maxTroubles = 6;
 const messageMax = 600;
@@ -44,7 +45,7 @@ export function campaignPageOf(
   const kinds = kindsOf(tally, pages);
   const matrix = matrixOf(tally, kinds, links);
   const verdict = campaignVerdict(tally, matrix);
-  const [faults, reaches] = [faultsOf(scenarios), reachesOf(scenarios)];
+  const [faults, reaches] = [areCards(scenarios) ? [] : faultsOf(scenarios), reachesOf(scenarios)];
   const troubles = [
     ...tally.nondeterminism.map((one) => shownTrouble(one, 'is not deterministic', '--verify 1/1')),
     ...tally.failures.map((one) => shownTrouble(one, 'could not be run', '--debug')),
@@ -57,6 +58,8 @@ export function campaignPageOf(
     troubles: troubles.slice(0, maxTroubles),
     troublesLeft: Math.max(0, troubles.length - maxTroubles),
     cards: scenarios.flatMap((one) => shownCard(one) ?? []),
+    comparisons: comparisonsOf(scenarios),
+    hasOnlyCards: areCards(scenarios),
     matrix,
     judged: judgedTotals(
       scenarios,
@@ -95,12 +98,16 @@ function commandOf({ scenarios, first, seeds, shard }: CampaignTally): string {
   const tests = scenarios.flatMap(({ about }) => about.test?.file ?? []);
   if (tests.length > 0) return ['npx vitest run', ...[...new Set(tests)].map(shellWord)].join(' ');
   const files = [...new Set(scenarios.map(({ about }) => about.file))];
+  // Only without --seeds does each report card get as many as it needs.
+  const hasOwnCounts =
+    scenarios.some(({ about }) => about.card !== undefined) &&
+    new Set(scenarios.map((one) => one.planned)).size > 1;
   const names = scenarios.map(({ about }) => shellWord(about.name));
   return [
     'npx stormglass run',
     ...names,
     ...(files.length === 1 && files[0] != null ? [`--scenario ${shellWord(files[0])}`] : []),
-    `--seeds ${seeds}`,
+    ...(hasOwnCounts ? [] : [`--seeds ${seeds}`]),
     ...(first === 1 ? [] : [`--first ${first}`]),
     ...(shard.of === 1 ? [] : [`--shard ${shard.index}/${shard.of}`]),
   ].join(' ');

@@ -3,7 +3,8 @@
  * itself decides nothing: what is counted, grouped, sorted or left out is decided when this is made. Times
  * are virtual microseconds unless they say "wall".
  */
-import type { ShownCard } from '../../result/shown-card.ts';
+import type { Comparison } from '../../result/card/comparison.ts';
+import type { ShownCard } from '../../result/card/shown-card.ts';
 import type { Measure } from '../../result/measures.ts';
 import type { CampaignTally, SlowSeed, Trouble } from '../../result/tally.ts';
 import type { Verdict } from '../../result/verdict.ts';
@@ -18,6 +19,9 @@ export interface CampaignPage {
   readonly troubles: readonly ShownTrouble[];
   readonly troublesLeft: number;
   readonly cards: readonly ShownCard[];
+  readonly comparisons: readonly Comparison[];
+  /** The cards say what was checked and with which faults, so the page leaves out its other tables. */
+  readonly hasOnlyCards: boolean;
   readonly matrix: CampaignMatrix;
   readonly judged: readonly JudgedTotal[];
   readonly violations: readonly ShownKind[];

@@ -35,7 +35,9 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
     };
   }
   const counts = properties(tally);
-  const sentence = propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, matrix);
+  const sentence = areCards(tally.scenarios)
+    ? mistakesSentence(tally, matrix)
+    : propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, matrix);
   if (state !== 'held')
     return { state, label: labels[state], sentence: leading(tally, sentence), notes: notesOf(tally) };
   const left = whatIsLeft(tally).trim();
@@ -45,6 +47,19 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
     sentence,
     notes: [...(left === '' ? [] : [left]), ...notesOf(tally)],
   };
+}
+
+export function areCards(scenarios: readonly ScenarioTally[]): boolean {
+  return scenarios.length > 0 && scenarios.every(({ about }) => about.card !== undefined);
+}
+
+function mistakesSentence({ scenarios }: CampaignTally, { runs }: CampaignMatrix): string {
+  const [found, known] = [
+    sum(scenarios, ({ kinds }) => kinds.length),
+    sum(scenarios, (one) => one.known?.length),
+  ];
+  const noun = known > 0 ? 'new mistake' : 'mistake';
+  return `${found === 0 ? `No ${noun}` : counted(found, noun)} in ${counted(runs, 'run')}`;
 }
 
 interface Counts {

@@ -69,7 +69,10 @@ function onProcess(record: RunRecord, fault: RecordedFault): Effect | null {
       ? { host: first.host, what: did, inPresent: presentVerbOf(first.observation) }
       : { host: null, what: `${names} ${did}` };
   if (kind === 'paused') return { ...subject, lasts: '' };
-  if (kind === 'processHit') return { ...subject, lasts: null };
+  if (kind === 'processHit') {
+    const { how } = first.observation as ObservationOf<'processHit'>;
+    return { ...subject, lasts: how === 'freeze' ? '' : null };
+  }
   return { ...subject, lasts: kind === 'crashed' ? ', and stayed down' : null, kills: true };
 }
 

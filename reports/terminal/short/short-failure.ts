@@ -22,13 +22,13 @@ import { oneLine } from '../../words/visible-text.ts';
 import { formatCodeFrame, type Sources } from './code-frame.ts';
 import { paragraph, width } from './width.ts';
 
-const usualLimits = { lines: 30, steps: keyStepsMax, stepLines: 3 };
+const usualLimits = { lines: 30, messageLines: 3, steps: keyStepsMax, stepLines: 3 };
 /** The steps of a Raft are messages of two lines, and one that breaks a rule comes with the reason. */
-const raftLimits = { lines: 50, steps: raftKeyStepsMax, stepLines: 5 };
+const raftLimits = { lines: 50, messageLines: 3, steps: raftKeyStepsMax, stepLines: 5 };
 /** A mistake of a lock is told by all commands that touched it. */
-const cardLimits = { lines: 100, steps: 50, stepLines: 3 };
+const cardLimits = { lines: 100, messageLines: 6, steps: 50, stepLines: 3 };
 /** With the heading, the cause ends within the first ten lines. */
-const [messageLinesMax, causeLinesMax] = [3, 6];
+const causeLinesMax = 6;
 const frameLinesMax = 4;
 const waitsMax = 3;
 const detailsMax = 12;
@@ -39,7 +39,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const { finding, scenario, shrunkFrom } = run;
   const top = [
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${exact((shrunkFrom ?? run).seed)}`,
-    ...paragraph('  ', finding.message, messageLinesMax),
+    ...paragraph('  ', finding.message, limitsOf(run).messageLines),
     // These details say who voted and who acknowledged, or what the leases of two holders were.
     ...(citesRaftMessages(finding) || isOfCard(finding) ? (finding.details ?? []) : []).flatMap((line) =>
       paragraph('  ', line, 3),

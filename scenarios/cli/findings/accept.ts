@@ -1,8 +1,10 @@
 /** `stormglass accept`: adds findings of the last run to the known ones, and removes those that are gone. */
 import { existsSync, readFileSync } from 'node:fs';
+import { hasTriedAll } from '../../../reports/result/card/cells.ts';
 import {
   fingerprintsOf,
   isAmong,
+  knownFindingsOf,
   newFindingsOf,
   type ListedFailure,
 } from '../../../reports/result/findings.ts';
@@ -20,6 +22,7 @@ import {
   releaseOf,
 } from '../../engine/findings/known-names.ts';
 import { openLastRun } from '../../engine/findings/last-run.ts';
+import { wideEntriesOf, type WideEntry } from '../../engine/findings/wide-entries.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { remove, writeWhole } from '../../engine/input/whole-file.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
@@ -58,16 +61,24 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
   const upgraded = new Map(
     known.flatMap(({ entry, covers, repro }) => (repro?.state === 'fails' ? [[entry, covers] as const] : [])),
   );
-  if (findings.length + gone.length + upgraded.size === 0) {
+  const wide = campaign === null || (args.numbers ?? []).length > 0 ? [] : toSplit(file, campaign);
+  if (findings.length + gone.length + upgraded.size + wide.length === 0) {
     outlet.say([
       `${campaign === null ? 'No entry can be upgraded' : 'The last run has no new finding'}, so nothing was written.`,
     ]);
     return 0;
   }
-  const withoutRepro = findings.filter((one) => !keepRepro(one));
+  const withoutRepro = [...findings, ...wide.flatMap(({ causes }) => causes)].filter(
+    (one) => !keepRepro(one),
+  );
   const copied = [...upgraded].map(([entry, fingerprints]) => copyRepro(entry, fingerprints));
-  file.write(findings.map(entryOf), gone, upgraded);
-  for (const path of [...gone, ...upgraded.keys()].map(knownReproPath))
+  const narrowed = new Map(wide.map(({ entry, causes }) => [entry, entryOf(causes[0])]));
+  // The fields that people have added, such as a ticket, hold for each part.
+  const splitOff = wide.flatMap(({ entry, causes }) =>
+    causes.slice(1).map((one) => ({ ...entry, ...entryOf(one) })),
+  );
+  file.write([...splitOff, ...findings.map(entryOf)], gone, upgraded, narrowed);
+  for (const path of [...gone, ...upgraded.keys(), ...narrowed.keys()].map(knownReproPath))
     if (!copied.includes(path)) remove(path);
   outlet.say([
     ...(findings.length > 0 ? [`Added ${counted(findings.length, 'finding')} to ${knownFile}.`] : []),
@@ -77,6 +88,10 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
           `Upgraded ${counted(upgraded.size, 'finding')} of Stormglass ${releaseOf(...upgraded.keys())} in ${knownFile}.`,
         ]
       : []),
+    ...wide.map(
+      ({ entry, causes }) =>
+        `Split the finding ${entry.check} of "${entry.scenario}" into its ${causes.length} causes.`,
+    ),
     ...withoutRepro.map(
       ({ number }) => `The repro of finding ${number} is missing, so no run can detect that it is fixed.`,
     ),
@@ -89,6 +104,13 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
     `Commit that file and the repros in ${knownFolder}/. From now on, run fails only for new findings.`,
   ]);
   return 0;
+}
+
+/** After a run of only a part of its card, an entry would lose the causes that the run has not shown. */
+function toSplit({ findings }: KnownFile, campaign: CampaignTally): readonly WideEntry[] {
+  return wideEntriesOf(findings, knownFindingsOf(campaign)).filter(({ causes }) =>
+    hasTriedAll(causes[0].scenario),
+  );
 }
 
 /** A repro has the name of its entry's first fingerprint. @returns the path of the copy */

@@ -1,9 +1,9 @@
 /** The part of `run` that deals with known findings. */
 import { existsSync } from 'node:fs';
-import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
+import { isAmong, knownFindingsOf, newFindingsOf } from '../../../reports/result/findings.ts';
 import { isChangeIn } from '../../../reports/result/selection.ts';
 import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally.ts';
-import { hanging, label } from '../../../reports/words/figures.ts';
+import { columns, hanging, label, wrap } from '../../../reports/words/figures.ts';
 import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { Known } from '../../engine/findings/former-entries.ts';
@@ -69,7 +69,8 @@ export async function applyKnown(
   stop: AbortSignal,
 ): Promise<void> {
   if (known.length === 0) return;
-  const { setKnownAside, stateOfRepro, unseenOf } = await import('../../engine/findings/known.ts');
+  const { setKnownAside, stateOfRepro, unseenOf, wideEntriesOf } =
+    await import('../../engine/findings/known.ts');
   const left = setKnownAside(campaign, known).filter(({ entry }) => wasSought(entry, campaign));
   const unseen: UnseenFinding[] = [];
   for (const { entry: one, repro } of left) {
@@ -87,6 +88,16 @@ export async function applyKnown(
   }
   outlet.redraw('');
   campaign.unseen = unseen;
+  const entries = known.map(({ entry }) => entry);
+  for (const { entry, causes } of wideEntriesOf(entries, knownFindingsOf(campaign)))
+    outlet.say([
+      ...wrap(
+        `The known finding ${entry.check} of "${entry.scenario}" is from Stormglass 0.8, and stands for ${causes.length} causes. It also hides any new mistake in that column.`,
+        columns,
+      ),
+      'To split it by cause, run the whole card, and then: npx stormglass accept',
+      '',
+    ]);
   const former = known.flatMap(({ entry, repro }) => (repro?.state === 'fails' ? [entry] : []));
   if (former.length > 0)
     outlet.say([

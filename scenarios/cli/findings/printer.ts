@@ -7,7 +7,7 @@ import {
   type ViolationKind,
 } from '../../../reports/result/tally.ts';
 import { verdictOf } from '../../../reports/result/verdict.ts';
-import { formatCard } from '../../../reports/terminal/card-table.ts';
+import { formatCard, formatComparisons } from '../../../reports/terminal/card-table.ts';
 import { formatProtocolEnd } from '../../../reports/terminal/protocol-end.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
 import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
@@ -99,6 +99,7 @@ export class Printer {
     if (!this.#isLive) this.#scenarioLines(campaign);
     const { style } = this.outlet;
     for (const tally of campaign.scenarios) this.outlet.say(formatCard(tally, style));
+    this.outlet.say(formatComparisons(campaign.scenarios, style));
     const all = findingsOf(campaign);
     const isAlone = all.length === 1 && all[0]!.status === 'new';
     const needsList =

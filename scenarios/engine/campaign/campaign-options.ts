@@ -13,8 +13,11 @@ export interface CampaignOptions {
   readonly seeds: number;
   /** The first seed of every scenario runs first, then the second, and so on. */
   readonly isBySeed?: boolean;
-  /** The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. */
-  readonly untilCovered?: { readonly seedsWithoutPairs: number } | undefined;
+  /**
+   * The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. With
+   * `onlyCards`, each report card gets the seeds that it needs, and any other scenario `seedsWithoutPairs`.
+   */
+  readonly untilCovered?: { readonly seedsWithoutPairs: number; readonly onlyCards?: true } | undefined;
   /** For each scenario, what `--changed` has selected. */
   readonly selections?: readonly Selection[];
   /** This shard takes the seeds with (seed − first) mod of = index − 1. */

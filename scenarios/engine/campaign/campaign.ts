@@ -140,7 +140,7 @@ class Campaign {
   /** Returns false if the worker was lost. */
   async #runNext(worker: RunWorker): Promise<boolean> {
     const task = this.#tasks.at(this.#queue.take(this.#end));
-    const isSkipped = this.#givenUp.has(task.scenario);
+    const isSkipped = this.#givenUp.has(task.scenario) || task.ordinal >= this.#tasks.seedsOf(task.scenario);
     const first = isSkipped ? ({ type: 'skipped' } as const) : await orLost(this.#runner.run(worker, task));
     const arrival = first instanceof WorkerLost ? await this.#afterLoss(task, first) : first;
     if (arrival !== null) this.#arrive(task, this.#runner.finish(task, arrival));
@@ -167,7 +167,12 @@ class Campaign {
     const { scenarios, untilCovered, first, seeds, watchdogMs } = this.#options;
     const lastSeeds: number[] = [];
     const trials: number[] = [];
-    for (const [scenario, { ref }] of scenarios.entries()) {
+    const usual = untilCovered?.seedsWithoutPairs ?? 0;
+    for (const [scenario, { ref, card }] of scenarios.entries()) {
+      if (untilCovered?.onlyCards === true && card === undefined) {
+        lastSeeds.push(usual);
+        continue;
+      }
       const onPart = statusTo(this.#watch, scenario);
       const reply = await orLost(worker.ask({ type: 'last-seed', ref }, watchdogMs * loadingFactor, onPart));
       if (reply instanceof WorkerLost || reply.type !== 'last-seed') {
@@ -184,10 +189,12 @@ class Campaign {
       trials.push(...this.#tasks.numbersOf(scenario, reply.ofTrials));
     }
     const { tally } = this.#totals;
-    tally.seeds = Math.max(seeds, Math.max(...lastSeeds) || (untilCovered?.seedsWithoutPairs ?? 0));
-    this.#tasks.endAt(tally.seeds);
+    tally.seeds = Math.max(seeds, Math.max(...lastSeeds) || usual);
+    const own = lastSeeds.map((last) => Math.max(seeds, last));
+    this.#tasks.endAt(tally.seeds, untilCovered?.onlyCards === true ? own : []);
     this.#queue.setTrials(trials);
-    for (const one of tally.scenarios) one.planned = this.#tasks.seedsOfShard - skippedSeedsOf(one);
+    for (const [i, one] of tally.scenarios.entries())
+      one.planned = this.#tasks.seedsOf(i) - skippedSeedsOf(one);
     this.#watch.onSeedCount?.(this.#tasks.seedsOfShard);
   }
 
@@ -219,7 +226,8 @@ class Campaign {
     const arrival = this.#arrived.get(number)!;
     this.#arrived.delete(number);
     if (this.#givenUp.has(task.scenario)) return;
-    const result = this.#totals.add(task, arrival);
+    const isSurplus = task.ordinal >= this.#tasks.seedsOf(task.scenario);
+    const result = isSurplus ? undefined : this.#totals.add(task, arrival);
     if (result !== undefined) this.#followUps.addFor(task, result);
     const tally = this.#totals.of(task.scenario);
     const isLast = !this.#tasks.isOpenEnded && task.ordinal === this.#tasks.seedsOfShard - 1;

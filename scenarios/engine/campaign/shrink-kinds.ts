@@ -63,7 +63,9 @@ interface Task {
  * a subject is a trial of one or two requests already.
  */
 function canShrink({ told }: ViolationKind): boolean {
-  return told.finding.rule !== undefined && told.finding.subject === undefined;
+  const { rule, subject, card } = told.finding;
+  // A script has only what its scene needs, and without its timing the fault would meet another step.
+  return rule !== undefined && subject === undefined && card?.isScripted !== true;
 }
 
 /** One for each finding that can be shrunk, the worst first. */

@@ -22,6 +22,7 @@ export class Tasks {
   readonly #options: CampaignOptions;
   readonly #bySeed: boolean;
   #seeds: ReturnType<typeof shardSeeds>;
+  #own: readonly number[] = [];
 
   constructor(options: CampaignOptions) {
     this.#options = options;
@@ -32,6 +33,11 @@ export class Tasks {
 
   get seedsOfShard(): number {
     return this.#seeds.count;
+  }
+
+  /** The seeds of this shard that a scenario gets. Its other tasks are skipped. */
+  seedsOf(scenario: number): number {
+    return this.#own[scenario] ?? this.#seeds.count;
   }
 
   get count(): number {
@@ -52,9 +58,14 @@ export class Tasks {
     return ordinals.filter(Number.isInteger).map((one) => one * this.#options.scenarios.length + scenario);
   }
 
-  /** @param seeds of each scenario, over all shards */
-  endAt(seeds: number): void {
-    this.#seeds = shardSeeds(this.#options.first, seeds, this.#options.shard);
+  /**
+   * @param seeds of each scenario, over all shards
+   * @param own the same by scenario, if some need fewer
+   */
+  endAt(seeds: number, own: readonly number[] = []): void {
+    const { first, shard } = this.#options;
+    this.#seeds = shardSeeds(first, seeds, shard);
+    this.#own = own.map((count) => shardSeeds(first, count, shard).count);
     this.isOpenEnded = false;
   }
 }

@@ -1,5 +1,6 @@
 /** Sets the known findings of a campaign aside, and says what has become of those that no run has shown. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, posix } from 'node:path';
 import { kindOfViolation } from '../../../properties/finding.ts';
 import { callsByFunction } from '../../../reports/result/call-counts.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
@@ -19,7 +20,8 @@ import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from './known-names.ts';
-import { remove } from '../input/whole-file.ts';
+import { remove, writeWhole } from '../input/whole-file.ts';
+import { wideEntriesOf } from './wide-entries.ts';
 
 /** @returns the known findings that no run has shown */
 export function setKnownAside<
@@ -28,6 +30,9 @@ export function setKnownAside<
   const accepted = known.flatMap(({ covers }) => covers);
   const seen = newFindingsOf(campaign).filter((finding) => isAmong(finding, accepted));
   const kinds = new Set(seen.flatMap((finding) => finding.kinds));
+  const entries = known.map(({ entry }) => entry);
+  const toSplit = wideEntriesOf(entries, seen).flatMap(({ causes }) => causes);
+  const ownRepros = new Map(toSplit.map((finding) => [finding, keptAside(finding.kind.told.repro)]));
   for (const tally of campaign.scenarios) {
     const own = tally.kinds.filter((kind) => kinds.has(kind));
     if (own.length === 0) continue;
@@ -40,9 +45,18 @@ export function setKnownAside<
   }
   for (const finding of seen) {
     const path = knownReproPath(known.find(({ covers }) => isAmong(finding, covers))!.entry);
-    for (const kind of finding.kinds) kind.told = { ...kind.told, repro: existsSync(path) ? path : null };
+    const repro = ownRepros.get(finding) ?? (existsSync(path) ? path : null);
+    for (const kind of finding.kinds) kind.told = { ...kind.told, repro };
   }
   return known.filter(({ covers }) => !seen.some((finding) => isAmong(finding, covers)));
+}
+
+/** `accept` needs a repro of each cause to split an entry. @returns the path of the copy */
+function keptAside(repro: string | null): string | null {
+  if (repro === null || !existsSync(repro)) return null;
+  const folder = posix.join(dirname(repro), 'known');
+  writeWhole(folder, basename(repro), readFileSync(repro, 'utf8'));
+  return posix.join(folder, basename(repro));
 }
 
 /** Scripts replay the repros that a run leaves, and would fail for those of known findings. */

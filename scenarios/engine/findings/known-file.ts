@@ -84,11 +84,17 @@ export class KnownFile {
     this.#document = document;
   }
 
-  /** Writes the file with these changes. @throws InputError OUT_NOT_WRITABLE */
+  /**
+   * Writes the file with these changes.
+   * @param narrowed entries that from now on stand for this finding. They keep their comments and other
+   * fields
+   * @throws InputError OUT_NOT_WRITABLE
+   */
   write(
     added: readonly KnownFinding[],
     removed: readonly KnownFinding[],
     upgraded: ReadonlyMap<KnownFinding, readonly string[]> = new Map(),
+    narrowed: ReadonlyMap<KnownFinding, KnownFinding> = new Map(),
   ): void {
     const document = this.#document;
     if (!isMap(document.contents)) document.contents = document.createNode({});
@@ -96,7 +102,8 @@ export class KnownFile {
     const list = isSeq(found) ? found : new YAMLSeq();
     list.flow = false;
     for (const [i, item] of list.items.entries()) {
-      const fingerprints = upgraded.get(this.findings[i]!);
+      const narrow = narrowed.get(this.findings[i]!);
+      const fingerprints = narrow?.fingerprints ?? upgraded.get(this.findings[i]!);
       if (fingerprints === undefined || !isMap(item)) continue;
       const old = item.get('fingerprints');
       assert(isSeq(old), 'the schema has checked the entry');
@@ -105,6 +112,11 @@ export class KnownFile {
         Object.assign(old.items[at] ?? document.createNode(value), { value }),
       );
       item.set('fingerprintFormat', FINGERPRINT_FORMAT);
+      if (narrow !== undefined) {
+        item.set('place', narrow.place);
+        item.set('message', narrow.message);
+        continue;
+      }
       // Its repro still names the earlier release.
       item.set('upgraded', 'true');
     }

@@ -2,3 +2,4 @@
 export { setKnownAside, stateOfRepro, unseenOf } from './apply-known.ts';
 export { coversOf, identityIn, warningsAbout } from './former-entries.ts';
 export { KnownFile } from './known-file.ts';
+export { wideEntriesOf } from './wide-entries.ts';

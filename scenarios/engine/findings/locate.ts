@@ -1,4 +1,5 @@
 /** Gives the violations and warnings of a campaign their places in the user's code. */
+import { mergeCauses } from '../../../reports/result/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
@@ -18,6 +19,7 @@ export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDesc
     if (envFilesRead.all.size > 0)
       tally.envFiles = [...envFilesRead.all.keys()].map((file) => shownPath(file)).sort();
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
+    mergeCauses(tally);
     tally.suspicions = tally.suspicions?.map((one) => ({
       ...one,
       places: placesOf(one).flatMap((place) => sources.find(place) ?? []),

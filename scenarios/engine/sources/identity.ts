@@ -3,6 +3,7 @@ import { IN_QUEUE, type Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { mistakeOf, placesOf, placesWithoutMistake, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
+import { namesOfCardMistake } from './card-identity.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
 import { formerMatchesOf } from './former-identity.ts';
 import type { SourceFiles } from './source-files.ts';
@@ -30,11 +31,12 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
 }
 
 /**
- * Up to 0.6.0, a hang had no variant, and up to 0.8.0, no finding had a rule of Raft. Repros and known
- * findings of those releases name a finding by this id.
+ * Up to 0.6.0, a hang had no variant. Up to 0.8.0, no finding had a rule of Raft, and no mistake of a card
+ * had a cause. Repros and known findings of those releases name a finding by this id.
  */
 export function coarseIdOf(scenario: string, finding: Finding, sources: SourceFiles): string {
   const { raftRule: _, ...coarse } = finding;
+  if (finding.card !== undefined) return idOf(scenario, { ...coarse, topic: '', variant: '' }, sources);
   return idOf(scenario, isHang(finding) ? { ...coarse, variant: '' } : coarse, sources);
 }
 
@@ -57,6 +59,7 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const { property, rule = '', data = '', id = idOf(run.scenario, finding, sources) } = finding;
   const mistake = mistakeOf(run);
   if (finding.raftRule !== undefined) return namesInRaft(run, id, sources);
+  if (finding.card !== undefined) return namesOfCardMistake(run.scenario, finding, finding.card, id, sources);
   // Without an id, one kind has all violations of a rule. The line of one must not excuse the others.
   if (finding.id === undefined && finding.mistake === undefined) return { fingerprints: [id], matches: [id] };
   const formerIds = isHang(finding) ? [coarseIdOf(run.scenario, finding, sources)] : [];

@@ -1,22 +1,21 @@
 /** Whole scenarios for somebody's lock, election or barrier. Their result is a report card. */
 import { propertiesOfCard } from '../../../properties/card/properties.ts';
-import { CARD_RUNS_MIN, rowIndexOf } from '../../../properties/data/card.ts';
+import type { CardRun } from '../../../properties/card/run-facts.ts';
+import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
 import type { Property } from '../../../properties/property.ts';
-import type { Nemesis } from '../../../sim/faults.ts';
 import { scenario } from '../../engine/author/define.ts';
-import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { PlanReader } from '../runtime/plan-reader.ts';
 import { callerFolder } from '../services/caller-folder.ts';
 import { findFile } from '../services/service.ts';
 import { folderAt } from '../services/services.ts';
+import { CardPlans, type Varied } from './card-plans.ts';
 import { cardSystem } from './card-system.ts';
 import { faultsOf } from './faults.ts';
 import { layoutOf, settingOf, staffingOf } from './layout.ts';
-import { loadOf, workerOf, type CardCall } from './load.ts';
+import { loadOf } from './load.ts';
 import {
-  adapterExports,
   checkedOptions,
   type BarrierOptions,
   type CardOptions,
@@ -24,7 +23,10 @@ import {
   type LockOptions,
   type Stated,
 } from './options.ts';
-import { rowsOf, type Row } from './rows.ts';
+import { sampleRowsOf, type SampleRow } from './rows.ts';
+import { MAJORITY_FROM } from './scripts/rows.ts';
+import type { CardConfiguration } from './scripts/script.ts';
+import type { Setting } from './setting.ts';
 
 /** Only faults lose or hold up messages, so the checkers know of every delay that matters. */
 const network = {
@@ -79,56 +81,73 @@ function cardScenario(
       `Write its path relative to the file that calls ${kind}Scenario(), or set the folder: from: import.meta.dirname.`,
     );
   const staffing = staffingOf(stated);
-  const system = cardSystem(staffing, from);
-  const setting = settingOf(staffing, system, from);
-  const rows = rowsOf(setting);
+  const system = cardSystem(staffing, from, () => setting);
+  const setting: Setting = settingOf(staffing, system, from);
+  checkMajority(setting);
+  const rows = sampleRowsOf(setting);
   const card = layoutOf(stated, setting, rows);
   const columns = card.columns.map(({ id }) => id);
   const faults = faultsOf(setting);
-  const nemesisOf = (row: Row): Nemesis => ({
-    faults,
-    drawEpisodes: ({ random, seed = 1 }) => row.draw(random, Math.floor((seed - 1) / rows.length)),
-  });
-  const ofRows = rows.map((row) =>
+  const propertiesOf = (run: CardRun): readonly Property[] =>
+    propertiesOfCard(
+      { ...setting, tracesWrites: setting.tracesWrites && needsGrantTimes(run) },
+      columns,
+      run,
+    );
+  const properties = propertiesOf({ row: rows[0] });
+  const define = ({ drawEpisodes, ...varied }: Varied): Scenario =>
     scenario({
+      ...varied,
       name: stated.name ?? kind,
       summary: `The report card of ${card.promise}.`,
       process: system,
-      clients: staffing.callers,
-      durationMs: Math.ceil((setting.startUs + row.lengthUs) / 1_000),
-      minSeeds: CARD_RUNS_MIN * rows.length,
-      workload: loadOf(stated, setting, row, adapterExports[kind].name),
-      faults: [nemesisOf(row)],
+      minSeeds: CARD_RUNS_MIN * card.rows.length,
+      faults: [{ faults, drawEpisodes }],
       network,
-      properties: propertiesOfCard(
-        { ...setting, tracesWrites: setting.tracesWrites && row.delaysCommands === true },
-        columns,
-        row,
-      ),
-    }),
-  );
-  /** A plan names its row, because shrinking may give it another seed. */
-  const ofPlan = ({ configuration }: ScenarioPlan): Scenario =>
-    ofRows[rows.findIndex(({ id }) => id === (configuration as { row?: string } | null)?.row)] ?? ofRows[0]!;
-  const { spec: _, ...first } = ofRows[0]!;
-  return {
-    ...first,
+      properties,
+    });
+  const { callers } = staffing;
+  const plans = new CardPlans({ stated, setting, callers, rows, define, whole: () => whole });
+  const { spec: _, ...defined } = define({
+    clients: callers,
+    durationMs: Math.ceil((setting.startUs + rows[0].lengthUs) / 1_000),
+    workload: loadOf(stated, setting, rows[0], 0),
+    drawEpisodes: () => [],
+  });
+  const forPlan = (own: Property, plan: ScenarioPlan): Property =>
+    propertiesOf(runOf(plan, rows)).find(({ id }) => id === own.id) ?? own;
+  const whole: Scenario = {
+    ...defined,
     card,
     mixed: { mixes: [], optional: faults.map(({ id }) => id) },
-    properties: first.properties.map((property, i): Property & Partial<PlanReader> =>
-      property.family === 'card' ? { ...property, forPlan: (plan) => ofPlan(plan).properties[i]! } : property,
+    learnt: new Map(),
+    properties: defined.properties.map((own): Property & Partial<PlanReader> =>
+      own.family === 'card' ? { ...own, forPlan: (plan) => forPlan(own, plan) } : own,
     ),
-    plan(seed) {
-      const at = rowIndexOf(seed, card);
-      const plan = withoutIdleWorkers(ofRows[at]!.plan(seed), setting.workerHosts);
-      return { ...plan, configuration: { row: rows[at]!.id } };
-    },
+    plan: (seed) => plans.planOf(seed),
+    usualPlan: () => plans.firstPlan(),
+    lastSeed: () => plans.count(),
   };
+  return whole;
 }
 
-/** To load a client library takes a good part of a run's time. */
-function withoutIdleWorkers(plan: ScenarioPlan, workerHosts: readonly number[]): ScenarioPlan {
-  const calls = plan.clients.flatMap(({ operations }) => operations.map(({ op }) => op as CardCall));
-  const absent = workerHosts.filter((host) => !calls.some((call) => workerHosts[workerOf(call)] === host));
-  return absent.length === 0 ? plan : withWorld(plan, { absent });
+/** @throws ScenarioError */
+function checkMajority({ kind, majoritySuffices, serverHosts: { length } }: Setting): void {
+  if (!majoritySuffices || length >= MAJORITY_FROM) return;
+  throw new ScenarioError(
+    `${kind}Scenario(): majoritySuffices needs ${MAJORITY_FROM} servers or more; got ${length}.`,
+    'Leave the option out, or give the server that holds the lock replicas: 3.',
+  );
+}
+
+/** A plan of 0.8.0 has only its row, which may be one that has scripts today. It is checked as a sample. */
+function runOf({ configuration, seeks }: ScenarioPlan, rows: readonly SampleRow[]): CardRun {
+  const { row: id = 'no-faults', script, lines } = (configuration ?? {}) as Partial<CardConfiguration>;
+  const needs = rows.find((row) => row.id === id)?.needs ?? 'fault';
+  return { row: { id, needs }, aim: script?.aim, lines, sought: seeks?.property };
+}
+
+/** The faults of these runs leave the lock with nobody, and let commands arrive late. */
+function needsGrantTimes({ row, aim }: CardRun): boolean {
+  return aim !== undefined || ['long-pauses', 'partitions', 'late-then-cut'].includes(row.id);
 }

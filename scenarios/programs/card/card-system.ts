@@ -18,6 +18,9 @@ import { services } from '../services/services.ts';
 import { Crew } from './crew.ts';
 import type { CardCall } from './load.ts';
 import { adapterExports, WORKER, type Stated } from './options.ts';
+import { directorOf } from './scripts/director.ts';
+import { scriptIn } from './scripts/script.ts';
+import type { Setting } from './setting.ts';
 import { errorText, Worker, type Adapter } from './worker.ts';
 
 /** A worker that has ended by itself starts again after this time, as under a supervisor. */
@@ -29,6 +32,9 @@ const SUPERVISOR = { file: '/app/supervisor.cjs', text: '' };
 /** Slow files take up to this share of a lease for each call, and never longer than this. */
 const SLOW_FILES = { leases: 0.01, maxUs: 25_000 };
 
+/** Two clocks of a host that differ by less than this have not been set. */
+const ROUNDING_US = 1_000;
+
 export interface Staffing {
   readonly stated: Stated;
   readonly workers: number;
@@ -38,8 +44,12 @@ export interface Staffing {
 /** By the object that stands for the network of a world. */
 const crews = new WeakMap<object, Crew>();
 
-/** The workers' service is the last one. @param from the folder for relative paths */
-export function cardSystem(staffing: Staffing, from: string): System {
+/**
+ * The workers' service is the last one.
+ * @param from the folder for relative paths
+ * @param setting it follows from the system, so only runs may ask for it
+ */
+export function cardSystem(staffing: Staffing, from: string, setting: () => Setting): System {
   const { stated, workers } = staffing;
   const { adapter: run, servers = {}, setup, node, modules = {}, addons = [] } = stated;
   const hasServers = Object.keys(servers).length > 0;
@@ -62,7 +72,12 @@ export function cardSystem(staffing: Staffing, from: string): System {
       const crew = crewOf(ports);
       return hasServers ? hostOfWorker(make, number, crew, staffing) : hostOfAll(make, crew, staffing);
     },
-    client: (ports, _, done) => callerOf(ports, crewOf(ports), done),
+    client(ports, configuration, done, _, ask) {
+      const script = scriptIn(configuration);
+      const crew = crewOf(ports);
+      if (script === undefined) return callerOf(ports, crew, done);
+      return directorOf(script, { stated, setting: setting(), ports, crew, done, ask });
+    },
   };
 }
 
@@ -71,7 +86,7 @@ type MakeKernel = (overrides: Partial<Program>) => Kernel;
 function hostOfWorker(make: MakeKernel, number: number, crew: Crew, staffing: Staffing): Process {
   const kernel = make(asWorker(number, crew, staffing));
   kernel.endpoints.watcher = {
-    sent: (_, { data }) => data !== null && crew.stepped(number),
+    sent: (to, { data }) => data !== null && crew.stepped(number, { what: 'sends', to, bytes: data.length }),
     received() {},
   };
   const killed = kernel.killed.bind(kernel);
@@ -89,8 +104,8 @@ function hostOfAll(make: MakeKernel, crew: Crew, staffing: Staffing): Process {
   /** By worker: how long it stays down when it ends next. */
   const downUs = new Map<number, number>();
   const start = (parent: Guest, number: number, afterUs: number): void => {
-    const beforeFileCall = (): number => {
-      crew.stepped(number);
+    const beforeFileCall = (call: string, path: string): number => {
+      crew.stepped(number, { what: 'calls', call, path });
       return parent.ports.clock.monotonicUs() < slowUntilUs ? timingOf(parent.ports).below(slowUs) : 0;
     };
     const env = { WORKER: String(number + 1) };
@@ -113,9 +128,9 @@ function hostOfAll(make: MakeKernel, crew: Crew, staffing: Staffing): Process {
       const worker = crew.aimedAt(nowUs);
       if (how !== 'slow' && worker === undefined) return false;
       const { number = 0, process = '' } = worker ?? {};
-      kernel.ports.emit({ kind: 'processHit', worker: number, process, how, us });
+      if (how !== 'prolong') kernel.ports.emit({ kind: 'processHit', worker: number, process, how, us });
       if (how === 'slow') slowUntilUs = nowUs + us;
-      else if (how === 'pause') worker?.guest.spend(us);
+      else if (how !== 'kill') worker?.guest.spend(us);
       else {
         downUs.set(number, us);
         crew.leave(number);
@@ -159,8 +174,15 @@ function asWorker(number: number, crew: Crew, { stated, unitUs }: Staffing): Par
         ),
       );
   };
+  /** How far the wall clock was ahead of the monotonic one when it was last read. */
+  let offsetUs = 0;
   return {
     staysAlive: true,
+    onWallClock({ ports }) {
+      const nowUs = ports.clock.wallUs() - ports.clock.monotonicUs();
+      if (Math.abs(nowUs - offsetUs) > ROUNDING_US) ports.note?.({ kind: 'cardReadClock', worker: number });
+      offsetUs = nowUs;
+    },
     prepare(guest) {
       const program = guest as Kernel['service'];
       life = { guest, worker: null, error: undefined };

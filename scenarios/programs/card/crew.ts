@@ -1,7 +1,7 @@
 /** The workers of one world, and the calls that its callers have handed to them. */
 import { greatest } from 'd3-array';
 import type { Outcome } from '../../../core/observe.ts';
-import type { StepKind } from '../../../core/observe-card.ts';
+import type { Moment, StepKind } from '../../../core/observe-card.ts';
 import { workerOf, type CardCall } from './load.ts';
 import type { Stated } from './options.ts';
 import type { Round, Task, Worker } from './worker.ts';
@@ -14,6 +14,8 @@ const ARRIVAL_STEPS = 3;
 export class Crew {
   /** Whether any worker has ever loaded the adapter. */
   hasLoaded = false;
+  /** Set by a script: it hears each step, and names the worker that the next fault of a process hits. */
+  script: { readonly target: number; stepped(worker: number, moment: Moment): void } | null = null;
   readonly #stated: Stated;
   /** By number: those that are alive, and have loaded the adapter. */
   readonly #workers = new Map<number, Worker>();
@@ -32,8 +34,14 @@ export class Crew {
    * one that has last begun its work or arrived at a barrier.
    */
   aimedAt(nowUs: number): Worker | undefined {
+    if (this.script !== null) return this.workerAt(this.script.target);
     const all = [...this.#workers.values()];
     return greatest(all, ({ steppedUs, beganUs }) => (steppedUs >= nowUs - 1 ? Infinity : beganUs));
+  }
+
+  /** Undefined while its process is down. */
+  workerAt(number: number): Worker | undefined {
+    return this.#workers.get(number);
   }
 
   has(worker: Worker): boolean {
@@ -41,11 +49,12 @@ export class Crew {
   }
 
   /** The call waits until its worker is up. */
-  hand(id: number, call: CardCall, ended: (outcome: Outcome) => void): void {
-    const task: Task = { id, call, phase: 'queued', steps: 0 };
+  hand(id: number, call: CardCall, ended: (outcome: Outcome) => void, onWork?: Task['onWork']): Task {
+    const task: Task = { id, call, phase: 'queued', steps: 0, onWork };
     this.#tasks.set(task, ended);
     const worker = this.#workers.get(workerOf(call));
     if (worker !== undefined) this.#schedule(worker, task);
+    return task;
   }
 
   join(worker: Worker): void {
@@ -62,12 +71,13 @@ export class Crew {
   }
 
   /** The worker sends something, or begins an asynchronous call of `fs`. */
-  stepped(number: number): void {
+  stepped(number: number, moment: Moment): void {
     const tasks = this.#tasksOf(number);
     const kind = this.#stepOf(tasks);
     for (const task of tasks) task.steps += 1;
     if (kind === 'stepToKeep') for (const task of tasks) task.onStep?.();
     if (kind !== null) this.#workers.get(number)?.step(kind);
+    this.script?.stepped(number, moment);
   }
 
   #stepOf(tasks: readonly Task[]): StepKind | null {

@@ -29,7 +29,7 @@ const TWO_MASTERS: Leases = [2, 3];
 /** A lock that renews must have this much to spare several times. Fixed margins get no longer with it. */
 const SHORT = { leases: 0.04, maxUs: 100_000 };
 /** Long enough for a server to carry out the request whose response is lost. */
-const LOST_US = 40_000;
+export const LOST_US = 40_000;
 /** TCP sends a lost response again after 200 ms and after 600 ms. The second of these gets through. */
 const LATE = { deafUs: 500_000, arrivedUs: 650_000 };
 

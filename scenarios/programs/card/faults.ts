@@ -35,10 +35,13 @@ function losingResponses(id: string, sentence: string): Fault {
     ...cut,
     stop(control, hosts, episode) {
       cut.stop(control, hosts, episode);
-      for (const { name } of hosts.flatMap((host) => control.connectionsOf(host)))
-        control.resetConnection(name);
+      for (const host of hosts) resetAll(control, host);
     },
   };
+}
+
+function resetAll(control: FaultControl, host: number): void {
+  for (const { name } of control.connectionsOf(host)) control.resetConnection(name);
 }
 
 function holding(on: boolean): (control: FaultControl, host: number) => void {
@@ -73,6 +76,14 @@ export const hostFaults = {
     holding(true),
     holding(false),
   ),
+  lostRequest: onEachHost(
+    {
+      id: 'request-lost',
+      sentence: "A worker's connections hang, and then break before its request arrives.",
+    },
+    holding(true),
+    resetAll,
+  ),
   split: {
     id: 'cut-from-some',
     sentence: 'A host reaches only some of the servers.',
@@ -95,11 +106,28 @@ function onProcess(id: string, sentence: string, how: ProcessHit['how']): Fault 
   );
 }
 
+const PROLONG_US = 50_000;
+
+/** A process cannot be woken early, so a pause that an observation ends is made of many short ones. */
+const freeze: Fault = {
+  ...onEachHost(
+    { id: 'process-pause', sentence: 'A worker freezes until its rivals are in place.' },
+    // The next tick must come before the process wakes up.
+    (control, host) => control.hitProcess?.(host, { how: 'freeze', us: PROLONG_US + 1_000 }),
+    () => {},
+  ),
+  tickEveryUs: PROLONG_US,
+  tick(control, hosts) {
+    for (const host of hosts) control.hitProcess?.(host, { how: 'prolong', us: PROLONG_US });
+  },
+};
+
 /** For workers that are processes of one host. */
 export const processFaults = {
   slow: onProcess('slow-files', 'Asynchronous calls of fs take a little longer.', 'slow'),
   shortPause: onProcess('process-short-pause', 'A worker freezes for a small part of the lease.', 'pause'),
   longPause: onProcess('process-long-pause', 'A worker freezes for longer than the lease.', 'pause'),
+  freeze,
   kill: onProcess('process-kill', 'A worker is killed, and started again.', 'kill'),
   wallJump,
 };
@@ -115,16 +143,20 @@ export function faultsOf({ serverHosts, renews }: Setting): readonly Fault[] {
   ];
 }
 
-const effectsByName: { readonly [Name in keyof typeof hostFaults]: FaultEffect } = {
+type FaultName = keyof typeof hostFaults | keyof typeof processFaults;
+
+const effectsByName: { readonly [Name in FaultName]: FaultEffect } = {
   slow: 'delay',
   shortPause: 'delay',
   longPause: 'pause',
+  freeze: 'pause',
   kill: 'kill',
   powerCut: 'power-cut',
   cutOff: 'cut',
   deaf: 'cut',
   held: 'cut',
   split: 'cut',
+  lostRequest: 'reset',
   lostResponse: 'reset',
   lostRenewal: 'lost-renewal',
   wallJump: 'clock',
@@ -134,6 +166,6 @@ const effectsByName: { readonly [Name in keyof typeof hostFaults]: FaultEffect }
 export const effects: ReadonlyMap<string, FaultEffect> = new Map(
   [...Object.entries(hostFaults), ...Object.entries(processFaults)].map(([name, { id }]) => [
     id,
-    effectsByName[name as keyof typeof hostFaults],
+    effectsByName[name as FaultName],
   ]),
 );

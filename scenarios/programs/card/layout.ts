@@ -8,7 +8,8 @@ import type { System } from '../../engine/author/scenario.ts';
 import type { Staffing } from './card-system.ts';
 import { effects } from './faults.ts';
 import { DEFAULT_PARTIES, type Stated } from './options.ts';
-import type { Row } from './rows.ts';
+import type { SampleRow } from './rows.ts';
+import { scriptedRowsOf } from './scripts/rows.ts';
 import type { Setting } from './setting.ts';
 
 /** Work and faults are scaled to this time if there is no lease. */
@@ -34,6 +35,7 @@ export function settingOf({ stated, workers, unitUs }: Staffing, system: System,
     return definitionOf(kindOf({ entry: resolve(from, run) }))?.lockFacts?.(args) ?? {};
   });
   const failover = facts.find((one) => one.failover !== undefined)?.failover;
+  const seesWrites = all.length > 1 && all.slice(0, -1).every(isDatabase);
   return {
     kind,
     ttlUs: ttlMs * 1_000,
@@ -44,10 +46,12 @@ export function settingOf({ stated, workers, unitUs }: Staffing, system: System,
     retryMaxUs: retryMaxMs === undefined ? null : retryMaxMs * 1_000,
     dependsOnClocks: stated.dependsOnClocks ?? true,
     signalsInTime: stated.signalsInTime ?? false,
+    majoritySuffices: stated.majoritySuffices ?? false,
     workerHosts: Array.from({ length: workers }, (_, number) => own[number] ?? own[0]!),
     serverHosts: all.slice(0, -1).flatMap(({ hosts }) => hosts),
-    // Tracing costs time, and only a lease that is not renewed ends at a time that follows from its grant.
-    tracesWrites: ttlMs !== Infinity && !renews && all.length > 1 && all.slice(0, -1).every(isDatabase),
+    seesWrites,
+    // Only a lease that is not renewed ends at a time that follows from its grant.
+    tracesWrites: seesWrites && ttlMs !== Infinity && !renews,
     mayEndWithConnection: facts.some(({ hasNoConnectionLocks }) => hasNoConnectionLocks !== true),
     isDurable: stated.durable ?? facts.every(({ isDurable }) => isDurable === true),
     failsOver: failover !== undefined,
@@ -63,7 +67,7 @@ function isDatabase({ kind }: ServiceFacts): boolean {
   return definitionOf(kind)?.faults.role === 'database';
 }
 
-export function layoutOf(stated: Stated, setting: Setting, rows: readonly Row[]): CardLayout {
+export function layoutOf(stated: Stated, setting: Setting, rows: readonly SampleRow[]): CardLayout {
   const synchronous = {
     title: 'races of synchronous calls',
     why: 'Simulated processes take turns between callbacks, so no other one runs between two calls such as existsSync and writeFileSync.',
@@ -71,7 +75,8 @@ export function layoutOf(stated: Stated, setting: Setting, rows: readonly Row[])
   return {
     kind: stated.kind,
     promise: promiseOf(stated, setting),
-    rows: rows.map(({ id, title }) => ({ id, title })),
+    ...(stated.kind === 'lock' && setting.permits > 1 && { permits: setting.permits }),
+    rows: [...scriptedRowsOf(setting), ...rows.map(({ id, title }) => ({ id, title }))],
     columns: columnsOf(stated, setting),
     blind: setting.serverHosts.length === 0 ? [synchronous] : [],
   };
@@ -101,6 +106,7 @@ function promiseOf(stated: Stated, { ttlUs, renews, permits }: Setting): string 
   return [
     `${what}${severalNames === true ? ' on several names' : ''} ${ttlUs === Infinity ? 'without a lease' : lease}`,
     ...(stated.signalsInTime === true ? ['signalling a loss in time'] : []),
+    ...(stated.majoritySuffices === true ? ['needing only a majority of its servers'] : []),
     ...(dependsOnClocks === false ? ["independent of the workers' clocks"] : []),
   ].join(', ');
 }

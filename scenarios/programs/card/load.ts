@@ -1,10 +1,11 @@
-/** Draws the calls of a card's callers. All times are in leases. */
+/** Draws the calls of a sample's callers. All times are in leases. */
 import { oneOf } from '../../../sim/distributions.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { PlannedOperation, Workload } from '../../engine/author/scenario.ts';
-import type { Stated } from './options.ts';
-import type { Row } from './rows.ts';
-import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
+import { adapterExports, type Stated } from './options.ts';
+import type { SampleRow } from './rows.ts';
+import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
+import { drawUs, LENGTH, LONGEST_US, type Leases, type Setting } from './setting.ts';
 
 /** An operation of a plan. A repro stores it. */
 export interface CardCall {
@@ -33,9 +34,10 @@ const BRIEF: Leases = [0.05, 0.15];
 const USUAL: Leases = [0.05, 0.6];
 const ALMOST_A_LEASE: Leases = [0.6, 0.9];
 const LONG: Leases = [1.15, 2.2];
-/** This finds a lock that renews only a few times. */
 const VERY_LONG: Leases = [2.2, 3.5];
-const works: { readonly [Needs in Row['needs']]: readonly Leases[] } = {
+/** This finds a lock that renews only so many times. */
+const RENEWED_LEASES = 15;
+const works: { readonly [Needs in SampleRow['needs']]: readonly Leases[] } = {
   nothing: [BRIEF, BRIEF, BRIEF, BRIEF, USUAL, ALMOST_A_LEASE],
   'long-work': [USUAL, USUAL, USUAL, ALMOST_A_LEASE, LONG, LONG, VERY_LONG],
   fault: [BRIEF, USUAL, USUAL, USUAL, USUAL, USUAL, LONG, LONG],
@@ -50,7 +52,9 @@ const CALM = { next: 0.15, all: 1.5, every: 1 };
 interface Caller {
   readonly client: number;
   readonly setting: Setting;
-  readonly row: Row;
+  readonly row: SampleRow;
+  /** As in `SampleRow.draw`. */
+  readonly round: number;
   readonly random: Random;
   /** Its draws are the same for all callers of a run. */
   readonly common: Random;
@@ -58,8 +62,9 @@ interface Caller {
   readonly nextCall: (work?: Leases) => CardCall;
 }
 
-export function loadOf(stated: Stated, setting: Setting, row: Row, f: string): Workload {
+export function loadOf(stated: Stated, setting: Setting, row: SampleRow, round: number): Workload {
   const { kind, perProcess } = stated;
+  const f = adapterExports[kind].name;
   return {
     draw({ client, random, common }) {
       // Some locks cannot tell two tasks of one process apart, so in some runs two callers share a worker.
@@ -72,7 +77,7 @@ export function loadOf(stated: Stated, setting: Setting, row: Row, f: string): W
         return { ...plain, ...drawCall(stated, setting, workUs, random) };
       };
       const draw = row.needs === 'nothing' && kind !== 'barrier' ? timedCalls : callsInTurn;
-      return { mode: 'closed', operations: draw({ client, setting, row, random, common, nextCall }) };
+      return { mode: 'closed', operations: draw({ client, setting, row, round, random, common, nextCall }) };
     },
   };
 }
@@ -97,16 +102,24 @@ function timedCalls({ client, setting, common, nextCall }: Caller): readonly Pla
 }
 
 /** In the row of long work, the first caller is certain to have some, or to come late to the barrier. */
-function callsInTurn({ client, setting, row, random, nextCall }: Caller): readonly PlannedOperation[] {
+function callsInTurn({ client, setting, row, round, random, nextCall }: Caller): readonly PlannedOperation[] {
   const { kind, startUs, unitUs } = setting;
   const isSlow = row.needs === 'long-work' && client === 0;
   return Array.from({ length: Math.ceil((CALLS_PER_LEASE * row.lengthUs) / unitUs) }, (_, i) => {
     const pause = kind === 'barrier' ? pauseAtBarrier(isSlow && i % 2 === 1, random) : THINK;
     const waitUs = drawUs(pause, unitUs, random) + (i === 0 ? startUs : 0);
-    if (!isSlow || i > 0) return { waitUs, op: nextCall() };
-    const { endsAtStep: __, ...whole } = nextCall(LONG);
-    return { waitUs, op: whole };
+    if (!isSlow || i > 0 || kind === 'barrier') return { waitUs, op: nextCall() };
+    const { endsAtStep: __, ...whole } = nextCall(firstLongWork(setting, round));
+    // If it asks before the others, they compete with all of its work.
+    return { waitUs: startUs, op: whole };
   });
+}
+
+/** A lock that need not end is held for very long in one of the samples that a cell needs. */
+function firstLongWork({ ttlUs, unitUs, renews }: Setting, round: number): Leases {
+  if (round % CARD_RUNS_MIN !== 0 || (ttlUs !== Infinity && !renews)) return LONG;
+  const leases = renews ? RENEWED_LEASES : LONGEST_US / unitUs;
+  return [leases, leases];
 }
 
 /** A participant that comes back at once overtakes those that are still being released. */

@@ -26,6 +26,11 @@ export interface CardOptions
    * if the options of all servers prove that.
    */
   readonly durable?: boolean;
+  /**
+   * True states that the library works while a minority of three or more servers is away. If it does not,
+   * that is then a mistake and no limit. Default: false.
+   */
+  readonly majoritySuffices?: boolean;
   /** How long the servers need before the first call. Default: 0. */
   readonly startMs?: number;
 }
@@ -82,7 +87,16 @@ export const adapterExports = {
   barrier: { name: 'wait', parameters: 'name, { parties, participant }' },
 } as const;
 
-const ofAll = ['name', 'adapter', 'servers', 'retryMaxMs', 'dependsOnClocks', 'durable', 'startMs'];
+const ofAll = [
+  'name',
+  'adapter',
+  'servers',
+  'retryMaxMs',
+  'dependsOnClocks',
+  'durable',
+  'majoritySuffices',
+  'startMs',
+];
 const ofServices = ['from', 'node', 'setup', 'modules', 'addons'];
 const ofKind = {
   lock: ['ttlMs', 'renews', 'signalsInTime', 'permits', 'readers', 'reentrant', 'severalNames', 'perProcess'],
@@ -99,6 +113,7 @@ const flags = [
   'reusable',
   'durable',
   'dependsOnClocks',
+  'majoritySuffices',
 ] as const;
 /** Each with its least and its greatest value, and an example. */
 const numbers = [

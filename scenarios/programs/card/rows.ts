@@ -1,27 +1,23 @@
-/** The rows of a card, and how often each has which faults. */
+/** The rows of random samples, and how often each has which faults. They try what no script reaches. */
 import type { Random } from '../../../core/ports.ts';
-import type { CardRow } from '../../../properties/card/cells.ts';
+import type { CardRow } from '../../../properties/card/run-facts.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import { drawsOf, LONG, type Draft, type Draw } from './draws.ts';
 import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
 
-export interface Row extends CardRow {
+export interface SampleRow extends CardRow {
   readonly title: string;
-  /**
-   * Its faults leave the lock with nobody, and let commands arrive late. Then the time of a grant matters.
-   */
-  readonly delaysCommands?: true;
   /** How long its callers begin new calls, and its faults begin. */
   readonly lengthUs: number;
-  /** @param round 0 for the first seed of this row, 1 for the second, and so on */
+  /** @param round 0 for the first sample of this row, 1 for the second, and so on */
   draw(random: Random, round: number): readonly Draft[];
 }
 
-export function rowsOf(setting: Setting): readonly Row[] {
+export function sampleRowsOf(setting: Setting): readonly [SampleRow, ...SampleRow[]] {
   const { kind, serverHosts, signalsInTime, unitUs, startUs, failoverUs } = setting;
   const draws = drawsOf(setting);
   const hasServers = serverHosts.length > 0;
-  const row = (id: string, title: string, every: Leases, ...kinds: readonly Draw[]): Row => ({
+  const row = (id: string, title: string, every: Leases, ...kinds: readonly Draw[]): SampleRow => ({
     id,
     title,
     needs: 'fault',
@@ -29,23 +25,25 @@ export function rowsOf(setting: Setting): readonly Row[] {
     draw: (random, round) => series(setting, every, kinds, random, round),
   });
   /** Slow steps widen the races that follow a fault, such as two callers that take over one stale lock. */
-  const oftenSlow = (plain: Row): Row => ({
+  const oftenSlow = (plain: SampleRow): SampleRow => ({
     ...plain,
     draw: (random, round) => [
       ...(round % 2 === 1 ? draws.slow(random, startUs, { index: 0, round }) : []),
       ...plain.draw(random, round),
     ],
   });
-  const delaying = (plain: Row): Row => ({ ...plain, delaysCommands: true });
-  const calm = (id: string, title: string, needs: Row['needs']): Row => ({ ...row(id, title, LONG), needs });
-  const partitions = [draws.partition, ...(signalsInTime ? [draws.lateThenCut] : [])];
+  const calm = (id: string, title: string, needs: CardRow['needs']): SampleRow => ({
+    ...row(id, title, LONG),
+    needs,
+  });
   const ofNetwork = [
-    row('lost-responses', 'lost responses', [0.5, 1.2], draws.lostResponse),
-    delaying(row('partitions', 'partitions', [1.6, 2.2], ...partitions)),
+    ...(signalsInTime
+      ? [row('late-then-cut', 'late response, then cut', [1.6, 2.2], draws.lateThenCut)]
+      : []),
     row('server-restarts', 'server restarts', [2, 3], draws.restart),
   ];
   const serverAway = row('server-away', 'some servers cut off', [2, 3], draws.serverAway);
-  const failover: Row = {
+  const failover: SampleRow = {
     ...row('server-away', 'failover', LONG),
     lengthUs: failoverUs + LENGTH * unitUs,
     draw: (random, round) => draws.failover(random, startUs + unitUs, { index: 0, round }),
@@ -56,8 +54,6 @@ export function rowsOf(setting: Setting): readonly Row[] {
     calm('no-faults', 'no faults', 'nothing'),
     calm('long-work', kind === 'barrier' ? 'late arrivals' : 'long work', 'long-work'),
     oftenSlow(row('short-delays', 'short delays', [0.3, 0.8], draws.shortPause)),
-    delaying(oftenSlow(row('long-pauses', 'long pauses', [1.6, 2.2], draws.longPause))),
-    oftenSlow(row('worker-killed', 'worker killed', [1.5, 2.5], draws.kill)),
     ...(hasServers ? ofNetwork : []),
     ...(serverHosts.length > 1 ? [failoverUs > 0 ? failover : serverAway] : []),
     row(

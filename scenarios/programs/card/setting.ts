@@ -17,6 +17,11 @@ export type Leases = readonly [min: number, max: number];
 /** For so many leases, callers begin new calls, and faults begin. */
 export const LENGTH = 6;
 
+/**
+ * A lock without a lease is held, and its holder is paused, for up to this long. It finds hidden timeouts.
+ */
+export const LONGEST_US = 60_000_000;
+
 export function drawUs([min, max]: Leases, unitUs: number, random: Random): number {
   return random.between(Math.round(min * unitUs), Math.round(max * unitUs));
 }

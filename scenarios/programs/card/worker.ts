@@ -22,6 +22,10 @@ export interface Task {
   onStep?: (() => void) | undefined;
   /** Set while it waits at a barrier. */
   abandon?: () => void;
+  /**
+   * Set if a script directs the call. It is told when the work begins, and gets the function that ends it.
+   */
+  readonly onWork?: ((leave: () => void) => void) | undefined;
 }
 
 export interface Round {
@@ -68,6 +72,11 @@ export class Worker {
 
   crashed(error: string, place: string): void {
     this.#tell({ kind: 'cardCrashed', worker: this.number, process: this.process, error, place });
+  }
+
+  /** As `emit`, for the observations that are notes. */
+  note(observation: CardObservation): void {
+    if (!this.guest.hasEnded) this.guest.ports.note?.(observation);
   }
 
   /** Timelines tell the processes of one host apart by `subprocess`. */
@@ -152,13 +161,9 @@ export class Worker {
     const state = signal === undefined ? 'none' : signal.aborted ? 'aborted' : 'live';
     this.emit({ kind: 'cardEntered', call: id, token, signal: state });
     signal?.addEventListener('abort', told);
+    const directed = task.onWork && new Promise<void>(task.onWork);
     if (nests === true) await this.#nest(task, workMs * 200);
-    await this.#sleep(workMs * (nests === true ? 300 : 500));
-    await new Promise<void>((resolve) => {
-      this.guest.work(workMs * 500, resolve);
-      if (call.endsAtStep === true) task.onStep = () => this.guest.work(1, resolve);
-    });
-    task.onStep = undefined;
+    await (directed ?? this.#workAsPlanned(task));
     signal?.removeEventListener('abort', told);
     task.phase = 'releasing';
     for (const name of names) this.#note('lock.releasing', name, { holder });
@@ -166,6 +171,16 @@ export class Worker {
     // A fault that this observation sets off begins before the library sends its release.
     await this.#sleep(1);
     if (throws) throw thrown;
+  }
+
+  async #workAsPlanned(task: Task): Promise<void> {
+    const { workMs = 0, nests, endsAtStep } = task.call;
+    await this.#sleep(workMs * (nests === true ? 300 : 500));
+    await new Promise<void>((resolve) => {
+      this.guest.work(workMs * 500, resolve);
+      if (endsAtStep === true) task.onStep = () => this.guest.work(1, resolve);
+    });
+    task.onStep = undefined;
   }
 
   async #nest(task: Task, workUs: number): Promise<void> {
@@ -180,6 +195,7 @@ export class Worker {
     const error = await this.#errorOf(() => this.#callAdapter(task, work));
     task.phase = 'inside';
     if (!hasEntered) this.emit({ kind: 'cardNested', call: task.id, hasEntered, error });
+    else if (error !== null) this.note({ kind: 'cardNestRejected', call: task.id, error });
   }
 
   /** Many libraries pass their callback a bare signal, or an object of their own, so both are fine. */

@@ -53,7 +53,9 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   );
   const { count } = checkers.watchers.counters;
   const counters = countersOf(run, count);
-  checkers.watchers.alsoShow([all?.on ?? {}, ...counters.map(({ on }) => on)]);
+  // The time for a script's fault is a generous limit, and nothing is left to see after the script.
+  const atScriptEnd = { cardScriptEnded: () => world.stop() };
+  checkers.watchers.alsoShow([all?.on ?? {}, atScriptEnd, ...counters.map(({ on }) => on)]);
 
   const simulation = makeProgramWorld(run, checkers.observe);
   const { world } = simulation;

@@ -1,0 +1,47 @@
+/** What the checkers know of a run before it begins, besides the terms of its card. */
+
+/** The worker at whose steps scripts aim. */
+export const VICTIM = 0;
+
+/** The row of a run. */
+export interface CardRow {
+  readonly id: string;
+  /** Without faults, all runs of a row count. `long-work` needs such work. */
+  readonly needs: 'nothing' | 'long-work' | 'fault';
+}
+
+/** What a script aims at, as the run without its fault has shown it. A repro stores it. */
+export interface Aim {
+  /**
+   * Tells the script from the others of its row: `releasing, between GET (lock.js:41) and DEL (lock.js:44)`.
+   */
+  readonly name: string;
+  /** Undefined: its fault is not aimed at a step, or it has none. */
+  readonly step?: AimedStep;
+  /** Whether all permits could be used at once at the end of the scene. */
+  readonly fills: boolean;
+}
+
+export interface AimedStep {
+  /** The fault has met its step only if it begins at this very time. */
+  readonly atUs: number;
+  /** The keys of the steps before and after the fault. */
+  readonly ends: readonly string[];
+  /** `While it released the lock, caller 1 was paused between GET (lock.js:41) and DEL (lock.js:44)` */
+  readonly sentence: string;
+  readonly isPause: boolean;
+  /** The line that a report points at. Empty: none is known. */
+  readonly line: string;
+  /** The signatures of the mistakes that need no fault in such a scene. */
+  readonly calmMistakes: readonly string[];
+}
+
+export interface CardRun {
+  readonly row: CardRow;
+  /** Undefined: the run is a sample. */
+  readonly aim?: Aim | undefined;
+  /** The lines of the library, by the keys of its steps. */
+  readonly lines?: { readonly [step: string]: string } | undefined;
+  /** The property whose finding a repro is to show. */
+  readonly sought?: string | undefined;
+}

@@ -1,0 +1,225 @@
+import { describe, expect, test } from 'vitest';
+import { scriptKey, type CardLayout, type ScriptCount, type Witness } from '../../../properties/data/card.ts';
+import { cardMarkdown, comparisonMarkdown } from '../../ci/card-markdown.ts';
+import { cardHtml } from '../../page/campaign/card-html.ts';
+import { formatCard, formatComparisons } from '../../terminal/card-table.ts';
+import { style } from '../../words/style.ts';
+import { emptyTally, type ScenarioTally, type ViolationKind } from '../tally.ts';
+import { mergeCauses } from './causes.ts';
+import { addLimits, cellsLeft } from './cells.ts';
+import { shownCard } from './shown-card.ts';
+
+const card: CardLayout = {
+  kind: 'lock',
+  promise: 'a lock without a lease',
+  rows: [
+    { id: 'pauses', title: 'long pauses', scripts: 'steps' },
+    { id: 'kills', title: 'worker killed', scripts: 'steps' },
+    { id: 'calm', title: 'no faults' },
+    { id: 'restarts', title: 'server restarts' },
+  ],
+  columns: [{ id: 'exclusion' }, { id: 'fencing' }, { id: 'progress' }],
+  blind: [{ title: 'other races', why: 'They cannot be tried.' }],
+};
+const about = { name: 'mine', file: null, line: null, digest: null, minSeeds: 10, card };
+const empty = emptyTally({ ...about, properties: [], faults: [], reach: [], assumptions: [] }, 1, 10);
+
+const scripts = (counts: readonly (readonly [...ScriptCount, number])[]) =>
+  Object.fromEntries(counts.map(([row, name, outcome, count]) => [scriptKey(row, name, outcome), count]));
+
+function kindOf(
+  seed: number,
+  id: string,
+  witness: Witness,
+  fingerprints: string[],
+  matches = fingerprints,
+): ViolationKind {
+  const finding = { property: 'card-progress', id, message: 'It said <b>|`.', card: { witness } };
+  return {
+    property: 'card-progress',
+    seeds: [seed],
+    told: { seed, finding },
+    identity: { places: [], fingerprints, matches },
+  } as never;
+}
+
+const violation = (seed: number, id: string, row: string) => ({
+  seed,
+  id,
+  row,
+  property: 'card-progress',
+  message: '',
+  repro: `out/mine-${seed}.json`,
+});
+
+const forgot = { row: 'restarts', column: 'exclusion', cause: 'server-forgot' } as const;
+const tally: ScenarioTally = {
+  ...empty,
+  seeds: 10,
+  counters: {
+    card: {
+      'calm runs': 5,
+      'calm exclusion checked': 5,
+      'calm progress checked': 5,
+      'calm progress mistake': 2,
+      'restarts runs': 5,
+      'restarts exclusion limit': 3,
+      'restarts exclusion server-forgot': 3,
+      'restarts progress checked': 4,
+    },
+    'card-scripts': scripts([
+      ['pauses', 'after SET', 'runs', 2],
+      ['pauses', 'after SET', 'exclusion checked', 2],
+      ['pauses', 'after SET', 'progress mistake', 2],
+      ['pauses', 'after GET', 'runs', 1],
+      ['pauses', 'after DEL', 'runs', 0],
+      ['kills', 'after SET', 'runs', 0],
+      ['kills', 'after GET', 'runs', 0],
+    ]),
+    'card-longest': { '["pauses",600]': 1, '["pauses",3]': 1 },
+  },
+  kinds: [kindOf(3, 'x', 'pause', [])],
+  violations: [violation(1, 'x', 'calm'), violation(3, 'x', 'pauses')],
+  limits: [{ ...forgot, seed: 2, repro: 'out/mine-2.json' }],
+};
+
+const passing: ScenarioTally = {
+  ...empty,
+  about: { ...empty.about, name: 'other', card: { ...card, rows: card.rows.slice(0, 1) } },
+  seeds: 1,
+  counters: {
+    'card-scripts': scripts(
+      (['runs', 'exclusion checked', 'progress checked'] as const).map((one) => [
+        'pauses',
+        'after SET',
+        one,
+        1,
+      ]),
+    ),
+    'card-longest': { '["pauses",600]': 1 },
+  },
+};
+
+test('each cell says what was tried, and each that has not passed leads to a note and to a run of its row', () => {
+  expect(formatCard(tally, style(false)).join('\n')).toMatchInlineSnapshot(`
+    "Report card of "mine": a lock without a lease
+
+      There can be two holders at once when a server loses its data. Callers can be left waiting because
+      of the mistake [a]. The adapter passes no fencing token, so nothing protects the work: it must be
+      safe to run twice at once.
+
+                               exclusion         fencing          progress
+    Scripts, one for each step:
+      long pauses, up to 60 s  passed 1/3 [c,d]  not checked [e]  MISTAKE 1/3 [a,c,d]
+      worker killed            not tried [c]     not checked [e]  not tried [c]
+    Random samples:
+      no faults                passed 5          not checked [e]  MISTAKE 2/5 [a]
+      server restarts          limit 3/5 [b]     not checked [e]  not checked 4 [f]
+    Out of reach:
+      other races              not checked [g]   not checked [g]  not checked [g]
+
+      [a] It said <b>|\`.
+          long pauses: npx stormglass replay out/mine-3.json
+          no faults:   npx stormglass replay out/mine-1.json
+      [b] There were two holders at once. A server restarted or was replaced, and may have lost the data
+          that it had acknowledged. Use servers that sync and replicate each write before they answer.
+          server restarts: npx stormglass replay out/mine-2.json
+      [c] These scripts were not tried. A run without --seeds and --time-limit tries all. In "long
+          pauses": after DEL. In "worker killed": all 2.
+      [d] These scripts ran, but did not check this column, because the fault missed its step, nobody
+          competed, or another failure came first. In "long pauses": after GET.
+      [e] The code under test passed no fencing token to work().
+      [f] No problem showed, but the cell's number of runs is too low for a pass. A pass needs 5 runs
+          that test this column, with the row's fault if it has one. Try more seeds.
+      [g] They cannot be tried.
+      Each row is a kind of fault, and each column is a check. For scripts, the numbers count steps, as
+      in "passed at 7 of 7 steps". For samples, they count runs. A mistake breaks a promise that the
+      scenario states for this lock. A limit is a failure that these promises allow, so it fails no run.
+    "
+  `);
+  expect(cellsLeft(tally)).toBe(5);
+});
+
+test('a card without an overlap opens with what it has tried', () => {
+  expect(shownCard(passing)!.opening).toBe(
+    'No run has had two holders at once: that check passed at 1 of 1 step, with pauses up to 60 s. No run has left callers waiting.',
+  );
+  expect(cellsLeft(passing)).toBe(0);
+});
+
+test('Markdown and the page have the same cells, and quote what a library has said', () => {
+  const markdown = cardMarkdown(tally).join('\n\n');
+  expect(markdown).toContain('| no faults | ✓ passed, 5 | – not checked (e) | **✗ mistake**, 2 of 5 (a) |');
+  expect(markdown).toMatch(
+    /^`{3,}text\nIt said <b>\|`\.\nnpx stormglass replay out\/mine-3\.json {2}# long pauses$/m,
+  );
+  const page = cardHtml(shownCard(tally)!, 0).text;
+  expect(page).toContain('<b>passed</b> <span>at 1 of 3 steps</span>');
+  expect(page).toContain('It said &lt;b&gt;');
+});
+
+test('several cards get one table, which is split if the terminal is too narrow for it', () => {
+  expect(formatComparisons([tally], style(false))).toEqual([]);
+  expect(formatComparisons([tally, passing], style(false)).slice(0, 12).join('\n')).toMatchInlineSnapshot(`
+    "The 2 report cards side by side
+
+                       mine                other
+      mistakes found   1                   0
+      fencing tokens   no                  no
+    Scripts, one for each step:
+      long pauses      MISTAKE: waiting    passed
+      worker killed    not checked         does not apply
+    Random samples:
+      no faults        MISTAKE: waiting    does not apply
+      server restarts  limit: two holders  does not apply
+    "
+  `);
+  const many = formatComparisons(Array(8).fill(tally), style(false));
+  expect(Math.max(...many.map(({ length }) => length))).toBeLessThanOrEqual(100);
+  expect(many.join('\n').match(/ mine/g)).toHaveLength(8);
+  expect(comparisonMarkdown([tally, passing]).join('\n')).toContain(
+    '| long pauses | ✗ mistake: waiting | ✓ passed |',
+  );
+});
+
+test('shards add up to the lowest seed of each limit', () => {
+  const [high, low] = [8, 2].map((seed) => ({ ...forgot, seed, repro: null }));
+  expect(addLimits([high!], [low!])).toEqual([low]);
+});
+
+describe('causes', () => {
+  const atGap = (seed: number, witness: Witness, ...steps: string[]) =>
+    kindOf(seed, `k${seed}`, witness, [...steps, 'any'], steps);
+  const sample = kindOf(1, 'k1', 'sample', ['any']);
+  function merged(...kinds: ViolationKind[]) {
+    const own = {
+      ...empty,
+      kinds,
+      violations: kinds.map(({ told }) => violation(told.seed, told.finding.id!, 'pauses')),
+    };
+    mergeCauses(own);
+    return own;
+  }
+
+  test('neighbouring steps are one finding, which a pause leads', () => {
+    const { kinds, violations } = merged(
+      atGap(2, 'other-fault', 'a', 'b'),
+      atGap(4, 'pause', 'c', 'd'),
+      atGap(6, 'other-fault', 'b', 'c'),
+    );
+    expect(kinds.map(({ told, seeds }) => [told.seed, seeds])).toEqual([[4, [2, 4, 6]]]);
+    expect(violations.map(({ id }) => id)).toEqual(['k4', 'k4', 'k4']);
+  });
+
+  test('a sample that fits several causes joins the one that needs no fault', () => {
+    const calm = kindOf(5, 'k5', 'calm-sample', ['calm', 'any'], ['calm']);
+    const { kinds } = merged(sample, atGap(2, 'other-fault', 'a', 'b'), calm);
+    expect(kinds.map(({ seeds }) => seeds)).toEqual([[2], [1, 5]]);
+  });
+
+  test('a sample joins one of two causes, and neither merges them nor makes the other one known', () => {
+    const { kinds } = merged(sample, atGap(2, 'pause', 'a', 'b'), atGap(3, 'pause', 'x', 'y'));
+    expect(kinds.map(({ seeds }) => seeds)).toEqual([[1, 2], [3]]);
+    expect(kinds.flatMap(({ identity }) => identity!.matches)).not.toContain('any');
+  });
+});

@@ -1,0 +1,109 @@
+/** The cards of a campaign side by side, so that people can choose a library. */
+import { groups } from 'd3-array';
+import type { CardLayout } from '../../../properties/data/card.ts';
+import type { ScenarioTally } from '../tally.ts';
+import { cellsLeft, cellsOfCard, hasTokens, NO_SUCH_STEP, type CardCell } from './cells.ts';
+import { failureOf } from './limit-words.ts';
+import { groupsOf, type RowGroup } from './shown-card.ts';
+
+/** All columns of one row of a card. */
+export interface ComparedCell {
+  /** The worst answer. `none`: the card has no such row. */
+  readonly answer: CardCell['answer'] | 'none';
+  /** Its mistakes first, and then its limits: `two holders`, `waiting`. */
+  readonly failures: readonly { readonly answer: 'mistake' | 'limit'; readonly what: string }[];
+  /** What it says if it has no failure. */
+  readonly text: string;
+}
+
+export interface Comparison {
+  readonly title: string;
+  /** The names of the scenarios. */
+  readonly columns: readonly string[];
+  readonly groups: readonly RowGroup<ComparedCell>[];
+  readonly legend: string;
+}
+
+interface Compared {
+  readonly tally: ScenarioTally;
+  readonly card: CardLayout;
+  readonly cells: readonly CardCell[];
+}
+
+const legend =
+  'Each cell names what went wrong under the fault of its row. A mistake breaks a promise of that scenario, and a limit does not, so compare the promises, too:';
+
+/** One for locks and elections, and one for barriers, if the campaign has at least two of them. */
+export function comparisonsOf(scenarios: readonly ScenarioTally[]): readonly Comparison[] {
+  const cards = scenarios.flatMap((tally): Compared[] => {
+    const { card } = tally.about;
+    return card === undefined || tally.seeds === 0 ? [] : [{ tally, card, cells: cellsOfCard(tally) }];
+  });
+  return groups(cards, ({ card }) => card.kind === 'barrier')
+    .filter(([, alike]) => alike.length > 1)
+    .map(([areBarriers, alike]) => compare(alike, areBarriers));
+}
+
+function compare(all: readonly Compared[], areBarriers: boolean): Comparison {
+  // The card with the most rows gives the order.
+  const rows = all
+    .toSorted((a, b) => b.card.rows.length - a.card.rows.length)
+    .flatMap(({ card }) => card.rows);
+  const distinct = rows.filter((row, at) => rows.findIndex(({ id }) => id === row.id) === at);
+  const fact = (
+    title: string,
+    wordsOf: (one: Compared) => string,
+  ): RowGroup<ComparedCell>['rows'][number] => ({
+    title,
+    cells: all.map((one) => ({ answer: 'none', failures: [], text: wordsOf(one) })),
+  });
+  const facts = [
+    fact('mistakes found', ({ tally }) => mistakesOf(tally)),
+    ...(areBarriers ? [] : [fact('fencing tokens', tokensOf)]),
+  ];
+  return {
+    title: `The ${all.length} report cards side by side`,
+    columns: all.map(({ tally }) => tally.about.name),
+    groups: [
+      { heading: '', rows: facts },
+      ...groupsOf(distinct, ({ id, title }) => ({ title, cells: all.map((one) => cellOf(id, one)) })),
+    ],
+    legend: [legend, ...all.map(({ tally, card }) => `"${tally.about.name}" is ${card.promise}.`)].join(' '),
+  };
+}
+
+function tokensOf({ tally, card }: Compared): string {
+  if (card.columns.some(({ id, unchecked }) => id === 'fencing' && unchecked !== undefined))
+    return 'not checked';
+  return hasTokens(tally.counters) ? 'yes' : 'no';
+}
+
+function mistakesOf(tally: ScenarioTally): string {
+  const count = tally.kinds.length + (tally.known?.length ?? 0);
+  return cellsLeft(tally) > 0 && count === 0 ? '0 so far' : String(count);
+}
+
+function cellOf(row: string, { card, cells }: Compared): ComparedCell {
+  const own = cells.filter((cell) => cell.row === row);
+  if (own.length === 0 || own.some(({ why }) => why === NO_SUCH_STEP))
+    return { answer: 'none', failures: [], text: 'does not apply' };
+  const failures = (['mistake', 'limit'] as const).flatMap((answer) => {
+    const failed = own.filter((cell) => cell.answer === answer);
+    return [...new Set(failed.map(({ column }) => failureOf(column, card)))].map((what) => ({
+      answer,
+      what,
+    }));
+  });
+  // Most libraries have no tokens and no generations, which the rows above and the card itself say.
+  const isAbsent = ({ column, runs }: CardCell): boolean =>
+    runs === 0 && ['fencing', 'generations'].includes(column);
+  const hasPassed = own.every((cell) => cell.answer === 'passed' || isAbsent(cell));
+  const answer = failures[0]?.answer ?? (hasPassed ? 'passed' : 'not checked');
+  return { answer, failures, text: answer };
+}
+
+/** `limit: two holders` */
+export function linesOf({ failures, text }: ComparedCell, mistake = 'mistake'): readonly string[] {
+  if (failures.length === 0) return [text];
+  return failures.map(({ answer, what }) => `${answer === 'mistake' ? mistake : answer}: ${what}`);
+}

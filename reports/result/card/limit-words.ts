@@ -1,0 +1,80 @@
+/** Says what a limit means for this very lock, and what protects against it. */
+import {
+  limitWords,
+  type CardColumn,
+  type CardLayout,
+  type LimitCause,
+} from '../../../properties/data/card.ts';
+
+/** What the runs have shown of the library, besides its limits. */
+export interface Library extends Pick<CardLayout, 'kind' | 'permits'> {
+  /** `unchecked`: the tokens of such a lock have no single order. */
+  readonly tokens: 'passed' | 'absent' | 'unchecked';
+}
+
+/** The harm that a failure of this column means: `two holders`. */
+export function failureOf(column: CardColumn, { kind, permits }: Pick<Library, 'kind' | 'permits'>): string {
+  const tooMany =
+    kind === 'election' ? 'two leaders' : permits === undefined ? 'two holders' : 'too many holders';
+  return {
+    exclusion: tooMany,
+    fencing: 'falling tokens',
+    early: 'early release',
+    generations: 'early release',
+    progress: 'waiting',
+    errors: 'errors',
+  }[column];
+}
+
+/** Each goes on from `when`. */
+export const conditions: { readonly [Cause in LimitCause]: string } = {
+  'long-work': 'the work outlasts the lease',
+  'late-start': 'the work outlasts the lease',
+  'server-forgot': 'a server loses its data',
+  'connection-lock': 'a server restarts',
+  pause: 'a holder is paused',
+  'cut-off': 'a holder cannot reach a server',
+  'late-signal': 'a holder cannot reach a server',
+  signal: 'a holder works on after its signal',
+  'broken-connection': "a holder's connection breaks",
+  'server-clock': "a server's clock jumps",
+  'worker-clock': "a worker's clock jumps",
+  'never-freed': 'a caller dies or loses its connection',
+  'half-open': 'a server loses power',
+  'lost-call': 'a fault hits a waiting call',
+  'no-reconnect': 'a connection breaks',
+  'minority-away': 'a minority of the servers is away',
+  'ends-process': 'a holder may have lost the lock',
+  'rejects-after-work': 'a holder may have lost the lock',
+};
+
+/** The opening of a card says what tokens do against an overlap, so only other remedies stand here. */
+const remedies: { readonly [Cause in LimitCause]?: string } = {
+  'long-work': 'Choose a lease that is longer than any work, or a lock that renews it.',
+  'late-start': 'Choose a lease that is much longer than the work.',
+  'server-forgot': 'Use servers that sync and replicate each write before they answer.',
+  'connection-lock': 'No setting of the server prevents that. Stop the work when the connection ends.',
+  'server-clock': 'Let NTP slew the clocks of servers, and never step them.',
+  'worker-clock': 'Let NTP slew the clocks of workers, and never step them.',
+  signal: 'Stop the work when the signal aborts.',
+  'late-signal': 'So do not rely on this signal alone.',
+  'never-freed': 'Give the lock a lease, or be ready to free it by hand.',
+  'half-open': 'Switch on TCP keep-alive in the client, or give its requests a timeout.',
+  'lost-call': 'Give the requests of the client a timeout.',
+  'no-reconnect': 'Use a client that reconnects, or end the process so that it is restarted.',
+  'minority-away': 'If the library must work then, state majoritySuffices: true, which makes this a mistake.',
+  'ends-process': 'That stops the work, so run the worker under a supervisor that restarts it.',
+  'rejects-after-work': 'Do not take a rejection to mean that the work has not run.',
+};
+
+export function limitText(column: CardColumn, cause: LimitCause, library: Library): string {
+  const meanings: { readonly [Column in CardColumn]: string } = {
+    exclusion: `There were ${failureOf('exclusion', library)} at once.`,
+    fencing: 'A later holder got a token that was not higher.',
+    early: 'A participant was released early.',
+    generations: 'A participant was released early.',
+    progress: 'Callers were left waiting.',
+    errors: '',
+  };
+  return [meanings[column], limitWords[cause], remedies[cause] ?? ''].filter((one) => one !== '').join(' ');
+}

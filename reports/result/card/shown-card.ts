@@ -1,0 +1,192 @@
+/** A report card in words. The terminal, Markdown and the page of a campaign show the same. */
+import {
+  CARD_SECTION,
+  REFUSED_WRITES,
+  type CardColumn,
+  type CardLayout,
+} from '../../../properties/data/card.ts';
+import { counted, exact } from '../../words/figures.ts';
+import type { ScenarioTally } from '../tally.ts';
+import { cellsLeft, cellsOfCard, hasTokens, longestUsIn, SCRIPTS_LEFT, type CardCell } from './cells.ts';
+import type { Library } from './limit-words.ts';
+import { notesOf, type NoteDraft } from './notes.ts';
+import { lengthWords, openingOf } from './opening.ts';
+
+export interface ShownCell {
+  readonly answer: CardCell['answer'];
+  /** The answer, except in a row of scripts of which only some have run: `passed`, or `not tried`. */
+  readonly word: string;
+  /** `6`, `2 of 6`, or `at 7 of 7 steps`. Empty if it has no run. */
+  readonly runs: string;
+  /** The same for narrow columns: `6`, or `2/6`. */
+  readonly shortRuns: string;
+  /** The marks of the notes that explain it. */
+  readonly marks: readonly string[];
+}
+
+/** Explains the cells that have its mark. */
+export interface CardNote extends Omit<NoteDraft, 'cells'> {
+  readonly mark: string;
+}
+
+export interface RowGroup<Cell> {
+  /** Empty in a result of 0.8.0, which has only samples. */
+  readonly heading: string;
+  readonly rows: readonly { readonly title: string; readonly cells: readonly Cell[] }[];
+}
+
+export interface ShownCard {
+  readonly title: string;
+  /** The verdict, in two or three sentences. */
+  readonly opening: string;
+  readonly columns: readonly string[];
+  readonly groups: readonly RowGroup<ShownCell>[];
+  readonly notes: readonly CardNote[];
+  /** Sentences that say how to read it. */
+  readonly legend: string;
+}
+
+type Row = CardLayout['rows'][number];
+
+const columnTitles: { readonly [Column in CardColumn]: string } = {
+  exclusion: 'exclusion',
+  fencing: 'fencing',
+  early: 'nobody early',
+  generations: 'generations',
+  progress: 'progress',
+  errors: 'crashes, rejections',
+};
+
+const headings = {
+  steps: 'Scripts, one for each step',
+  outages: 'Scripts, two for each server',
+  samples: 'Random samples',
+};
+
+export function inBrackets(marks: readonly string[]): string {
+  return `[${marks.join(',')}]`;
+}
+
+/** Null unless the scenario has a card. @param cite writes the marks of notes in a sentence */
+export function shownCard(tally: ScenarioTally, cite = inBrackets): ShownCard | null {
+  const { card, name } = tally.about;
+  if (card === undefined) return null;
+  const cells = cellsOfCard(tally);
+  const library = libraryOf(tally, card);
+  const drafts = notesOf(cells, tally, card, library);
+  const blind = card.blind.map(({ why }): NoteDraft => ({
+    answer: 'not checked',
+    text: why,
+    replays: [],
+    cells: [],
+  }));
+  const notes = [...drafts, ...blind].map((draft, i) => ({ ...draft, mark: markAt(i) }));
+  const marksOf = (isOwn: (cell: CardCell) => boolean, among = notes): readonly string[] =>
+    among.filter((note) => note.cells.some(isOwn)).map(({ mark }) => mark);
+  const shownRow = (row: Row): RowGroup<ShownCell>['rows'][number] => {
+    const longestUs = longestUsIn(row.id, tally.counters);
+    return {
+      title: longestUs === undefined ? row.title : `${row.title}, up to ${lengthWords(longestUs)}`,
+      cells: cells
+        .filter((cell) => cell.row === row.id)
+        .map((cell) => ({
+          answer: cell.answer,
+          ...wordsOf(cell, row),
+          marks: marksOf((one) => one === cell),
+        })),
+    };
+  };
+  const blindRows = card.blind.map(({ title }, i) => {
+    const words = { word: 'not checked', runs: '', shortRuns: '', marks: [markAt(drafts.length + i)] };
+    return { title, cells: card.columns.map((): ShownCell => ({ answer: 'not checked', ...words })) };
+  });
+  const mistakes = notes.filter(({ answer }) => answer === 'mistake');
+  const pauses = card.rows[0]?.scripts === 'steps' ? cells[0] : undefined;
+  return {
+    title: `Report card of "${name}": ${card.promise}`,
+    opening: openingOf({
+      cells,
+      library,
+      cite,
+      marksOf: (columns) => marksOf(({ column }) => columns.includes(column), mistakes),
+      pauses: pauses && { cell: pauses, longestUs: longestUsIn(pauses.row, tally.counters) },
+      isPartial: cellsLeft(tally) > 0,
+    }),
+    columns: card.columns.map(({ id }) => columnTitles[id]),
+    groups: [
+      ...groupsOf(card.rows, shownRow),
+      ...(blindRows.length === 0
+        ? []
+        : [{ heading: pauses === undefined ? '' : 'Out of reach', rows: blindRows }]),
+    ],
+    notes: notes.map(({ cells: _, ...note }) => note),
+    legend: legendOf(tally, card, cells),
+  };
+}
+
+export function groupsOf<Cell>(
+  rows: readonly Row[],
+  shown: (row: Row) => RowGroup<Cell>['rows'][number],
+): readonly RowGroup<Cell>[] {
+  const hasScripts = rows.some(({ scripts }) => scripts !== undefined);
+  return Object.entries(headings)
+    .map(([kind, heading]) => ({
+      heading: hasScripts ? heading : '',
+      rows: rows.filter(({ scripts = 'samples' }) => scripts === kind).map(shown),
+    }))
+    .filter((group) => group.rows.length > 0);
+}
+
+function libraryOf({ counters }: ScenarioTally, { kind, permits, columns }: CardLayout): Library {
+  const isUnchecked = columns.find(({ id }) => id === 'fencing')?.unchecked !== undefined;
+  return { kind, permits, tokens: isUnchecked ? 'unchecked' : hasTokens(counters) ? 'passed' : 'absent' };
+}
+
+/** `a` to `z`, and then `a2`. */
+function markAt(index: number): string {
+  const letter = String.fromCharCode('a'.charCodeAt(0) + (index % 26));
+  return index < 26 ? letter : `${letter}${Math.floor(index / 26) + 1}`;
+}
+
+function wordsOf(cell: CardCell, { scripts }: Row): Pick<ShownCell, 'word' | 'runs' | 'shortRuns'> {
+  const { answer, runs, of, why, notTried = [] } = cell;
+  const isUntried = why === SCRIPTS_LEFT && notTried.length === of;
+  if (runs === 0) return { word: isUntried ? 'not tried' : answer, runs: '', shortRuns: '' };
+  if (scripts === undefined && answer !== 'mistake' && answer !== 'limit')
+    return { word: answer, runs: exact(runs), shortRuns: exact(runs) };
+  const long = {
+    steps: `at ${exact(runs)} of ${counted(of, 'step')}`,
+    outages: `in ${exact(runs)} of ${counted(of, 'outage')}`,
+    samples: `${exact(runs)} of ${exact(of)}`,
+  };
+  return {
+    word: why === SCRIPTS_LEFT ? 'passed' : answer,
+    runs: long[scripts ?? 'samples'],
+    shortRuns: `${exact(runs)}/${exact(of)}`,
+  };
+}
+
+function legendOf(
+  { counters }: ScenarioTally,
+  { kind, rows }: CardLayout,
+  cells: readonly CardCell[],
+): string {
+  const hasLongWork = cells.some(({ answer, causes }) => answer === 'limit' && causes.includes('long-work'));
+  const refused = counters?.[CARD_SECTION]?.[REFUSED_WRITES] ?? 0;
+  const numbers = rows.some(({ scripts }) => scripts !== undefined)
+    ? 'For scripts, the numbers count steps, as in "passed at 7 of 7 steps". For samples, they count runs.'
+    : 'The numbers count runs.';
+  return [
+    `Each row is a kind of fault, and each column is a check. ${numbers} A mistake breaks a promise that the scenario states for this ${kind}. A limit is a failure that these promises allow, so it fails no run.`,
+    ...(hasLongWork
+      ? [
+          'Work that outlasts the lease also occurs in other samples, but is counted only in the row "long work".',
+        ]
+      : []),
+    ...(refused === 0
+      ? []
+      : [
+          `The simulated resource behind the lock refused ${counted(refused, 'write')} with an old fencing token.`,
+        ]),
+  ].join(' ');
+}

@@ -1,0 +1,114 @@
+import { cpSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { projectOf } from '../../documents/manual.test-support.ts';
+
+const project = projectOf([], ['ioredis', 'pg', '@electric-sql']);
+beforeAll(() => cpSync(import.meta.dirname, project.folder, { recursive: true }));
+
+const onRedis = 'servers: { redis: redis() }, ttlMs: 2_000';
+const onThree = 'servers: { redis: { ...redis(), replicas: 3 } }, ttlMs: 2_000';
+
+async function cardOf(adapter: string, options: string, kind = 'lock', first = 1) {
+  project.write(
+    'card.mjs',
+    `import { ${kind}Scenario, postgres, redis } from 'stormglass';
+    export default ${kind}Scenario({ adapter: './${adapter}.mjs', ${options} });`,
+  );
+  const { out } = await project.run(`run --scenario card.mjs --first ${first} --no-shrink --json`);
+  const { findings, scenarios } = JSON.parse(out.slice(out.indexOf('{\n'), out.lastIndexOf('\n}') + 2));
+  const cells: { row: string; column: string; answer: string; causes: string[] }[] = scenarios[0].card.cells;
+  return {
+    messages: findings.map(({ message }: { message: string }) => message) as string[],
+    causes: cells.flatMap(({ causes }) => causes),
+    answerAt: (row: string, column: string) =>
+      cells.find((one) => one.row === row && one.column === column)!.answer,
+  };
+}
+
+test.each([1, 1_000])('a race behind three harmless commands is found from seed %i on', async (first) => {
+  const { messages } = await cardOf('late-step-never-hit', onRedis, 'lock', first);
+  expect(messages).toEqual([
+    expect.stringMatching(
+      /paused between GET \(.*:14\) and DEL \(.*:14\)\. Then the DEL .* deleted the lock of the next/,
+    ),
+  ]);
+});
+
+test('steps after the call has returned are tried, too', async () => {
+  const { messages } = await cardOf('release-in-background', onRedis);
+  expect(messages).toEqual([expect.stringMatching(/^While releasing the lock, .* between GET .* and DEL/)]);
+});
+
+test('a candidate that dies in the middle of a queue gives two leaders', async () => {
+  const { messages, answerAt } = await cardOf('election-waiter-leaves', onRedis, 'election');
+  expect(messages).toEqual([expect.stringMatching(/^While waiting behind the leader/)]);
+  expect(answerAt('worker-killed', 'exclusion')).toBe('mistake');
+});
+
+test('a lock without a lease is held and paused for long enough to meet a hidden timeout', async () => {
+  const { messages, answerAt } = await cardOf('fixed-timeout-passes', 'ttlMs: Infinity');
+  expect(messages).toHaveLength(1);
+  expect(['long-work', 'long-pauses'].map((row) => answerAt(row, 'exclusion'))).toEqual([
+    'mistake',
+    'mistake',
+  ]);
+});
+
+test('a nested call that rejects after its work is a mistake', async () => {
+  const { messages } = await cardOf('lock-nested-rejection', `${onRedis}, reentrant: true`);
+  expect(messages).toEqual([expect.stringContaining('That call ran its work, but then rejected')]);
+});
+
+test('an advisory lock is neither called an orphan, nor told to sync its writes', async () => {
+  const { messages, causes } = await cardOf(
+    'half-open-called-orphan',
+    'servers: { db: postgres() }, ttlMs: Infinity',
+  );
+  expect(messages).toEqual([]);
+  expect(new Set(causes)).toEqual(new Set(['half-open', 'connection-lock', 'broken-connection']));
+});
+
+test.each([
+  ['', 'limit'],
+  [', majoritySuffices: true', 'mistake'],
+])('a lock that needs all three servers%s has a %s', async (promise, answer) => {
+  const { answerAt } = await cardOf('minority-down-passes', onThree + promise);
+  expect(answerAt('minority-away', 'progress')).toBe(answer);
+});
+
+const libraries = {
+  renewingLock: `${onRedis}, renews: true, perProcess: true`,
+  semaphore: `${onRedis}, permits: 2`,
+  readWriteLock: `${onRedis}, readers: true`,
+  barrier: 'servers: { redis: redis() }, reusable: true',
+};
+
+async function messagesOf(library: keyof typeof libraries, bug: string) {
+  const [kind, name] = library === 'barrier' ? ['barrier', 'wait'] : ['lock', 'withLock'];
+  project.write(
+    'own.mjs',
+    `import { ${library} } from './on-redis.mjs';\nexport const ${name} = ${library}('${bug}');`,
+  );
+  return (await cardOf('own', libraries[library], kind)).messages;
+}
+
+test.each(Object.keys(libraries) as (keyof typeof libraries)[])(
+  'a correct %s has no mistake',
+  async (library) => {
+    expect(await messagesOf(library, 'none')).toEqual([]);
+  },
+);
+
+test.each([
+  ['renewingLock', 'expiry-apart', /killed between SET .* and PEXPIRE .* Nobody worked/],
+  ['renewingLock', 'renewal-apart', /^While holding the lock, .* paused between GET .* and SET .* overwrote/],
+  ['renewingLock', 'few-renewals', /^At 9\.\d+ s, caller \d/],
+  ['renewingLock', 'watch-alone', /lost its connection before its MULTI .* arrived/],
+  ['semaphore', 'count-apart', /paused between EVAL .* and EVAL .* The lock has 2 permits/],
+  ['semaphore', 'permit-without-lease', /killed between ZADD .* A permit stayed taken/],
+  ['readWriteLock', 'last-reader-clears', /as a reader against a reader, .* between ZCARD .* and DEL/],
+  ['readWriteLock', 'any-reader-leaves', /beside another reader/],
+  ['barrier', 'counts-twice', /lost the response to RPUSH/],
+] as const)('the %s with the bug %s has one finding', async (library, bug, message) => {
+  expect(await messagesOf(library, bug)).toEqual([expect.stringMatching(message)]);
+});

@@ -1,0 +1,54 @@
+/**
+ * Names the mistakes of a report card by their causes. `reports/result/card/causes.ts` makes one finding of
+ * those that match each other.
+ */
+import { cardProperties, type CardCause } from '../../../properties/data/card.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import type { Identity } from '../../../reports/result/tally.ts';
+import { digestOf } from './fingerprints.ts';
+import type { SourceFiles } from './source-files.ts';
+import { stableName } from './stable-name.ts';
+
+export function namesOfCardMistake(
+  scenario: string,
+  { property, rule = '' }: Finding,
+  cause: CardCause,
+  id: string,
+  sources: SourceFiles,
+): Pick<Identity, 'fingerprints' | 'matches'> {
+  const named = (...parts: readonly string[]): string =>
+    digestOf([scenario, property, rule, 'card', ...parts]);
+  const { witness, harm, suspect, steps, isLate, adapter } = cause;
+  // Up to 0.8.0, all mistakes of a rule were one finding, which also covered the other rules of its column.
+  const former = [
+    digestOf([scenario, property, rule, '', '']),
+    digestOf([property, stableName(adapter, sources), '']),
+  ];
+  if (harm !== undefined) {
+    const own = [id, named('harm', harm)];
+    return { fingerprints: own, matches: [...own, ...former] };
+  }
+  // A sample with faults cannot tell its cause, so it matches any finding in which no command did harm.
+  // The rules of progress differ in degree: once all permits have stayed taken, everybody waits.
+  const ofSamples = digestOf([
+    scenario,
+    property,
+    property === cardProperties.progress ? '' : rule,
+    'card',
+    'any',
+  ]);
+  // Only a pause leaves all else as it is. So only its mistake can also be that of a sample without faults.
+  const ofCalmSamples = named('calm', String(isLate));
+  const own = [id, ...(steps ?? []).map((step) => named('step', step))];
+  const suspected = suspect === undefined ? [] : [named('harm', suspect)];
+  const asSample = { sample: [ofSamples, ...suspected], 'calm-sample': [ofCalmSamples, ...suspected] };
+  const isOfTiming = witness !== 'sample' && witness !== 'other-fault';
+  return {
+    fingerprints: [...own, ofSamples, ...(isOfTiming ? [ofCalmSamples] : [])],
+    matches: [
+      ...own,
+      ...(witness === 'sample' || witness === 'calm-sample' ? asSample[witness] : []),
+      ...former,
+    ],
+  };
+}

@@ -1,0 +1,131 @@
+/**
+ * Makes the plans of a card's seeds. All but that of seed 1 need the steps of the library, which takes runs.
+ */
+import assert from 'node:assert';
+import { CARD_RUNS_MIN, scriptKey, SCRIPTS_SECTION } from '../../../properties/data/card.ts';
+import type { Nemesis } from '../../../sim/faults.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
+import type { Scenario, ScenarioPlan, ScenarioSpec } from '../../engine/author/scenario.ts';
+import { loadOf, workerOf, type CardCall } from './load.ts';
+import type { Stated } from './options.ts';
+import type { SampleRow } from './rows.ts';
+import { listOf, placeOf, type Sample } from './schedule.ts';
+import { episodesOf, faultsEndUs } from './scripts/episodes.ts';
+import { learnScenes, type LearntScene } from './scripts/learn-scenes.ts';
+import { renamed, scriptsOf, type ListedScript } from './scripts/list.ts';
+import type { CardConfiguration, Scene } from './scripts/script.ts';
+import type { Setting } from './setting.ts';
+
+/** The parts in which the scenarios of two seeds differ. */
+export type Varied = Required<Pick<ScenarioSpec, 'clients' | 'durationMs' | 'workload'>> &
+  Pick<Nemesis, 'drawEpisodes'>;
+
+export interface Card {
+  readonly stated: Stated;
+  readonly setting: Setting;
+  readonly callers: number;
+  readonly rows: readonly SampleRow[];
+  readonly define: (varied: Varied) => Scenario;
+  /** The scenario that users run. */
+  readonly whole: () => Scenario;
+}
+
+export class CardPlans {
+  readonly #card: Card;
+  readonly #scripts = new WeakMap<readonly LearntScene[], readonly ListedScript[]>();
+
+  constructor(card: Card) {
+    this.#card = card;
+  }
+
+  /** So many seeds in a row try each script once, and give each row its samples. */
+  count(): number {
+    return listOf(this.#card.rows, this.#scriptsOf(0)).length;
+  }
+
+  /** The first sample of the row without faults. */
+  firstPlan(): ScenarioPlan {
+    const [first] = listOf(this.#card.rows, []);
+    assert(first !== undefined && 'round' in first, 'the list begins with a sample');
+    return this.#ofSample(first, 1);
+  }
+
+  planOf(seed: number): ScenarioPlan {
+    // If the adapter does not work, this seed says why before anything is learnt.
+    if (seed === 1) return this.firstPlan();
+    const scripts = this.#scriptsOf(0);
+    const list = listOf(this.#card.rows, scripts);
+    const { index, pass } = placeOf(seed, list.length);
+    const entry = list[index];
+    assert(entry !== undefined, 'the index is within the list');
+    const plan =
+      'round' in entry
+        ? this.#ofSample({ ...entry, round: entry.round + pass * CARD_RUNS_MIN }, seed)
+        : this.#ofScript(this.#inPass(entry, pass), seed);
+    const lines = Object.assign({}, ...this.#learnt(0).map((one) => one.lines)) as CardConfiguration['lines'];
+    const listed = scripts.map(({ row, script }) => [scriptKey(row, script.aim.name, 'runs'), 0] as const);
+    return {
+      ...plan,
+      configuration: { ...(plan.configuration as CardConfiguration), lines },
+      counters: { [SCRIPTS_SECTION]: Object.fromEntries(listed) },
+    };
+  }
+
+  #learnt(pass: number): readonly LearntScene[] {
+    const planOf = (scene: Scene, seed: number): ScenarioPlan =>
+      this.#ofScript({ key: '', row: 'no-faults', script: { scene, aim: { name: '', fills: false } } }, seed);
+    return learnScenes(this.#card.whole(), this.#card.stated, pass, planOf);
+  }
+
+  #scriptsOf(pass: number): readonly ListedScript[] {
+    const { stated, setting, whole } = this.#card;
+    const learnt = this.#learnt(pass);
+    const scripts =
+      this.#scripts.get(learnt) ?? scriptsOf(learnt, stated, setting, whole().system.hostNames ?? []);
+    this.#scripts.set(learnt, scripts);
+    return scripts;
+  }
+
+  /** A later pass tries the same gap with other timing, unless the victim does not come to it there. */
+  #inPass(first: ListedScript, pass: number): ListedScript {
+    const later = pass === 0 ? undefined : this.#scriptsOf(pass).find(({ key }) => key === first.key);
+    return later === undefined ? first : renamed(later, first.script.aim.name);
+  }
+
+  #ofSample({ row, round }: Sample, seed: number): ScenarioPlan {
+    const { stated, setting, callers, define } = this.#card;
+    const plan = define({
+      clients: callers,
+      durationMs: Math.ceil((setting.startUs + row.lengthUs) / 1_000),
+      workload: loadOf(stated, setting, row, round),
+      drawEpisodes: ({ random }) => row.draw(random, round),
+    }).plan(seed);
+    const configuration: CardConfiguration = { row: row.id };
+    return { ...withoutIdleWorkers(plan, setting.workerHosts), configuration };
+  }
+
+  #ofScript(listed: ListedScript, seed: number): ScenarioPlan {
+    const { setting, define } = this.#card;
+    const { row, script } = listed;
+    const operation = {
+      waitUs: 0,
+      notBeforeUs: setting.startUs,
+      op: { f: 'script', scene: script.scene.name },
+    };
+    const plan = define({
+      clients: 1,
+      durationMs: Math.ceil(faultsEndUs(listed, setting) / 1_000),
+      workload: { draw: () => ({ mode: 'closed', operations: [operation] }) },
+      drawEpisodes: () => episodesOf(listed, setting),
+    }).plan(listed.seed ?? seed);
+    const configuration: CardConfiguration = { row, script };
+    return { ...plan, configuration };
+  }
+}
+
+/** To load a client library takes a good part of a run's time. */
+function withoutIdleWorkers(plan: ScenarioPlan, workerHosts: readonly number[]): ScenarioPlan {
+  const calls = plan.clients.flatMap(({ operations }) => operations.map(({ op }) => op as CardCall));
+  const absent = workerHosts.filter((host) => !calls.some((call) => workerHosts[workerOf(call)] === host));
+  return absent.length === 0 ? plan : withWorld(plan, { absent });
+}

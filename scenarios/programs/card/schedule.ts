@@ -1,0 +1,40 @@
+/**
+ * Decides what a seed tries. The seeds go through one list in a circle, so any stretch of seeds that is as
+ * long as the list tries everything once.
+ */
+import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
+import type { SampleRow } from './rows.ts';
+import type { ListedScript } from './scripts/list.ts';
+
+export interface Sample {
+  readonly row: SampleRow;
+  /** As in `SampleRow.draw`. */
+  readonly round: number;
+}
+
+/**
+ * One sample without faults shows whether the adapter works at all. The pauses follow, because they show the
+ * most. Then comes the first sample of each other row, so that a small budget reaches those, too.
+ */
+export function listOf(
+  rows: readonly SampleRow[],
+  scripts: readonly ListedScript[],
+): readonly (Sample | ListedScript)[] {
+  const samples = Array.from({ length: CARD_RUNS_MIN }, (_, round) =>
+    rows.map((row) => ({ row, round })),
+  ).flat();
+  const isPause = ({ script }: ListedScript): boolean => script.fault === 'pause';
+  return [
+    ...samples.slice(0, 1),
+    ...scripts.filter(isPause),
+    ...samples.slice(1, rows.length),
+    ...scripts.filter((one) => !isPause(one)),
+    ...samples.slice(rows.length),
+  ];
+}
+
+/** @returns the index in a list of this length, and how often the seeds have gone through it before */
+export function placeOf(seed: number, length: number): { readonly index: number; readonly pass: number } {
+  const pass = Math.floor((seed - 1) / length);
+  return { index: seed - 1 - pass * length, pass };
+}

@@ -1,0 +1,119 @@
+/** Reads the requests and system calls of all workers from a record, each with the line of the library. */
+import type { CallStack } from '../../../../core/observe-requests.ts';
+import type { KnownObservation, Origin } from '../../../../core/observe.ts';
+import { causeWithId } from '../../../../core/text/causes.ts';
+import type { OfSubprocess } from '../../../../core/text/subprocess.ts';
+import { fileLabel, requestLabel, type CallPhase } from '../../../../properties/card/step-keys.ts';
+import { madeAt } from '../../../../properties/map-entries.ts';
+import { factsOfRequest } from '../../../../properties/requests/facts.ts';
+
+type Envelope = OfSubprocess & { readonly atUs: number; readonly host: number };
+export type Noted<Kind extends KnownObservation['kind'] = KnownObservation['kind']> = Extract<
+  KnownObservation,
+  { kind: Kind }
+> &
+  Envelope;
+
+export interface Command extends OfSubprocess {
+  readonly atUs: number;
+  /** The host that made it, and the one that took it. They are the same for a system call. */
+  readonly from: number;
+  readonly to: number;
+  readonly phase: CallPhase;
+  /** The same for the same command, whatever its values are: `SET orders`. */
+  readonly label: string;
+  /** For people: `SET`. */
+  readonly name: string;
+  /** The line of the library. Empty: it is not known. */
+  readonly line: string;
+  /** It cannot affect the lock: a driver has sent it for itself, or it was bound to fail. */
+  readonly isRoutine: boolean;
+  /** Its label has the digest of a script, which tells it from other commands better than its line does. */
+  readonly isScript: boolean;
+}
+
+/** @param notes in the order of the run */
+export function commandsIn(notes: readonly Noted[]): readonly Command[] {
+  const phaseAt = phasesIn(notes);
+  const requests = notes.filter((note) => note.kind === 'requestTaken');
+  const files = notes.filter((note) => note.kind === 'fileCalled');
+  return [...ofRequests(requests, notes, phaseAt), ...ofFiles(files, phaseAt)];
+}
+
+type PhaseAt = (note: { readonly cause: string; readonly atUs: number }) => CallPhase;
+
+function phasesIn(notes: readonly Noted[]): PhaseAt {
+  const changes = notes.filter((note) => note.kind === 'cardEntered' || note.kind === 'cardLeft');
+  return ({ cause, atUs }) => {
+    const typed = causeWithId(cause);
+    const last = changes.findLast(
+      (one) => typed.kind === 'call' && one.call === typed.id && one.atUs <= atUs,
+    );
+    return last === undefined ? 'asking' : last.kind === 'cardEntered' ? 'inside' : 'releasing';
+  };
+}
+
+function ofFiles(calls: readonly Noted<'fileCalled'>[], phaseAt: PhaseAt): readonly Command[] {
+  // Node makes the later system calls of a function such as `rm` by itself, with no line on the stack.
+  const latest = new Map<string | undefined, string>();
+  return calls.map((note) => {
+    const { atUs, host, subprocess, call, path, within, place } = note;
+    const line = within || place || (latest.get(subprocess) ?? '');
+    latest.set(subprocess, line);
+    const named = { label: fileLabel(call, path), name: call, line, isRoutine: false, isScript: false };
+    return { ...named, atUs, from: host, to: host, subprocess, phase: phaseAt(note) };
+  });
+}
+
+function ofRequests(
+  requests: readonly Noted<'requestTaken'>[],
+  notes: readonly Noted[],
+  phaseAt: PhaseAt,
+): readonly Command[] {
+  // A later note knows better who has asked.
+  const traced = new Map(
+    notes.flatMap((note) => (note.kind === 'requestTraced' ? [[note.request, note] as const] : [])),
+  );
+  // Drivers try the digest of a script first, and send its text if the server does not know it.
+  const boundToFail = new Set(
+    notes.flatMap((note) =>
+      note.kind === 'requestAnswered' && note.facts?.isExpected === true ? note.request : [],
+    ),
+  );
+  const askers = requests.map((note): Asker & { readonly note: Noted<'requestTaken'> } => {
+    const { place, stack = note.stack ?? [] } = traced.get(note.request) ?? note;
+    return { note, label: requestLabel(factsOfRequest(note)), place, stack };
+  });
+  const lineOf = lineFinder(askers);
+  return askers.map((asker) => {
+    const { note, label } = asker;
+    const { name, routine, scriptHash } = factsOfRequest(note);
+    const isRoutine = routine !== undefined || boundToFail.has(note.request);
+    const named = { label, name, line: lineOf(asker), isRoutine, isScript: scriptHash !== undefined };
+    return { ...named, atUs: note.atUs, from: note.from, to: note.host, phase: phaseAt(note) };
+  });
+}
+
+interface Asker extends Pick<Origin, 'place'> {
+  readonly label: string;
+  readonly stack: CallStack;
+}
+
+/**
+ * The library's line is the one that decides what is sent, so few different commands pass it. Below it are
+ * the driver and its pool, and above it is the adapter.
+ */
+function lineFinder(all: readonly Asker[]): (asker: Asker) => string {
+  const labelsAt = new Map<string, Set<string>>();
+  for (const { stack, label } of all)
+    for (const { line } of stack) madeAt(labelsAt, line, () => new Set()).add(label);
+  const countAt = ({ line }: CallStack[number]): number => labelsAt.get(line)?.size ?? 0;
+  return ({ stack, place }) => {
+    const driver = stack[0]?.owner;
+    const frames = stack.filter(({ owner }) => owner === '' || owner !== driver);
+    const least = Math.min(...frames.map(countAt));
+    const fewest = frames.filter((frame) => countAt(frame) === least);
+    const library = fewest.findLast(({ owner }) => owner !== '')?.owner ?? '';
+    return fewest.find(({ owner }) => owner === library)?.line ?? place;
+  };
+}

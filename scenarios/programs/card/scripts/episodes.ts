@@ -1,0 +1,41 @@
+/** The faults of a script, as episodes of its plan. */
+import type { CardObservation } from '../../../../core/observe-card.ts';
+import type { Fault } from '../../../../sim/faults.ts';
+import { hosts, matched } from '../../../../sim/targets.ts';
+import type { Draft } from '../draws.ts';
+import { hostFaults, processFaults } from '../faults.ts';
+import type { Setting } from '../setting.ts';
+import type { ListedScript } from './list.ts';
+import { durationUsOf, recoversWithinUs, waitsForRivals, type ScriptFault } from './script.ts';
+
+type Planned = Pick<ListedScript, 'script' | 'servers' | 'isRenewal'>;
+
+export function episodesOf(planned: Planned, setting: Setting): readonly Draft[] {
+  const { servers, script } = planned;
+  const { scene, fault, moment = 0 } = script;
+  const on = (kind: CardObservation['kind'], nth: number, how: ScriptFault): Draft => ({
+    fault: faultOf(how, planned, setting).id,
+    when: { match: { on: 'observation', kind }, nth, afterUs: 0, delayUs: 0 },
+    durationUs: durationUsOf(scene, how, setting),
+    ...((waitsForRivals(how) || servers !== undefined) && { until: 'cardResumed' }),
+    target: servers === undefined ? matched : hosts(...servers),
+    args: {},
+  });
+  return [
+    ...(scene.name === 'orphan' ? [on('cardDoomed', 1, 'kill')] : []),
+    ...(fault === undefined ? [] : [on('cardMoment', moment + 1, fault)]),
+  ];
+}
+
+/** The healing ends all faults, so it must come after that of the script. */
+export function faultsEndUs({ script: { scene, fault, aim } }: Planned, setting: Setting): number {
+  const beginsUs = aim.step?.atUs ?? setting.startUs + recoversWithinUs(setting);
+  return beginsUs + (fault === undefined ? 0 : durationUsOf(scene, fault, setting)) + setting.unitUs / 10;
+}
+
+function faultOf(fault: ScriptFault, { isRenewal }: Planned, { serverHosts, renews }: Setting): Fault {
+  if (serverHosts.length === 0) return fault === 'kill' ? processFaults.kill : processFaults.freeze;
+  const lost = renews && isRenewal === true ? hostFaults.lostRenewal : hostFaults.lostResponse;
+  const { longPause: pause, kill, held, lostRequest: dropped, cutOff: cut } = hostFaults;
+  return { pause, overtaken: pause, kill, lost, held, dropped, cut }[fault];
+}

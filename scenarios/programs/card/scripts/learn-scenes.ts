@@ -1,0 +1,83 @@
+/** Plays each scene once without a fault, to learn the steps of the library. */
+import type { KnownObservation } from '../../../../core/observe.ts';
+import { signatureOf } from '../../../../properties/card/causes.ts';
+import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { heartbeat } from '../../../../sim/heartbeat.ts';
+import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
+import { runSeed } from '../../../engine/run/run-seed.ts';
+import { recorderOf } from '../../../engine/run/what-led-to.ts';
+import { leavingRefusals } from '../../runtime/refusals.ts';
+import { learn } from '../../schedule/learning.ts';
+import type { Stated } from '../options.ts';
+import type { Mode, Scene, SceneName } from './script.ts';
+import { stepsIn, type Steps } from './steps.ts';
+
+export interface LearntScene extends Steps {
+  readonly scene: Scene;
+  /** The seed of its world. Only with this one does a script have the same moments. */
+  readonly seed: number;
+  /** The victim's number for people. */
+  readonly caller: number;
+  /** Whether the victim got in. If not, its steps are those of a call that waits for ever. */
+  readonly hasWorked: boolean;
+  readonly fills: boolean;
+  /** When its holder was killed. Undefined: none was. */
+  readonly doomedUs?: number | undefined;
+  /** The signatures of its mistakes. */
+  readonly mistakes: readonly string[];
+}
+
+export function scenesOf({ kind, readers, permits = 1 }: Stated): readonly Scene[] {
+  const names: readonly SceneName[] =
+    kind === 'barrier' ? ['first', 'middle', 'last'] : ['alone', 'queue', 'orphan'];
+  const modes: readonly Mode[] = readers === true ? ['write', 'read'] : ['write'];
+  const scenes = modes.flatMap((victim) =>
+    modes.flatMap((rivals) => names.map((name) => ({ name, victim, rivals }))),
+  );
+  if (readers === true) return [...scenes, { name: 'company', victim: 'read', rivals: 'read' }];
+  return permits > 1 ? [...scenes, { name: 'company', victim: 'write', rivals: 'write' }] : scenes;
+}
+
+/**
+ * @param pass from 0: how often the seeds have gone through all scripts. Each pass has its own timing
+ * @param planOf the plan of a scene without a fault
+ */
+export function learnScenes(
+  scenario: Scenario,
+  stated: Stated,
+  pass: number,
+  planOf: (scene: Scene, seed: number) => ScenarioPlan,
+): readonly LearntScene[] {
+  const seed = pass + 1;
+  const scenes = scenesOf(stated);
+  return learn(scenario, {
+    what: 'the steps of the library',
+    pass,
+    inputs: () => scenes.map((scene) => planOf(scene, seed)),
+    run: () => scenes.map((scene) => ({ scene, seed, ...play(scenario, planOf(scene, seed)) })),
+  });
+}
+
+function play(scenario: Scenario, plan: ScenarioPlan): Omit<LearntScene, 'scene' | 'seed'> {
+  const recorder = recorderOf(scenario, plan);
+  const options = { plan, recorder, goesOn: true, tellStory: false, onProgress: heartbeat };
+  // The seeds report what Stormglass does not simulate.
+  const { findings } = leavingRefusals(() => runSeed(scenario, plan.world.seed, options));
+  const record = recorder.record(scenario.name, plan.world.seed, plan.world);
+  const all = record.observations.map(({ observation }) => observation as KnownObservation);
+  const victim = all.find((one) => one.kind === 'cardAsked' && one.worker === VICTIM);
+  const { call = -1, caller = 1 } = victim?.kind === 'cardAsked' ? victim : {};
+  return {
+    ...stepsIn(record),
+    caller,
+    doomedUs: record.faults[0]?.fromUs,
+    hasWorked: all.some((one) =>
+      scenario.card?.kind === 'barrier'
+        ? one.kind === 'cardSettled' && one.call === call && one.error === null
+        : one.kind === 'cardEntered' && one.call === call,
+    ),
+    fills:
+      all.some(({ kind }) => kind === 'cardScriptEnded') && all.every(({ kind }) => kind !== 'cardStuck'),
+    mistakes: findings.map(({ rule, card }) => signatureOf(rule, card?.harm)),
+  };
+}

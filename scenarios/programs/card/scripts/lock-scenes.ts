@@ -1,0 +1,211 @@
+/**
+ * The scenes of a lock, a semaphore or an election. After the fault has begun, rivals take all permits, which
+ * ends the fault. The victim then goes on while they are inside, and one more caller asks. Whatever the
+ * victim has broken now lets in one holder too many. Times are in leases.
+ */
+import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { askAsRival, BRIEF, callOf, fill, hasBegunWork, namesOf, visit, visitAsRival } from './rivals.ts';
+import {
+  isLasting,
+  QUEUE_LEASES,
+  recoversWithinUs,
+  rivalsWithinUs,
+  waitsForRivals,
+  type Mode,
+} from './script.ts';
+import {
+  allOver,
+  HEAD_START_US,
+  isHit,
+  leases,
+  untilTime,
+  type Part,
+  type Playing,
+  type Stage,
+} from './stage.ts';
+
+/** Each has one time for a lock that a holder may keep, and one for a lease that is not renewed. */
+const TIMES = {
+  /** The victim's work when it is alone. A library has renewed its lease by then. */
+  work: { lasting: 0.93, plain: BRIEF },
+  /** Its work after the fault has begun. If it has stopped its renewals, the lease ends meanwhile. */
+  workAfterFault: { lasting: 1.6, plain: 0.6 },
+  queue: QUEUE_LEASES,
+  /** After the fault: the latest time at which one more caller asks, and how long the rivals stay. */
+  oneMore: { lasting: 0.55, plain: 0.3 },
+  rivals: { lasting: 1.3, plain: 0.7 },
+};
+/** A library may still act after its call has returned, for example by a timer that it has not stopped. */
+const AFTERWARDS = 1.1;
+/** By then, the lease of a killed holder is over, so the victim finds its record stale at the first try. */
+const STALE = 1.3;
+/** No round number, or callers that poll would do so in step, and race without any fault. */
+const APART = 0.113;
+
+function timeOf(stage: Stage, name: keyof typeof TIMES): number {
+  return leases(stage, TIMES[name][isLasting(stage.setting) ? 'lasting' : 'plain']);
+}
+
+/** If the holders of many permits were slow to get in, the first must still leave within its lease. */
+function leaveUsOf(stage: Stage, holders: readonly Part[], name: keyof typeof TIMES): number {
+  const usualUs = stage.nowUs + timeOf(stage, name);
+  if (isLasting(stage.setting)) return usualUs;
+  return Math.min(usualUs, ...holders.map(({ enteredUs }) => enteredUs + leases(stage, TIMES.rivals.plain)));
+}
+
+export function* playLock(stage: Stage): Playing {
+  const { name } = stage.script.scene;
+  if (name === 'outage') return yield* outage(stage);
+  const rivals = { areInside: false, areNeeded: true };
+  const haveEnded = stage.beside(compete(stage, rivals));
+  const victim = (workUs: number): Playing => beVictim(stage, workUs, () => rivals.areInside);
+  if (name === 'queue') yield* queue(stage, victim(leases(stage, BRIEF)));
+  else if (name === 'company') yield* company(stage, victim(leases(stage, BRIEF)));
+  else {
+    if (name === 'orphan') yield* killHolder(stage);
+    stage.watched = 'takes';
+    yield* victim(name === 'alone' ? timeOf(stage, 'work') : leases(stage, BRIEF));
+  }
+  yield { forUs: leases(stage, name === 'alone' ? AFTERWARDS : APART) };
+  stage.watched = null;
+  rivals.areNeeded = false;
+  yield { until: haveEnded };
+  yield allOver(stage.parts);
+  yield* lastCalls(stage);
+}
+
+function* beVictim(stage: Stage, workUs: number, areRivalsInside: () => boolean): Playing {
+  const call = callOf(stage.script.scene.victim, namesOf(stage));
+  const victim = stage.ask(VICTIM, { ...call, ...(stage.stated.reentrant === true && { nests: true }) });
+  yield hasBegunWork(victim);
+  yield { until: () => isHit(stage), forUs: workUs };
+  if (isHit(stage)) {
+    yield { until: () => areRivalsInside() || victim.isOver, forUs: timeOf(stage, 'workAfterFault') };
+    yield { forUs: leases(stage, BRIEF) };
+  }
+  victim.leave();
+  yield allOver([victim]);
+}
+
+function* queue(stage: Stage, victim: Playing): Playing {
+  const { scene } = stage.script;
+  const mode = scene.victim === 'read' ? 'write' : scene.rivals;
+  const holders = (yield* fill(stage, mode, stage.nowUs + leases(stage, 1))) ?? [];
+  const leaveUs = leaveUsOf(stage, holders, 'queue');
+  yield { forUs: leases(stage, BRIEF) };
+  stage.watched = 'waits';
+  const hasVictimEnded = stage.beside(victim);
+  yield { forUs: leases(stage, APART) };
+  const hasLastEnded = stage.beside(visitAsRival(stage, 'write'));
+  yield untilTime(stage, leaveUs);
+  stage.victimIsDue();
+  stage.watched = 'takes-over';
+  // The victim and the later waiter compete for a single permit.
+  holders[0]?.leave();
+  yield { forUs: leases(stage, APART) };
+  for (const holder of holders) holder.leave();
+  yield { until: () => hasVictimEnded() && hasLastEnded() };
+}
+
+function* company(stage: Stage, victim: Playing): Playing {
+  const companion = yield* askAsRival(stage, stage.script.scene.rivals);
+  yield hasBegunWork(companion);
+  stage.watched = 'takes';
+  const hasEnded = stage.beside(victim);
+  yield { until: hasEnded, forUs: leases(stage, TIMES.queue.plain) };
+  companion.leave();
+  yield { until: hasEnded };
+}
+
+function* killHolder(stage: Stage): Playing {
+  const holder = yield* askAsRival(
+    stage,
+    stage.script.scene.victim === 'read' ? 'write' : stage.script.scene.rivals,
+  );
+  yield hasBegunWork(holder);
+  stage.cue(holder.worker, 'cardDoomed');
+  yield { forUs: leases(stage, STALE) };
+  // A library may be so slow that the time for faults is over, and the holder is still alive.
+  holder.leave();
+}
+
+/** Waits for the fault, and then lets the rivals in. */
+function* compete(stage: Stage, state: { areInside: boolean; readonly areNeeded: boolean }): Playing {
+  yield { until: () => isHit(stage) || !state.areNeeded };
+  if (!isHit(stage)) return;
+  const { scene, fault } = stage.script;
+  const victim = stage.parts.findLast(({ worker }) => worker === VICTIM);
+  yield { forUs: HEAD_START_US };
+  if (fault === 'overtaken') yield* visitAsRival(stage, scene.rivals);
+  const untilUs = stage.hitUs + rivalsWithinUs(scene, stage.setting);
+  const holders = (yield* fill(stage, scene.rivals, untilUs, waitsForRivals(fault))) ?? [];
+  const [first] = holders;
+  if (first === undefined) return;
+  state.areInside = true;
+  stage.cue(first.worker, 'cardResumed');
+  const leaveUs = leaveUsOf(stage, holders, 'rivals');
+  // The next caller may try only once in this time, so it waits until the victim has done its worst.
+  yield { until: () => victim?.isOver !== false, forUs: timeOf(stage, 'oneMore') };
+  yield { forUs: leases(stage, BRIEF) };
+  const haveEnded = namesOf(stage).map((name) => stage.beside(visitAsRival(stage, 'write', [name])));
+  yield untilTime(stage, leaveUs);
+  for (const holder of holders) holder.leave();
+  yield { until: () => haveEnded.every((hasEnded) => hasEnded()) };
+}
+
+/** Shows whether the lock was left as it was found: it gives out all its permits, and not one more. */
+function* lastCalls(stage: Stage): Playing {
+  const { stated, setting, script } = stage;
+  const turns: readonly (readonly [holders: Mode, oneMore: Mode])[] =
+    stated.readers === true
+      ? [
+          ['read', 'write'],
+          ['write', 'read'],
+        ]
+      : [['write', 'write']];
+  for (const [mode, other] of turns) {
+    yield { forUs: leases(stage, APART) };
+    const sinceUs = stage.nowUs;
+    const holders = yield* fill(
+      stage,
+      mode,
+      sinceUs + (script.aim.fills ? recoversWithinUs(setting) : leases(stage, 2)),
+    );
+    if (holders === null)
+      return stage.emit({ kind: 'cardStuck', goal: 'all-permits', waitedUs: stage.nowUs - sinceUs });
+    // The victim's worker must get over the fault, too.
+    const hasEnded = stage.beside(visit(stage, stage.ask(VICTIM, callOf(other, namesOf(stage)))));
+    yield { forUs: leases(stage, APART) };
+    for (const holder of holders) holder.leave();
+    yield { until: hasEnded };
+    yield allOver(holders);
+  }
+  yield { forUs: leases(stage, APART) };
+}
+
+/** Two callers must get their turns while the servers are away. The second needs the release of the first. */
+function* outage(stage: Stage): Playing {
+  yield* visit(stage, stage.ask(VICTIM, callOf('write', namesOf(stage))));
+  yield { forUs: leases(stage, APART) };
+  stage.watched = 'takes';
+  stage.victimIsDue();
+  yield { forUs: HEAD_START_US };
+  const callers: Part[] = [];
+  const bothHaveEnded = stage.beside(takeTurns(stage, callers));
+  const haveEntered = (): boolean => callers.filter(({ hasEntered }) => hasEntered).length === 2;
+  yield { until: haveEntered, forUs: recoversWithinUs(stage.setting) };
+  if (!haveEntered())
+    stage.emit({ kind: 'cardStuck', goal: 'minority', waitedUs: stage.nowUs - stage.hitUs });
+  stage.cue(VICTIM, 'cardResumed');
+  yield { until: bothHaveEnded };
+  yield allOver(callers);
+}
+
+function* takeTurns(stage: Stage, callers: Part[]): Playing {
+  while (callers.length < 2) {
+    const caller = yield* askAsRival(stage, 'write');
+    callers.push(caller);
+    stage.beside(visit(stage, caller));
+    yield hasBegunWork(caller);
+  }
+}

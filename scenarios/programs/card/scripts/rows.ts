@@ -1,0 +1,38 @@
+/** The rows of a card whose runs are scripts. */
+import type { CardLayout } from '../../../../properties/data/card.ts';
+import type { Setting } from '../setting.ts';
+import type { ScriptFault } from './script.ts';
+
+type Row = CardLayout['rows'][number];
+
+export const rowsByFault: { readonly [Fault in ScriptFault]: Row } = {
+  pause: { id: 'long-pauses', title: 'long pauses', scripts: 'steps' },
+  kill: { id: 'worker-killed', title: 'worker killed', scripts: 'steps' },
+  lost: { id: 'lost-responses', title: 'lost responses', scripts: 'steps' },
+  held: { id: 'held-requests', title: 'requests held up', scripts: 'steps' },
+  dropped: { id: 'lost-requests', title: 'lost requests', scripts: 'steps' },
+  overtaken: { id: 'overtaken', title: 'paused for two turns', scripts: 'steps' },
+  cut: { id: 'partitions', title: 'partitions', scripts: 'steps' },
+};
+
+export const outageRow: Row = { id: 'minority-away', title: 'minority of servers away', scripts: 'outages' };
+
+/** Two servers have no minority. */
+export const MAJORITY_FROM = 3;
+
+/** Pauses come first, because they show the most. */
+export function scriptFaultsOf({ kind, serverHosts }: Setting): readonly ScriptFault[] {
+  const ofLocks: readonly ScriptFault[] = kind === 'barrier' ? [] : ['overtaken'];
+  const ofNetwork: readonly ScriptFault[] =
+    serverHosts.length === 0 ? [] : ['lost', 'dropped', 'held', 'cut'];
+  return ['pause', ...ofLocks, 'kill', ...ofNetwork];
+}
+
+export function scriptedRowsOf(setting: Setting): readonly Row[] {
+  // The death of a participant ends its barrier, and the others go on with a new name (`crew.ts`).
+  const afterKill = { ...rowsByFault.kill, title: 'rounds after a kill' };
+  const ofSteps = scriptFaultsOf(setting).map((fault) =>
+    fault === 'kill' && setting.kind === 'barrier' ? afterKill : rowsByFault[fault],
+  );
+  return setting.serverHosts.length < MAJORITY_FROM ? ofSteps : [...ofSteps, outageRow];
+}

@@ -1,0 +1,99 @@
+/** A script: one scene of callers, and one fault at one moment of its victim. A repro stores it. */
+import type { Aim, CardRun } from '../../../../properties/card/run-facts.ts';
+import { RECONNECT_US } from '../../../../properties/card/stalls.ts';
+import { LOST_US } from '../draws.ts';
+import { LONGEST_US, type Setting } from '../setting.ts';
+
+export type SceneName =
+  /** The victim takes a free lock, keeps it through a renewal, and releases it. */
+  | 'alone'
+  /** It waits between the holders and a later waiter, and then takes over. */
+  | 'queue'
+  /** It takes a lock whose holder was killed. */
+  | 'orphan'
+  /** It takes and releases the lock while another reader, or the holder of another permit, is inside. */
+  | 'company'
+  /** It arrives at a barrier before, between or after the others. */
+  | 'first'
+  | 'middle'
+  | 'last'
+  /** Servers go away after its call, and others then use the lock or the barrier. */
+  | 'outage';
+
+export type Mode = 'write' | 'read';
+
+/** All that decides a run up to its fault, apart from the seed. */
+export interface Scene {
+  readonly name: SceneName;
+  readonly victim: Mode;
+  readonly rivals: Mode;
+}
+
+export type ScriptFault =
+  | 'pause'
+  | 'kill'
+  /** The request arrives, but the connections break before its response does. */
+  | 'lost'
+  /** The request arrives when the rivals are in place. */
+  | 'held'
+  /** The request hangs until then, and its connection breaks. A driver may send it again on a new one. */
+  | 'dropped'
+  | 'cut'
+  /** A pause during which the lock changes hands twice, so it may look again as the victim has seen it. */
+  | 'overtaken';
+
+export interface Script {
+  readonly scene: Scene;
+  /** Undefined: the scene runs without a fault, as it does when its steps are learnt. */
+  readonly fault?: ScriptFault;
+  /** The fault begins at this moment of the victim, from 0. */
+  readonly moment?: number;
+  readonly aim: Aim;
+}
+
+/** The `configuration` of a card's plan. It names the row, because shrinking may give a plan another seed. */
+export interface CardConfiguration extends Pick<CardRun, 'lines'> {
+  readonly row: string;
+  readonly script?: Script;
+}
+
+export function scriptIn(configuration: unknown): Script | undefined {
+  return (configuration as Partial<CardConfiguration> | null)?.script;
+}
+
+/** Whether a holder may keep the lock for longer than a lease. */
+export function isLasting({ renews, ttlUs }: Setting): boolean {
+  return renews || ttlUs === Infinity;
+}
+
+/** The holders in front of the victim stay for this many leases. Its place in the queue expires meanwhile. */
+export const QUEUE_LEASES = { lasting: 2.5, plain: 0.6 };
+
+/** By then, the rivals have got a lock that has expired. A backoff that doubles may take two leases. */
+export function rivalsWithinUs({ name }: Scene, setting: Setting): number {
+  const { ttlUs, unitUs, retryMaxUs, expiresLateUs } = setting;
+  if (ttlUs === Infinity) return LONGEST_US;
+  const leases = 4 + (name === 'queue' ? QUEUE_LEASES.lasting : 0);
+  return Math.round(leases * unitUs) + 2 * (retryMaxUs ?? 0) + expiresLateUs;
+}
+
+/** By then, a library has got over a fault. It is no shorter than the deadline of a stall. */
+export function recoversWithinUs({ unitUs, retryMaxUs, expiresLateUs, failoverUs }: Setting): number {
+  return 2 * (3 * unitUs + expiresLateUs + (retryMaxUs ?? 0)) + RECONNECT_US + failoverUs;
+}
+
+/** Whether the fault lasts until the rivals are in place. The others end by themselves. */
+export function waitsForRivals(fault: ScriptFault | undefined): boolean {
+  return fault !== undefined && fault !== 'kill' && fault !== 'lost';
+}
+
+/** The longest time for which the fault lasts. */
+export function durationUsOf(scene: Scene, fault: ScriptFault, setting: Setting): number {
+  const { kind, unitUs } = setting;
+  if (scene.name === 'outage') return recoversWithinUs(setting) + unitUs;
+  if (fault === 'lost') return LOST_US;
+  if (fault === 'kill') return Math.round(unitUs / 20);
+  if (kind !== 'barrier') return rivalsWithinUs(scene, setting);
+  // In the middle, the last participant comes only after the fault. A barrier may time out if that is late.
+  return Math.round((scene.name === 'middle' ? 0.6 : 2.2) * unitUs);
+}

@@ -1,0 +1,73 @@
+/**
+ * What a scene can do: make calls, end their work, and wait. A scene is a generator, which the director
+ * resumes whenever a call has changed or its time is up.
+ */
+import type { CardObservation, VictimPhase } from '../../../../core/observe-card.ts';
+import type { CardCall } from '../load.ts';
+import type { Stated } from '../options.ts';
+import type { Setting } from '../setting.ts';
+import type { Script } from './script.ts';
+
+/** It ends when the condition holds, or at the latest after this time. */
+export interface Wait {
+  readonly until?: () => boolean;
+  readonly forUs?: number;
+}
+
+export type Playing<Result = void> = Generator<Wait, Result, void>;
+
+/** One call of a scene. */
+export interface Part {
+  readonly worker: number;
+  readonly askedUs: number;
+  /** Infinity: it has not entered. */
+  readonly enteredUs: number;
+  readonly hasEntered: boolean;
+  /** Whether it has entered, and was not yet told to leave. */
+  readonly isInside: boolean;
+  /** Its call has returned after the work, has failed at a barrier, or has died with its worker. */
+  readonly isOver: boolean;
+  readonly hasFailed: boolean;
+  /** Ends its work. If it has not entered yet, it leaves as soon as it has. */
+  leave(): void;
+}
+
+export interface Stage {
+  readonly script: Script;
+  readonly stated: Stated;
+  readonly setting: Setting;
+  readonly nowUs: number;
+  /** All calls so far. */
+  readonly parts: readonly Part[];
+  /** When the victim came to the moment of the script; Infinity: it has not. */
+  readonly hitUs: number;
+  /** What the victim is doing until it enters. Null: its steps are no moments for a fault. */
+  watched: Exclude<VictimPhase, 'keeps' | 'releases'> | null;
+  ask(worker: number, call?: Pick<CardCall, 'names' | 'reads' | 'nests'>): Part;
+  /** Plays a scene beside this one. @returns whether it has ended */
+  beside(scene: Playing): () => boolean;
+  /** Offers a moment at which the victim makes no step itself. */
+  victimIsDue(): void;
+  /** The observations by which a scene begins or ends a fault come from a worker. */
+  cue(worker: number, kind: 'cardDoomed' | 'cardResumed'): void;
+  emit(observation: CardObservation): void;
+}
+
+/** A request of the victim has reached its server by then, so a rival that asks later cannot overtake it. */
+export const HEAD_START_US = 10_000;
+
+export function leases({ setting }: Stage, count: number): number {
+  return Math.round(count * setting.unitUs);
+}
+
+export function isHit({ hitUs }: Stage): boolean {
+  return hitUs !== Infinity;
+}
+
+export function allOver(parts: readonly Part[]): Wait {
+  return { until: () => parts.every(({ isOver }) => isOver) };
+}
+
+export function untilTime({ nowUs }: Stage, atUs: number): Wait {
+  return { forUs: Math.max(0, atUs - nowUs) };
+}

@@ -1,0 +1,120 @@
+/** Gives each moment of the victim its command, from the record of a scene without a fault. */
+import { bisector } from 'd3-array';
+import type { Moment, VictimPhase } from '../../../../core/observe-card.ts';
+import { fileLabel, stepKey } from '../../../../properties/card/step-keys.ts';
+import { factsOfRequest } from '../../../../properties/requests/facts.ts';
+import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { commandsIn, type Command, type Noted } from './commands.ts';
+
+interface Named
+  extends Pick<Command, 'label' | 'name' | 'line'>, Partial<Pick<Command, 'isRoutine' | 'isScript'>> {
+  /** It is a message of a protocol that we do not read. */
+  readonly isUnread?: boolean;
+}
+
+/** A moment of the victim. */
+export interface Step extends Named {
+  readonly kind: Moment['what'];
+  readonly phase: VictimPhase;
+  readonly atUs: number;
+}
+
+export interface Steps {
+  /** In the order of the victim's moments. */
+  readonly steps: readonly Step[];
+  /** The lines of the commands of all workers, by their `stepKey`. */
+  readonly lines: { readonly [step: string]: string };
+}
+
+type MomentOf<What extends Moment['what']> = Extract<Noted<'cardMoment'>, { what: What }>;
+
+/** No message arrives sooner (`card-scenario.ts`), so an earlier request belongs to an earlier step. */
+const ON_THE_WAY_US = 300;
+/** No message and no system call takes longer. */
+const ARRIVED_US = 20_000;
+
+export function stepsIn({ observations, steps }: RunRecord): Steps {
+  const notes = observations.map(
+    ({ step, observation }) => ({ ...observation, atUs: steps.at[step], host: steps.host[step] }) as Noted,
+  );
+  const scene: Recorded = {
+    commands: commandsIn(notes).toSorted((a, b) => a.atUs - b.atUs),
+    moments: notes.filter((note) => note.kind === 'cardMoment'),
+    writes: notes.filter((note) => note.kind === 'dataSent'),
+    databases: new Set(
+      notes.flatMap((one) =>
+        one.kind === 'requestTaken' && factsOfRequest(one).kind !== 'http' ? one.host : [],
+      ),
+    ),
+  };
+  const namedOf = (moment: Noted<'cardMoment'>): Named => {
+    if (moment.what === 'sends') return ofData(moment, scene);
+    return moment.what === 'calls' ? ofSystemCall(moment, scene) : { label: moment.what, name: '', line: '' };
+  };
+  const stepOf = (moment: Noted<'cardMoment'>): Step => {
+    const { label, name, line, isRoutine = false, isScript = false, isUnread = false } = namedOf(moment);
+    return {
+      kind: moment.what,
+      phase: moment.phase,
+      atUs: moment.atUs,
+      label,
+      name,
+      line,
+      isRoutine,
+      isScript,
+      isUnread,
+    };
+  };
+  const lines = scene.commands
+    .filter(({ line }) => line !== '')
+    .map(({ phase, label, line }) => [stepKey(phase, label), line] as const);
+  return { steps: scene.moments.map(stepOf), lines: Object.fromEntries(lines) };
+}
+
+/** Each list is in the order of time. */
+interface Recorded {
+  readonly commands: readonly Command[];
+  readonly moments: readonly Noted<'cardMoment'>[];
+  readonly writes: readonly Noted<'dataSent'>[];
+  /** The hosts that state all their commands. */
+  readonly databases: ReadonlySet<number>;
+}
+
+const byTime = bisector(({ atUs }: { readonly atUs: number }) => atUs);
+
+/** With a long lease, callers poll thousands of times, so no step may search the whole record. */
+function between<Timed extends { readonly atUs: number }>(
+  all: readonly Timed[],
+  fromUs: number,
+  toUs: number,
+): readonly Timed[] {
+  return all.slice(byTime.left(all, fromUs), byTime.right(all, toUs));
+}
+
+function ofSystemCall({ atUs, subprocess, call, path }: MomentOf<'calls'>, { commands }: Recorded): Named {
+  const own = between(commands, atUs - ARRIVED_US, atUs + ARRIVED_US).filter(
+    (one) => one.subprocess === subprocess,
+  );
+  const label = fileLabel(call, path);
+  const noted = own.find((one) => one.label === label && one.atUs >= atUs);
+  // A call on an open file has no note, so it gets the line that has opened the file.
+  const opening = own.findLast((one) => one.atUs <= atUs);
+  return noted ?? { label, name: call, line: opening?.name === 'open' ? opening.line : '' };
+}
+
+function ofData({ atUs, host, to, bytes }: MomentOf<'sends'>, scene: Recorded): Named {
+  // Data that leaves before any response can be back is on its way together with this.
+  const later = between(scene.moments, atUs + 2 * ON_THE_WAY_US, atUs + ARRIVED_US);
+  const nextUs = later.find((one) => one.what === 'sends' && one.to === to)?.atUs ?? atUs + ARRIVED_US;
+  const own = between(scene.commands, atUs + ON_THE_WAY_US, nextUs + ON_THE_WAY_US).filter(
+    (one) => one.from === host && one.to === to,
+  );
+  const command = own.find(({ isRoutine }) => !isRoutine) ?? own[0];
+  if (command !== undefined) return command;
+  // To a database, this is a handshake, a heartbeat, or a part of a long command.
+  if (scene.databases.has(to)) return { label: '', name: '', line: '', isRoutine: true };
+  // The protocol is not one that we read, so only the length tells its messages apart.
+  const sent = between(scene.writes, atUs, atUs).find((one) => one.host === host);
+  const line = sent === undefined ? '' : sent.within || sent.place;
+  return { label: `${bytes} bytes`, name: `a message of ${bytes} bytes`, line, isUnread: true };
+}
