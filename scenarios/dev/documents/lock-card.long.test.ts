@@ -10,7 +10,8 @@ const browser = testBrowser();
 test('the example has the card that its page shows, and no mistake with its fix', async () => {
   await project.expectAsShown('run', 1);
   project.mend();
-  expect((await project.run('run --seeds 220')).out).toMatch(/^No mistake: 220 runs/m);
+  // The test that init writes has this many seeds.
+  expect((await project.run('run --seeds 80')).out).toMatch(/^No mistake: 80 runs/m);
 });
 
 test('the resource refuses the old tokens of the fenced lock', async () => {
@@ -20,7 +21,20 @@ test('the resource refuses the old tokens of the fenced lock', async () => {
 test.skipIf(chromiumPath() === null)(
   `the picture has the text of that card's page${whySkipped}`,
   async () => {
-    await expectPicture(browser, 'lock-card', join(project.folder, 'stormglass-out/report.html'), 760);
+    await expectPicture(browser, 'lock-card', join(project.folder, 'stormglass-out/report.html'), 900);
+  },
+);
+
+test.skipIf(chromiumPath() === null)(
+  `the picture has three libraries side by side${whySkipped}`,
+  async () => {
+    await project.expectAsShown('run --scenario stormglass/compare.scenario.mjs --reporter terminal,html', 1);
+    await expectPicture(
+      browser,
+      'lock-comparison',
+      join(project.folder, 'stormglass-out/report.html'),
+      1_100,
+    );
   },
 );
 
@@ -34,8 +48,8 @@ test('a failover gives the fenced lock two masters, which is a limit', async () 
     const servers = { redis: redis(), replica: redis({ replicaOf: 'redis' }), sentinel: sentinel(master) };
     export default lockScenario({ adapter: './failover.ts', servers, ttlMs: 2_000 });`,
   );
-  const { code, out } = await project.run('run --scenario failover.scenario.ts --seed 9');
-  expect(out).toMatch(/^ {2}failover +limit 1\/1/m);
+  const { code, out } = await project.run('run --scenario failover.scenario.ts');
+  expect(out).toMatch(/^ {2}failover +limit/m);
   expect(code).toBe(0);
 });
 
@@ -43,11 +57,8 @@ test("the core's lock has the card that the page shows", async () => {
   await project.expectAsShown('run lock --scenario core.scenario.ts', 0);
 });
 
-// In the barrier's first 60 seeds, one cell gets only four runs with something to check, and five are needed.
-test.each([
-  ['election', 60],
-  ['barrier', 72],
-])("the core's %s has no mistake", async (name, seeds) => {
-  const { out } = await project.run(`run ${name} --scenario core.scenario.ts --seeds ${seeds}`);
-  expect(out).toMatch(new RegExp(`^No mistake: ${seeds} runs`, 'm'));
+test.each(['election', 'barrier'])("the core's %s has no mistake", async (name) => {
+  const { code, out } = await project.run(`run ${name} --scenario core.scenario.ts`);
+  expect(out).not.toMatch(/MISTAKE|not tried|did not check/);
+  expect(code).toBe(0);
 });

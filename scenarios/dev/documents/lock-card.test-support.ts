@@ -5,7 +5,10 @@ import { beforeAll, expect } from 'vitest';
 import { projectOf } from './manual.test-support.ts';
 
 export function lockProject() {
-  const project = projectOf(['protocols/lock'], ['ioredis', 'vitest', '@types']);
+  const project = projectOf(
+    ['protocols/lock'],
+    ['ioredis', 'redlock', 'proper-lockfile', 'vitest', '@types'],
+  );
   const file = 'stormglass/lock.ts';
   beforeAll(async () => {
     project.write('.nvmrc', '20');

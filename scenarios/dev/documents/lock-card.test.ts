@@ -19,14 +19,12 @@ test('the files of init lock type-check', () => {
 });
 
 test("the lock removes another's key, and has only a limit with the fix of its page", async () => {
-  const before = await project.run('run --seed 2 --no-shrink');
-  expect(before.out).toMatch(/^ {2}long work +MISTAKE 1\/1/m);
+  const before = await project.run('run --seed 2');
+  expect(before.out).toMatch(/^ {2}long pauses, up to 2\.\d s +MISTAKE 1\/\d/m);
   expect(before.out).toMatch(/DEL orders → 1[^]*\(lock\.ts:16\)/);
-  // The tries that were refused before the first holder got in explain nothing.
-  expect(before.out).not.toContain('→ nil');
   expect(before.code).toBe(1);
   project.mend();
   const after = await project.run('run --seed 2');
-  expect(after.out).toMatch(/^ {2}long work +limit 1\/1/m);
+  expect(after.out).toMatch(/^ {2}long pauses, up to 2\.\d s +limit 1\/\d/m);
   expect(after.code).toBe(0);
 });

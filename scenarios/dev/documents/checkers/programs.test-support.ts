@@ -48,7 +48,7 @@ export const cards: Section = {
     {
       id: 'card-progress',
       promise:
-        'Callers do not wait for long while nobody holds the lock and no fault is active. Likewise, a barrier releases its participants once all of them have arrived.',
+        'Callers do not wait for long while nobody holds the lock and no fault is active. Likewise, a semaphore loses no permit, and a barrier releases its participants once all of them have arrived. With `majoritySuffices: true`, callers also get through while a minority of the servers is away.',
       history: [
         'Worker A holds the lock, and worker B waits for it.',
         'A finishes its work and releases the lock, but the library does not wake B.',
@@ -60,7 +60,7 @@ export const cards: Section = {
     {
       id: 'card-errors',
       promise:
-        "The library does not crash its worker process, and a call does not reject after its work has begun, unless that work throws. If you state that the lock is re-entrant, a holder's nested call must also get the lock. Each failure is excused if the holder may have lost the lock.",
+        "The library does not crash its worker process, and a call does not reject after its work has begun, unless that work throws. If you state that the lock is re-entrant, a holder's nested call must also get the lock, and must not reject. Each failure is excused if the holder may have lost the lock.",
       history: [
         'Worker A gets the lock, and finishes its work well within the lease and without any fault.',
         'The library throws while it releases the lock, so the call of A rejects.',
