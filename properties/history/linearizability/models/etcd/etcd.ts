@@ -7,6 +7,7 @@
 import type { Model } from '../../model.ts';
 import { apply } from './apply.ts';
 import { checkShape, isEtcdRequest } from './check-shape.ts';
+import { withoutDefaults } from './defaults.ts';
 import { describeEtcd, describeStore } from './describe.ts';
 import { fnv1a } from './fnv1a.ts';
 import { readRange } from './read-range.ts';
@@ -33,8 +34,9 @@ const model: Model<EtcdState, EtcdRequest, EtcdResponse> = {
   needsWhole: true,
   handles: isEtcdRequest,
   prepare(operations) {
-    operations.forEach(checkShape);
-    return operations;
+    const plain = withoutDefaults(operations);
+    plain.forEach(checkShape);
+    return plain;
   },
   init: () => [withoutPast(1), null],
   step(state, request, response = {}) {

@@ -130,7 +130,7 @@ function randomRequest(draws: Draws, shape: EtcdHistoryShape, etcd: NaiveEtcd, i
   };
   const kind = draws.below(100);
   if (kind < 32) return { ...range(), ...(draws.chance(35) && { revision: recent() }) };
-  if (kind < 38) return { f: 'leaseGrant', lease: `${id}` };
+  if (kind < 38) return { f: 'leaseGrant', lease: `lease ${id}` };
   if (kind < 44) return { f: 'leaseRevoke', lease };
   if (kind < 51) return { f: 'compact', revision: recent() };
   const key = someKey();
