@@ -100,13 +100,9 @@ export * from './history/linearizability/first-value.ts';
 export * from './history/linearizability/history-check.ts';
 export type { LinearizabilityProperty } from './history/linearizability/linearizable.ts';
 export { linearizable } from './history/linearizability/linearizable.ts';
-export type {
-  AnyModel,
-  FirstValueRules,
-  HindsightRules,
-  Model,
-  Reaches,
-} from './history/linearizability/model.ts';
+export type { AnyModel, Model } from './history/linearizability/model.ts';
+export type { FirstValueRules, HistoryRules } from './history/linearizability/history-rules.ts';
+export type { HindsightRules, Reaches, SearchHints } from './history/linearizability/search-hints.ts';
 export * from './history/linearizability/models/any-register.ts';
 export * from './history/linearizability/models/barrier.ts';
 export type { BarrierOp, BarrierRequest } from './history/linearizability/models/barrier-history.ts';

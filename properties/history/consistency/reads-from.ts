@@ -8,7 +8,8 @@ import { forPeople } from '../linearizability/for-people.ts';
 import type { Operation } from '../history.ts';
 import { componentsOf } from '../linearizability/components.ts';
 import { canonicalJson } from '../linearizability/models/json-value.ts';
-import type { AnyModel, HindsightRules } from '../linearizability/model.ts';
+import type { AnyModel } from '../linearizability/model.ts';
+import type { HindsightRules } from '../linearizability/search-hints.ts';
 
 /** A value that an answer may show: of a write, or the initial one. */
 export interface Version {

@@ -1,6 +1,7 @@
 /** Reads and writes of objects whose answers show the written value. */
 import { addAt } from '../../map-entries.ts';
-import type { AnyModel, HindsightRules } from '../linearizability/model.ts';
+import type { AnyModel } from '../linearizability/model.ts';
+import type { HindsightRules } from '../linearizability/search-hints.ts';
 import type { Operation } from '../history.ts';
 import type { Placed } from './program-order.ts';
 import type { ReadsFrom } from './reads-from.ts';

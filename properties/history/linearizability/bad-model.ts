@@ -54,6 +54,32 @@ export function firstState(model: AnyModel): unknown {
   return state;
 }
 
+export type Step = AnyModel['step'];
+
+/** The number of first steps, and of first states, that a search checks for mistakes. */
+const lookedAt = 64;
+
+/** The model's `step`. It throws BadModel if the model returns no state, or changes the one that it got. */
+export function checkedStep(model: AnyModel): Step {
+  let steps = 0;
+  let states = 0;
+  return (before, op, value) => {
+    const isLookedAt = steps < lookedAt && typeof before === 'object';
+    const identity = isLookedAt ? identityOf(model, before) : '';
+    const next = model.step(before, op, value);
+    if (next === undefined) checkNext(model, next);
+    if (isLookedAt) {
+      steps += 1;
+      checkUnchanged(model, before, identity);
+    }
+    if (states < lookedAt && next !== null) {
+      states += 1;
+      checkState(model, next, 'step()');
+    }
+    return next;
+  };
+}
+
 /** @throws BadModel if `step` returned something that cannot be a state; `null` is valid */
 export function checkNext(model: AnyModel, next: unknown): void {
   if (next !== undefined) return;

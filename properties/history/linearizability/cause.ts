@@ -6,7 +6,8 @@
 import { countAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import { canonicalJson } from './models/json-value.ts';
-import type { AnyModel, HindsightRules } from './model.ts';
+import type { AnyModel } from './model.ts';
+import type { HindsightRules } from './search-hints.ts';
 
 /** Facts about the value that the answer shows. */
 export type Cause =
@@ -95,7 +96,7 @@ export function causeOf(
     return { at: o.completedAt, shownBy: null };
   };
   const written = possible.map((o) => doneBy(o).at);
-  const last = Math.max(...written);
+  const last = written.reduce((a, b) => Math.max(a, b));
   let first: { by: Operation; done: Done } | null = null;
   let overwrittenUntil = -Infinity;
   for (const by of operations) {

@@ -1,14 +1,17 @@
 /**
  * Checks whether a history is linearizable with respect to a model, one component after another. A monitor
  * decides most histories of queues and sets (`monitors/`). For others, it first tries the system's own order,
- * which gives a proof in linear time, and searches otherwise.
+ * which gives a proof in linear time. `decide.ts` has the methods that come next.
  */
 import type { Rewording } from '../../finding.ts';
+import type { HistoryFault } from '../history-fault.ts';
 import type { Operation } from '../history.ts';
 import type { ClientOf } from './call-words.ts';
 import { componentsOf, type Component } from './components.ts';
+import { decide, defaultMaxStates, type Refutation } from './decide.ts';
 import { firstState } from './bad-model.ts';
-import type { AnyModel, Model, WrongElement } from './model.ts';
+import type { AnyModel, Model } from './model.ts';
+import type { WrongElement } from './history-rules.ts';
 import { readWithWrongElement } from './element-proof.ts';
 import { explain, type LinearizablePrefix } from './explain.ts';
 import { counted, forPeople } from './for-people.ts';
@@ -18,6 +21,7 @@ import type { Refuted } from './monitors/monitor.ts';
 import { monitorOf } from './monitors/monitor-of.ts';
 import { reduceRefuted } from './monitors/reduce-refuted.ts';
 import { reduce } from './reduce.ts';
+import { reduceDecided } from './reduce-decided.ts';
 import { search } from './search.ts';
 import { wholeNumber } from './whole-number.ts';
 import { isWitnessed } from './witness.ts';
@@ -25,8 +29,9 @@ import { isWitnessed } from './witness.ts';
 /** Bounds of the check. */
 export interface CheckOptions {
   /**
-   * Budget of all searches together, in states (default 4,000,000, a second or two): visited configurations
-   * and their possible successors. It is not in seconds, because a verdict must not depend on the machine.
+   * Budget of the search, in states, which are roughly steps of the model. The default is 4,000,000, which
+   * take a second or two, or 400 for each operation if that is more. The quicker methods that are tried first
+   * may use as many again. It is not in seconds, because a verdict must not depend on the machine.
    */
   readonly maxStates?: number;
   /**
@@ -46,6 +51,8 @@ export interface CheckOptions {
    * as the verdict. @internal
    */
   readonly verdictOnly?: boolean;
+  /** The faults of a recorded history, which an explanation lists among the operations. @internal */
+  readonly faults?: readonly HistoryFault[] | undefined;
 }
 
 /** The history is linearizable. */
@@ -120,17 +127,18 @@ export type CheckResult<Op = unknown, Value = unknown> =
   | Undecided
   | NotLinearizable<Op, Value>;
 
-/** Enough for any history whose answers show versions. For others it limits the cost. */
-const maxStatesDefault = 4_000_000;
 /** With `searchAnyway`, a search after a proof may use a quarter of the budget. */
 const auditShift = 2;
 /** And never more than this: with many unknown outcomes, such a search could take a minute. */
 const auditStatesMax = 100_000;
-/** A component that is not linearizable. `refuted` is set if a monitor has shown that. */
+/** A component that is not linearizable. */
 interface Broken {
   readonly component: Component;
   readonly failed: Operation;
+  /** Set if the monitor of a collection has shown that. */
   readonly refuted?: Refuted;
+  /** Set if `decide` has. */
+  readonly decided?: Refutation;
 }
 
 /**
@@ -149,7 +157,7 @@ export function checkLinearizable<State, Op, Value>(
   operations: readonly Operation<Op, Value>[],
   options: CheckOptions = {},
 ): CheckResult<Op, Value> {
-  const budget = wholeNumber('maxStates', options.maxStates ?? maxStatesDefault);
+  const budget = wholeNumber('maxStates', options.maxStates ?? defaultMaxStates(operations.length));
   firstState(model as AnyModel);
   checkShape(operations);
   return check(model, operations, budget, options) as CheckResult<Op, Value>;
@@ -162,7 +170,7 @@ function check(
   options: CheckOptions,
 ): CheckResult {
   const { searchAnyway = false, onProgress } = options;
-  let states = 0;
+  const budget = { shortcuts: maxStates, fullSearch: maxStates };
   let searched = 0;
   let judged = 0;
   let open: Component | null = null;
@@ -171,8 +179,8 @@ function check(
   for (const component of componentsOf(model, model.prepare?.(operations) ?? operations)) {
     judged += component.operations.length;
     // The monitor comes first, because replaying a large collection takes quadratic time.
-    const monitored = monitor?.(component.operations, maxStates - states) ?? null;
-    states += monitored?.states ?? 0;
+    const monitored = monitor?.(component.operations, budget.fullSearch) ?? null;
+    budget.fullSearch -= monitored?.states ?? 0;
     if (monitored?.verdict === 'undecided') {
       open ??= component;
       continue;
@@ -181,27 +189,26 @@ function check(
       broken.push({ component, failed: monitored.failed, refuted: monitored });
       continue;
     }
-    const proven = monitored !== null || isWitnessed(model, component.operations);
-    if (proven && !searchAnyway) continue;
-    // This component is already proved, so its search may cost less.
-    const left = (proven ? Math.min(maxStates >>> auditShift, auditStatesMax) : maxStates) - states;
-    if (left < 1) {
-      if (!proven) open ??= component;
+    if (monitored === null && !isWitnessed(model, component.operations)) {
+      const decided = decide(model, component.operations, budget, onProgress);
+      if (decided.verdict === 'undecided') open ??= component;
+      if (decided.verdict === 'violation') broken.push({ component, failed: decided.failed, decided });
+      searched += 1;
       continue;
     }
+    // This component is already proved, so its search may cost less.
+    const left = Math.min(maxStates >>> auditShift, auditStatesMax) - (maxStates - budget.fullSearch);
+    if (!searchAnyway || left < 1) continue;
     searched += 1;
     const result = search(model, component.operations, left, {}, onProgress);
-    states += Math.min(result.states, left);
-    if (result.verdict === 'undecided' && !proven) open ??= component;
+    budget.fullSearch -= Math.min(result.states, left);
     if (result.verdict === 'violation') {
-      if (proven) {
-        throw new Error(
-          `invariant broken: the search refutes what ${monitored === null ? 'the places of the operations' : 'the checks of a monitor'} on ${String(component.key)} prove.`,
-        );
-      }
-      broken.push({ component, failed: component.operations[result.failed]! });
+      throw new Error(
+        `invariant broken: the search refutes what ${monitored === null ? 'the places of the operations' : 'the checks of a monitor'} on ${String(component.key)} prove.`,
+      );
     }
   }
+  const states = maxStates - Math.min(budget.shortcuts, budget.fullSearch);
   const [first = withWrongElement(model, open)] = broken.sort(
     (a, b) => a.failed.completedAt - b.failed.completedAt,
   );
@@ -238,10 +245,10 @@ function unexplained({ component: { key }, failed }: Broken, states: number): No
 function violation(
   model: AnyModel,
   whole: readonly Operation[],
-  { component, refuted }: Broken,
+  { component, refuted, decided }: Broken,
   maxStates: number,
   states: number,
-  { onProgress, clientOf }: CheckOptions,
+  { onProgress, clientOf, faults }: CheckOptions,
 ): NotLinearizable {
   const refused = whole.filter(
     (o) =>
@@ -250,14 +257,16 @@ function violation(
       (model.key?.(o.op) ?? null) === component.key,
   );
   const reduced =
-    refuted === undefined
-      ? reduce(model, component.operations, maxStates, onProgress)
-      : reduceRefuted(model, component.operations, refuted, refused, maxStates);
+    refuted !== undefined
+      ? reduceRefuted(model, component.operations, refuted, refused, maxStates)
+      : decided !== undefined
+        ? reduceDecided(model, component.operations, decided, maxStates, onProgress)
+        : reduce(model, component.operations, maxStates, onProgress);
   if (reduced === null) {
     throw new Error(`invariant broken: a violation on ${String(component.key)} was not found again.`);
   }
-  const explained = explain(model, component.key, component.operations, refused, reduced, clientOf);
-  const firstValue = missingFirstValue(model, whole, component.operations, maxStates);
+  const explained = explain(model, component.key, component.operations, refused, reduced, clientOf, faults);
+  const firstValue = missingFirstValue(model, whole, component.operations, reduced.failed, maxStates);
   return {
     verdict: 'violation',
     states,

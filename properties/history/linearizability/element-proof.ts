@@ -3,7 +3,8 @@
  * run out of budget before it reaches the wrong response.
  */
 import type { Operation } from '../history.ts';
-import type { AnyModel, WrongElement } from './model.ts';
+import type { AnyModel } from './model.ts';
+import type { WrongElement } from './history-rules.ts';
 import { isBuiltIn } from './models-by-name.ts';
 
 /** Each costs a pass over the history. What is lost stays lost, so the last reads are enough. */

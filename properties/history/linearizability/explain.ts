@@ -3,6 +3,7 @@
  * prove it.
  */
 import { reworded } from '../../former-messages.ts';
+import { faultsAround, type HistoryFault } from '../history-fault.ts';
 import type { Operation, RecordedOperation } from '../history.ts';
 import type { ClientOf } from './call-words.ts';
 import { causeOf } from './cause.ts';
@@ -42,8 +43,11 @@ type Explanation = Pick<
 const operationsListedMax = 24;
 /** The number of writes before the failure that are listed for context. */
 const surroundingMax = 4;
+/** The greatest number of listed faults, and of characters of each. */
+const faultsListed = { count: 6, length: 48 };
 /** Budget of the search for an order of the earlier operations, in steps of the model: about a second. */
 const stepsPerPrefixMax = 1_000_000;
+const stepsPerOperation = 100;
 
 /**
  * The sentences, and a line for each operation: `✗ 4.012–4.020 s process 3 get k7 → 41 (version 5)`. A cross
@@ -60,6 +64,7 @@ export function explain(
   refused: readonly Operation[],
   reduced: Reduced,
   clientOf?: ClientOf,
+  faults: readonly HistoryFault[] = [],
 ): Explanation {
   const { failed } = reduced;
   const possible = [...new Set(reduced.possible.map((state) => describeState(model, state, failed.op)))];
@@ -88,7 +93,7 @@ export function explain(
     reason: former.reason,
     headline,
     ...reworded(message, former.message),
-    details: detailsOf(wrong, selection, named, times),
+    details: detailsOf(wrong, selection, named, faults, times),
     ...(named[0] !== undefined && { contradicted: named[0] }),
     ...(element !== null && { wrongElement: { ...element, sentence: forPeople(element.sentence) } }),
   };
@@ -128,19 +133,32 @@ function detailsOf(
   { model, failed, proof = [], clientOf }: WrongResponse,
   { listed, leftOut }: Selection,
   named: readonly Operation[],
+  faults: readonly HistoryFault[],
   times: Times,
 ): readonly string[] {
   const isAmong = (some: readonly Operation[], { id }: Operation): boolean => some.some((o) => o.id === id);
   const all = [...listed, ...named.filter((o) => !isAmong(listed, o))].sort(byInvocation);
   const earlier = leftOut.filter((o) => !isAmong(named, o)).length;
   const context = all.filter((o) => o.id !== failed.id && !isAmong(proof, o));
-  const width = Math.max(...all.map((o) => interval(o, times).length));
+  const near = faultsAround(faults, all[0]?.invokedAt ?? 0, failed.completedAt, faultsListed.count);
+  const rows = [
+    ...all.map((o) => ({
+      at: o.invokedAt,
+      mark: o.id === failed.id ? '✗' : context.includes(o) ? ' ' : '•',
+      when: interval(o, times),
+      what: whoDidWhat(model, o, clientOf?.(o)),
+    })),
+    ...near.map((fault) => ({
+      at: fault.after + 0.5,
+      mark: '!',
+      when: timeOfFault(fault, times),
+      what: `nemesis    ${faultText(fault, faultsListed.length)}`,
+    })),
+  ].sort((a, b) => a.at - b.at);
+  const width = Math.max(...rows.map(({ when }) => when.length));
   return [
     ...(earlier > 0 ? [`… and ${counted(earlier, 'earlier operation')}`] : []),
-    ...all.map((o) => {
-      const mark = o.id === failed.id ? '✗' : context.includes(o) ? ' ' : '•';
-      return `${mark} ${interval(o, times).padEnd(width)}  ${whoDidWhat(model, o, clientOf?.(o))}`;
-    }),
+    ...rows.map(({ mark, when, what }) => `${mark} ${when.padEnd(width)}  ${what}`),
     ...(context.length > 0
       ? ['(✗ cannot be linearized with the • operations; unmarked ones are context)']
       : []),
@@ -155,24 +173,28 @@ function detailsOf(
 function prefixOf(
   model: AnyModel,
   operations: readonly Operation[],
-  { failed, monitored }: Reduced,
+  { failed, monitored, order }: Reduced,
 ): LinearizablePrefix | null {
   if (monitored !== undefined) {
     const { prefix } = monitored;
     return prefix && { operations: prefix.order, state: describeState(model, prefix.state, failed.op) };
+  }
+  if (order !== undefined) {
+    const state = order.reduce((before, { op, value }) => model.step(before, op, value), model.init());
+    return { operations: order, state: describeState(model, state, failed.op) };
   }
   const before = operations.filter((o) => o.id !== failed.id && o.invokedAt <= failed.completedAt);
   const isOpen = (o: Operation): boolean => o.outcome === 'ok' && o.completedAt >= failed.completedAt;
   const found = linearize(
     model,
     before.map((o) => (isOpen(o) ? { ...o, outcome: 'info', completedAt: Infinity } : o)),
-    stepsPerPrefixMax,
+    stepsPerPrefixMax + stepsPerOperation * before.length,
   );
   if (found === null) return null;
-  // The operations as they were recorded.
-  const byId = new Map(before.map((o) => [o.id, o]));
+  // The open operations as they were recorded.
+  const byId = new Map(before.filter(isOpen).map((o) => [o.id, o]));
   return {
-    operations: found.order.map((o) => byId.get(o.id)!),
+    operations: found.order.map((o) => byId.get(o.id) ?? o),
     state: describeState(model, found.state, failed.op),
   };
 }
@@ -186,6 +208,16 @@ function whoDidWhat(model: AnyModel, o: Operation, client: string | undefined): 
   const text = describeOperation(model, o.op, o.value);
   const result = o.outcome === 'ok' ? '' : o.outcome === 'fail' ? ' → failed' : ' → unknown';
   return `process ${o.process}${client === undefined ? '' : ` (${client})`}  ${text}${result}`;
+}
+
+/** The name of a fault, and as much of its value as fits into `length` characters. */
+export function faultText({ name, detail }: HistoryFault, length: number): string {
+  const text = forPeople(`${name} ${detail}`.trim());
+  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
+}
+
+export function timeOfFault({ after, us }: HistoryFault, { format, unit }: Times): string {
+  return us === undefined ? `after ${after}` : `${format(us)} ${unit}`;
 }
 
 /** The time from invocation to completion, as text. */

@@ -3,7 +3,8 @@
  */
 import { hasReachesToProve, withProvedReaches } from './bad-model.ts';
 import { textOf } from './models/json-value.ts';
-import type { AnyModel, HindsightRules, Model } from './model.ts';
+import type { AnyModel, Model } from './model.ts';
+import type { HindsightRules } from './search-hints.ts';
 
 /** Objects of this model cannot start with this value. */
 export class BadFirstValue extends Error {

@@ -9,7 +9,8 @@ import { callWordsOf, quotedIfWords, valueInSentence, type CallWords, type Clien
 import type { Cause } from './cause.ts';
 import { contradictedBy } from './contradiction.ts';
 import { either, forPeople } from './for-people.ts';
-import type { AnyModel, WrongElement } from './model.ts';
+import type { AnyModel } from './model.ts';
+import type { WrongElement } from './history-rules.ts';
 import { isBuiltIn } from './models-by-name.ts';
 
 /** The facts about a wrong response. A check of a stream knows only the required fields. */

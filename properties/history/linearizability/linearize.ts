@@ -1,13 +1,18 @@
 /**
- * Finds a valid order of a history, to show it. (The search that decides keeps sets of states, not orders.)
- * Depth first, as in Wing and Gong ("Testing and verifying concurrent objects", 1993) and Lowe: operations
- * that return first are tried first, reads are placed as soon as they are legal, and dead ends are
- * remembered. It is meant for linearizable histories, where it rarely backtracks far.
+ * Looks for one valid order of a history. Such an order proves that the history is linearizable, and reports
+ * show it. If none is found, that proves nothing: `search.ts` refutes.
+ *
+ * The search is depth first, as in Wing and Gong ("Testing and verifying concurrent objects", 1993) and Lowe.
+ * Operations that return first are tried first, reads are placed as soon as they are legal, and dead ends are
+ * remembered. In a linearizable history it rarely backtracks far.
  */
-import { groupBy } from '../../map-entries.ts';
+import { addAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
+import { checkedStep, type Step } from './bad-model.ts';
 import { inHindsight } from './hindsight.ts';
 import { identityOf, type AnyModel } from './model.ts';
+import { OptionalWrites } from './optional-writes.ts';
+import { Placement } from './placement.ts';
 
 /** A valid order of operations. */
 export interface Linearization {
@@ -17,24 +22,217 @@ export interface Linearization {
   readonly state: unknown;
 }
 
-/** A node of the search, with the candidates that are still to be tried. */
+/** A node of the search. It tries the completed operations first, and then those of unknown result. */
 interface Frame {
   readonly state: unknown;
   /** The number of operations placed before the one that led here. */
   readonly placedBefore: number;
-  /** If the last step was an operation of unknown result: the state before it. */
-  readonly before: { readonly state: unknown } | null;
-  /** Completed operations first, then those of unknown result. */
-  readonly candidates: number[];
-  next: number;
-  withUnknown: boolean;
+  /** If the last step was an operation of unknown result: the state before it. Otherwise `null`. */
+  readonly before: unknown;
+  /** The priority of the last completed operation that was tried. */
+  tried: number;
+  /** The operations of unknown result that are still to be tried, last first; `null` until their turn. */
+  optional: number[] | null;
+}
+
+/** A node from which no order was found. */
+interface DeadEnd {
+  readonly identity: string | number;
+  /**
+   * The number of operations of unknown result that it had used. With fewer, the node is worth another visit.
+   */
+  readonly used: number;
+}
+
+/** The search backtracks over at most this many writes, so that the states of older ones can be freed. */
+const depthMax = 2_000;
+/** The search gives up at this many dead ends, which take about 100 MB. */
+const deadEndsMax = 1_000_000;
+
+export class OrderSearch {
+  /** The number of steps of the model so far. */
+  steps = 0;
+  readonly #model: AnyModel;
+  readonly #step: Step;
+  readonly #isThorough: boolean;
+  readonly #given: readonly Operation[];
+  /** The same operations, but those that are known to have taken effect are completed. */
+  readonly #operations: readonly Operation[];
+  readonly #isRead: Uint8Array;
+  /** Completed operations are tried in ascending order of this: by rank, and then by return. */
+  readonly #priority: Int32Array;
+  readonly #placement: Placement;
+  readonly #optional: OptionalWrites;
+  readonly #frames: Frame[];
+  /** By the hash of the placed operations. A collision can only make the search miss an order. */
+  #deadEnds = new Map<number, DeadEnd[]>();
+  /** The greatest number of returns that an order has explained, and the steps until then. */
+  #furthest = 0;
+  #stepsToFurthest = 0;
+
+  /**
+   * @param operations one component, without failed operations. An operation of unknown result that has a
+   *   value can only take effect with that result
+   * @param isThorough whether to visit a dead end again with as many, but other operations of unknown result
+   *   left. That rarely finds an order, and multiplies the work
+   */
+  constructor(model: AnyModel, operations: readonly Operation[], isThorough = false) {
+    const hindsight = inHindsight(model, model.foresee?.(operations, -1) ?? operations, true, -1);
+    const all = hindsight.operations;
+    this.#model = model;
+    this.#step = checkedStep(model);
+    this.#isThorough = isThorough;
+    this.#given = operations;
+    this.#operations = all;
+    this.#isRead = new Uint8Array(all.length);
+    all.forEach(({ op, value }, p) => (this.#isRead[p] = Number(model.readOnly?.(op, value) === true)));
+    const invoked = all.map((_, p) => p).sort((a, b) => all[a]!.invokedAt - all[b]!.invokedAt || a - b);
+    this.#placement = new Placement(all, invoked);
+    this.#priority = prioritiesOf(model, all, this.#placement.returns);
+    const unknown = invoked.filter((p) => all[p]!.outcome !== 'ok' && this.#isRead[p] === 0);
+    this.#optional = new OptionalWrites(model, hindsight, unknown, this.#placement);
+    this.#frames = [this.#enter(model.init(), 0, null)];
+  }
+
+  /** Whether there is nothing left to try. */
+  get isExhausted(): boolean {
+    return this.#frames.length === 0 || this.#deadEnds.size >= deadEndsMax;
+  }
+
+  /** When the first operation returned for which no order was found. Everything before is linearizable. */
+  get stuckAt(): number {
+    return this.#operations[this.#placement.returns[this.#furthest]!]!.completedAt;
+  }
+
+  /**
+   * Searches on from where the last call has stopped.
+   *
+   * @param stepsMax stops when `steps` exceeds this
+   * @param patience stops after this many steps that have explained no further return
+   * @returns `null` if no order was found
+   */
+  run(stepsMax: number, patience = Infinity): Linearization | null {
+    const placement = this.#placement;
+    const frames = this.#frames;
+    while (!this.isExhausted) {
+      const frame = frames[frames.length - 1]!;
+      if (placement.isComplete)
+        return { order: placement.order.map((p) => this.#given[p]!), state: frame.state };
+      if (placement.returned > this.#furthest) {
+        this.#furthest = placement.returned;
+        this.#stepsToFurthest = this.steps;
+      }
+      if (this.steps > stepsMax || this.steps - this.#stepsToFurthest > patience) return null;
+      const next = this.#advance(frame);
+      if (next === null) {
+        addAt(this.#deadEnds, this.#hash, {
+          identity: this.#identityOf(frame),
+          used: placement.optionalCount,
+        });
+        placement.takeBack(frame.placedBefore);
+        frames.pop();
+      } else if (frames.push(next) > 2 * depthMax) {
+        frames.splice(0, depthMax);
+        this.#deadEnds = new Map();
+      }
+    }
+    return null;
+  }
+
+  /** The next node, or `null` if all candidates have been tried. */
+  #advance(frame: Frame): Frame | null {
+    const placement = this.#placement;
+    for (let p = this.#nextCandidate(frame); p >= 0; p = this.#nextCandidate(frame)) {
+      const state = this.#after(frame.state, p);
+      if (state === null) continue;
+      const isOptional = frame.optional !== null;
+      if (isOptional && this.#isSame(state, frame.state)) continue;
+      // If `p` has the same effect without the operation of unknown result before it, that one is useless.
+      if (frame.before !== null && this.#isSame(this.#after(frame.before, p), state)) continue;
+      const placedBefore = placement.order.length;
+      placement.place(p);
+      const entered = this.#enter(state, placedBefore, isOptional ? frame.state : null);
+      if (!this.#isDeadEnd(entered)) return entered;
+      placement.takeBack(placedBefore);
+    }
+    return null;
+  }
+
+  /** −1: none is left. */
+  #nextCandidate(frame: Frame): number {
+    if (frame.optional === null) {
+      const priority = this.#priority;
+      let best = -1;
+      for (let p = this.#placement.firstOpen(); p >= 0; p = this.#placement.openAfter(p)) {
+        if (priority[p]! > frame.tried && (best < 0 || priority[p]! < priority[best]!)) best = p;
+      }
+      if (best >= 0) {
+        frame.tried = priority[best]!;
+        return best;
+      }
+      frame.optional = this.#optional.candidates().toReversed();
+    }
+    return frame.optional.pop() ?? -1;
+  }
+
+  /** Places all reads that are legal in the state, and makes its node. */
+  #enter(state: unknown, placedBefore: number, before: unknown): Frame {
+    const placement = this.#placement;
+    const placed = placement.order.length;
+    for (let p = placement.firstOpen(); p >= 0; p = placement.openAfter(p)) {
+      if (this.#isRead[p] === 1 && this.#isSame(this.#after(state, p), state)) placement.place(p);
+    }
+    const hasRead = placement.order.length > placed;
+    return { state, placedBefore, before: hasRead ? null : before, tried: -1, optional: null };
+  }
+
+  #after(state: unknown, p: number): unknown {
+    this.steps += 1;
+    const { op, value } = this.#operations[p]!;
+    return this.#step(state, op, value);
+  }
+
+  /** @param a `null` after an illegal step */
+  #isSame(a: unknown, b: unknown): boolean {
+    return a === b || (a !== null && identityOf(this.#model, a) === identityOf(this.#model, b));
+  }
+
+  #isDeadEnd(frame: Frame): boolean {
+    const known = this.#deadEnds.get(this.#hash);
+    if (known === undefined) return false;
+    const identity = this.#identityOf(frame);
+    return known.some((one) => one.identity === identity && one.used <= this.#placement.optionalCount);
+  }
+
+  get #hash(): number {
+    const { completedHash, optionalHash } = this.#placement;
+    return this.#isThorough ? completedHash ^ optionalHash : completedHash;
+  }
+
+  /** Together with the placed operations, this decides how the search goes on from a node. */
+  #identityOf({ state, before }: Frame): string | number {
+    const identity = identityOf(this.#model, state);
+    return before === null ? identity : JSON.stringify([identityOf(this.#model, before), identity]);
+  }
+}
+
+/** Operations without a rank go first. @param returns the completed operations, in order of return */
+function prioritiesOf(
+  model: AnyModel,
+  operations: readonly Operation[],
+  returns: readonly number[],
+): Int32Array {
+  const rankOf = (p: number): number => model.rank?.(operations[p]!.op, operations[p]!.value) ?? 0;
+  const sorted = model.rank === undefined ? returns : returns.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const priority = new Int32Array(operations.length);
+  sorted.forEach((p, i) => (priority[p] = i));
+  return priority;
 }
 
 /**
  * Finds a linearization of one component.
  *
- * @param operations without failed ones. An operation of unknown result that has a value can only take effect
- *   with that result
+ * @param operations as for `OrderSearch`
  * @param stepsMax the greatest number of steps of the model
  * @returns `null` if there is none, or none was found within the limit
  */
@@ -43,182 +241,8 @@ export function linearize(
   operations: readonly Operation[],
   stepsMax: number,
 ): Linearization | null {
-  const hindsight = inHindsight(model, model.foresee?.(operations, -1) ?? operations, true, -1);
-  /** The operations: those that are known to have taken effect are completed. */
-  const at = hindsight.operations;
-  const n = at.length;
-  const isDone = (p: number): boolean => at[p]!.outcome === 'ok';
-  const isRead = at.map((o) => model.readOnly?.(o.op, o.value) === true);
-  const positions = at.map((_, p) => p);
-  const invoked = positions.toSorted((a, b) => at[a]!.invokedAt - at[b]!.invokedAt || a - b);
-  /** Positions of completed operations in order of completion. The first `returned` of them are placed. */
-  const returns = positions.filter(isDone).sort((a, b) => at[a]!.completedAt - at[b]!.completedAt || a - b);
-  const returnOf = new Int32Array(n);
-  for (const [i, p] of returns.entries()) returnOf[p] = i;
-  let returned = 0;
-  /**
-   * Operations of unknown result in order of invocation, grouped into interchangeable ones. The first of a
-   * group is tried first.
-   */
-  const optional = groupBy(
-    invoked.filter((p) => !isDone(p) && !isRead[p]!),
-    (p) => JSON.stringify([hindsight.alike(p), at[p]!.value]),
-  );
-  /**
-   * Completed operations that are not placed, in order of invocation: a linked list, so that removed ones are
-   * easily restored.
-   */
-  const following = new Int32Array(n + 1);
-  const preceding = new Int32Array(n + 1);
-  const ring = n;
-  let last = ring;
-  for (const p of [...invoked.filter(isDone), ring]) {
-    following[last] = p;
-    preceding[p] = last;
-    last = p;
-  }
-
-  const order: number[] = [];
-  const isPlaced = new Uint8Array(n);
-  /** Placed operations that return after one that is not placed, and placed operations of unknown result. */
-  const ahead = new Set<number>();
-  const used = new Set<number>();
-  const deadEnds = new Set<string>();
-  let steps = 0;
-
-  const isSame = (a: unknown, b: unknown): boolean =>
-    a === b || identityOf(model, a) === identityOf(model, b);
-  const step = (state: unknown, p: number): unknown => {
-    steps += 1;
-    return model.step(state, at[p]!.op, at[p]!.value);
-  };
-
-  const place = (p: number): void => {
-    order.push(p);
-    isPlaced[p] = 1;
-    if (!isDone(p)) {
-      used.add(p);
-      return;
-    }
-    following[preceding[p]!] = following[p]!;
-    preceding[following[p]!] = preceding[p]!;
-    ahead.add(p);
-    for (; returned < returns.length; returned += 1) {
-      const first = returns[returned]!;
-      if (isPlaced[first] === 0) break;
-      ahead.delete(first);
-    }
-  };
-
-  /** Removes all placed operations except the first `count`. */
-  const takeBack = (count: number): void => {
-    const before = returned;
-    while (order.length > count) {
-      const p = order.pop()!;
-      isPlaced[p] = 0;
-      used.delete(p);
-      ahead.delete(p);
-      if (!isDone(p)) continue;
-      following[preceding[p]!] = p;
-      preceding[following[p]!] = p;
-      returned = Math.min(returned, returnOf[p]!);
-    }
-    for (const p of returns.slice(returned, before)) if (isPlaced[p] === 1) ahead.add(p);
-  };
-
-  /**
-   * The first return of an operation that is not placed. Operations that were invoked later cannot go before
-   * it.
-   */
-  const limit = (): number => at[returns[returned] ?? -1]?.completedAt ?? Infinity;
-
-  /** Completed operations that can go next, in order of invocation. Some of them may be placed meanwhile. */
-  function* open(): Generator<number> {
-    const until = limit();
-    for (let p = following[ring]!; p !== ring && at[p]!.invokedAt <= until; p = following[p]!) yield p;
-  }
-
-  /** Operations without a rank go first, in order of return. */
-  const rankOf = (p: number): number => model.rank?.(at[p]!.op, at[p]!.value) ?? 0;
-  const unknown = (): readonly number[] =>
-    [...optional.values()].flatMap((alike) => {
-      const p = alike.find((one) => isPlaced[one] === 0);
-      return p === undefined || at[p]!.invokedAt > limit() ? [] : [p];
-    });
-
-  /** A new node: places all legal reads, and lists the candidates for the next step. */
-  const enter = (state: unknown, placedBefore: number, before: Frame['before']): Frame => {
-    let absorbed = false;
-    let until: number;
-    do {
-      until = limit();
-      for (const p of open()) {
-        if (!isRead[p]!) continue;
-        const next = step(state, p);
-        if (next === null || !isSame(next, state)) continue;
-        place(p);
-        absorbed = true;
-      }
-      // More reads become possible only if the limit moved.
-    } while (until !== limit());
-    const candidates = [...open()].sort((a, b) => rankOf(a) - rankOf(b) || returnOf[a]! - returnOf[b]!);
-    return { state, placedBefore, before: absorbed ? null : before, candidates, next: 0, withUnknown: false };
-  };
-
-  /** Identifies what matters for the remaining search. */
-  const nameOf = ({ state, before }: Frame): string => {
-    const ascending = (set: ReadonlySet<number>): number[] => [...set].sort((a, b) => a - b);
-    const name = [returned, ascending(ahead), ascending(used), identityOf(model, state)];
-    return JSON.stringify([...name, before === null ? null : [identityOf(model, before.state)]]);
-  };
-
-  /**
-   * Whether `p` would be legal, and end in the same state, without the operation of unknown result before it.
-   * Then that one can be left out.
-   */
-  const isIdle = (before: unknown, p: number, state: unknown): boolean => {
-    const without = step(before, p);
-    return without !== null && isSame(without, state);
-  };
-
-  /** The next node, or `null` if all candidates have been tried. */
-  const advance = (frame: Frame): Frame | null => {
-    for (;;) {
-      if (frame.next === frame.candidates.length) {
-        if (frame.withUnknown) return null;
-        frame.withUnknown = true;
-        frame.candidates.push(...unknown());
-        continue;
-      }
-      const p = frame.candidates[frame.next]!;
-      frame.next += 1;
-      const state = step(frame.state, p);
-      if (state === null) continue;
-      if (!isDone(p) && isSame(state, frame.state)) continue;
-      if (frame.before !== null && isIdle(frame.before.state, p, state)) continue;
-      const placedBefore = order.length;
-      place(p);
-      const entered = enter(state, placedBefore, isDone(p) ? null : { state: frame.state });
-      if (deadEnds.size === 0 || !deadEnds.has(nameOf(entered))) return entered;
-      takeBack(placedBefore);
-    }
-  };
-
-  const frames = [enter(model.init(), 0, null)];
-  while (frames.length > 0) {
-    const frame = frames.at(-1)!;
-    if (returned === returns.length) {
-      return { order: order.map((p) => operations[p]!), state: frame.state };
-    }
-    if (steps > stepsMax) return null;
-    const next = advance(frame);
-    if (next !== null) {
-      frames.push(next);
-      continue;
-    }
-    deadEnds.add(nameOf(frame));
-    takeBack(frame.placedBefore);
-    frames.pop();
-  }
-  return null;
+  const quick = new OrderSearch(model, operations);
+  const found = quick.run(stepsMax);
+  if (found !== null || !quick.isExhausted) return found;
+  return new OrderSearch(model, operations, true).run(stepsMax - quick.steps);
 }

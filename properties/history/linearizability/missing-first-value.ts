@@ -4,13 +4,19 @@
  */
 import type { Operation } from '../history.ts';
 import { componentsOf } from './components.ts';
+import { decide } from './decide.ts';
 import { startingWith } from './first-value.ts';
 import type { AnyModel } from './model.ts';
 import { textOf } from './models/json-value.ts';
 import { search } from './search.ts';
+import { triesEveryState } from './techniques.ts';
+import { replacesState } from './window.ts';
 
 /** The greatest number of values to try. */
 const triesMax = 4;
+
+/** The operations of a history that is always searched. */
+const shortMax = 100;
 
 /** The greatest number of states to visit when finding those in which the wrong answer was tried. */
 const statesPerExplanationMax = 200_000;
@@ -25,12 +31,15 @@ export function missingFirstValue(
   model: AnyModel,
   whole: readonly Operation[],
   component: readonly Operation[],
+  failed: Operation,
   maxStates: number,
 ): unknown {
   const { firstValue } = model;
   if (firstValue === undefined) return undefined;
-  const without = { aim: false, hiding: false, hindsight: false };
-  const reported = search(model, component, Math.min(maxStates, statesPerExplanationMax), without);
+  // After such a write, the initial value has left hardly any trace, so a long search is not worth its time.
+  const isOverwritten = component.some((o) => o.completedAt < failed.invokedAt && replacesState(model, o));
+  if (isOverwritten && component.length > shortMax) return undefined;
+  const reported = search(model, component, Math.min(maxStates, statesPerExplanationMax), triesEveryState);
   if (reported.verdict !== 'violation') return undefined;
   const { op, value: answer } = component[reported.failed]!;
   const suggested = new Map<string, unknown>();
@@ -50,11 +59,8 @@ export function missingFirstValue(
 
 /** @param prepared see `Model.prepare` */
 function isLinearizable(model: AnyModel, prepared: readonly Operation[], maxStates: number): boolean {
-  let left = maxStates;
-  return componentsOf(model, prepared).every((component) => {
-    if (left < 1) return false;
-    const { verdict, states } = search(model, component.operations, left);
-    left -= states;
-    return verdict === 'ok';
-  });
+  const budget = { shortcuts: maxStates, fullSearch: maxStates };
+  return componentsOf(model, prepared).every(
+    ({ operations }) => decide(model, operations, budget).verdict === 'ok',
+  );
 }

@@ -8,6 +8,7 @@ import { canonicalJson } from './models/json-value.ts';
 import { linearize } from './linearize.ts';
 import { identityOf, type AnyModel } from './model.ts';
 import { monitorOf } from './monitors/monitor-of.ts';
+import { monitorRegister } from './monitors/register-monitor.ts';
 
 export interface OrderedStep {
   readonly operation: Operation;
@@ -49,7 +50,8 @@ function someOrder(
   stepsMax: number,
 ): readonly Operation[] | undefined {
   const monitored = monitorOf(model)?.(operations, stepsMax);
-  return monitored?.verdict === 'ok' ? monitored.order() : linearize(model, operations, stepsMax)?.order;
+  if (monitored?.verdict === 'ok') return monitored.order();
+  return (linearize(model, operations, stepsMax) ?? monitorRegister(model, operations))?.order;
 }
 
 /**

@@ -11,8 +11,11 @@ import type { Operation } from '../history.ts';
 import { hasReachesToProve, refuseContradiction } from './bad-model.ts';
 import { readWithWrongElement } from './element-proof.ts';
 import type { Linearization } from './linearize.ts';
-import type { AnyModel, WrongElement } from './model.ts';
+import type { AnyModel } from './model.ts';
+import type { WrongElement } from './history-rules.ts';
 import { search } from './search.ts';
+import { triesEveryState } from './techniques.ts';
+import { optional } from './window.ts';
 
 /** The remaining operations, and the one among them that fits no order. */
 export interface Reduced {
@@ -34,6 +37,8 @@ export interface Reduced {
    * confirms them.
    */
   readonly supposed: readonly unknown[];
+  /** A valid order of the history before `failed` returned, if one is known already. */
+  readonly order?: readonly Operation[] | undefined;
   /** The findings of a monitor, kept so that the explanation need not search for it. */
   readonly monitored?: { readonly element: WrongElement; readonly prefix: Linearization | null };
 }
@@ -108,12 +113,11 @@ export function reduce(
   /** All states in which it is tried. An optimised search tries only some of them. */
   const triedIn = (candidate: readonly Operation[]): Pick<Reduced, 'possible' | 'supposed'> | null => {
     const last = candidate.findIndex((o) => o.id === point.id);
-    const without = { aim: false, hiding: false, hindsight: false };
     const result = search(
       model,
       candidate,
       Math.min(budget, statesPerExplanationMax),
-      without,
+      triesEveryState,
       onProgress,
       last,
     );
@@ -224,11 +228,6 @@ function prefixAt(operations: readonly Operation[], last: Operation): readonly O
     if (o.invokedAt > last.completedAt) return [];
     return o.outcome === 'ok' && o.completedAt > last.completedAt ? [optional(o)] : [o];
   });
-}
-
-/** The operation as an optional one: it took effect with this result, or never. */
-function optional(operation: Operation): Operation {
-  return { ...operation, outcome: 'info', completedAt: Infinity };
 }
 
 function isRead(model: AnyModel, operation: Operation): boolean {

@@ -4,14 +4,12 @@
  * to which the operation leads.
  */
 import type { Action } from './action.ts';
-import { checkNext, checkReaches, checkState, checkUnchanged, hasReachesToProve } from './bad-model.ts';
+import { checkedStep, checkReaches, hasReachesToProve, type Step } from './bad-model.ts';
 import { identityOf, type AnyModel } from './model.ts';
 import { RecordTable } from './record-table.ts';
 
 /** Stands for a state that is known by identity, but was not reached yet. */
 const unmade = Symbol('unmade');
-/** The number of first states and steps in each table for which the model is checked for mistakes. */
-const lookedAt = 64;
 /** The number of states in which `reaches` of each operation is compared with `step`. */
 const looksMax = 4;
 
@@ -23,12 +21,12 @@ export class StateTable {
   #steps: RecordTable | null = null;
   #next: number[] = [];
   readonly #pair = new Int32Array(2);
-  #statesLookedAt = 0;
-  #stepsLookedAt = 0;
+  readonly #step: Step;
   readonly #isToProve: boolean;
 
   constructor(model: AnyModel) {
     this.#model = model;
+    this.#step = checkedStep(model);
     this.#isToProve = hasReachesToProve(model);
   }
 
@@ -42,10 +40,6 @@ export class StateTable {
   }
 
   idOf(state: unknown): number {
-    if (this.#statesLookedAt < lookedAt) {
-      this.#statesLookedAt += 1;
-      checkState(this.#model, state, 'step()');
-    }
     const id = this.named(identityOf(this.#model, state));
     if (this.#states[id] === unmade) this.#states[id] = state;
     return id;
@@ -96,18 +90,7 @@ export class StateTable {
   }
 
   #ask(state: number, action: Action): unknown {
-    const before = this.#states[state];
-    if (this.#stepsLookedAt === lookedAt || typeof before !== 'object') {
-      const next = this.#model.step(before, action.op, action.value);
-      if (next === undefined) checkNext(this.#model, next);
-      return next;
-    }
-    this.#stepsLookedAt += 1;
-    const identity = identityOf(this.#model, before);
-    const next = this.#model.step(before, action.op, action.value);
-    checkNext(this.#model, next);
-    checkUnchanged(this.#model, before, identity);
-    return next;
+    return this.#step(this.#states[state], action.op, action.value);
   }
 
   /** Whether state `a` covers state `b`. */

@@ -14,6 +14,9 @@ export const everyTechnique = {
 /** Switches for tests: without any one technique, a search must reach the same verdict. */
 export type Techniques = Readonly<typeof everyTechnique>;
 
+/** For explanations: with these techniques, a search would skip some states in which an operation fails. */
+export const triesEveryState: Partial<Techniques> = { aim: false, hiding: false, hindsight: false };
+
 export interface Bounds {
   /** The total work: visited configurations and their possible successors. */
   readonly maxStates: number;

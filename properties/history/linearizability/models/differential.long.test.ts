@@ -13,4 +13,5 @@ await import('./stack-search.test.ts');
 await import('./transactions-search.test.ts');
 await import('./unordered-queue-search.test.ts');
 await import('./versioned-register-search.test.ts');
+await import('../decide.test.ts');
 await import('../nondeterministic-search.test.ts');

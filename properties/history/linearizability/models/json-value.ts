@@ -47,6 +47,8 @@ export function textOf(value: unknown): string {
 
 /** Like `textOf`, but `NaN` and `Infinity` become `null`, because JSON has no such numbers. */
 export function canonicalJson(value: unknown): string {
+  // The most frequent cases, which need no JSON.
+  if (value === undefined || Number.isFinite(value)) return String(value);
   return JSON.stringify(canonical(value)) ?? 'undefined';
 }
 

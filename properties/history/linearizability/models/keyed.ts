@@ -45,8 +45,10 @@ export function demandFields(op: { readonly f: string }, ...fields: readonly str
 
 /** The problem with an operation of a register with `read`, `write` and `cas`; `null` if there is none. */
 export function demandWritten(op: { readonly f: string }): string | null {
-  if (op.f === 'write') return demandFields(op, 'value');
-  return op.f === 'cas' ? demandFields(op, 'from', 'to') : null;
+  // The fields are looked at first, because this runs several times for each operation.
+  const { value, from, to } = op as { readonly [name: string]: unknown };
+  if (op.f === 'write' && value === undefined) return demandFields(op, 'value');
+  return op.f === 'cas' && (from === undefined || to === undefined) ? demandFields(op, 'from', 'to') : null;
 }
 
 /** `null` cannot be put in, because it is the answer of an empty object. */

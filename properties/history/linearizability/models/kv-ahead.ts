@@ -4,7 +4,7 @@
  * get already tells now: the string must be a prefix of its answer, unless a put comes in between. And
  * strings that are no prefix of any answer are indistinguishable.
  */
-import { madeAt } from '../../../map-entries.ts';
+import { groupBy, madeAt } from '../../../map-entries.ts';
 import { countWhile } from '../../../count-while.ts';
 import type { Operation } from '../../history.ts';
 
@@ -63,10 +63,10 @@ const getsAsked = 3;
 export function foreseeTexts(operations: readonly Operation[], doubted: number): readonly Operation[] {
   const gets: Get[] = [];
   const anywhere = new Set<string>();
-  let unknown = 0;
+  const unknown: KvOp[] = [];
   operations.forEach(({ op, outcome, value, invokedAt, completedAt }, position) => {
     if ((op as KvOp).f !== 'get') {
-      if (outcome !== 'ok') unknown += 1;
+      if (outcome !== 'ok') unknown.push(op as KvOp);
     } else if (typeof value === 'string') {
       // The doubted answer is compared as well, so its text must be kept.
       anywhere.add(value);
@@ -75,15 +75,15 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
   });
   gets.sort((a, b) => a.invokedAt - b.invokedAt);
   // An explanation of a violation names the current string, as long as there are few possible ones.
-  const report = doubted >= 0 && unknown <= unknownWritesMax;
+  const report = doubted >= 0 && unknown.length <= unknownWritesMax;
   const texts = report ? null : [...anywhere].sort((a, b) => (a < b ? -1 : 1));
   const puts = new Puts(operations);
   const plain = new Ahead(null, texts);
-  let isSeen: ((op: KvOp) => boolean) | null = null;
+  const isSeen = sightings(anywhere, unknown);
   return operations.map((o) => {
     const op = o.op as KvOp;
     if (op.f === 'get') return o;
-    if (o.outcome !== 'ok' && !(isSeen ??= sightings(anywhere))(op)) {
+    if (o.outcome !== 'ok' && !isSeen(op)) {
       return { ...o, op: { ...op, useless: true } };
     }
     let shown: string | null = null;
@@ -93,7 +93,9 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
       if ((shown === null || get.text.length < shown.length) && !puts.mayComeBetween(o, get))
         shown = get.text;
     }
-    return { ...o, op: { ...op, ahead: shown === null ? plain : new Ahead(shown, texts) } };
+    // A spread with a further field takes several times as long as these copies.
+    const ahead = shown === null ? plain : new Ahead(shown, texts);
+    return Object.assign({}, o, { op: Object.assign({}, op, { ahead }) });
   });
 }
 
@@ -101,11 +103,21 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
  * A test whether a get shows the text of a write. A write of unknown result that no get shows can be left
  * out: nothing reads it before the next put.
  */
-function sightings(anywhere: ReadonlySet<string>): (op: KvOp) => boolean {
-  const sorted = [...anywhere].sort((a, b) => (a < b ? -1 : 1));
-  const longest = sorted.filter((text, i) => !(sorted[i + 1]?.startsWith(text) ?? false));
-  return ({ f, value }) =>
-    longest.some((text) => (f === 'put' ? text.startsWith(value!) : text.includes(value!)));
+function sightings(anywhere: ReadonlySet<string>, writes: readonly KvOp[]): (op: KvOp) => boolean {
+  const seen = new Set<KvOp>();
+  // Each text is read once, whatever the number of writes: a write is looked up by its first characters.
+  const length = writes.reduce((least, { value = '' }) => Math.min(least, value.length || least), Infinity);
+  const byStart = groupBy(writes, ({ value = '' }) => value.slice(0, length));
+  const firstCodes = new Set(writes.map(({ value = '' }) => value.charCodeAt(0)));
+  const sorted = writes.length === 0 ? [] : [...anywhere].sort((a, b) => (a < b ? -1 : 1));
+  for (const text of sorted.filter((one, i) => !(sorted[i + 1]?.startsWith(one) ?? false))) {
+    for (let at = 0; at + length <= text.length; at += 1) {
+      if (!firstCodes.has(text.charCodeAt(at))) continue;
+      for (const write of byStart.get(text.slice(at, at + length)) ?? [])
+        if ((at === 0 || write.f !== 'put') && text.startsWith(write.value ?? '', at)) seen.add(write);
+    }
+  }
+  return (op) => (op.value === '' ? anywhere.size > 0 : seen.has(op));
 }
 
 /**

@@ -54,7 +54,7 @@ export const kv: Model<KvState, KvOp, KvValue> = {
   },
 
   identity: (text) => text,
-  readOnly: (op) => op.f === 'get',
+  readOnly: (op) => op.f === 'get' || op.useless === true,
   // State 0 allows only continuations that every other string allows.
   covers: (a, b) => a === b || b === 0,
   foresee: foreseeTexts,

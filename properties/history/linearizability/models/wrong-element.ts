@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
-import type { WrongElement } from '../model.ts';
+import type { WrongElement } from '../history-rules.ts';
 import { shownValue, textOf } from './json-value.ts';
 import { shownElements } from './set-counted.ts';
 

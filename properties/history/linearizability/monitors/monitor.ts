@@ -6,7 +6,7 @@
  * monitoring", 2025). The monitor of etcd orders most writes by their revisions, and searches for the rest.
  */
 import type { Operation } from '../../history.ts';
-import type { WrongElement } from '../model.ts';
+import type { WrongElement } from '../history-rules.ts';
 
 /**
  * Decides one component exactly. Returns `null` for a history that only the general search can decide.

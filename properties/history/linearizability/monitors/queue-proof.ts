@@ -1,7 +1,7 @@
 /** Says why a sweep over a queue's history has stopped, and selects the operations that prove it. */
 import type { Operation } from '../../history.ts';
 import { counted } from '../for-people.ts';
-import type { WrongElement } from '../model.ts';
+import type { WrongElement } from '../history-rules.ts';
 import { isSameValue, shownValue } from '../models/json-value.ts';
 import { shownElements } from '../models/set-counted.ts';
 import { alsoLost } from '../models/wrong-element.ts';

@@ -1,6 +1,6 @@
 /** Says what is wrong with a read of a set, and selects the operations that prove it. */
 import type { Operation } from '../../history.ts';
-import type { LostElement } from '../model.ts';
+import type { LostElement } from '../history-rules.ts';
 import { isSameValue, shownValue } from '../models/json-value.ts';
 import { alsoLost } from '../models/wrong-element.ts';
 import { elementOf, isNamed, type Proof } from './monitor.ts';

@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { hasGrounds } from './grounds.ts';
+import type { AnyModel } from './model.ts';
+import { modelNamed } from './models-by-name.ts';
+
+const own = (init: unknown, step: (state: any, op: any, value: any) => unknown): AnyModel => ({
+  name: 'own',
+  init: () => init,
+  step,
+});
+const register = own({ now: null }, (state, op, value) =>
+  op.f === 'write' ? { now: op.value } : value === undefined || value === state.now ? state : null,
+);
+const write = { f: 'write', value: 1 };
+
+/** Each call is a request and its response. */
+const histories: [string, AnyModel, [unknown, unknown][], boolean][] = [
+  [
+    'only writes',
+    register,
+    [
+      [write, null],
+      [write, 1],
+    ],
+    false,
+  ],
+  [
+    'a read of nothing, and then a write',
+    register,
+    [
+      [{ f: 'read' }, null],
+      [write, null],
+    ],
+    true,
+  ],
+  [
+    'a rising clock',
+    own(0, (now, _, time) => (time < now ? null : time)),
+    [
+      ['now', 5],
+      ['now', 6],
+    ],
+    true,
+  ],
+  [
+    'a quota that is used up',
+    own(0, (used) => (used < 100 ? used + 1 : null)),
+    Array.from({ length: 100 }, () => ['take', null]),
+    true,
+  ],
+  [
+    'a model that throws for an order that cannot occur',
+    own({}, (lists, op) => (op === 'create' ? { a: [] } : { a: [...lists.a, 1] })),
+    [
+      ['create', null],
+      ['push', null],
+    ],
+    true,
+  ],
+  [
+    'an empty range of etcd',
+    modelNamed('etcd'),
+    [
+      [
+        { f: 'range', key: 'a' },
+        { revision: 1, count: 0, kvs: [] },
+      ],
+    ],
+    true,
+  ],
+  ['only refusals', modelNamed('register'), [[{ f: 'get', key: 'a' }, { error: 'busy' }]], false],
+  [
+    'responses without fields',
+    modelNamed('versioned-register'),
+    [
+      [write, {}],
+      [{ f: 'read' }, {}],
+    ],
+    false,
+  ],
+];
+
+test.each(histories)('%s', (_, model, calls, expected) => {
+  const operations = calls.map(([op, value], id) => ({
+    id,
+    process: 0,
+    op,
+    value,
+    outcome: 'ok' as const,
+    invokedAt: 2 * id,
+    completedAt: 2 * id + 1,
+    place: 0,
+  }));
+  expect(hasGrounds(model, operations)).toBe(expected);
+});
