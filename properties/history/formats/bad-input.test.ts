@@ -224,11 +224,11 @@ describe('input beyond a limit is refused', () => {
     expect(refusal(text)).toMatchObject({ code: 'NESTED_TOO_DEEP', at });
   });
 
-  test('a million pending operations, at 200,000', () => {
+  test('more than a million pending operations', () => {
     function* pending(): Iterable<string> {
-      for (let i = 0; i < 1_000_000; i += 1) yield `{"type":"invoke","process":${i},"f":"read"}\n`;
+      for (let i = 0; i < 2_000_000; i += 1) yield `{"type":"invoke","process":${i},"f":"read"}\n`;
     }
-    expect(refusal(pending())).toMatchObject({ code: 'TOO_MANY_PENDING', at: '200001:1' });
+    expect(refusal(pending())).toMatchObject({ code: 'TOO_MANY_PENDING', at: '1000001:1' });
   });
 
   test('too many unknown results, because they count as pending', () => {

@@ -5,6 +5,8 @@
 import type { EdnForm } from './edn-forms.ts';
 import { readEdnValue } from './edn-values.ts';
 import { HistoryError, quoted } from './history-error.ts';
+import type { SaidEvent } from './history-event.ts';
+import { nemesisEvent } from './nemesis-events.ts';
 
 /**
  * The needed entries of an event, by the names of their keywords. `error` is `true` if the event has an
@@ -17,21 +19,19 @@ const needed = new Set(['process', 'type', 'f', 'value', 'key', 'op', 'answer', 
 /**
  * Reads a form that must be a map with keywords as keys, tagged (`#jepsen.history.Op{…}`) or not.
  *
- * @returns `null` for an event of the nemesis
  * @throws HistoryError BAD_EDN if a needed entry cannot be parsed, BAD_EVENT if the form is no such map
  */
-export function entriesOf(form: EdnForm): EdnEvent | null {
+export function entriesOf(form: EdnForm): EdnEvent {
   const { text, place, bounds, errors } = form;
   if (bounds.length === 0) {
     throw new HistoryError(
       'BAD_EVENT',
       place,
       `an event is a map such as {:process 0, :type :invoke, :f :read, :value nil}; this is ${quoted(text)}`,
-      'leave only events in the file',
+      'write each event as such a map, and begin other lines with a semicolon',
     );
   }
   const parts = partsOf(form);
-  if (isOfNemesis(parts)) return null;
   // An error after the last key or value concerns the whole map, such as a key without a value.
   const wholeError = errors?.get(parts.length);
   if (wholeError !== undefined) throw wholeError;
@@ -66,10 +66,14 @@ function partsOf({ text, bounds }: EdnForm): readonly string[] {
   return parts;
 }
 
-/** `:process` may stand at an odd position here, because a value such as `#<Thread main>` has two parts. */
-function isOfNemesis(parts: readonly string[]): boolean {
-  const at = parts.indexOf(':process');
-  return at >= 0 && (parts[at + 1] === ':nemesis' || parts[at + 1] === '"nemesis"');
+/** `null` if the event is not of the nemesis. */
+export function faultIn(form: EdnForm): SaidEvent | null {
+  if (!form.text.includes('nemesis')) return null;
+  const parts = partsOf(form);
+  // A key may stand at an odd position here, because a value such as `#<Thread main>` has two parts.
+  const after = (key: string): string => (parts.includes(key) ? (parts[parts.indexOf(key) + 1] ?? '') : '');
+  if (after(':process') !== ':nemesis' && after(':process') !== '"nemesis"') return null;
+  return nemesisEvent(after(':f'), after(':value'), Number.parseFloat(after(':time')) / 1000, form.place);
 }
 
 function nameOfKey({ place, errors }: EdnForm, parts: readonly string[], at: number): string {

@@ -1,13 +1,13 @@
 /**
  * Events of Jepsen's histories in EDN, and of Porcupine's key–value text, which uses similar maps:
  * `{:process 0, :type :invoke, :f :write, :value 3, :time 1820000, :index 4}`. `:time` is in nanoseconds.
- * Events of the nemesis and unknown entries are skipped without being parsed. The writer of this package adds
+ * The values of the nemesis and unknown entries are not parsed. The writer of this package adds
  * `:op` and `:answer` where `:value` is not enough, and `:also` with facts that only a simulated system
  * knows.
  */
 import { isSteps } from '../linearizability/models/transaction-steps.ts';
 import type { EdnForm } from './edn-forms.ts';
-import { entriesOf, type EdnEvent } from './edn-entries.ts';
+import { entriesOf, faultIn, type EdnEvent } from './edn-entries.ts';
 import { HistoryError, quoted } from './history-error.ts';
 import { alsoKnown, type EventType, type SaidEvent } from './history-event.ts';
 import { camelCase, withoutColon } from './meaning.ts';
@@ -15,10 +15,11 @@ import { camelCase, withoutColon } from './meaning.ts';
 /** The valid types. */
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info'];
 
-/** @returns `null` for an event that is not a client's. @throws HistoryError BAD_EDN, BAD_EVENT */
+/** @returns `null` for a remark of a process that is no client. @throws HistoryError BAD_EDN, BAD_EVENT */
 export function readEdn(form: EdnForm): SaidEvent | null {
+  const fault = faultIn(form);
+  if (fault !== null) return fault;
   const event = entriesOf(form);
-  if (event === null) return null;
   const bad = (what: string, next: string): HistoryError =>
     new HistoryError('BAD_EVENT', form.place, what, next);
   const need = (name: string): unknown => {

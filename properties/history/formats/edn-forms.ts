@@ -9,7 +9,9 @@
  * return any of it. So an error inside an event is not thrown while the brackets still match. It is handed
  * over with the event, and counts only if that part of the event is needed.
  */
-import { HistoryError, quoted, type TextPlace } from './history-error.ts';
+import { FlatEvents } from './edn-flat-events.ts';
+import { cutAdvice, HistoryError, quoted, type TextPlace } from './history-error.ts';
+import type { SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
 
 /** One form and its position. */
@@ -24,6 +26,9 @@ export interface EdnForm {
   /** The first error in each key or value of that map, by its position from 0. */
   readonly errors: ReadonlyMap<number, HistoryError> | null;
 }
+
+/** A form, or a usual event, which needs no second pass. */
+export type EdnPart = EdnForm | SaidEvent;
 
 /** An open bracket, or the top level: the number of forms in it, and the marks before the next one. */
 interface Frame {
@@ -44,6 +49,8 @@ const ends = new Uint8Array(128);
 for (const c of `${spaces}()[]{}";`) ends[c.charCodeAt(0)] = 1;
 /** Integers with more digits may be beyond 2^53. */
 const safeDigits = 15;
+/** A usual event has at most this many brackets inside one another. */
+const flatNesting = 5;
 const escapes = 'trnbf\\"u';
 /** The number of characters of a comment that are reported. */
 const commentMax = 200;
@@ -69,7 +76,8 @@ export class EdnForms {
   #tokenFrom = 0;
   /** The bracket around all events, if there is one. */
   #outer: { readonly closer: string; readonly place: TextPlace; closed: boolean } | null = null;
-  #forms: EdnForm[] = [];
+  #forms: EdnPart[] = [];
+  readonly #flat = new FlatEvents();
   #any = false;
   /** Otherwise the text is one value, which may be a vector, or a map with strings as keys. */
   #readsEvents = true;
@@ -80,15 +88,18 @@ export class EdnForms {
   }
 
   /** @throws HistoryError BAD_EDN, NESTED_TOO_DEEP, EVENT_TOO_LONG */
-  push(chunk: string): readonly EdnForm[] {
+  push(chunk: string): readonly EdnPart[] {
     this.#text += chunk;
-    while (this.#at < this.#text.length) this.#step(this.#text[this.#at]!);
+    while (this.#at < this.#text.length) {
+      const c = this.#text[this.#at]!;
+      if (c !== '{' || !this.#tookFlatEvent()) this.#step(c);
+    }
     this.#drop();
     return this.#taken();
   }
 
   /** The last form, if no bracket ended it. @throws HistoryError CUT_HISTORY, BAD_EDN */
-  end(): readonly EdnForm[] {
+  end(): readonly EdnPart[] {
     if (this.#mode === 'token' || this.#mode === 'character') this.#endToken();
     const inside = this.#stack.at(-1);
     if (this.#mode === 'string' || this.#mode === 'escape') {
@@ -111,10 +122,22 @@ export class EdnForms {
     scanner.#text = text;
     while (scanner.#at < text.length && scanner.#forms.length === 0) scanner.#step(text[scanner.#at]!);
     const [form] = scanner.#forms.length > 0 ? scanner.#forms : scanner.end();
-    return form === undefined ? null : { form, length: scanner.#at };
+    return form !== undefined && 'text' in form ? { form, length: scanner.#at } : null;
   }
 
-  #taken(): readonly EdnForm[] {
+  /** Reads a usual event, if one begins here. */
+  #tookFlatEvent(): boolean {
+    if (this.#mode !== 'between' || this.#from >= 0 || this.#outer?.closed === true) return false;
+    if (this.#limits.nesting < flatNesting) return false;
+    const event = this.#flat.read(this.#text, this.#at, this.#here());
+    if (event === null || this.#flat.end - this.#at > this.#limits.eventChars) return false;
+    this.#any = true;
+    this.#at = this.#flat.end;
+    this.#forms.push(event);
+    return true;
+  }
+
+  #taken(): readonly EdnPart[] {
     const forms = this.#forms;
     this.#forms = [];
     return forms;
@@ -408,8 +431,7 @@ export class EdnForms {
   }
 
   #cut(what: string, place: TextPlace): HistoryError {
-    const next = 'remove the event that is not whole, if the file was cut; or record again';
-    return new HistoryError('CUT_HISTORY', place, `the text ends inside ${what} that began here`, next);
+    return new HistoryError('CUT_HISTORY', place, `the text ends inside ${what} that began here`, cutAdvice);
   }
 }
 

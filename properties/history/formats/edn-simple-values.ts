@@ -1,42 +1,152 @@
 /**
  * Reads the values that nearly all events have, such as `3`, `nil`, `:read` or `[7 [1 2]]`. The general EDN
- * parser takes several times as long for them, and a history has hundreds of thousands.
+ * parser takes many times as long for them, and a history has millions.
  */
+import { inSetOrder } from './set-order.ts';
 
-/** A bracket, or an atom that has one spelling. Integers of up to 15 digits are exact in a double. */
-const token =
-  /[ ,\t\r\n]*(\[|#\{|[\]}]|"[^"\\]*"|(?:-?[1-9]\d{0,14}|0|nil|true|false|:[\w-]+)(?![^ ,\t\r\n\]}]))/y;
 /** Deeper values go to the general parser, whose scanner enforces the limit of nesting. */
 const depthMax = 4;
+/** Integers of up to this many digits are exact in a double. */
+const digitsMax = 15;
 
-interface OpenList {
-  readonly items: unknown[];
-  readonly closer: string;
-}
+const code = (character: string): number => character.charCodeAt(0);
+const quote = code('"');
+const backslash = code('\\');
+const colon = code(':');
+const minus = code('-');
+const zero = code('0');
+const hash = code('#');
+const lineEnd = code('\n');
+const vectorStart = code('[');
+const vectorEnd = code(']');
+const mapStart = code('{');
+const mapEnd = code('}');
 
-/** @returns the same plain data as the general parser; `undefined` if the text is not such a value */
-export function simpleValue(text: string): unknown {
-  const open: OpenList[] = [];
-  token.lastIndex = 0;
-  for (let found = token.exec(text); found !== null; found = token.exec(text)) {
-    const word = found[1]!;
-    if (word === '[' || word === '#{') {
-      if (open.length === depthMax) return undefined;
-      open.push({ items: [], closer: word === '[' ? ']' : '}' });
-      continue;
+const space = 1;
+const letter = 2;
+const closer = 3;
+const kinds = new Uint8Array(128);
+for (const c of ' ,\t\r') kinds[code(c)] = space;
+for (const c of ']}\n') kinds[code(c)] = closer;
+for (let c = 0; c < kinds.length; c += 1) if (/[\w-]/.test(String.fromCharCode(c))) kinds[c] = letter;
+
+const constants = [
+  ['nil', null],
+  ['true', true],
+  ['false', false],
+] as const;
+
+/** Reads values that stand on one line, and have only one spelling. `undefined` stands for any other. */
+export class SimpleScanner {
+  text = '';
+  at = 0;
+
+  /** Moves past spaces. @returns the code of the next character; −1 at the end */
+  peek(): number {
+    const { text } = this;
+    for (let { at } = this; at < text.length; at += 1) {
+      const next = text.charCodeAt(at);
+      if (next < kinds.length && kinds[next] === space) continue;
+      this.at = at;
+      return next;
     }
-    const isCloser = word === ']' || word === '}';
-    if (isCloser && open.at(-1)?.closer !== word) return undefined;
-    const value = isCloser ? open.pop()!.items : atomOf(word);
-    if (open.length === 0) return token.lastIndex === text.length ? value : undefined;
-    open.at(-1)!.items.push(value);
+    this.at = text.length;
+    return -1;
   }
-  return undefined;
+
+  /** Moves past the closing brace of a map, if that comes next. */
+  leavesMap(): boolean {
+    if (this.peek() !== mapEnd) return false;
+    this.at += 1;
+    return true;
+  }
+
+  /** The same plain data as the general parser gives. */
+  value(depth = 0): unknown {
+    const first = this.peek();
+    if (first === colon) {
+      const from = this.at;
+      return this.skipKeyword() ? this.text.slice(from, this.at) : undefined;
+    }
+    if (first === minus || (first >= zero && first <= zero + 9)) return this.#integer();
+    if (first === quote) return this.#string();
+    if (first === vectorStart) return this.#items(1, vectorEnd, depth);
+    if (first === hash && this.text.charCodeAt(this.at + 1) === mapStart) {
+      const items = this.#items(2, mapEnd, depth);
+      return items && inSetOrder(items);
+    }
+    for (const [word, value] of constants) {
+      if (!this.text.startsWith(word, this.at)) continue;
+      this.at += word.length;
+      return this.#isAtEnd() ? value : undefined;
+    }
+    return undefined;
+  }
+
+  /** @returns whether a simple keyword was there */
+  skipKeyword(): boolean {
+    const { text, at: from } = this;
+    if (text.charCodeAt(from) !== colon) return false;
+    let at = from + 1;
+    while (at < text.length && kinds[text.charCodeAt(at)] === letter) at += 1;
+    this.at = at;
+    return at > from + 1 && this.#isAtEnd();
+  }
+
+  #integer(): number | undefined {
+    const { text } = this;
+    const isNegative = text.charCodeAt(this.at) === minus;
+    const from = this.at + Number(isNegative);
+    let at = from;
+    let size = 0;
+    for (; at < text.length; at += 1) {
+      const digit = text.charCodeAt(at) - zero;
+      if (digit < 0 || digit > 9) break;
+      size = size * 10 + digit;
+    }
+    this.at = at;
+    const hasOtherSpelling = text.charCodeAt(from) === zero && (isNegative || at > from + 1);
+    if (at === from || at - from > digitsMax || hasOtherSpelling || !this.#isAtEnd()) return undefined;
+    return isNegative ? -size : size;
+  }
+
+  #string(): string | undefined {
+    const { text, at: from } = this;
+    for (let at = from + 1; at < text.length; at += 1) {
+      const next = text.charCodeAt(at);
+      if (next === backslash || next === lineEnd) return undefined;
+      if (next !== quote) continue;
+      this.at = at + 1;
+      return text.slice(from + 1, at);
+    }
+    return undefined;
+  }
+
+  #items(openerLength: number, end: number, depth: number): unknown[] | undefined {
+    if (depth === depthMax) return undefined;
+    this.at += openerLength;
+    const items: unknown[] = [];
+    while (this.peek() !== end) {
+      const item = this.value(depth + 1);
+      if (item === undefined) return undefined;
+      items.push(item);
+    }
+    this.at += 1;
+    return items;
+  }
+
+  /** Whether an atom ends here. */
+  #isAtEnd(): boolean {
+    if (this.at === this.text.length) return true;
+    const kind = kinds[this.text.charCodeAt(this.at)];
+    return kind === space || kind === closer;
+  }
 }
 
-function atomOf(word: string): unknown {
-  if (word[0] === ':') return word;
-  if (word[0] === '"') return word.slice(1, -1);
-  if (word === 'nil') return null;
-  return word === 'true' || word === 'false' ? word === 'true' : Number(word);
+/** @returns the same plain data as the general parser; `undefined` if the text is not a simple value */
+export function simpleValue(text: string): unknown {
+  const scanner = new SimpleScanner();
+  scanner.text = text;
+  const value = scanner.value();
+  return scanner.at === text.length ? value : undefined;
 }

@@ -1,13 +1,14 @@
 /**
  * Converts EDN values to plain data, and back. A keyword `:a` becomes the string `:a`, a symbol its name
- * after a quote (`'a`), a character a string, a set an array, and a tagged value its content. An integer
- * beyond the range of a double becomes a string of its digits with an N, so that different integers stay
- * different.
+ * after a quote (`'a`), a character a string, a set a sorted array, and a tagged value its content. An
+ * integer beyond the range of a double becomes a string of its digits with an N, so that different integers
+ * stay different.
  */
 import { parseEDNString } from 'edn-data';
 import { simpleValue } from './edn-simple-values.ts';
 import { HistoryError, quoted, type TextPlace } from './history-error.ts';
 import { checkPlain } from './plain-data.ts';
+import { inSetOrder } from './set-order.ts';
 
 /** A parsed form, as `edn-data` returns it. */
 type Parsed =
@@ -40,7 +41,7 @@ function parsed(text: string, place: TextPlace): Parsed {
       'BAD_EDN',
       place,
       `this event cannot be read: ${(error as Error).message}`,
-      'correct it, or remove it',
+      'correct it',
     );
   }
 }
@@ -59,12 +60,14 @@ function plain(value: Parsed, place: TextPlace): unknown {
   if (isVector(value)) return value.map((item) => plain(item, place));
   if (value instanceof Date) return Number.isNaN(value.getTime()) ? 'invalid date' : value.toISOString();
   if ('map' in value) return record(value.map, place);
-  if ('set' in value) return value.set.map((item) => plain(item, place));
+  if ('set' in value) return inSetOrder(value.set.map((item) => plain(item, place)));
   if ('list' in value) return value.list.map((item) => plain(item, place));
   if ('key' in value) return `:${value.key}`;
   if ('sym' in value) return `'${value.sym}`;
   if ('char' in value) return value.char;
-  return plain(value.val, place);
+  const content = plain(value.val, place);
+  // The digits of a UUID may be written in either case.
+  return value.tag === 'uuid' && typeof content === 'string' ? content.toLowerCase() : content;
 }
 
 /**

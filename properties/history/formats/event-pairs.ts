@@ -3,11 +3,13 @@
  * open operation of its process. An operation that ended `info` may take effect at any later time, but its
  * process may continue (in Jepsen it never does: a new process replaces it).
  */
+import type { HistoryFault } from '../history-fault.ts';
 import type { Operation } from '../history.ts';
 import { HistoryError, type HistoryErrorCode, type TextPlace } from './history-error.ts';
 import type { HistoryEvent, SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
 import { answerOf, mayHaveCompared, opOf, withoutColon, type ParsedRequest } from './meaning.ts';
+import { FaultList } from './nemesis-events.ts';
 import { ProcessNumbers } from './process-numbers.ts';
 import { ShapeFinder } from './shape-finder.ts';
 import { bare, type ValueShape } from './value-shape.ts';
@@ -35,6 +37,7 @@ export class EventPairs {
   /** Ids of whole operations. */
   readonly #ids = new Set<number>();
   readonly #finder = new ShapeFinder();
+  readonly #faults = new FaultList();
   #operations = 0;
   #unknown = 0;
   #at = 0;
@@ -55,6 +58,10 @@ export class EventPairs {
   /** The number of operations so far. */
   get operations(): number {
     return this.#operations;
+  }
+
+  get faults(): readonly HistoryFault[] {
+    return this.#faults.faults;
   }
 
   /** How values have been taken apart so far. */
@@ -95,9 +102,11 @@ export class EventPairs {
   }
 
   #event(said: SaidEvent, events: HistoryEvent[]): void {
+    if (said.isOfNemesis === true) return this.#faults.add(said, this.#at);
     const process = this.#processes.of(said.process);
-    // A named process that reports something without an invocation is not a client.
-    if (typeof said.process === 'string' && said.type === 'info' && !this.#open.has(process)) return;
+    // A named process that reports something without an invocation is not a client, but another nemesis.
+    if (typeof said.process === 'string' && said.type === 'info' && !this.#open.has(process))
+      return this.#faults.add(said, this.#at);
     this.#checkIndex(said);
     this.#at += 1;
     this.#remember(said.place);
@@ -128,18 +137,16 @@ export class EventPairs {
     const shape = this.#shapeOf(said);
     this.#isKeyed ||= shape.keyed;
     this.#isVersioned ||= shape.versioned;
-    const op = opOf(said, shape, (what) => at('BAD_EVENT', place, what, 'correct it, or remove the event'));
+    const op = opOf(said, shape);
     this.#open.set(process, { id, f, op, value: said.value, shape, line: place.line });
     this.#checkPending(place);
-    return {
-      type: 'invoke',
-      id,
-      process,
-      op,
-      at: this.#at,
-      ...(us !== undefined && { us }),
-      ...(said.also !== undefined && { also: said.also }),
-    };
+    // Literals without a spread are several times faster.
+    const type = 'invoke';
+    const event: HistoryEvent =
+      us === undefined
+        ? { type, id, process, op, at: this.#at }
+        : { type, id, process, op, at: this.#at, us };
+    return said.also === undefined ? event : { ...event, also: said.also };
   }
 
   /** If an event contains the operation or the key itself, values are not wrapped. */
@@ -176,15 +183,13 @@ export class EventPairs {
     this.#open.delete(process);
     const type = said.type as Ending['type'];
     if (type === 'info') this.#countUnknown(place);
-    return {
-      type,
-      id: open.id,
-      process,
-      value: type === 'ok' ? answerOf(open, said) : undefined,
-      at: this.#at,
-      ...(mayHaveCompared(open, said) && this.#failedCas()),
-      ...(us !== undefined && { us }),
-    };
+    const { id } = open;
+    const value = type === 'ok' ? answerOf(open, said) : undefined;
+    const event =
+      us === undefined
+        ? { type, id, process, value, at: this.#at }
+        : { type, id, process, value, at: this.#at, us };
+    return mayHaveCompared(open, said) ? Object.assign(event, this.#failedCas()) : event;
   }
 
   /** Ids must ascend, so duplicates are found without storing all ids. */

@@ -82,3 +82,8 @@ const quotedMax = 60;
 export function quoted(text: string): string {
   return JSON.stringify(text.length > quotedMax ? `${text.slice(0, quotedMax - 1)}…` : text);
 }
+
+/**
+ * For a text that ends inside an event. To drop an event could change the verdict, so nothing advises that.
+ */
+export const cutAdvice = 'complete that event, or get the whole file if it was cut';

@@ -98,7 +98,7 @@ export interface SaidEvent {
   /** The content of `:value`; `undefined` if there is none. */
   readonly value: unknown;
   /** The key of the object, if the event contains it. */
-  readonly key?: string | number;
+  readonly key?: string | number | undefined;
   /** The whole operation, if the event contains it. */
   readonly op?: unknown;
   /** Further fields of the request, beside `f`, `key` and `value`. */
@@ -112,8 +112,12 @@ export interface SaidEvent {
   /** The id of the operation, if the file has ids. */
   readonly id?: number;
   /** The number of the event, if the file has numbers. */
-  readonly index?: number;
-  readonly us?: number;
+  readonly index?: number | undefined;
+  readonly us?: number | undefined;
   readonly also?: AlsoKnown;
+  /** Whether it reports a fault. Its `value` is then a text. */
+  readonly isOfNemesis?: true;
+  /** Jepsen records an action of the nemesis twice: when it begins, and with its result. */
+  readonly isRecordedTwice?: boolean;
   readonly place: TextPlace;
 }

@@ -4,6 +4,7 @@
  * whether values have keys does it keep more (`shape-finder.ts`).
  */
 import { checkNotNegative } from '../../../core/text/bad-option.ts';
+import type { HistoryFault } from '../history-fault.ts';
 import type { Operation } from '../history.ts';
 import { readEdn } from './edn-events.ts';
 import { EdnForms } from './edn-forms.ts';
@@ -121,6 +122,14 @@ export class HistoryReader {
    */
   lineOf(number: number): number | undefined {
     return this.#pairs.lineOf(number);
+  }
+
+  /**
+   * The actions of the nemesis so far. Whole operations have no place among them, so they have none.
+   * @internal
+   */
+  get faults(): readonly HistoryFault[] {
+    return this.#first === 'operation' ? [] : this.#pairs.faults;
   }
 
   /** The model that the history names; `null` if it names none. */
@@ -267,8 +276,9 @@ export class HistoryReader {
     const events: HistoryEvent[] = [];
     for (const one of said) {
       const kind = 'operation' in one ? 'operation' : 'event';
-      this.#first ??= kind;
-      if (kind !== this.#first) {
+      const isOfClient = 'operation' in one || one.isOfNemesis !== true;
+      if (isOfClient) this.#first ??= kind;
+      if (isOfClient && kind !== this.#first) {
         throw new HistoryError(
           'MIXED_FORMATS',
           one.place,
@@ -291,7 +301,10 @@ export class HistoryReader {
       this.#unlessEvent = null;
       const said = events.read(line);
       const isDamaged =
-        !this.#text.fatal && said !== null && JSON.stringify([said.value]).includes(replacement);
+        !this.#text.fatal &&
+        said !== null &&
+        said.isOfNemesis !== true &&
+        JSON.stringify([said.value]).includes(replacement);
       if (isDamaged) throw this.#binary(badByte, said.place);
       return said;
     });
@@ -335,7 +348,7 @@ export class HistoryReader {
       if (found.keyed !== null) this.#shape = { keyed: found.keyed, ...this.#shape, versioned: false };
     });
     return decoderOf(forms, (form) => {
-      const said = readEdn(form);
+      const said = 'text' in form ? readEdn(form) : form;
       // In version 1, a failed cas had compared nothing.
       return said !== null && version === 1 && said.type === 'fail' ? { ...said, hasError: true } : said;
     });

@@ -9,17 +9,18 @@
 import { EdnForms } from './edn-forms.ts';
 import { simpleValue } from './edn-simple-values.ts';
 import { readEdnValue } from './edn-values.ts';
-import { HistoryError, quoted } from './history-error.ts';
+import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import type { EventType, SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
 import { camelCase } from './meaning.ts';
+import { nemesisEvent } from './nemesis-events.ts';
 import type { TextLine } from './text-lines.ts';
 
 const marker = /jepsen\.(?:util|print)(?: -|:)?\s+/;
 const event = /^(-?\d+|:[\w-]+)\s+:(invoke|ok|fail|info)\s+:([^\s,]+)(?:\s+(.*))?$/;
 const beginning = /^(-?\d+|:[\w-]+)\s+:\w+/;
 /** After its process, a line of the nemesis may hold anything that Clojure can print. */
-const ofNemesis = /^(?::nemesis|"?nemesis"?)\s/;
+const ofNemesis = /^(?::nemesis|"?nemesis"?)\s+(?::\w+\s+(:\S+)\s*(.*))?/;
 /** Jepsen logs this once, before the first operation of a test. */
 const testBegins = /jepsen\.core(?: -|:)?\s+Running test\b/;
 /** An event of another format. An indented one does not match, because Jepsen logs its analysis that way. */
@@ -51,7 +52,7 @@ export class JepsenLines {
   }
 
   /**
-   * @returns `null` for a line without a client's operation.
+   * @returns `null` for a line without an event.
    * @throws HistoryError BAD_LINE, BAD_EDN, CUT_HISTORY, MIXED_FORMATS
    */
   read(line: TextLine): SaidEvent | null {
@@ -69,9 +70,11 @@ export class JepsenLines {
   /** @param from the offset in the line at which an event would begin */
   #event(line: TextLine, from: number): SaidEvent | null {
     const text = line.text.slice(from);
-    if (ofNemesis.test(text)) {
+    const fault = ofNemesis.exec(text);
+    if (fault !== null) {
       this.#mayContinue = true;
-      return null;
+      const [, f, value = ''] = fault;
+      return f === undefined ? null : nemesisEvent(f, value, NaN, { line: line.line, column: from + 1 });
     }
     const matched = event.exec(text);
     if (matched === null) {
@@ -151,6 +154,6 @@ function badLine({ text, line, whole }: TextLine, from: number): HistoryError {
     whole ? 'BAD_LINE' : 'CUT_HISTORY',
     { line, column: from + 1 },
     `an operation looks like "4 :invoke :read nil"; this ${whole ? 'line' : 'last line, which has no line end,'} is ${quoted(text.slice(from))}`,
-    whole ? 'correct the line' : 'remove the line, if the file was cut; or record again',
+    whole ? 'correct the line' : cutAdvice,
   );
 }

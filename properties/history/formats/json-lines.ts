@@ -20,20 +20,20 @@
  * because different ones could become equal.
  */
 import type { Operation } from '../history.ts';
-import { HistoryError, quoted } from './history-error.ts';
+import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import type { EventType, FirstValue, SaidEvent } from './history-event.ts';
 import { placeIn, type JsonElement } from './json-array.ts';
 import type { HistoryLimits } from './limits.ts';
 import { camelCase, withoutColon } from './meaning.ts';
+import { nemesisEvent } from './nemesis-events.ts';
 import { isKnownOperation } from './operation-names.ts';
 import type { TextLine } from './text-lines.ts';
-import { isPair } from './value-shape.ts';
+import { isKeyedCas, isPair } from './value-shape.ts';
 
 /** The content of a line. */
 export type JsonLine =
   | { readonly says: 'header'; readonly model: string | null; readonly initial: FirstValue | null }
-  /** `null`: the event is not a client's. */
-  | { readonly says: 'event'; readonly event: SaidEvent | null }
+  | { readonly says: 'event'; readonly event: SaidEvent }
   | { readonly says: 'operation'; readonly operation: Operation };
 
 type Fields = { readonly [name: string]: unknown };
@@ -44,7 +44,7 @@ const outcomes: readonly unknown[] = ['ok', 'fail', 'info'];
 
 /** @throws HistoryError BAD_JSON, CUT_HISTORY, MIXED_FORMATS, NESTED_TOO_DEEP, BAD_EVENT */
 export function readJsonLine(line: TextLine, limits: HistoryLimits): JsonLine {
-  if (isOfNemesis(line.text)) return { says: 'event', event: null };
+  if (isOfNemesis(line.text)) return { says: 'event', event: faultIn(line) };
   const document = parse(line);
   const place = { line: line.line, column: 1 };
   const bad: Bad = (what, next, code) => new HistoryError(code ?? 'BAD_EVENT', place, what, next);
@@ -56,7 +56,7 @@ export function readJsonLine(line: TextLine, limits: HistoryLimits): JsonLine {
   }
   const fields = document as Fields;
   if (fields['process'] === 'nemesis' || fields['process'] === ':nemesis')
-    return { says: 'event', event: null };
+    return { says: 'event', event: faultIn(line) };
   checkValues(document, line, limits);
   if (Object.hasOwn(fields, 'history')) return header(fields, bad);
   if (Object.hasOwn(fields, 'invokedAt')) return { says: 'operation', operation: operationOf(fields, bad) };
@@ -68,7 +68,7 @@ export function readJsonElement(element: JsonElement, limits: HistoryLimits): Js
   const { text, place } = element;
   try {
     const read = readJsonLine({ text, line: place.line, whole: true }, limits);
-    return read.says === 'event' && read.event !== null ? { ...read, event: { ...read.event, place } } : read;
+    return read.says === 'event' ? { ...read, event: { ...read.event, place } } : read;
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     const next = error.code === 'BAD_JSON' ? 'correct the JSON there' : error.next;
@@ -82,6 +82,20 @@ export function readJsonElement(element: JsonElement, limits: HistoryLimits): Js
  */
 function isOfNemesis(text: string): boolean {
   return /"process"\s*:\s*":?nemesis"/.test(text) && !/"process"\s*:(?!\s*":?nemesis")/.test(text);
+}
+
+function faultIn({ text, line }: TextLine): SaidEvent {
+  let fields: Fields;
+  try {
+    fields = JSON.parse(text) as Fields;
+  } catch {
+    fields = { f: /"f"\s*:\s*"([^"]*)"/.exec(text)?.[1] };
+  }
+  const { f, value, timeUs, time } = fields;
+  const us = typeof timeUs === 'number' ? timeUs : isJepsens(fields) ? (time as number) / 1000 : NaN;
+  const detail = typeof value === 'string' ? value : (JSON.stringify(value) ?? '');
+  const event = nemesisEvent(typeof f === 'string' ? f : '', detail, us, { line, column: 1 });
+  return { ...event, isRecordedTwice: isJepsens(fields) || fields['type'] === 'invoke' };
 }
 
 function parse({ text, line, whole }: TextLine): unknown {
@@ -106,7 +120,7 @@ function parse({ text, line, whole }: TextLine): unknown {
       cut
         ? `the text ends inside this document: ${quoted(text)}`
         : `this is not a JSON document: ${quoted(text.slice(Math.max(0, column - 21), column + 20))}`,
-      cut ? 'remove the line, if the file was cut; or record again' : 'write one document on each line',
+      cut ? cutAdvice : 'write one document on each line',
     );
   }
 }
@@ -199,13 +213,16 @@ function askedIn(fields: Fields, f: string): Pick<SaidEvent, 'op' | 'key' | 'mor
   const own: Fields = Object.fromEntries(Object.entries(fields).filter(([name]) => !isAside(name)));
   const { value, key, ...others } = own;
   const isKey = typeof key === 'string' || typeof key === 'number';
-  const isWhole = f !== 'cas' || isPair(value);
+  const isWhole = f !== 'cas' || isPair(value) || (isKeyedCas(value) && key === undefined);
   if (isKnownOperation(f) && isWhole && Object.keys(others).length === 0 && (isKey || key === undefined)) {
     return isKey ? { key } : {};
   }
   // Jepsen's tests add fields such as "node" or "time". Beside them, a pair may still be [key value],
   // and the value of a transaction is still its steps.
-  const isCompound = f === 'txn' ? !('ops' in others) : isPair(value) && !('from' in others);
+  const isCompound =
+    f === 'txn'
+      ? !('ops' in others)
+      : (isPair(value) || (f === 'cas' && isKeyedCas(value))) && !('from' in others);
   const mayBeWrapped = isKnownOperation(f) && isCompound && key === undefined;
   // A cas keeps its `value` beside `from` and `to`, because a user's model may read it there.
   if (mayBeWrapped && ('time' in fields || 'index' in fields)) return { more: f === 'cas' ? own : others };

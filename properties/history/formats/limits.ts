@@ -20,11 +20,11 @@ export interface HistoryLimits {
 }
 
 /**
- * The defaults: 16 Mi characters for each event, depth 64, 10 million operations, 200,000 of them pending.
+ * The defaults: 16 Mi characters for each event, depth 64, 10 million operations, a million of them pending.
  */
 export const historyLimits: HistoryLimits = {
   eventChars: 16 * 1024 * 1024,
   nesting: 64,
   operations: 10_000_000,
-  pending: 200_000,
+  pending: 1_000_000,
 };

@@ -3,12 +3,12 @@
  * written value in an invocation, the value that was read in an end, and a copy of the request if nothing was
  * read. The models of this package separate request and answer.
  */
-import type { HistoryError } from './history-error.ts';
+import { HistoryError } from './history-error.ts';
 import type { SaidEvent } from './history-event.ts';
 import { hasReads } from '../linearizability/models/transaction-steps.ts';
 import { isSamePlain } from '../linearizability/same-plain.ts';
 import { answersDone, given, isKnownOperation } from './operation-names.ts';
-import { isPair, type ValueShape } from './value-shape.ts';
+import { isKeyedCas, isPair, type ValueShape } from './value-shape.ts';
 
 /** An operation with a name. The other fields depend on it. */
 export interface NamedOp {
@@ -33,34 +33,54 @@ const mayAnswerItself = new Set(['add', 'remove']);
 /** Operations that Jepsen's tests answer with `[request, result]`. */
 const answersPair = new Set(['addAndGet', 'contains']);
 
-/**
- * The operation of an invocation.
- *
- * @param bad creates the error for an invalid event
- */
-export function opOf(said: SaidEvent, shape: ValueShape, bad: (what: string) => HistoryError): unknown {
+/** The operation of an invocation. @throws HistoryError BAD_EVENT */
+export function opOf(said: SaidEvent, shape: ValueShape): unknown {
   if (said.op !== undefined) return said.op;
   const { f } = said;
   let { key, value } = said;
+  if (shape.keyed && f === 'cas' && isKeyedCas(value)) value = [value[0], value.slice(1)];
   if (shape.keyed && key === undefined && (isPair(value) || isKnownOperation(f))) {
-    if (!isPair(value)) throw bad(`values of this history are [key value]; got ${JSON.stringify(value)}`);
+    if (!isPair(value))
+      throw badValue(said, `values of this history are [key value]; got ${JSON.stringify(value)}`);
     const [first, second] = value;
     key = typeof first === 'string' || typeof first === 'number' ? first : JSON.stringify(first);
     value = second;
   }
   if (shape.versioned && isVersioned(f)) {
-    if (!isPair(value)) throw bad(`values of this history are [version value]; got ${JSON.stringify(value)}`);
+    if (!isPair(value))
+      throw badValue(said, `values of this history are [version value]; got ${JSON.stringify(value)}`);
     value = value[1];
+  }
+  const has = given.has(f) ? value !== undefined : value !== undefined && value !== null;
+  // Literals without a spread are several times faster, and take less memory.
+  if (said.more === undefined && f !== 'cas' && f !== 'txn') {
+    if (key === undefined) return has ? { f, value } : { f };
+    return has ? { f, key, value } : { f, key };
   }
   const on = key === undefined ? said.more : { ...said.more, key };
   if (f === 'cas') {
-    if (!isPair(value)) throw bad(`the value of a cas is [from to]; got ${JSON.stringify(value) ?? 'none'}`);
+    if (isKeyedCas(value)) {
+      const what = `this cas of ${JSON.stringify(value)} looks like [key from to], but other values are read without a key`;
+      throw new HistoryError(
+        'BAD_EVENT',
+        said.place,
+        what,
+        'write the other values as [key value], or this one as [from to]',
+      );
+    }
+    if (!isPair(value)) {
+      const forms = '[from to], or with a key [key [from to]] or [key from to]';
+      throw badValue(said, `the value of a cas is ${forms}; got ${JSON.stringify(value) ?? 'none'}`);
+    }
     const [from, to] = value;
-    return { f, ...on, from, to } satisfies NamedOp;
+    return (on === undefined ? { f, from, to } : { f, ...on, from, to }) satisfies NamedOp;
   }
   if (f === 'txn') return { f, ...said.more, value, ops: stepsOf(value, key) };
-  const has = given.has(f) ? value !== undefined : value !== undefined && value !== null;
   return (has ? { f, ...on, value } : { f, ...on }) satisfies NamedOp;
+}
+
+function badValue({ place }: SaidEvent, what: string): HistoryError {
+  return new HistoryError('BAD_EVENT', place, what, 'write the value of this event in that form');
 }
 
 /** The answer of an operation, given the event with which it ended `ok`. */
@@ -96,7 +116,7 @@ export function mayHaveCompared({ op, value }: ParsedRequest, said: SaidEvent): 
     said.type === 'fail' &&
     (op as NamedOp | null)?.f === 'cas' &&
     said.hasError !== true &&
-    isPair(said.value) &&
+    Array.isArray(said.value) &&
     isSamePlain(said.value, value)
   );
 }

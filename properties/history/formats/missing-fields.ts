@@ -34,8 +34,9 @@ const ownAnswers = new Set(['register', 'siblings', 'lock', 'barrier']);
 export function missingOfQuestion(model: string, op: unknown): string | null {
   const { f } = (op ?? {}) as NamedOp;
   const needed = f === 'cas' && model === 'register' ? versionedCas : Object.hasOwn(asks, f) ? asks[f]! : [];
-  const missing = needed.filter((field) => (op as { [field: string]: unknown })[field] === undefined);
-  if (missing.length === 0) return null;
+  const lacks = (field: string): boolean => (op as { [field: string]: unknown })[field] === undefined;
+  if (!needed.some(lacks)) return null;
+  const missing = needed.filter(lacks);
   return `${f} needs ${needed.map((field) => `"${field}"`).join(' and ')}, and has no ${missing.map((field) => `"${field}"`).join(' nor ')}`;
 }
 

@@ -1,7 +1,10 @@
 import type { Operation } from '../history.ts';
 import type { HistoryEvent } from './history-event.ts';
 
-/** Builds operations from events, in order of invocation. Whole operations keep the order of the file. */
+/**
+ * Builds operations from events, in order of invocation. Whole operations keep the order of the file. An open
+ * operation is changed when it ends.
+ */
 export class OperationCollector {
   readonly operations: Operation[] = [];
   /** Whether it received events in the order of real time, not whole operations. */
@@ -23,31 +26,52 @@ export class OperationCollector {
     }
     if (event.type === 'invoke') {
       this.#open.set(event.id, this.operations.length);
-      this.operations.push({
-        id: event.id,
-        process: event.process,
-        op: event.op,
-        invokedAt: event.at,
-        completedAt: Infinity,
-        outcome: 'info',
-        value: undefined,
-        place: 0,
-        ...event.also,
-        ...(event.us !== undefined && { invokedUs: event.us, completedUs: Infinity }),
-      });
+      this.operations.push(invoked(event));
       return;
     }
     const position = this.#open.get(event.id)!;
     this.#open.delete(event.id);
     if (event.type === 'info') return;
     if (event.isFailedCas === true) this.failedCas.add(event.id);
-    const invoked = this.operations[position]!;
-    this.operations[position] = {
-      ...invoked,
-      completedAt: event.at,
-      outcome: event.type,
-      value: event.value,
-      ...(event.us !== undefined && invoked.invokedUs !== undefined && { completedUs: event.us }),
-    };
+    const operation: Mutable = this.operations[position]!;
+    operation.completedAt = event.at;
+    operation.outcome = event.type;
+    operation.value = event.value;
+    if (event.us !== undefined && operation.invokedUs !== undefined) operation.completedUs = event.us;
   }
+}
+
+type Mutable = { -readonly [K in keyof Operation]: Operation[K] };
+
+/** Literals without a spread are several times faster, and take less memory. */
+function invoked({ id, process, op, at, us, also }: HistoryEvent & { readonly type: 'invoke' }): Operation {
+  const outcome = 'info';
+  const never = Infinity;
+  if (us === undefined || also !== undefined) {
+    const plain = {
+      id,
+      process,
+      op,
+      invokedAt: at,
+      completedAt: never,
+      outcome,
+      value: undefined,
+      place: 0,
+    } as const;
+    return also === undefined
+      ? plain
+      : { ...plain, ...also, ...(us !== undefined && { invokedUs: us, completedUs: never }) };
+  }
+  return {
+    id,
+    process,
+    op,
+    invokedAt: at,
+    completedAt: never,
+    outcome,
+    value: undefined,
+    place: 0,
+    invokedUs: us,
+    completedUs: never,
+  };
 }

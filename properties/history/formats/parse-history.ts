@@ -1,4 +1,5 @@
 /** Reads a whole recorded history into operations that can be checked. */
+import type { HistoryFault } from '../history-fault.ts';
 import type { Operation } from '../history.ts';
 import { fittingModels, type FittingModels } from './guess-model.ts';
 import type { FirstValue, HistoryFormat, HistoryLayout } from './history-event.ts';
@@ -21,6 +22,8 @@ export interface ParsedHistory {
   readonly initial: FirstValue | null;
   /** The ids of the operations whose end the option `strictCas` has decided. @internal */
   readonly failedCas?: ReadonlySet<number>;
+  /** The actions of the nemesis, if there are any. @internal */
+  readonly faults?: readonly HistoryFault[];
   /**
    * The line of an operation's invocation, or of its end, by its position in `operations`; `undefined` if it
    * was forgotten.
@@ -62,6 +65,7 @@ export function historyOf(
     fitting,
     initial: reader.initial,
     ...(failedCas.size > 0 && { failedCas }),
+    ...(reader.faults.length > 0 && { faults: reader.faults }),
     lineOf(place, ofEnd) {
       const { invokedAt, completedAt } = operations[place]!;
       return reader.lineOf(!cameAsEvents ? place + 1 : ofEnd ? completedAt : invokedAt);

@@ -75,7 +75,7 @@ export class ShapeFinder {
       'BAD_EVENT',
       place,
       `this ${f} of ${JSON.stringify(value)} looks like [key value], but the operation in line ${this.#shownIn} has no key`,
-      'remove the operations without a key; or --no-keyed, if the pairs are values and not keys',
+      'give each operation its key; or --no-keyed, if the pairs are values and not keys',
     );
   }
 }

@@ -39,7 +39,7 @@ export function shapeShownBy(said: SaidEvent, known: Partial<ValueShape>): Value
 }
 
 function showsKeyed(f: string, value: unknown): boolean | undefined {
-  if (!isPair(value)) return false;
+  if (!isPair(value)) return f === 'cas' && isKeyedCas(value);
   const [first, second] = value;
   // `[nil x]` is a version and a value. Two steps are a transaction.
   if (first === null || isSteps(value)) return false;
@@ -67,6 +67,11 @@ function showsVersioned(f: string, value: unknown): boolean | undefined {
 /** `[nil nil]`: a read, before version and value are known. */
 function isUnread(value: unknown): boolean {
   return isPair(value) && value[0] === null && value[1] === null;
+}
+
+/** Whether the value of a cas is `[key from to]`, which some tests write in place of `[key [from to]]`. */
+export function isKeyedCas(value: unknown): value is readonly [unknown, unknown, unknown] {
+  return Array.isArray(value) && value.length === 3;
 }
 
 export function isPair(value: unknown): value is readonly [unknown, unknown] {

@@ -8,7 +8,6 @@ import type { Operation } from '../history.ts';
 import { ednHeader } from './edn-header.ts';
 import { ednOf } from './edn-values.ts';
 import { eventsInOrder, type OrderedEvent } from './event-order.ts';
-import type { HistoryError } from './history-error.ts';
 import { alsoKnown, type HistoryWriteOptions, type SaidEvent } from './history-event.ts';
 import { answerOf, camelCase, kebabCase, opOf, type NamedOp } from './meaning.ts';
 import { isSamePlain } from '../linearizability/same-plain.ts';
@@ -76,7 +75,7 @@ function written(op: unknown, keyed: boolean): Written {
   const plain = f === 'cas' ? [from ?? null, to ?? null] : (value ?? null);
   const reported = keyed ? [key, plain] : plain;
   const said = { ...anEvent, type: 'invoke', f: name, value: reported } as const;
-  const whole = isSamePlain(opOf(said, { ...bare, keyed }, unreadable), op);
+  const whole = isSamePlain(opOf(said, { ...bare, keyed }), op);
   return { f: kebabCase(name), value: whole ? reported : null, whole };
 }
 
@@ -100,7 +99,3 @@ const anEvent: Pick<SaidEvent, 'process' | 'place'> = {
   process: 0,
   place: { line: 1, column: 1 },
 };
-
-function unreadable(what: string): HistoryError {
-  throw new Error(`invariant broken: ${what}`);
-}
